@@ -82,6 +82,7 @@ internal class CoreProcess : SimulatedNode
         var usual = World.Plan.HasChains ? DomainKit.ChainedRules : DomainKit.Rules;
         var (rules, ledger) = (World.Plan.HasProcesses ? ProcessRules.All : usual, World.Checker.Forks.Watch(Domain[Node].Id));
         Host = new(parts, rules, now, hasArchive: World.Plan.HasOverload || World.Plan.HasRetention, IsByzantine ? null : ledger);
+        if (World.Trace.IsRead) World.Trace.Write($"{Name} writes version {Host.History.Version} of the state in epoch {Domain.Epoch}");
         World.Timeliness?.Watch(this);
         Started();
     }

@@ -117,6 +117,16 @@ public sealed class DomainWorldTests
         Assert.NotEmpty(lines);
     }
 
+    /// <summary>The checkers demand that decisions from before the upgrade stay in effect, and that all states are equal.</summary>
+    [Fact]
+    public void An_upgrade_migrates_the_applications_to_their_next_version()
+    {
+        var lines = new List<string>();
+        Assert.Null(DomainWorld.Run(new(3, 4, Scenario.Upgrade), lines.Add).Detail);
+        var versions = lines.Select(line => line.Split("writes version ")).Where(parts => parts.Length == 2).Select(parts => parts[1][0]);
+        Assert.Equal("12", string.Concat(versions.Distinct()));
+    }
+
     [Fact]
     public void Other_seeds_give_other_traces()
     {
