@@ -8,7 +8,6 @@ using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Order;
 using Massif.Reb.Tests.Kernel;
 using Massif.Replicated;
-using Massif.Tests.Support;
 
 namespace Massif.Reb.Tests.Epochs;
 
