@@ -27,7 +27,7 @@ public sealed class SampleDecisionTests
         await using var domain = new LiveDomain(options => options with { Relays = 0, PathFaults = 0 });
         var program = await BuildAsync(Directory.CreateDirectory(domain.At("source")).FullName);
         Task<ShellResult> RunAsync(params string[] arguments) =>
-            Shell.RunAsync(program[0], [program[1], .. arguments, "--domain", domain.Home]);
+            Shell.RunAsync(program[0], [program[1], .. arguments, "--domain", domain.Home], domain.Home);
         foreach (var core in domain.Cores) domain.StartWith(program, core);
         await domain.ReadyAsync(domain.Cores);
 
@@ -45,6 +45,16 @@ public sealed class SampleDecisionTests
         using var page = await browser.GetAsync(new Uri("/notice", UriKind.Relative));
         using var other = await browser.GetAsync(new Uri("/no-such-page", UriKind.Relative));
         Assert.Equal((HttpStatusCode.OK, HttpStatusCode.NotFound), (page.StatusCode, other.StatusCode));
+
+        // The row alone gives the kind an approval rule. This process cannot read such a description, so only the sample is asked.
+        Assert.Equal(0, (await RunAsync("domain", "add", "operator", "bob", "--role", "admin", "--yes")).Code);
+        var description = (await RunAsync("domain", "show", "--yaml")).Output + "approvals:\n  notice: {admins: 2}\n";
+        await File.WriteAllTextAsync(domain.At("new.yaml"), description);
+        Assert.Equal(0, (await RunAsync("domain", "apply", domain.At("new.yaml"), "--yes")).Code);
+        Assert.Equal(6, (await RunAsync("notice", "VPN is up")).Code);
+
+        // Each of the two epochs began from a checkpoint, so this is the stored state.
+        Assert.Equal("VPN is down\n", (await RunAsync("notice")).Output);
     }
 
     private static async Task<string[]> BuildAsync(string source)

@@ -10,7 +10,7 @@ public sealed class CommandTextTests
     {
         var rig = new BookRig(level: FeatureLevels.Level3);
         var start = new string('x', CommandReport.StoredDetailMax - 1);
-        rig.Deny("olga", "198.51.100.8");
+        Assert.Null(rig.Deny("ann", "198.51.100.8"));
 
         // The rig restores one replica now and then. It must see the repeated report as the same one, too.
         for (var i = 0; i < 10; i++) rig.Report(0, rig.Commands[0].Id, "failed", start + "😀 and more");

@@ -1,0 +1,34 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Mis.Core.Tests.Decisions;
+using Massif.Reb.Kernel;
+using Massif.Replicated;
+
+namespace Massif.Mis.Core.Tests.Framework;
+
+public sealed class StateModuleTests
+{
+    private readonly ReplicatedState _state = new DecisionRig(FeatureLevels.Newest).State;
+
+    [Fact]
+    public void Every_application_is_in_a_module_that_ReplicatedState_lists() => Assert.DoesNotContain(
+        typeof(ReplicatedState).Assembly.GetTypes().Where(type => !type.IsAbstract && type.IsAssignableTo(typeof(IOrderedApplication))),
+        type => !_state.Applications.Any(type.IsInstanceOfType));
+
+    [Fact]
+    public void The_checkpoint_order_of_release_0_2_0_is_kept()
+    {
+        var released = ("ledger correlation alarm-cases policy commands history earlier-rules people edge-troubles receipts outages audit "
+            + "topics attestations custody intel renewals workspace evidence scans signing assets diversity posts feed").Split(' ');
+
+        Assert.Equal(released, _state.Applications.Select(application => application.Name).Where(released.Contains));
+    }
+
+    [Fact]
+    public void The_history_keeps_no_unpaired_surrogate()
+    {
+        _state.History.RecordAutomatic("rule a", 1, [Change.Of("cut", ("text", "😀 \ud83d ..."))]);
+
+        Assert.Equal("😀 \ufffd ...", _state.History.Decisions[^1].Details![0]["text"]);
+    }
+}
