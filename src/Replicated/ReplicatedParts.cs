@@ -1,6 +1,5 @@
 using Massif.Domain;
 using Massif.Replicated.Alarms;
-using Massif.Replicated.AssetLists;
 using Massif.Replicated.Attestations;
 using Massif.Replicated.Audit;
 using Massif.Replicated.Commands;

@@ -1,7 +1,6 @@
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Replicated.Alarms;
-using Massif.Replicated.AssetLists;
 using Massif.Replicated.Attestations;
 using Massif.Replicated.Audit;
 using Massif.Replicated.Commands;

@@ -7,7 +7,7 @@ using Massif.Reb.Kernel;
 using Massif.Replicated.Framework;
 using Massif.Replicated.Level2;
 
-namespace Massif.Replicated.AssetLists;
+namespace Massif.Replicated;
 
 /// <summary>The assets, zones and trust relationships of the domain.</summary>
 public sealed class AgreedAssets(DomainDescription domain) : StoredState("assets", Format, domain.FeatureLevel), IOrderedApplication

@@ -5,7 +5,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Decisions;
 
-namespace Massif.Replicated.AssetLists;
+namespace Massif.Replicated;
 
 /// <summary>Replaces the assets. As with rules, the last line of the decision has the hash of the text that it replaces.</summary>
 /// <param name="assets">The state.</param>

@@ -2,7 +2,7 @@ using Massif.Cep;
 using Massif.Domain;
 using Massif.Replicated.Modules;
 
-namespace Massif.Replicated.AssetLists;
+namespace Massif.Replicated;
 
 internal static class ReplicatedAssets
 {

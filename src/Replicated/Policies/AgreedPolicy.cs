@@ -6,7 +6,6 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Alarms;
-using Massif.Replicated.AssetLists;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Framework;
 using Massif.Replicated.Level2;

@@ -2,7 +2,6 @@ using Massif.Analysis.Policies;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Replicated.AssetLists;
 using Massif.Replicated.Decisions;
 
 namespace Massif.Replicated.Policies;

@@ -1,6 +1,5 @@
 using Massif.Domain;
 using Massif.Replicated.Alarms;
-using Massif.Replicated.AssetLists;
 using Massif.Replicated.Commands;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Modules;
