@@ -54,10 +54,7 @@ internal static class AlarmCommand
         };
         command.SetAction((parse, cancel) => ListAsync(
             parse,
-            parse.GetValue(domain)!,
-            parse.GetValue(timeout),
-            new(
-                parse.GetValue(severity), parse.GetValue(about), parse.GetValue(all), parse.GetValue(json), parse.GetValue(cases)),
+            new(parse.GetValue(severity), parse.GetValue(about), parse.GetValue(all), parse.GetValue(json), parse.GetValue(cases)),
             cancel));
         return command.WithExamples(
             "massif alarm ls --domain /etc/massif",
@@ -82,16 +79,14 @@ internal static class AlarmCommand
         {
             id, domain, timeout, json,
         };
-        command.SetAction((parse, cancel) => ShowAsync(
-            parse, parse.GetValue(id)!, parse.GetValue(domain)!, parse.GetValue(timeout), parse.GetValue(json), cancel));
+        command.SetAction((parse, cancel) => ShowAsync(parse, parse.GetValue(id)!, parse.GetValue(json), cancel));
         return command.WithExamples("massif alarm show $(massif alarm ls --json | jq -r .id | tail -n 1)");
     }
 
-    private static async Task<int> ListAsync(
-        ParseResult parse, string directory, int? timeout, Listing listing, CancellationToken cancel)
+    private static async Task ListAsync(ParseResult parse, Listing listing, CancellationToken cancel)
     {
-        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return ExitCodes.Usage;
-        using var client = new VotingClient(options.Within(timeout));
+        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
+        var options = client.Options;
         var asked = client.GetAlarmWorkAsync(null, cancel);
         var list = await client.GetAlarmsAsync(cancel);
         var (work, now) = (await asked, TimeProvider.System.GetUtcNow());
@@ -150,39 +145,28 @@ internal static class AlarmCommand
                 $"{list.Dropped:N0} older alarm revisions were evicted. For the eviction order, see: massif alarm ls --help"));
         }
 
-        if (list.Answered) return ExitCodes.Ok;
-        await error.WriteLineAsync($"Fewer than {options.OneCorrect} replicas responded, so no alarm can be confirmed.");
-        return ExitCodes.Failed;
+        if (!list.Answered) throw Failure.NotDone($"Fewer than {options.OneCorrect} replicas responded, so no alarm can be confirmed.");
     }
 
-    private static async Task<int> ShowAsync(
-        ParseResult parse, string id, string directory, int? timeout, bool json, CancellationToken cancel)
+    private static async Task ShowAsync(ParseResult parse, string id, bool json, CancellationToken cancel)
     {
-        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return ExitCodes.Usage;
-        using var client = new VotingClient(options.Within(timeout));
+        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
         var (output, error) = (parse.InvocationConfiguration.Output, parse.InvocationConfiguration.Error);
-        if (await AlarmChoice.CompleteAsync(client, id, error.WriteLine, cancel) is not { } whole) return ExitCodes.Failed;
-        id = whole;
-        var (asked, ruled) = (client.GetAlarmWorkAsync(null, cancel), KnownRules.AskAsync(client, directory, cancel));
+        id = await AlarmChoice.CompleteAsync(client, id, error.WriteLine, cancel) ?? throw Failure.NotDone();
+        var (asked, ruled) = (client.GetAlarmWorkAsync(null, cancel), KnownRules.AskAsync(client, DomainLocation.Of(parse), cancel));
         var detail = await client.GetAlarmAsync(id, cancel);
         var (work, rules) = (await asked, await ruled);
-        if (detail.Alarm is not { } alarm)
-        {
-            await error.WriteLineAsync($"{id}: {detail.Trouble}");
-            return ExitCodes.Failed;
-        }
-
+        var alarm = detail.Alarm ?? throw Failure.NotDone($"{id}: {detail.Trouble}");
         await output.WriteLineAsync(json ? Output.Json(parse, alarm.Json) : Describe(alarm, rules.Of(alarm.Rule)));
         if (!json && alarm.Process is { } finding) DescribeFinding(output, finding);
         if (!json) DescribeWork(output, work, id);
-        if (!work.Answered) await error.WriteLineAsync(options.WhyUnknown("the triage state"));
+        if (!work.Answered) await error.WriteLineAsync(client.Options.WhyUnknown("the triage state"));
         if (!json && alarm.Edge.Length == 0) await output.WriteLineAsync("  none: the cores observed this themselves");
         foreach (var one in detail.Events)
             await output.WriteLineAsync(json ? Output.Json(parse, one) : $"  {EventLine.Of(one, asRulesSeeIt: true)}");
         foreach (var missing in detail.Missing)
             await error.WriteLineAsync($"{missing}: fewer than f+1 replicas report this event identically; they may have deleted it");
         if (alarm.EventsOmitted > 0) await error.WriteLineAsync($"{alarm.EventsOmitted} more events are counted but not listed.");
-        return ExitCodes.Ok;
     }
 
     private static string Describe(AlarmInfo alarm, RuleFact rule) => string.Create(

@@ -16,7 +16,7 @@ internal static class ExceptionCommands
 
     private static Command Except()
     {
-        var (id, domain) = (AlarmChoice.One(), OperatorAccess.DomainOption());
+        var id = AlarmChoice.One();
         var length = AlarmWorkCommands.LengthOption(AlarmAction.ExceptionMax);
         var reason = new Option<string>("--reason")
         {
@@ -41,7 +41,7 @@ internal static class ExceptionCommands
             "Close an alarm and create an exception for it. Until the exception expires, the rule raises no alarms for the same key. " +
             "Events are still stored, and suppressed alarms are counted.")
         {
-            id, length, reason, network, fields, domain,
+            id, length, reason, network, fields,
         };
         command.Bind(async (parse, session, cancel) =>
         {
@@ -108,19 +108,12 @@ internal static class ExceptionCommands
         };
         command.SetAction(async (parse, cancel) =>
         {
-            if (await OperatorAccess.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } options) return ExitCodes.Usage;
-            using var client = new VotingClient(options.Within(parse.GetValue(timeout)));
+            using var client = await OperatorAccess.ConnectAsync(parse, cancel);
             var work = await client.GetAlarmWorkAsync(null, cancel);
-            if (!work.Answered)
-            {
-                await parse.InvocationConfiguration.Error.WriteLineAsync(client.Options.WhyUnknown("the exceptions"));
-                return ExitCodes.Failed;
-            }
-
+            if (!work.Answered) throw Failure.NotDone(client.Options.WhyUnknown("the exceptions"));
             var now = TimeProvider.System.GetUtcNow();
             if (parse.GetValue(json)) PrintJson(parse, work, now);
             else PrintTable(parse, work, now);
-            return ExitCodes.Ok;
         });
         return command.WithExamples("massif alarm exceptions", "massif alarm exceptions --json | jq 'select(.holds)'");
     }
@@ -134,8 +127,8 @@ internal static class ExceptionCommands
             if (!long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) || value == 0)
                 result.AddError($"NUMBER is {text}; allowed: a whole number from 1.");
         });
-        var (text, domain) = (AlarmWorkCommands.TextOption("Reason for ending the exception."), OperatorAccess.DomainOption());
-        var command = new Command("unexcept", "End an exception before it expires.") { number, text, domain };
+        var text = AlarmWorkCommands.TextOption("Reason for ending the exception.");
+        var command = new Command("unexcept", "End an exception before it expires.") { number, text };
         command.Bind((parse, session, cancel) => AlarmOperations.ApplyAsync(
             session, new(AlarmDeed.Unexcept) { Exception = parse.GetValue(number), Text = parse.GetValue(text) }, cancel));
         return command.WithExamples("massif alarm unexcept 3");

@@ -30,7 +30,6 @@ internal static class ArchiveCommand
         var directory = new Argument<string>("DIR") { Description = "A new or empty directory, or an earlier backup of this domain." };
         var verify = new Option<bool>("--verify") { Description = "Also verify the existing blocks, and replace damaged ones." };
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
-        var domain = OperatorAccess.DomainOption();
         var command = new Command(
             "backup",
             "Copy the events that the cores have stored into a directory, and verify them against the ledger. A later run copies only " +
@@ -39,7 +38,7 @@ internal static class ArchiveCommand
             "Exit status:\n0: The backup has every searchable event.\n1: It is incomplete, or the directory cannot be used.\n" +
             "2: Invalid arguments or configuration.")
         {
-            directory, verify, json, domain,
+            directory, verify, json,
         };
         command.Bind((parse, session, cancel) => BackUpAsync(
             session, Path.GetFullPath(parse.GetValue(directory)!), parse.GetValue(verify), parse.GetValue(json), cancel));

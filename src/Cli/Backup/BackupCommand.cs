@@ -64,12 +64,7 @@ internal static class BackupCommand
         if (Report.Errors(mistakes, parse) is { } wrong) return wrong;
         var console = parse.InvocationConfiguration;
         if (withSpool && options!.Role != NodeRole.Edge)
-        {
-            var role = YamlMap.Word(options.Role);
-            console.Error.WriteLine($"--spool: {options.Id} is a {role}, and only an edge has a spool");
-            return ExitCodes.Usage;
-        }
-
+            throw Failure.Invalid($"--spool: {options.Id} is a {YamlMap.Word(options.Role)}, and only an edge has a spool");
         if (domain!.Find(options!.Id) is { Role: NodeRole.Core, Warden: not null })
         {
             console.Error.WriteLine(
@@ -84,12 +79,7 @@ internal static class BackupCommand
             return ExitCodes.Ok;
         }
 
-        if (File.Exists(file) || Directory.Exists(file))
-        {
-            console.Error.WriteLine($"{file} exists; nothing was changed");
-            return ExitCodes.Usage;
-        }
-
+        if (File.Exists(file) || Directory.Exists(file)) throw Failure.Invalid($"{file} exists; nothing was changed");
         Explain(WriteFile(backup, withSpool, file), file, json, recipients.Length > 0, console.Output);
         return ExitCodes.Ok;
     }

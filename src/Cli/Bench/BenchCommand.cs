@@ -103,7 +103,7 @@ internal static class BenchCommand
                 HasArchive = !parse.GetValue(noArchive),
                 ArchiveLines = parse.GetValue(archiveLines) is { } log ? File.ReadAllLines(log.FullName) : null,
                 RulesText = own?.Text ?? ShippedRules.Text,
-                Launch = (id, arguments, logFile) => new NodeProcess(id, arguments, logFile),
+                Launch = (id, arguments, logFile) => new BenchProcess(id, arguments, logFile),
                 Progress = parse.InvocationConfiguration.Error.WriteLine,
             };
             return RunAsync(parse, request, parse.GetValue(json), cancel);

@@ -40,23 +40,17 @@ internal static class CheckCommand
         {
             domain, edges, timeout, json,
         };
-        command.SetAction((parse, cancel) => RunAsync(
-            parse,
-            parse.GetValue(domain)!,
-            parse.GetValue(edges) ?? [],
-            parse.GetValue(timeout),
-            parse.GetValue(json),
-            cancel));
+        command.SetAction((parse, cancel) =>
+            RunAsync(parse, parse.GetValue(edges) ?? [], parse.GetValue(timeout), parse.GetValue(json), cancel));
         return command.WithExamples(
             "massif check --domain /etc/massif",
             "massif check --domain clients/operator --edge edge1=10.0.0.10:5514  # check from a copy of clients/operator");
     }
 
-    private static async Task<int> RunAsync(
-        ParseResult parse, string directory, string[] edges, int? timeout, bool json, CancellationToken cancel)
+    private static async Task<int> RunAsync(ParseResult parse, string[] edges, int? timeout, bool json, CancellationToken cancel)
     {
-        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return ExitCodes.Usage;
-        var description = options.Follower!.Current;
+        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
+        var description = client.Options.Follower!.Current;
         var named = new Dictionary<string, HostPort>(StringComparer.Ordinal);
         foreach (var text in edges)
         {
@@ -64,18 +58,15 @@ internal static class CheckCommand
             named[id] = address;
             if (description.Edges.Any(edge => edge.Id == id)) continue;
             var known = string.Join(", ", description.Edges.Select(edge => edge.Id));
-            await parse.InvocationConfiguration.Error.WriteLineAsync(
-                $"--edge: there is no edge \"{Output.Printable(id)}\" (allowed: {known})");
-            return ExitCodes.Usage;
+            throw Failure.Invalid($"--edge: there is no edge \"{id}\" (allowed: {known})");
         }
 
-        using var client = new VotingClient(options.Within(timeout));
         var domain = new CheckedDomain(
             description,
             client,
             await client.GetFullStatusAsync(cancel),
-            options.Certificate,
-            LocalNodes.In(directory),
+            client.Options.Certificate,
+            LocalNodes.In(DomainLocation.Of(parse)),
             named,
             TimeSpan.FromSeconds(timeout ?? TimeoutSecondsDefault));
         var report = await CheckReport.MakeAsync(CheckList.All, domain, cancel);

@@ -14,7 +14,7 @@ internal static class DomainBackupCommands
         var directory = new Argument<string>("DIR") { Description = "A new or empty directory, or an earlier backup of this domain." };
         var recipients = RecipientOption.Create("--recipient");
         var verify = new Option<bool>("--verify") { Description = "Also read the existing files, and replace damaged ones." };
-        var (json, domain) = (new Option<bool>("--json") { Description = "Print one JSON object." }, OperatorAccess.DomainOption());
+        var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var command = new Command(
             "backup",
             "Back up the replicated state, the events, the ledger and kept evidence of a running domain. A later run copies only what " +
@@ -22,7 +22,7 @@ internal static class DomainBackupCommands
             "Exit status:\n0: The backup is complete.\n1: It has a gap, or the run failed and left the previous backup as it was.\n" +
             "2: Invalid arguments or configuration.")
         {
-            directory, recipients, verify, json, domain,
+            directory, recipients, verify, json,
         };
         command.Bind(async (parse, session, cancel) =>
         {

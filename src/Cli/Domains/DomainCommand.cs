@@ -43,9 +43,8 @@ internal static class DomainCommand
 
     private static Command Diff()
     {
-        var domain = OperatorAccess.DomainOption();
         var file = File();
-        var command = new Command("diff", "Compare an edited description with the current one.") { file, domain };
+        var command = new Command("diff", "Compare an edited description with the current one.") { file };
         command.Bind(async (parse, session, cancel) =>
         {
             var next = Read(session, parse.GetValue(file)!);

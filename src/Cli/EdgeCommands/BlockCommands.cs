@@ -35,6 +35,10 @@ internal static class BlockCommands
         HelpName = "ID",
     };
 
+    /// <summary>Makes the option for the reason.</summary>
+    public static Option<string?> ReasonOption() =>
+        new("--reason") { Description = "Reason to record with the command.", HelpName = "TEXT" };
+
     /// <summary>Makes the option for the length.</summary>
     public static Option<TimeSpan> LengthOption()
     {
@@ -53,7 +57,7 @@ internal static class BlockCommands
         var file = CommandChoice.FileOption("address or network");
         var (edges, length, domain) = (EdgeOption(), LengthOption(), OperatorAccess.DomainOption());
         var all = new Option<bool>("--all") { Description = "Apply to all edges (the default)." };
-        var reason = new Option<string?>("--reason") { Description = "Reason to record with the command.", HelpName = "TEXT" };
+        var reason = ReasonOption();
         var json = new Option<bool>("--json") { Description = "Print one JSON object per address." };
         var yes = Help.YesOption();
         var dry = new Option<bool>("--dry-run")
@@ -67,7 +71,7 @@ internal static class BlockCommands
                 throw Failure.Invalid("--all and --edge cannot be used together.");
 
             var ranges = Read(parse.GetValue(addresses) ?? [], parse.GetValue(file));
-            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             var request = new CommandRequest(deed)
             {
                 Addresses = ranges,

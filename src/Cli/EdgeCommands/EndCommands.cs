@@ -25,7 +25,7 @@ internal static class EndCommands
     private static Command Create(CommandDeed deed, string name, string description)
     {
         var (ids, domain) = (CommandChoice.Several(), OperatorAccess.DomainOption());
-        var reason = new Option<string?>("--reason") { Description = "Reason to record with the command.", HelpName = "TEXT" };
+        var reason = BlockCommands.ReasonOption();
         var json = new Option<bool>("--json") { Description = "Print one JSON object per command." };
         var file = CommandChoice.FileOption("id, address or network");
         var command = new Command(name, description) { ids, file, reason, json, domain };
@@ -34,7 +34,7 @@ internal static class EndCommands
             var words = CommandChoice.WordsOf(parse.GetValue(ids), parse.GetValue(file));
             if (words.Count == 0) throw Failure.Invalid("Specify an ID, an address, or --file.");
 
-            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             if (await CommandChoice.FindAsync(session, words, cancel) is not { Count: > 0 } found) return ExitCodes.Failed;
             var request = new CommandRequest(deed)
             {

@@ -13,7 +13,6 @@ internal static class ListCommands
     /// <summary>Makes <c>ls</c>.</summary>
     public static Command CreateList()
     {
-        var domain = OperatorAccess.DomainOption();
         var json = new Option<bool>("--json") { Description = "Print one JSON object per command." };
         var all = new Option<bool>("--all") { Description = "Include the last 2,000 commands that have ended." };
         var command = new Command(
@@ -21,7 +20,7 @@ internal static class ListCommands
             "List active and pending commands. Each is shown with the alarm or user that caused it, as confirmed by f + 1 cores. A block " +
             "is shown as enforced once an enforcer has applied it or a firewall has fetched it.")
         {
-            all, json, domain,
+            all, json,
         };
         command.Bind(async (parse, session, cancel) =>
         {
@@ -68,9 +67,9 @@ internal static class ListCommands
     /// <summary>Makes <c>show</c>.</summary>
     public static Command CreateShow()
     {
-        var (ids, domain) = (CommandChoice.One(), OperatorAccess.DomainOption());
+        var ids = CommandChoice.One();
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
-        var command = new Command("show", "Show a command with its cause and history.") { ids, json, domain };
+        var command = new Command("show", "Show a command with its cause and history.") { ids, json };
         command.Bind(async (parse, session, cancel) =>
         {
             var found = await CommandChoice.FindAsync(session, [parse.GetValue(ids)!], cancel);

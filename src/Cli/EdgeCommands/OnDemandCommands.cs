@@ -34,10 +34,10 @@ internal static class OnDemandCommands
         };
         var length = AlarmWorkCommands.LengthOption(OnDemand.LengthMax, CommandRequest.LengthMin);
         (length.Required, length.DefaultValueFactory) = (false, _ => OnDemand.LengthDefault);
-        var (edges, domain) = (BlockCommands.EdgeOption(), OperatorAccess.DomainOption());
-        var reason = new Option<string?>("--reason") { Description = "Reason to record with the command.", HelpName = "TEXT" };
+        var edges = BlockCommands.EdgeOption();
+        var reason = BlockCommands.ReasonOption();
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
-        var command = new Command(YamlMap.Word(deed), description) { name, agent, edges, length, reason, json, domain };
+        var command = new Command(YamlMap.Word(deed), description) { name, agent, edges, length, reason, json };
         command.Bind(async (parse, session, cancel) =>
         {
             session.Require(Feature.OnDemand, $"{command.Name} requires");

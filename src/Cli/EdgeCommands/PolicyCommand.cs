@@ -35,11 +35,10 @@ internal static class PolicyCommand
             HelpName = "ACCOUNT",
             AllowMultipleArgumentsPerToken = true,
         };
-        var domain = OperatorAccess.DomainOption();
         var command = new Command(
             "policy", "Show or change the approval and never-block policy. Without options, the command prints the current policy.")
         {
-            second, never, accounts, domain,
+            second, never, accounts,
         };
         command.Bind(async (parse, session, cancel) =>
         {

@@ -63,7 +63,7 @@ internal static class RestrictCommands
     private static Command Complete(Command command, Func<ParseResult, CommandRequest> read)
     {
         var (edges, length, domain) = (BlockCommands.EdgeOption(), BlockCommands.LengthOption(), OperatorAccess.DomainOption());
-        var reason = new Option<string?>("--reason") { Description = "Reason to record with the command.", HelpName = "TEXT" };
+        var reason = BlockCommands.ReasonOption();
         var yes = Help.YesOption();
         var json = new Option<bool>("--json") { Description = "Print one JSON object per command." };
         foreach (var option in (Option[])[edges, length, reason, yes, json, domain]) command.Add(option);
@@ -75,7 +75,7 @@ internal static class RestrictCommands
                 Length = parse.GetValue(length),
                 Reason = parse.GetValue(reason),
             };
-            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             var refusal = !session.Domain.Has(Feature.Restrictions)
                 ? Restrictions.NeedsUpgrade
                 : OperatorAddresses.RefusalOf(request.Flows, Environment.GetEnvironmentVariable("SSH_CONNECTION"))

@@ -34,7 +34,7 @@ internal static class SettingCommands
     private static Command Create(string name, string description, IReadOnlyList<Argument> own, Func<ParseResult, CommandRequest> make)
     {
         var (edges, length, domain) = (BlockCommands.EdgeOption(), BlockCommands.LengthOption(), OperatorAccess.DomainOption());
-        var reason = new Option<string?>("--reason") { Description = "Reason to record with the command.", HelpName = "TEXT" };
+        var reason = BlockCommands.ReasonOption();
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var command = new Command(name, description);
         foreach (var argument in own) command.Add(argument);

@@ -43,9 +43,7 @@ internal static class IncidentCommand
         };
         command.SetAction(async (parse, cancel) =>
         {
-            var (code, found) = await KnownIncidents.AskAsync(
-                parse, parse.GetValue(domain)!, parse.GetValue(timeout), cancel, mergesFloods: parse.GetValue(about) is null);
-            if (found is null) return code;
+            var found = await KnownIncidents.AskAsync(parse, cancel, mergesFloods: parse.GetValue(about) is null);
             var recent = parse.GetValue(since) is { } from
                 ? found.Incidents.Where(one => one.Incident.Last >= (from - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick)
                 : found.Incidents;
@@ -62,8 +60,6 @@ internal static class IncidentCommand
                     CultureInfo.InvariantCulture,
                     $"Closed or snoozed incidents that are not listed: {listed.Count - shown.Count}. List them: --all"));
             }
-
-            return code;
         });
         return command.WithExamples(
             "massif incident ls --since 24h --severity high critical",
@@ -85,15 +81,13 @@ internal static class IncidentCommand
         };
         command.SetAction(async (parse, cancel) =>
         {
-            var (code, found) = await KnownIncidents.AskAsync(parse, parse.GetValue(domain)!, parse.GetValue(timeout), cancel);
-            if (found is null) return code;
+            var found = await KnownIncidents.AskAsync(parse, cancel);
             var incidents = found.Incidents.Select(one => one.Incident).ToList();
             if (IncidentIds.Find(incidents, [parse.GetValue(id)!], parse.InvocationConfiguration.Error.WriteLine) is not [var incident])
-                return ExitCodes.Failed;
+                throw Failure.NotDone();
             var info = found.Incidents.First(one => one.Incident == incident);
             if (parse.GetValue(json)) IncidentView.PrintJson(parse, [info], found);
             else IncidentView.Print(parse, info, found);
-            return code;
         });
         return command.WithExamples(
             "massif incident show $(massif incident ls --json | jq -r .id | head -n 1)  # show the incident with the highest risk");
@@ -109,24 +103,19 @@ internal static class IncidentCommand
 /// <param name="Rules">What people should know of the rules.</param>
 internal sealed record KnownIncidents(IReadOnlyList<IncidentInfo> Incidents, Assets Assets, AlarmWork Work, RuleFacts Rules)
 {
-    /// <summary>Asks the replicas. Returns the exit code, and null if there is nothing to show; the reason is told.</summary>
-    public static async Task<(int Code, KnownIncidents? Found)> AskAsync(
-        ParseResult parse, string directory, int? timeout, CancellationToken cancel, bool mergesFloods = true)
+    public static async Task<KnownIncidents> AskAsync(ParseResult parse, CancellationToken cancel, bool mergesFloods = true)
     {
-        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return (ExitCodes.Usage, null);
-        using var client = new VotingClient(options.Within(timeout));
+        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
+        var directory = DomainLocation.Of(parse);
         var (worked, ruled) = (client.GetAlarmWorkAsync(null, cancel), KnownRules.AskAsync(client, directory, cancel));
         var list = await client.GetAlarmsAsync(cancel);
         var (work, rules) = (await worked, await ruled);
         Output.Notes(parse, list.Replicas);
         var error = parse.InvocationConfiguration.Error;
         if (!list.Answered)
-        {
-            await error.WriteLineAsync($"Fewer than {options.OneCorrect} replicas responded, so no alarm can be confirmed.");
-            return (ExitCodes.Failed, null);
-        }
+            throw Failure.NotDone($"Fewer than {client.Options.OneCorrect} replicas responded, so no alarm can be confirmed.");
 
-        if (!work.Answered) await error.WriteLineAsync(options.WhyUnknown("the triage state"));
+        if (!work.Answered) await error.WriteLineAsync(client.Options.WhyUnknown("the triage state"));
         var assets = Assets.None;
         try
         {
@@ -139,6 +128,6 @@ internal sealed record KnownIncidents(IReadOnlyList<IncidentInfo> Incidents, Ass
 
         var now = TimeProvider.System.GetUtcNow();
         var incidents = IncidentInfo.Join(list.Alarms, rules, assets, mergesFloods).Select(one => IncidentInfo.Of(one, work, now));
-        return (ExitCodes.Ok, new([.. incidents], assets, work, rules));
+        return new([.. incidents], assets, work, rules);
     }
 }

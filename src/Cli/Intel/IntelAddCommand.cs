@@ -51,7 +51,7 @@ internal sealed class IntelAddCommand
             var import = Read(parse);
             foreach (var line in import.Describe().Concat(import.Errors)) await parse.InvocationConfiguration.Output.WriteLineAsync(line);
             if (parse.GetValue(_dryRun)) return;
-            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             await UploadAsync(parse, session, import.Set, cancel);
         });
         return command.WithExamples(

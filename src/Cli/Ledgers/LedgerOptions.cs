@@ -59,7 +59,7 @@ internal sealed class LedgerOptions
     {
         if (parse.GetValue(Copy) is not { } copy)
         {
-            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             return await LedgerSession.RunAsync(session, onCores);
         }
 

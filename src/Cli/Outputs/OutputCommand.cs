@@ -27,7 +27,7 @@ internal static class OutputCommand
 
     private static Command Add()
     {
-        var (domain, name) = (OperatorAccess.DomainOption(), Name());
+        var name = Name();
         var to = To();
         to.Required = true;
         var gateway = new Option<string?>("--gateway") { Description = "ID of the gateway. Default: the only gateway.", HelpName = "ID" };
@@ -60,7 +60,7 @@ internal static class OutputCommand
         from.AcceptOnlyFromAmong("now", "beginning");
         var command = new Command("add", "Add an output. It starts once the cores have agreed on it.")
         {
-            name, to, gateway, send, where, format, from, domain,
+            name, to, gateway, send, where, format, from,
         };
         command.Bind((parse, session, cancel) => ChangeAsync(session, present =>
         {
@@ -109,7 +109,7 @@ internal static class OutputCommand
             if (OddOne(destination) is { } odd) throw Failure.Invalid($"\"{odd}\" is not KEY=VALUE.");
 
             if (id is null) return await OutputTrial.RunAsync(parse, destination, ContentFor(destination), cancel);
-            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             return await OutputTrial.RunAsync(parse, OutputOperations.Find(await OutputOperations.ReadAsync(session, cancel), id), cancel);
         });
         return command.WithExamples(
@@ -121,11 +121,7 @@ internal static class OutputCommand
     {
         var (domain, json) = (OperatorAccess.DomainOption(), new Option<bool>("--json") { Description = "Print one JSON object." });
         var command = new Command("ls", "List outputs with their progress, backlog, and errors.") { domain, json };
-        command.SetAction(async (parse, cancel) =>
-        {
-            if (await OperatorAccess.OpenAsync(parse, parse.GetValue(domain)!, cancel) is not { } options) return ExitCodes.Usage;
-            return await OutputView.PrintAsync(parse, options, parse.GetValue(json), cancel);
-        });
+        command.SetAction((parse, cancel) => OutputView.PrintAsync(parse, parse.GetValue(json), cancel));
         return command.WithExamples("massif output ls", "massif output ls --json");
     }
 
@@ -139,11 +135,10 @@ internal static class OutputCommand
 
     private static Command Apply()
     {
-        var domain = OperatorAccess.DomainOption();
         var file = new Argument<string>("FILE") { Description = "File with all output definitions. See docs/outputs/README.md." };
         var command = new Command("apply", "Replace all output definitions. Unchanged outputs keep their position.")
         {
-            file, domain,
+            file,
         };
         command.Bind((parse, session, cancel) =>
             ChangeAsync(session, _ => File.ReadAllText(parse.GetValue(file)!), cancel, parse.GetValue(file)));

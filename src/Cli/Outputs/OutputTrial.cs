@@ -14,9 +14,8 @@ internal static class OutputTrial
     {
         var errors = new ConfigErrors();
         var text = OutputEdit.Add(OutputList.Empty, [("name", "test"), ("gateway", "test"), ("send", content)], to[0], to.Skip(1));
-        if (OutputEdit.Check("outputs", text, errors) is { } list) return await RunAsync(parse, list.Outputs[0], cancel);
-        foreach (var error in errors.Items) await parse.InvocationConfiguration.Error.WriteLineAsync(OutputEdit.InOptions(error));
-        return ExitCodes.Usage;
+        var list = OutputEdit.Check("outputs", text, errors) ?? throw Failure.Invalid(errors.Items.Select(OutputEdit.InOptions));
+        return await RunAsync(parse, list.Outputs[0], cancel);
     }
 
     /// <summary>Tests an output.</summary>

@@ -10,17 +10,16 @@ namespace Massif.Cli;
 internal static class OutputView
 {
     /// <summary>Prints them. Exit code 1 if one is in trouble.</summary>
-    public static async Task<int> PrintAsync(ParseResult parse, ClientOptions options, bool json, CancellationToken cancel)
+    public static async Task<int> PrintAsync(ParseResult parse, bool json, CancellationToken cancel)
     {
-        using var client = new VotingClient(options);
+        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
         var status = await client.GetStatusAsync(cancel);
-        if (status.Replicas.Count(replica => replica.Report is { LacksState: not true }) < options.OneCorrect)
+        if (status.Replicas.Count(replica => replica.Report is { LacksState: not true }) < client.Options.OneCorrect)
         {
             Output.Notes(parse, status.Replicas);
-            await parse.InvocationConfiguration.Error.WriteLineAsync(status.Replicas.Any(replica => replica.Report?.LacksState == true)
+            throw Failure.NotDone(status.Replicas.Any(replica => replica.Report?.LacksState == true)
                 ? "Too few cores have the state of the domain to list the outputs. See: massif status"
                 : "Too few cores responded to list the outputs.");
-            return ExitCodes.Failed;
         }
 
         var outputs = status.Outputs;

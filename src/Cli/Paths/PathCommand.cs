@@ -23,26 +23,23 @@ internal static class PathCommand
         {
             domain, json, timeout,
         };
-        list.SetAction(async (parse, cancel) => await OperatorAccess.OpenAsync(parse, parse.GetValue(domain)!, cancel) is { } options
-            ? await ListAsync(parse, options.Within(parse.GetValue(timeout)), parse.GetValue(json), cancel)
-            : ExitCodes.Usage);
+        list.SetAction((parse, cancel) => ListAsync(parse, parse.GetValue(json), cancel));
         return new Command("path", "Show the network paths from the edges to the cores.")
         {
             list.WithExamples("massif path ls", "massif path ls --json | jq 'select(.in_use)'"),
         }.WithExamples("massif path ls");
     }
 
-    private static async Task<int> ListAsync(ParseResult parse, ClientOptions options, bool json, CancellationToken cancel)
+    private static async Task ListAsync(ParseResult parse, bool json, CancellationToken cancel)
     {
-        using var client = new VotingClient(options);
+        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
         var paths = await client.GetPathsAsync(cancel);
         var error = parse.InvocationConfiguration.Error;
         if (!paths.Answered)
         {
-            await error.WriteLineAsync(paths.NeedsUpgrade
+            throw Failure.NotDone(paths.NeedsUpgrade
                 ? Feature.AdaptivePaths.UpgradeMessage("Path reports require")
                 : "Fewer than f + 1 cores responded. See: massif status");
-            return ExitCodes.Failed;
         }
 
         if (json)
@@ -58,7 +55,6 @@ internal static class PathCommand
             await error.WriteLineAsync($"WARNING: {edge} has not reported its paths for more than {DomainPaths.StaleSeconds} s.");
         foreach (var edge in paths.Missing)
             await error.WriteLineAsync($"WARNING: {edge} has no path report that f + 1 cores confirm.");
-        return ExitCodes.Ok;
     }
 
     private static string NameOf(EdgePath path) => path.Machine is { } machine ? Invariant($"{path.Edge} machine {machine}") : path.Edge;

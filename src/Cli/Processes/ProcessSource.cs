@@ -32,8 +32,8 @@ internal sealed class ProcessSource
     public async Task<int> RunAsync(ParseResult parse, Func<ProcessView, int> print, CancellationToken cancel)
     {
         if (parse.GetValue(File) is { } file) return LoadedRules.Load(file, parse) is { } own ? print(new(own)) : ExitCodes.Usage;
-        if (!DomainRules.HasDomain(parse, Domain)) return print(new((await DomainRules.ReadOrIncludedAsync(parse, Domain, cancel))!));
-        using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(Domain)!, cancel);
+        if (!DomainRules.HasDomain(parse)) return print(new(await DomainRules.ReadOrIncludedAsync(parse, cancel)));
+        using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
         var rules = await RuleOperations.CompileAsync(session, cancel);
         if (!session.Domain.Has(Feature.ExtendedRules)) return print(new(rules) { IsLevel1 = true });
 

@@ -41,7 +41,7 @@ internal static class ProcessViewCommands
         {
             var error = parse.InvocationConfiguration.Error;
             if (view.IsLevel1) error.WriteLine(ProcessWording.None(isLevel1: true));
-            if (LoadedRules.Only(view.Rules, parse.GetValue(id)!, parse)?.Rules[0].Definition is not { } rule) return ExitCodes.Usage;
+            var rule = LoadedRules.Only(view.Rules, parse.GetValue(id)!).Rules[0].Definition;
             if (rule.Process is not { } process) error.WriteLine($"The rule {rule.Id} is not a process. See: massif process ls");
             else if (parse.GetValue(dot)) NetDot.Write(parse.InvocationConfiguration.Output, rule.Id, process.Net);
             else if (parse.GetValue(json)) PrintJson(parse, view, rule, process);

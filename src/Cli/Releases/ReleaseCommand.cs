@@ -22,7 +22,7 @@ internal static class ReleaseCommand
         command.SetAction(parse =>
         {
             var path = parse.GetValue(file)!;
-            if (Array.Find([path, path + ".pub"], Path.Exists) is { } taken) return Reject(parse, $"{taken} exists; nothing was changed");
+            if (Array.Find([path, path + ".pub"], Path.Exists) is { } taken) throw Failure.Invalid($"{taken} exists; nothing was changed");
             using var key = ReleaseKey.Create(path);
             File.WriteAllText(path + ".pub", ReleaseKey.PemOf(key.PublicKey));
             return Print(parse, $"Created {path} and {path}.pub. Allow the key with: massif release allow {path}.pub");
@@ -53,7 +53,7 @@ internal static class ReleaseCommand
         {
             var (root, homes) = (parse.GetValue(directory) ?? ReleaseSigner.RunningDirectory, parse.GetValue(wardens)!);
             if (Array.Find(homes, home => !File.Exists(Path.Combine(home, NewWarden.FileName))) is { } other)
-                return Reject(parse, $"--warden: {other} has no {NewWarden.FileName}");
+                throw Failure.Invalid($"--warden: {other} has no {NewWarden.FileName}");
             using var key = ReleaseKey.Load(parse.GetValue(keyFile)!);
             var list = ReleaseSigner.Describe(root);
             list = list with { Serial = parse.GetValue(serial) ?? list.Serial };
@@ -90,7 +90,7 @@ internal static class ReleaseCommand
         command.SetAction(parse =>
         {
             var (home, signers) = (parse.GetValue(warden), parse.GetValue(keys)!.Select(ReleaseKey.LoadPublic).ToList());
-            if (home is null == (signers.Count == 0)) return Reject(parse, "Give either --key or --warden.");
+            if (home is null == (signers.Count == 0)) throw Failure.Invalid("Give either --key or --warden.");
             var files = home is null ? null : new WardenFiles(home);
             return Verify(
                 parse, parse.GetValue(directory) ?? files?.Release ?? ReleaseSigner.RunningDirectory,
@@ -148,11 +148,5 @@ internal static class ReleaseCommand
     {
         foreach (var line in lines) parse.InvocationConfiguration.Output.WriteLine(Output.Printable(line));
         return ExitCodes.Ok;
-    }
-
-    private static int Reject(ParseResult parse, string error)
-    {
-        parse.InvocationConfiguration.Error.WriteLine(error);
-        return ExitCodes.Usage;
     }
 }

@@ -70,7 +70,7 @@ internal sealed class ReportCommand
         var span = PeriodOf(parse, errors);
         var mail = parse.GetValue(_mail) is { } settings ? ReportMail.Load(settings, errors) : null;
         if (Report.Errors(errors.Items, parse) is { } usage) return usage;
-        using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel);
+        using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
         var name = parse.GetValue(_dashboard) ?? ShippedDashboards.Overview;
         var text = name.AsSpan().ContainsAny('.', '/')
             ? YamlDocument.ReadText(name, errors)

@@ -29,7 +29,7 @@ internal static class PolicyFileCommands
             var (path, errors) = (parse.GetValue(file)!, new ConfigErrors());
             if (parse.GetValue(assets) is null && DomainLocation.IsChosen(parse))
             {
-                using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+                using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
                 await PolicyOperations.ReadAsync(session, cancel);
                 await CheckAsync(parse, session, path, cancel);
                 return;

@@ -48,11 +48,7 @@ internal static class RestoreCommand
     {
         var console = parse.InvocationConfiguration;
         if (File.Exists(directory) || (Directory.Exists(directory) && Directory.EnumerateFileSystemEntries(directory).Any()))
-        {
-            console.Error.WriteLine($"{directory} exists and is not empty; nothing was changed");
-            return ExitCodes.Usage;
-        }
-
+            throw Failure.Invalid($"{directory} exists and is not empty; nothing was changed");
         var identities = identityFile is null ? null : Age.ParseIdentities(File.ReadAllText(identityFile));
         using var backup = Open(file);
         BackupManifest manifest;
@@ -64,8 +60,7 @@ internal static class RestoreCommand
         }
         catch (Exception damage) when (damage is BadBackupException or AgeException)
         {
-            console.Error.WriteLine($"{file} cannot be restored: {Output.Printable(damage.Message)}. Nothing was written.");
-            return ExitCodes.Failed;
+            throw Failure.NotDone($"{file} cannot be restored: {damage.Message}. Nothing was written.");
         }
 
         var existed = Directory.Exists(directory);

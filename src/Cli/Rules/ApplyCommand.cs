@@ -26,7 +26,7 @@ internal static class ApplyCommand
             var source = RuleSource.Load(path, errors);
             if (source is not null) ExampleTest.Check(source.Rules, path, errors);
             errors.ThrowIfAny();
-            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             var present = await RuleOperations.ReadAsync(session, cancel);
             var advice = $"The file replaces all rules. To keep the others: massif rules add {path}";
             await RuleOperations.ReplaceAsync(session, present, source!.Text, advice, parse.GetValue(yes), cancel);

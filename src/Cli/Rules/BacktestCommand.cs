@@ -76,13 +76,12 @@ internal static class BacktestCommand
     private static async Task<int> RunAsync(ParseResult parse, CancellationToken cancel)
     {
         var isOfDomain = parse.GetValue(Input) is not { Length: > 0 };
-        using var session = isOfDomain ? await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(Domain)!, cancel) : null;
+        using var session = isOfDomain ? await OperatorAccess.OpenSessionAsync(parse, cancel) : null;
         var rules = session is null || parse.GetValue(File) is not null
             ? LoadedRules.Load(parse.GetValue(File), parse)
             : await RuleOperations.CompileAsync(session, cancel);
         if (rules is null) return session is null ? ExitCodes.Usage : ExitCodes.Failed;
-        var wanted = (parse.GetValue(Rule) ?? parse.GetValue(Only)) is { } id ? LoadedRules.Only(rules, id, parse) : rules;
-        if (wanted is null) return ExitCodes.Usage;
+        var wanted = (parse.GetValue(Rule) ?? parse.GetValue(Only)) is { } id ? LoadedRules.Only(rules, id) : rules;
         var others = session is null || rules.IsComplete
             ? LoadedRules.Included
             : LoadedRules.DefinitionsOf(await RuleOperations.CompileAsync(session, cancel));

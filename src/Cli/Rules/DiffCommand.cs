@@ -23,7 +23,7 @@ internal static class DiffCommand
         command.SetAction(async (parse, cancel) =>
         {
             if (LoadedRules.Load(parse.GetValue(file), parse) is not { } after) return ExitCodes.Usage;
-            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             var changes = RuleChanges.Between(await RuleOperations.CompileAsync(session, cancel), after);
             Print(parse.InvocationConfiguration.Output, changes);
             return changes.None ? ExitCodes.Ok : ExitCodes.Failed;

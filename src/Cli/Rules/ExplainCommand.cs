@@ -33,10 +33,10 @@ internal static class ExplainCommand
         {
             var set = parse.GetValue(rules) is { } file
                 ? LoadedRules.Load(file, parse)
-                : await DomainRules.ReadOrIncludedAsync(parse, domain, cancel);
+                : await DomainRules.ReadOrIncludedAsync(parse, cancel);
             if (set is null) return ExitCodes.Usage;
-            if (LoadedRules.Only(set, parse.GetValue(rule)!, parse) is not { } only) return ExitCodes.Usage;
-            var directory = DomainRules.HasDomain(parse, domain) ? parse.GetValue(domain) : null;
+            var only = LoadedRules.Only(set, parse.GetValue(rule)!);
+            var directory = DomainRules.HasDomain(parse) ? parse.GetValue(domain) : null;
             var withLists = await DomainLists.AddAsync(only, directory, parse, cancel);
             var explanation = new RuleExplanation(only.Rules[0].Definition, withLists);
             if (string.Join(", ", only.Rules[0].Definition.CountedRules().Distinct()) is { Length: > 0 } counted)

@@ -9,14 +9,10 @@ internal static class ExportCommand
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
-        var domain = OperatorAccess.DomainOption();
         var command = new Command(
             "export",
             "Print the domain's rules as a rule file. The output includes comments and examples and is valid input for \"massif rules " +
-            "apply\".")
-        {
-            domain,
-        };
+            "apply\".");
         command.Bind(async (parse, session, cancel) =>
         {
             var present = await RuleOperations.ReadAsync(session, cancel);

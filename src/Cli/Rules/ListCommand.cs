@@ -17,8 +17,8 @@ internal static class ListCommand
         };
         command.SetAction(async (parse, cancel) =>
         {
-            var text = await DomainRules.FileOrIncludedAsync(parse, domain, FailureKind.NotDone, cancel);
-            if (LoadedRules.Parse(text, parse) is not { } rules) return ExitCodes.Failed;
+            var text = await DomainRules.FileOrIncludedAsync(parse, FailureKind.NotDone, cancel);
+            var rules = LoadedRules.Parse(text);
             var table = new TextTable("RULE", "SEVERITY", "ATT&CK", "TITLE");
             foreach (var rule in rules.Rules.Select(rule => rule.Definition))
             {
@@ -28,15 +28,13 @@ internal static class ListCommand
                 else table.Row(id, new Cell(severity, Output.ColourOf(severity)), string.Join(", ", attack), title);
             }
 
-            if (parse.GetValue(json)) return ExitCodes.Ok;
+            if (parse.GetValue(json)) return;
             table.Print(parse);
             if (text != ShippedRules.Text && new RuleUpgrade(text, ShippedRules.Text) is { IsAvailable: true } upgrade)
             {
                 await parse.InvocationConfiguration.Output.WriteLineAsync(
                     $"Built-in rules are available: {upgrade.Added.Count} new, {upgrade.Updated.Count} updated. See: massif rules upgrade");
             }
-
-            return ExitCodes.Ok;
         });
         return command.WithExamples("massif rules ls", "massif rules ls --json | jq -r .rule");
     }

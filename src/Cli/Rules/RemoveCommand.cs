@@ -12,13 +12,13 @@ internal static class RemoveCommand
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
-        var (domain, yes) = (OperatorAccess.DomainOption(), Help.YesOption());
+        var yes = Help.YesOption();
         var ids = new Argument<string[]>("RULE")
         {
             Description = "Rule IDs. A trailing * matches any suffix, as in 'sigma-*'.",
             Arity = ArgumentArity.OneOrMore,
         };
-        var command = new Command("rm", "Remove rules from the domain.") { ids, yes, domain };
+        var command = new Command("rm", "Remove rules from the domain.") { ids, yes };
         command.Bind(async (parse, session, cancel) =>
         {
             var present = await RuleOperations.ReadAsync(session, cancel);

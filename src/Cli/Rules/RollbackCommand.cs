@@ -13,7 +13,6 @@ internal static class RollbackCommand
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
-        var domain = OperatorAccess.DomainOption();
         var to = new Option<long?>("--to")
         {
             Description = "Version to restore, as shown by \"massif rules history\". Default: the previous version.",
@@ -30,7 +29,7 @@ internal static class RollbackCommand
             "Restore an earlier version of the rules. The rollback is a new signed decision, so a second rollback without --to undoes " +
             "the first.")
         {
-            to, domain,
+            to,
         };
         command.Bind((parse, session, cancel) => RunAsync(parse, session, parse.GetValue(to), cancel));
         return command.WithExamples(
@@ -48,8 +47,8 @@ internal static class RollbackCommand
         if (present.Length == 0) throw Failure.NotDone("The rules were never changed, so there is nothing to roll back.");
 
         var text = earlier.Length > 0 ? earlier : await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);
-        if (LoadedRules.Parse(present, parse) is not { } before || LoadedRules.Parse(text, parse) is not { } after) throw Failure.NotDone();
-        DiffCommand.Print(parse.InvocationConfiguration.Output, RuleChanges.Between(before, after));
+        var after = LoadedRules.Parse(text);
+        DiffCommand.Print(parse.InvocationConfiguration.Output, RuleChanges.Between(LoadedRules.Parse(present), after));
         text = PackedText.Pack(PackedText.Unpack(text, out _) ?? text); // It may be packed already.
         await session.ReplaceRulesAsync(present, text, cancel);
         var which = to is null ? "from before the last change" : $"of version {to}";

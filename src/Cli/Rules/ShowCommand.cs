@@ -23,22 +23,19 @@ internal static class ShowCommand
         };
         command.SetAction(async (parse, cancel) =>
         {
-            var file = await DomainRules.FileOrIncludedAsync(parse, domain, FailureKind.NotDone, cancel);
-            if (LoadedRules.Parse(file, parse) is not { } rules) return ExitCodes.Failed;
-            if (LoadedRules.Only(rules, parse.GetValue(id)!, parse) is not { } only) return ExitCodes.Usage;
-            var rule = only.Rules[0].Definition;
+            var file = await DomainRules.FileOrIncludedAsync(parse, FailureKind.NotDone, cancel);
+            var rule = LoadedRules.Only(LoadedRules.Parse(file), parse.GetValue(id)!).Rules[0].Definition;
             if (parse.GetValue(json))
             {
                 var properties = RuleChanges.Properties(rule).Where(one => one.Value.Length > 0).Prepend(("id", rule.Id));
                 Output.PrintJson(parse, properties.ToDictionary(one => one.Item1, one => one.Item2));
-                return ExitCodes.Ok;
+                return;
             }
 
             var lines = RuleFileEdit.ItemsOf("rules", file, new ConfigErrors(), rule.Id) ?? RuleFileWriter.Items([rule]);
             await parse.InvocationConfiguration.Output.WriteLineAsync("rules:");
             foreach (var line in lines.TrimEnd().Split('\n'))
                 await parse.InvocationConfiguration.Output.WriteLineAsync(Output.Printable(line));
-            return ExitCodes.Ok;
         });
         return command.WithExamples("massif rules show ssh-bruteforce > my-rule.yaml");
     }

@@ -12,7 +12,7 @@ internal static class UpgradeCommand
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        var (domain, yes) = (OperatorAccess.DomainOption(), Help.YesOption());
+        var yes = Help.YesOption();
         var dryRun = new Option<bool>("--dry-run") { Description = "Show the changes without applying them." };
         var command = new Command(
             "upgrade",
@@ -20,7 +20,7 @@ internal static class UpgradeCommand
             "command shows the changes, asks for confirmation, and signs them. Rules that you have edited, added, or removed stay as " +
             "they are.")
         {
-            yes, dryRun, domain,
+            yes, dryRun,
         };
         command.Bind(async (parse, session, cancel) =>
         {

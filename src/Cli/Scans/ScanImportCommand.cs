@@ -105,7 +105,7 @@ internal sealed class ScanImportCommand
         ScanOutcomes? outcomes = null;
         if (!isDryRun || parse.GetResult(_domain) is { Implicit: false })
         {
-            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             using var cores = session.Connect();
             if (report?.Scans[0].From is { } zone
                 && ScanImport.CheckZone(zone, await AssetOperations.ReadAsync(cores, session.Home, cancel)) is { } unknown)

@@ -94,8 +94,6 @@ internal static class SearchCommand
             {
                 HintsIfEmpty = TypedQuery.Parse(parse.GetValue(where), Advice).HintsIfEmpty,
             },
-            parse.GetValue(domain)!,
-            parse.GetValue(timeout),
             cancel));
         return command.WithExamples(
             "massif search \"source.ip == 10.0.0.5 and event.action == login\" --since 7d",

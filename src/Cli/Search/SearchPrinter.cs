@@ -35,16 +35,9 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
     /// <summary>Runs the command.</summary>
     public static async Task<int> RunAsync(
-        ParseResult parse,
-        SearchRequest request,
-        int? limit,
-        SearchForm form,
-        string directory,
-        int? timeout,
-        CancellationToken cancel)
+        ParseResult parse, SearchRequest request, int? limit, SearchForm form, CancellationToken cancel)
     {
-        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return ExitCodes.Usage;
-        using var client = new VotingClient(options.Within(timeout));
+        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
         return await new SearchPrinter(parse, client, request, limit, form).RunAsync(cancel);
     }
 

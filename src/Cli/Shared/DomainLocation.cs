@@ -23,6 +23,9 @@ internal static class DomainLocation
         DefaultValueFactory = result => FromOption(result) ?? FromEnvironment ?? ".",
     };
 
+    /// <summary>Returns the directory for a command that has the option.</summary>
+    public static string Of(ParseResult parse) => FromOption(parse.CommandResult) ?? FromEnvironment ?? ".";
+
     /// <summary>Returns whether the user chose a directory, with the option or the variable.</summary>
     public static bool IsChosen(ParseResult parse) => (FromOption(parse.CommandResult) ?? FromEnvironment) is not null;
 

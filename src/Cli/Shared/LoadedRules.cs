@@ -42,12 +42,11 @@ internal sealed record LoadedRules(string File, RuleSet Rules)
         return Report.Errors(errors.Items, parse) is null ? rules : null;
     }
 
-    /// <summary>Reads rules that are in no file of the user. Null if there is a mistake, which is printed.</summary>
-    public static RuleSet? Parse(string text, ParseResult parse)
+    /// <summary>Reads rules that are in no file of the user.</summary>
+    public static RuleSet Parse(string text, FailureKind kind = FailureKind.NotDone)
     {
         var errors = new ConfigErrors();
-        var rules = RuleFile.Parse("rules", text, errors);
-        return Report.Errors(errors.Items, parse) is null ? rules : null;
+        return RuleFile.Parse("rules", text, errors) ?? throw Failure.Of(errors.Items, kind);
     }
 
     /// <summary>Returns some rules together with those whose alarms they count. Null if there is a mistake, which is printed.</summary>
@@ -64,16 +63,15 @@ internal sealed record LoadedRules(string File, RuleSet Rules)
         return null;
     }
 
-    /// <summary>Returns a set with only this rule. Null if there is none, which is printed.</summary>
-    public static RuleSet? Only(RuleSet rules, string id, ParseResult parse)
+    /// <summary>Returns a set with only this rule.</summary>
+    public static RuleSet Only(RuleSet rules, string id)
     {
         if (rules.Rules.FirstOrDefault(rule => rule.Definition.Id == id) is { } rule)
-            return RuleSet.TryCreate([rule.Definition], out var only, out _, isPartial: true) ? only : null;
+            return RuleSet.TryCreate([rule.Definition], out var only, out _, isPartial: true) ? only : throw Failure.Invalid();
         var words = id.Split('-');
         var near = rules.Rules.Select(one => one.Definition.Id).Where(one => one.Split('-').Intersect(words).Any()).Take(5).ToList();
         if (Spelling.Closest(id, rules.Rules.Select(one => one.Definition.Id)) is { } closest) near = [closest];
         var hint = near.Count > 0 ? $" Did you mean {string.Join(" or ", near)}?" : " See: massif rules ls";
-        parse.InvocationConfiguration.Error.WriteLine($"There is no rule \"{Output.Printable(id)}\".{hint}");
-        return null;
+        throw Failure.Invalid($"There is no rule \"{id}\".{hint}");
     }
 }

@@ -4,13 +4,13 @@ using Massif.Benchmarks;
 
 namespace Massif.Cli;
 
-/// <summary>One node of a demonstration or a benchmark, with its output in a file.</summary>
+/// <summary>One node in a separate process, with its output in a file.</summary>
 /// <param name="id">The node's id in the domain.</param>
 /// <param name="arguments">The command line after the program's name, such as <c>core -c FILE</c>.</param>
 /// <param name="logFile">File for the output of all runs of the process.</param>
 /// <param name="program">The beginning of the command line; null for this program itself.</param>
-internal sealed class NodeProcess(
-    string id, IReadOnlyList<string> arguments, string logFile, IReadOnlyList<string>? program = null) : ChildProcess(id), INodeProcess
+internal class NodeProcess(
+    string id, IReadOnlyList<string> arguments, string logFile, IReadOnlyList<string>? program = null) : ChildProcess(id)
 {
     /// <summary>Gets the file with the output.</summary>
     public string LogFile => logFile;

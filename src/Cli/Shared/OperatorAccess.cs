@@ -37,15 +37,10 @@ internal static class OperatorAccess
         },
     };
 
-    /// <summary>Returns the options of a client with the time limit of <c>--timeout</c>.</summary>
-    public static ClientOptions Within(this ClientOptions options, int? timeoutSeconds) => timeoutSeconds is { } seconds
-        ? options with { Timeout = TimeSpan.FromSeconds(seconds), LongestTimeout = TimeSpan.FromSeconds(seconds), SearchWaitsForAll = true }
-        : options;
-
     /// <summary>
     /// Reads the domain description, the CA and the operator's certificate. Prints all mistakes and returns false on failure.
     /// </summary>
-    public static bool TryOpen(string directory, ParseResult parse, [NotNullWhen(true)] out ClientOptions? options)
+    private static bool TryOpen(string directory, ParseResult parse, [NotNullWhen(true)] out ClientOptions? options)
     {
         options = null;
         var home = Path.Combine(directory, "clients", "operator");
@@ -89,15 +84,23 @@ internal static class OperatorAccess
         return true;
     }
 
-    /// <summary>Like <see cref="TryOpen"/>. With wardens it catches up first, so that retired keys do not count.</summary>
-    public static async Task<ClientOptions?> OpenAsync(ParseResult parse, string directory, CancellationToken cancel)
+    /// <summary>Connects to the cores of <c>--domain</c>, with the limit of <c>--timeout</c> if the command has that option.</summary>
+    /// <remarks>It catches up only with wardens, so that retired keys do not count.</remarks>
+    public static async Task<VotingClient> ConnectAsync(ParseResult parse, CancellationToken cancel)
     {
-        if (!TryOpen(directory, parse, out var options)) return null;
-        if (options.Follower?.Current is not { HasWardens: true } domain) return options;
-        using var session = new DomainSession(new CommandTerminal(parse), directory, options, domain);
-        await session.CatchUpAsync(cancel);
-        session.WarnIfOverdue();
-        return session.Client;
+        if (!TryOpen(DomainLocation.Of(parse), parse, out var options)) throw Failure.Invalid();
+        if (options.Follower?.Current is { HasWardens: true } domain)
+        {
+            using var session = new DomainSession(new CommandTerminal(parse), DomainLocation.Of(parse), options, domain);
+            await session.CatchUpAsync(cancel);
+            session.WarnIfOverdue();
+            options = session.Client;
+        }
+
+        var timeout = parse.CommandResult.Command.Options.OfType<Option<int?>>().FirstOrDefault(option => option.Name == "--timeout");
+        if (timeout is null || parse.GetValue(timeout) is not { } seconds) return new(options);
+        var limit = TimeSpan.FromSeconds(seconds);
+        return new(options with { Timeout = limit, LongestTimeout = limit, SearchWaitsForAll = true });
     }
 
     /// <summary>Explains why a request for data that belongs to no single channel has no result.</summary>
@@ -117,9 +120,9 @@ internal static class OperatorAccess
         return session;
     }
 
-    /// <summary>The same, for a directory that is an argument of the command.</summary>
-    public static Task<DomainSession> OpenSessionAsync(ParseResult parse, string path, CancellationToken cancel) =>
-        OpenSessionAsync(parse, path, FailureKind.Invalid, cancel);
+    /// <summary>The same, for <c>--domain</c>.</summary>
+    public static Task<DomainSession> OpenSessionAsync(ParseResult parse, CancellationToken cancel) =>
+        OpenSessionAsync(parse, DomainLocation.Of(parse), FailureKind.Invalid, cancel);
 
     /// <summary>Opens a directory without asking the cores. Returns null after printing errors.</summary>
     public static DomainSession? OpenSession(ParseResult parse, string path)

@@ -9,11 +9,10 @@ internal static class SessionCommand
     /// <summary>Sets an action that runs with the opened domain. Adds <c>--domain</c> unless the command has it.</summary>
     public static Command Bind(this Command command, Func<ParseResult, DomainSession, CancellationToken, Task<int>> run)
     {
-        var domain = command.Options.OfType<Option<string>>().FirstOrDefault(option => option.Name == DomainLocation.OptionName);
-        if (domain is null) command.Add(domain = OperatorAccess.DomainOption());
+        if (command.Options.All(option => option.Name != DomainLocation.OptionName)) command.Add(OperatorAccess.DomainOption());
         command.SetAction(async (parse, cancel) =>
         {
-            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             return await run(parse, session, cancel);
         });
         return command;

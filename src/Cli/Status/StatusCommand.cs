@@ -28,15 +28,13 @@ internal static class StatusCommand
         {
             domain, timeout, json,
         };
-        command.SetAction((parse, cancel) => RunAsync(
-            parse, parse.GetValue(domain)!, parse.GetValue(timeout), parse.GetValue(json), cancel));
+        command.SetAction((parse, cancel) => RunAsync(parse, parse.GetValue(json), cancel));
         return command.WithExamples("massif status --domain /etc/massif", "massif status --json | jq .agreed");
     }
 
-    private static async Task<int> RunAsync(ParseResult parse, string directory, int? timeout, bool json, CancellationToken cancel)
+    private static async Task<int> RunAsync(ParseResult parse, bool json, CancellationToken cancel)
     {
-        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return ExitCodes.Usage;
-        using var client = new VotingClient(options.Within(timeout));
+        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
         var status = await client.GetFullStatusAsync(cancel);
         if (json) await parse.InvocationConfiguration.Output.WriteLineAsync(status.ToJson());
         else Print(parse, status);

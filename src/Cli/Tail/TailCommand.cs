@@ -67,7 +67,6 @@ internal static class TailCommand
                 From = PlaceOf(parse.GetValue(from)!)!,
                 Where = TypedCondition.Of(parse.GetValue(where), Advice, parse),
             },
-            parse.GetValue(domain)!,
             parse.GetValue(json),
             parse.GetValue(count),
             cancel));
@@ -84,11 +83,9 @@ internal static class TailCommand
         return TypedTime.Parse(text, DateTimeOffset.UtcNow) is { } time ? $"{time.UtcDateTime:yyyy-MM-ddTHH:mm:ss}Z" : null;
     }
 
-    private static async Task<int> RunAsync(
-        ParseResult parse, TailRequest request, string directory, bool json, long? count, CancellationToken cancel)
+    private static async Task RunAsync(ParseResult parse, TailRequest request, bool json, long? count, CancellationToken cancel)
     {
-        if (await OperatorAccess.OpenAsync(parse, directory, cancel) is not { } options) return ExitCodes.Usage;
-        using var client = new VotingClient(options);
+        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
         var (output, error) = (PipeOutput.Of(parse), parse.InvocationConfiguration.Error);
         var tail = client.OpenTail(request);
         long printed = 0;
@@ -119,7 +116,5 @@ internal static class TailCommand
             await error.WriteLineAsync(
                 $"continue with: massif tail {(request.Kind == TailKind.Alarms ? "alarms " : "")}--from {next}{filter}");
         }
-
-        return ExitCodes.Ok;
     }
 }

@@ -60,7 +60,7 @@ internal sealed class BrokerOptions
             if (parse.GetValue(_keys) is not null && parse.GetValue(_table) is null && !asksCores)
                 errors.Add(_keys.Name, 0, "", "requires --table or --domain");
             if (Report.Errors(errors.Items, parse) is not null || login is null) return ExitCodes.Usage;
-            using var session = asksCores ? await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(_domain)!, cancel) : null;
+            using var session = asksCores ? await OperatorAccess.OpenSessionAsync(parse, cancel) : null;
             try
             {
                 if (session is not null) file = new(session.Domain.Name, await TopicOperations.ReadAsync(session, cancel));

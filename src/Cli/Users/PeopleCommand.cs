@@ -41,7 +41,7 @@ internal static class PeopleCommand
 
     private static Command Set()
     {
-        var (domain, name) = (OperatorAccess.DomainOption(), Name());
+        var name = Name();
         var role = new Argument<string>("ROLE")
         {
             Description = "A viewer has read access; an analyst also manages alarms and rules; an operator also manages outputs; an " +
@@ -53,7 +53,7 @@ internal static class PeopleCommand
             Description = "Limit the user to this channel. Repeatable. Users limited to channels are read-only.",
             HelpName = "NAME",
         };
-        var command = new Command("set", "Assign or change a user's role.") { name, role, channels, domain };
+        var command = new Command("set", "Assign or change a user's role.") { name, role, channels };
         command.Bind((parse, session, cancel) => UserOperations.ChangeAsync(session, present =>
         {
             var person = new Person(parse.GetValue(name)!, Enum.Parse<PersonRole>(parse.GetValue(role)!, ignoreCase: true))
@@ -68,8 +68,8 @@ internal static class PeopleCommand
 
     private static Command Remove()
     {
-        var (domain, name) = (OperatorAccess.DomainOption(), Name());
-        var command = new Command("rm", "Remove a user's role, which revokes all access.") { name, domain };
+        var name = Name();
+        var command = new Command("rm", "Remove a user's role, which revokes all access.") { name };
         command.Bind((parse, session, cancel) => UserOperations.ChangeAsync(session, present =>
         {
             var id = parse.GetValue(name)!;

@@ -37,11 +37,7 @@ internal static class PreviewCommand
             var (node, errors) = NodeOptions.Load(path, EdgeOptions.Read);
             if (Report.Errors(errors, parse) is { } code) return code;
             if (node!.Edge is not EdgeOptions edge || (edge.Pipeline.Count == 0 && edge.Probes.Count == 0))
-            {
-                parse.InvocationConfiguration.Error.WriteLine($"{path}: edge.pipeline: has no steps, and edge.probes is empty");
-                return ExitCodes.Usage;
-            }
-
+                throw Failure.Invalid($"{path}: edge.pipeline: has no steps, and edge.probes is empty");
             if (Report.Errors(GeoIpFile.LoadAll(edge.GeoIpFiles, path), parse) is { } unusable) return unusable;
             using var input = Console.OpenStandardInput();
             var output = new PreviewOutput(parse, parse.GetValue(json), parse.GetValue(totals));

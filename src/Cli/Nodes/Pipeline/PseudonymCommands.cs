@@ -19,11 +19,7 @@ internal static class PseudonymCommands
         {
             file,
         };
-        command.SetAction(parse =>
-        {
-            Pseudonyms.CreateKey(parse.GetValue(file)!);
-            return ExitCodes.Ok;
-        });
+        command.SetAction(parse => Pseudonyms.CreateKey(parse.GetValue(file)!));
         return command.WithExamples("massif edge new-key pseudonyms.key");
     }
 
@@ -53,12 +49,7 @@ internal static class PseudonymCommands
         command.SetAction(parse =>
         {
             var error = parse.InvocationConfiguration.Error;
-            if (!Pseudonyms.TryLoad(parse.GetValue(key)!, out var pseudonyms, out var mistake))
-            {
-                error.WriteLine(mistake);
-                return ExitCodes.Usage;
-            }
-
+            if (!Pseudonyms.TryLoad(parse.GetValue(key)!, out var pseudonyms, out var invalid)) throw Failure.Invalid(invalid);
             var code = ExitCodes.Ok;
             foreach (var one in parse.GetValue(values)!)
             {

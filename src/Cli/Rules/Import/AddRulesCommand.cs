@@ -44,7 +44,7 @@ internal static class AddRulesCommand
             }
 
             errors.ThrowIfAny();
-            using var session = await OperatorAccess.OpenSessionAsync(parse, parse.GetValue(domain)!, cancel);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             var present = await RuleOperations.ReadAsync(session, cancel);
             var next = RuleFileEdit.Replace(present, ids.Contains, added, errors);
             errors.ThrowIfAny(FailureKind.NotDone);

@@ -65,7 +65,7 @@ internal static class SigmaCommand
         pipelines = [.. pipelines.OrderBy(pipeline => pipeline.Priority), SigmaPipeline.Standard];
         var rules = new SigmaTranslator(CatalogOf(parsers!), pipelines).Translate(read.SelectMany(one => one.Files))
             .Concat(read.SelectMany(one => one.Broken)).ToList();
-        return await TranslationResult.UseAsync(parse, domain, Prefix, rules, cancel);
+        return await TranslationResult.UseAsync(parse, Prefix, rules, cancel);
     }
 
     private static RuleFiles Read(string directory, ConfigErrors errors)

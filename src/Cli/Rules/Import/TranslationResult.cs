@@ -26,60 +26,56 @@ internal static class TranslationResult
 
     /// <summary>Reports what became of the rules, and writes them or brings them into the domain. Returns the exit code.</summary>
     /// <param name="parse">The command line.</param>
-    /// <param name="domain">The option for the domain.</param>
     /// <param name="prefix">How the ids of all rules from this language begin.</param>
     /// <param name="rules">The rules.</param>
     /// <param name="cancel">Ends the command.</param>
     public static async Task<int> UseAsync(
-        ParseResult parse, Option<string> domain, string prefix, IReadOnlyList<TranslatedRule> rules, CancellationToken cancel)
+        ParseResult parse, string prefix, IReadOnlyList<TranslatedRule> rules, CancellationToken cancel)
     {
         if (!parse.GetValue(Json)) TranslationReport.Print(parse, rules, parse.GetValue(All));
         var result = await Report.StepAsync(
-            parse, () => UseAsync(parse, domain, prefix, [.. rules.SelectMany(rule => rule.Definitions)], cancel));
+            parse, () => UseAsync(parse, prefix, [.. rules.SelectMany(rule => rule.Definitions)], cancel));
         if (parse.GetValue(Json)) TranslationReport.PrintJson(parse, rules, parse.GetValue(All));
         return result;
     }
 
-    private static async Task<int> UseAsync(
-        ParseResult parse, Option<string> domain, string prefix, IReadOnlyList<RuleDefinition> active, CancellationToken cancel)
+    private static async Task UseAsync(
+        ParseResult parse, string prefix, IReadOnlyList<RuleDefinition> active, CancellationToken cancel)
     {
         var error = parse.InvocationConfiguration.Error;
-        var (file, home, rules) = (parse.GetValue(Out), parse.GetValue(domain)!, new AddedRules(prefix, active));
-        if (file is null && WhyCheckedOnly(parse, domain) is { } reason)
+        var (file, rules) = (parse.GetValue(Out), new AddedRules(prefix, active));
+        if (file is null && WhyCheckedOnly(parse) is { } reason)
         {
             await error.WriteLineAsync($"Checked only: {reason}");
-            return ExitCodes.Ok;
+            return;
         }
 
         if (active.Count == 0)
         {
             // A wrong directory must not remove the rules that are there.
-            await error.WriteLineAsync($"No rule is active, so nothing was changed. To remove earlier ones: massif rules rm '{prefix}*'");
-            return ExitCodes.Failed;
+            throw Failure.NotDone($"No rule is active, so nothing was changed. To remove earlier ones: massif rules rm '{prefix}*'");
         }
 
         if (file is null)
         {
-            using var session = await OperatorAccess.OpenSessionAsync(parse, home, cancel);
+            using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             await rules.ApplyAsync(session, parse.GetValue(Yes), cancel);
-            return ExitCodes.Ok;
+            return;
         }
 
         try
         {
             rules.Write(file);
-            return ExitCodes.Ok;
         }
         catch (Exception wrong) when (wrong is IOException or UnauthorizedAccessException)
         {
-            await error.WriteLineAsync($"{file} cannot be written: {wrong.Message}");
-            return ExitCodes.Failed;
+            throw Failure.NotDone($"{file} cannot be written: {wrong.Message}");
         }
     }
 
-    private static string? WhyCheckedOnly(ParseResult parse, Option<string> domain)
+    private static string? WhyCheckedOnly(ParseResult parse)
     {
-        if (!DomainLocation.IsChosen(parse) && !File.Exists(Path.Combine(parse.GetValue(domain)!, "domain.yaml")))
+        if (!DomainRules.HasDomain(parse))
             return "no domain here. Specify one with --domain, or write the rules to a file with --out.";
         return parse.GetValue(Json) && !parse.GetValue(Yes) ? "add --yes to change the domain." : null;
     }
