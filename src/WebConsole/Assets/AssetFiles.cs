@@ -13,10 +13,10 @@ internal static class AssetFiles
 {
     private static readonly Assembly Own = typeof(AssetFiles).Assembly;
 
-    // The style sheets of pages and parts are one file for the browser, the common ones first.
+    // The style sheets are one file for the browser: the common ones, then those of pages, then those of the parts that pages use.
     private static readonly FrozenDictionary<string, AssetFile> Files = Own.GetManifestResourceNames()
         .GroupBy(name => name.EndsWith(".css", StringComparison.Ordinal) && name != "fluent.css" ? "console.css" : name)
-        .ToFrozenDictionary(files => files.Key, files => Join(files.Key, [.. files.Order(StringComparer.Ordinal)]), StringComparer.Ordinal);
+        .ToFrozenDictionary(files => files.Key, files => Join(files.Key, [.. files.OrderBy(PositionOf, StringComparer.Ordinal)]));
 
     /// <summary>Returns the address of a file, with its digest, so that a browser can keep it until it changes.</summary>
     public static string AddressOf(string name) => $"/assets/{name}?{Files[name].Digest}";
@@ -32,6 +32,10 @@ internal static class AssetFiles
             "/_content/Microsoft.FluentUI.AspNetCore.Components/Components/DataGrid/FluentDataGrid.razor.js",
             (HttpContext context) => Send("fluent-grid.js", context));
     }
+
+    private static string PositionOf(string path) =>
+        (path.StartsWith("Assets", StringComparison.Ordinal) ? 0 : path.Contains("Pages", StringComparison.Ordinal) ? 1 : 2)
+        + Path.GetFileName(path);
 
     private static IResult Send(string name, HttpContext context)
     {

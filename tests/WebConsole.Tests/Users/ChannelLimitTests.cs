@@ -131,7 +131,8 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
         while (!File.Exists(Path.Combine(root, "Massif.sln"))) root = Path.GetDirectoryName(root)!;
         var folder = Path.Combine(root, "src", "WebConsole");
         var files = Directory.EnumerateFiles(folder, "*.razor", SearchOption.AllDirectories)
-            .Concat(Directory.EnumerateFiles(Path.Combine(folder, "Pages"), "*.cs", SearchOption.AllDirectories))
+            .Concat(Directory.EnumerateDirectories(folder, "Pages", SearchOption.AllDirectories)
+                .SelectMany(pages => Directory.EnumerateFiles(pages, "*.cs")))
             .Where(file => !Path.GetFileName(file).StartsWith("LiveStream", StringComparison.Ordinal)) // Asks with a limit.
             .ToList();
         Assert.True(files.Count > 30);
