@@ -12,7 +12,7 @@ internal static class ReplicatedAlarms
         return new(
             null, [cases], [new AlarmsHandler(cases)],
             [
-                new("alarm triage state, as JSON and as objects, with a copy of it", 4L * AlarmCases.BytesMax),
+                new("alarm triage state, with a copy of it", 4L * AlarmCases.BytesMax), // As JSON and as objects.
                 new("stored alarms, with their copies in snapshots and checkpoints", 3 * (AlarmStore.BytesDefault + AlarmBytes)),
             ]);
     }
