@@ -81,7 +81,7 @@ public sealed class HostileColumnTests
     }
 
     /// <summary>Changes one to three bytes, more often near the start. It has its own generator, so that the digest stays valid.</summary>
-    private static IEnumerable<byte[]> Damage(byte[] encoded, int count)
+    internal static IEnumerable<byte[]> Damage(byte[] encoded, int count)
     {
         var state = 1UL;
         int Next(int limit) => (int)((state = (state * 6364136223846793005) + 1442695040888963407) >> 33) % limit;

@@ -45,6 +45,24 @@ internal static class ColumnFormat
 
     public static int U16(ReadOnlySpan<byte> bytes, int at) => BinaryPrimitives.ReadUInt16LittleEndian(bytes[at..]);
 
+    /// <summary>Finds the stored bytes of a section. False if they are missing, or too long for batches of the given length.</summary>
+    public static bool TryFind(
+        ReadOnlySpan<byte> encoded, ColumnSection section, int batchBytes, out ReadOnlySpan<byte> bytes, out int plainLength)
+    {
+        var (at, length, stored) = ((long)HeadBytes, 0L, 0L);
+        for (var i = 0; i <= (int)section; i++)
+        {
+            at += stored;
+            length = BinaryPrimitives.ReadUInt32LittleEndian(encoded[(SectionsAt + (8 * i))..]);
+            stored = BinaryPrimitives.ReadUInt32LittleEndian(encoded[(SectionsAt + (8 * i) + 4)..]);
+        }
+
+        var isFound = stored <= length && length <= (long)SectionFactorMax * batchBytes && at + stored <= encoded.Length;
+        bytes = isFound ? encoded.Slice((int)at, (int)stored) : default;
+        plainLength = (int)length;
+        return isFound;
+    }
+
     public static ulong MaskOf(ReadOnlySpan<byte> header) => BinaryPrimitives.ReadUInt64LittleEndian(header[EventFormat.MaskAt..]);
 
     /// <summary>Returns whether events with this header fit the 16-bit offsets of the encoding.</summary>

@@ -75,19 +75,10 @@ public sealed class ColumnShapes
     /// <summary>Decompresses a section. False if it is damaged, or too long for batches of the given length.</summary>
     internal static bool TryRead(ReadOnlySpan<byte> encoded, ColumnSection section, int batchBytes, PaddedBuffer destination)
     {
-        var (at, length, stored) = ((long)ColumnFormat.HeadBytes, 0L, 0L);
-        for (var i = 0; i <= (int)section; i++)
-        {
-            at += stored;
-            length = BinaryPrimitives.ReadUInt32LittleEndian(encoded[(ColumnFormat.SectionsAt + (8 * i))..]);
-            stored = BinaryPrimitives.ReadUInt32LittleEndian(encoded[(ColumnFormat.SectionsAt + (8 * i) + 4)..]);
-        }
-
-        if (stored > length || length > (long)ColumnFormat.SectionFactorMax * batchBytes || at + stored > encoded.Length) return false;
+        if (!ColumnFormat.TryFind(encoded, section, batchBytes, out var source, out var length)) return false;
         destination.Length = 0;
-        var source = encoded.Slice((int)at, (int)stored);
-        var plain = destination.Append((int)length);
-        if (stored == length) return source.TryCopyTo(plain);
+        var plain = destination.Append(length);
+        if (source.Length == length) return source.TryCopyTo(plain);
         try
         {
             return (_decompressor ??= new()).TryUnwrap(source, plain, out var written) && written == length;

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using K4os.Compression.LZ4;
 using Massif.Events.Columns;
+using Massif.Events.Zstandard;
 
 namespace Massif.Events;
 
@@ -14,6 +15,9 @@ namespace Massif.Events;
 /// <param name="UnpackedLength">Length of the unpacked batch in bytes, as claimed by its edge.</param>
 public readonly record struct PackedBatch(ReadOnlyMemory<byte> Bytes, int UnpackedLength)
 {
+    [ThreadStatic]
+    private static FrameCheck? _frames;
+
     /// <summary>Packs a batch and returns the packed length, which is never above the length of the batch.</summary>
     /// <param name="batch">The batch in its binary form.</param>
     /// <param name="destination">At least as long as the batch.</param>
@@ -29,6 +33,19 @@ public readonly record struct PackedBatch(ReadOnlyMemory<byte> Bytes, int Unpack
     /// <summary>Returns whether packed bytes claim the columnar encoding.</summary>
     public static bool IsColumnar(ReadOnlySpan<byte> packed, int unpackedLength) =>
         packed.Length < unpackedLength && packed.Length >= ColumnFormat.HeadBytes && packed[0] == ColumnFormat.Marker;
+
+    /// <summary>Returns whether packed bytes have a zstd frame that is not certain to decode alike in every version of zstd.</summary>
+    internal static bool HasInvalidFrame(ReadOnlySpan<byte> packed, int unpackedLength)
+    {
+        if (!IsColumnar(packed, unpackedLength) || unpackedLength > BatchBuilder.BytesMax) return false;
+        for (var section = ColumnSection.Shapes; section <= ColumnSection.Numbers; section++)
+        {
+            if (!ColumnFormat.TryFind(packed, section, unpackedLength, out var frame, out var length)) return true;
+            if (frame.Length < length && !(_frames ??= new()).IsValid(frame, length)) return true;
+        }
+
+        return false;
+    }
 
     /// <summary>
     /// Gets the number of events as the batch claims it, at most <see cref="BatchBuilder.EventsMax"/>; 0 if it has no head.

@@ -90,7 +90,8 @@ public sealed class CoreReadModel(
         await AskAsync(host => host.LocateBatch(edge, incarnation, seq), cancel) is var (stream, stored)
         && stored.Read() is { } batch && BatchHeader.TryRead(batch.Header.Span, out var header)
             ? new(stream, seq, new(
-                BatchFormats.At(domain.FeatureLevel).Readable(batch.Payload, header.UnpackedLength), header.UnpackedLength))
+                BatchFormats.At(domain.FeatureLevel).Readable(batch.Payload, header.UnpackedLength),
+                BatchFormats.At(domain.FeatureLevel).Rejects(batch.Payload.Span, header.UnpackedLength) ? 0 : header.UnpackedLength))
             : null;
 
     /// <inheritdoc />

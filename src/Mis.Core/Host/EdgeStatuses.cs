@@ -18,6 +18,7 @@ internal sealed class EdgeStatuses(DomainDescription domain)
     {
         payload = BatchFormats.At(domain.FeatureLevel).Readable(payload, header.UnpackedLength);
         if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
+        if (BatchFormats.At(domain.FeatureLevel).Rejects(payload.Span, header.UnpackedLength)) return;
         if (!BatchReader.TryOpen(_unpacker.Unpack(payload.Span, header.UnpackedLength), out var events, out _)) return;
         var edge = header.Instance.Stream.Source;
         foreach (var one in events)

@@ -24,6 +24,8 @@ public sealed class Applications
     private ArrayBufferWriter<byte> _state = new(); // Of the application that is being restored.
     private (IApplicationState Application, byte Version)? _restoring;
 
+    internal IReadOnlyList<IApplicationState> All => _states;
+
     /// <summary>Returns the highest seq that was applied of an incarnation; 0 if none.</summary>
     public ulong Applied(StreamIncarnation incarnation) => _applied.GetValueOrDefault(incarnation);
 
@@ -96,8 +98,15 @@ public sealed class Applications
     /// <summary>Gets when an ordered application wants a cut although nothing arrives, in agreed time; null for never.</summary>
     internal long? OrderedDeadline => _ordered.Min(application => application.Deadline);
 
-    internal void Order(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    internal void Order(BatchHeader header, ReadOnlyMemory<byte> payload)
     {
+        foreach (var application in _ordered)
+        {
+            if (!application.Rejects(header, payload.Span)) continue;
+            header = header with { PayloadLength = 1, UnpackedLength = 1 };
+            payload = new byte[1];
+        }
+
         foreach (var application in _ordered) application.Apply(header, payload);
     }
 

@@ -76,6 +76,9 @@ public interface IOrderedApplication : IApplicationState
     {
     }
 
+    /// <summary>Returns whether nobody may decode a batch. All applications then get one zero byte in place of its payload.</summary>
+    bool Rejects(in BatchHeader header, ReadOnlySpan<byte> payload) => false;
+
     /// <summary>Takes the next batch of the order: none is skipped, none comes twice.</summary>
     /// <param name="header">What is agreed beside the payload.</param>
     /// <param name="payload">The agreed payload; the source may be Byzantine.</param>

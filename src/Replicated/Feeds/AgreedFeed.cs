@@ -99,6 +99,11 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
     }
 
     /// <inheritdoc />
+    /// <remarks>The entry then has the length 1, which makes the stored payload unreadable for archives and gateways too.</remarks>
+    public bool Rejects(in BatchHeader header, ReadOnlySpan<byte> payload) =>
+        BatchFormats.At(FeatureLevel).Rejects(payload, header.UnpackedLength);
+
+    /// <inheritdoc />
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
         var (source, seq) = (header.Instance.Incarnation, header.Instance.Seq);
