@@ -90,9 +90,9 @@ public sealed class DecisionTests : IDisposable
     {
         var signed = Sign("rules: []", DecisionKind.Rules);
         var later = DomainEdit.Next(_domain, _domain.Nodes);
-        Assert.Equal("it was signed for epoch 1, and the domain is in epoch 2", signed.Refusal(later));
+        Assert.Equal(RejectionCodes.WrongEpoch, signed.Verify(later)?.Code);
         using var other = new MadeDomain();
-        Assert.Equal("the signature is not that of \"operator\"", signed.Refusal(DomainDescription.Load(other.At("domain.yaml")).Domain!));
+        Assert.Equal(RejectionCodes.Unauthenticated, signed.Verify(DomainDescription.Load(other.At("domain.yaml")).Domain!)?.Code);
     }
 
     [Fact]

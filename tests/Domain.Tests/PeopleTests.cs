@@ -30,11 +30,10 @@ public sealed class PeopleTests : IDisposable
     [Fact]
     public void A_console_decides_nothing_without_a_person_and_members_never()
     {
-        Assert.Null(Refusal("console1/alice", DecisionKind.Rules));
-        Assert.Null(Refusal("console1/alice@example.org", DecisionKind.People));
-        Assert.Equal("\"console1\" is a console, which can sign only on behalf of a user", Refusal("console1", DecisionKind.Rules));
-        Assert.Equal(
-            "\"console1/alice\" has the role console, which does not permit this", Refusal("console1/alice", DecisionKind.Domain));
+        Assert.Null(CodeOf("console1/alice", DecisionKind.Rules));
+        Assert.Null(CodeOf("console1/alice@example.org", DecisionKind.People));
+        Assert.Equal(RejectionCodes.Forbidden, CodeOf("console1", DecisionKind.Rules));
+        Assert.Equal(RejectionCodes.Forbidden, CodeOf("console1/alice", DecisionKind.Domain));
     }
 
     [Fact]
@@ -42,9 +41,8 @@ public sealed class PeopleTests : IDisposable
     {
         Assert.True(OperatorKeys.TryReadSignatureKey(File.ReadAllText(_made.At("clients", "operator", "key.pem")), out var key));
         using var owned = key;
-        Assert.Equal("\"operator\" is not a console", Refusal("operator/alice", DecisionKind.Rules, _domain, key));
-        Assert.Equal(
-            "the signature is not that of \"console1/alice\"", Refusal("console1/alice", DecisionKind.Rules, _domain, key));
+        Assert.Equal(RejectionCodes.Forbidden, CodeOf("operator/alice", DecisionKind.Rules, _domain, key));
+        Assert.Equal(RejectionCodes.Unauthenticated, CodeOf("console1/alice", DecisionKind.Rules, _domain, key));
     }
 
     [Fact]
@@ -57,7 +55,7 @@ public sealed class PeopleTests : IDisposable
         Assert.Equal(new PeerIdentity("console", "console1", null), who);
 
         var after = DomainEdit.Next(_domain, [.. _domain.Operators.Where(one => one.Id != "console1")]);
-        Assert.Equal("\"console1\" is not an operator of this domain", Refusal("console1/alice", DecisionKind.Rules, after));
+        Assert.Equal(RejectionCodes.Unauthenticated, CodeOf("console1/alice", DecisionKind.Rules, after));
         Assert.Equal(LinkRefusal.UnknownNode, new DomainTrust(after, authority.Certificate).Check(certificate, isServer: false, out _));
     }
 
@@ -69,11 +67,11 @@ public sealed class PeopleTests : IDisposable
             "acme", File.ReadAllText(_made.At("ca.pem")), File.ReadAllText(_made.At("ca.key")));
         using var certificate = authority.Issue(bob.CertificateKey, bob.CertificateRole, bob.Id, DateTimeOffset.UtcNow);
         var domain = DomainEdit.Next(_before, [.. _before.Operators, bob.Operator]);
-        Assert.Null(Refusal("bob", DecisionKind.Rules, domain, bob.Keys.Signature));
+        Assert.Null(CodeOf("bob", DecisionKind.Rules, domain, bob.Keys.Signature));
         Assert.Null(new DomainTrust(domain, authority.Certificate).Check(certificate, isServer: false, out var who));
         Assert.Equal(new PeerIdentity("operator", "bob", null), who);
 
-        Assert.Equal("\"bob\" is not an operator of this domain", Refusal("bob", DecisionKind.Rules, _before, bob.Keys.Signature));
+        Assert.Equal(RejectionCodes.Unauthenticated, CodeOf("bob", DecisionKind.Rules, _before, bob.Keys.Signature));
         Assert.Equal(LinkRefusal.UnknownNode, new DomainTrust(_before, authority.Certificate).Check(certificate, isServer: false, out _));
     }
 
@@ -125,12 +123,12 @@ public sealed class PeopleTests : IDisposable
         Assert.Contains(message, Assert.Single(errors.Items).ToString(), StringComparison.Ordinal);
     }
 
-    private string? Refusal(string who, string kind) => Refusal(who, kind, _domain);
+    private string? CodeOf(string who, string kind) => CodeOf(who, kind, _domain);
 
-    private string? Refusal(string who, string kind, DomainDescription domain, Key? key = null)
+    private string? CodeOf(string who, string kind, DomainDescription domain, Key? key = null)
     {
         var signed = SignedText.Sign(domain, kind, who, key ?? _console.Keys.Signature, DateTimeOffset.UnixEpoch, "people: []");
         Assert.True(SignedText.TryParse(signed.ToBytes(), out var read));
-        return read.Refusal(domain);
+        return read.Verify(domain)?.Code;
     }
 }
