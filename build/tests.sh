@@ -48,7 +48,7 @@ count() { # log name
 
 # Runs projects in a number of lanes. Each lane takes the next project that no other has claimed.
 run_phase() { # phase, lanes, filter expression, projects...
-  local phase=$1 lanes=$2 expression=$3 project lane running=(); shift 3
+  local phase=$1 lanes=$2 expression=$3 project lane; shift 3
   (( $# )) || return 0
   for (( lane = 0; lane < lanes; lane++ )); do
     (
@@ -62,9 +62,8 @@ run_phase() { # phase, lanes, filter expression, projects...
         fi
       done
     ) &
-    running+=($!)
   done
-  wait "${running[@]}"
+  wait # Also for publishing, whose processes are no leftovers.
   for project; do
     rmdir "$results/$project.$phase.claimed"
     count "$project.$phase"
@@ -151,9 +150,12 @@ run_tier() { # tier, filter
       export MASSIF_TEST_PACKAGES="$root/.build/the packages"
       packs=1
     fi
-    publish_program "$packs" || { failed=$((failed + 1)); return; }
+    { publish_program "$packs" || touch "$results/unpublished"; } &
+    [[ $tier == System ]] || wait # Much of publishing uses one processor, and so do the few CPU-bound system tests.
   fi
   run_phase cpu "$lanes" "$expression" ${cpu[@]+"${cpu[@]}"}
+  wait
+  [[ ! -e $results/unpublished ]] || { failed=$((failed + 1)); return; }
   [[ $tier == System ]] || expression+='&Load!=Cpu'
   [[ $tier != Fast ]] || lanes=3 # These tests wait for much of their time.
   run_phase timed "$lanes" "$expression" ${timed[@]+"${timed[@]}"}

@@ -56,6 +56,7 @@ internal sealed class FakeCheckout : IDisposable
         ["PATH"] = $"{_fake["bin"]}:/usr/local/bin:/usr/bin:/bin",
         ["HOME"] = _fake.Path,
         ["DOTNET_ROOT"] = "",
+        ["MASSIF_TEST_PACKAGES"] = "",
     };
 
     public int Builds => Calls.Count(call => call.StartsWith("build", StringComparison.Ordinal));

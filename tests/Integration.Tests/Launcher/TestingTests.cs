@@ -89,6 +89,21 @@ public sealed class TestingTests : IDisposable
         Assert.Matches("A.Tests.dll.*&Load!=Cpu ", runs[2]);
     }
 
+    [ToolFact("rpmbuild")]
+    public async Task The_packages_are_made_from_the_one_published_program_before_the_tests_that_need_them()
+    {
+        _checkout.AddTests("Integration.Tests", passed: 1, failed: 0, tiers: "Tier.System)");
+        _checkout.AddTests("Ledger.Tests", passed: 2, failed: 0, tiers: "Tier.System)");
+        Scripts.Write(_checkout["packaging/publish"], "#!/bin/sh\nmkdir \"$1\"\n");
+        Scripts.Write(_checkout["packaging/build"], "#!/bin/sh\ntest -d \"$PUBLISHED\" && echo packed >>\"$FAKE/calls\"\n");
+        Assert.Equal("3 passed, 0 failed", (await _checkout.RunAsync("test", "--system")).LastLine);
+        Assert.Contains("packed", _checkout.Calls);
+        Assert.Contains("Integration.Tests.dll", _checkout.Calls[^1], StringComparison.Ordinal);
+
+        Scripts.Write(_checkout["packaging/publish"], "#!/bin/sh\nexit 1\n");
+        Assert.Equal("2 passed, 1 failed", (await _checkout.RunAsync("test", "--system")).LastLine);
+    }
+
     [Fact]
     public async Task An_unknown_option_is_an_error_and_builds_nothing()
     {
