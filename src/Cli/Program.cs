@@ -1,4 +1,3 @@
-using Massif.Admin;
 using Massif.Archive.Sql;
 using Massif.Cli;
 

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Massif.Admin;
 
 namespace Massif.Cli;
 

@@ -4,15 +4,14 @@ using Massif.Client;
 using Massif.Hosting;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Assets;
-using Massif.WebConsole.Pages.Attack;
-using Massif.WebConsole.Pages.Ledgers;
-using Massif.WebConsole.Pages.Live;
-using Massif.WebConsole.Pages.Map;
-using Massif.WebConsole.Pages.Rules;
-using Massif.WebConsole.Pages.Search;
-using Massif.WebConsole.Shared;
+using Massif.WebConsole.Attack.Pages;
+using Massif.WebConsole.Ledgers.Pages;
+using Massif.WebConsole.Live.Pages;
+using Massif.WebConsole.Rules.Pages;
+using Massif.WebConsole.Search.Pages;
 using Massif.WebConsole.Shell;
 using Massif.WebConsole.SignIn;
+using Massif.WebConsole.Status.Pages;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 using Microsoft.AspNetCore.DataProtection;
@@ -181,8 +180,8 @@ public sealed class ConsoleServer : IAsyncDisposable
             options.Audit ?? new(TimeProvider.System), provider.GetRequiredService<VotingClient>(), options.Key, options.Team?.Directory,
             options.Time, options.Log));
         services.AddHostedService(provider => provider.GetRequiredService<ConsoleAudit>());
-        services.AddSingleton<Pages.Overview.OverviewRuns>();
-        services.AddScoped<Dashboards.VisitorDashboards>();
+        services.AddSingleton<Overview.Pages.OverviewRuns>();
+        services.AddScoped<VisitorDashboards>();
         services.AddSingleton<LiveStreams>();
         services.AddSingleton<RecentHosts>();
         services.AddScoped(provider => new ConsoleContext(

@@ -5,7 +5,6 @@ using Massif.Cep.Intel;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.WebConsole.Shared;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;

@@ -1,5 +1,3 @@
-using Massif.WebConsole.Shared;
-
 namespace Massif.WebConsole.Tests;
 
 public sealed class OutputHistoryTests

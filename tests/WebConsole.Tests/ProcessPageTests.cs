@@ -3,7 +3,6 @@ using Massif.Admin;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge.Parsers;
-using Massif.WebConsole.Shared;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;

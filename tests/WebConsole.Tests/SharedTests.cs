@@ -1,8 +1,7 @@
 using System.Text.Json;
 using Massif.Client;
 using Massif.Contracts;
-using Massif.WebConsole.Pages.Map;
-using Massif.WebConsole.Shared;
+using Massif.WebConsole.Status.Pages;
 
 namespace Massif.WebConsole.Tests;
 
@@ -73,7 +72,7 @@ public sealed class SharedTests
             ],
             []);
         static AlarmState StateOf(string id) => id == "closed" ? AlarmState.Closed : AlarmState.Open;
-        var query = new Pages.Alarms.AlarmQuery(Group: group);
+        var query = new Alarms.Pages.AlarmQuery(Group: group);
         var rows = query.Run(index, StateOf).Rows;
         Assert.Equal(expected, string.Join(' ', rows.Select(row => $"{row.Lead.Alarm.Id}x{row.Alarms.Count}")));
         if (group != "none")

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Massif.Admin;
 using Massif.Configuration;
 using Massif.Hosting;
 using Massif.Mis.Edge.Agent;

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using Massif.Admin;
 using Massif.Get.Conformance;
 
 namespace Massif.Cli;

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Net;
-using Massif.Admin;
 using Massif.WebConsole.SignIn;
 
 namespace Massif.Cli;

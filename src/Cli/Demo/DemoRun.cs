@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net;
-using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.WebConsole;

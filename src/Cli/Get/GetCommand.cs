@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Massif.Admin;
 using Massif.Configuration;
 using Massif.Mis.Edge.Parsers;
 

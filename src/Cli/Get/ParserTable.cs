@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
-using Massif.Admin;
 using Massif.Get.Ossim;
 using Massif.Mis.Edge.Parsers;
 

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Net;
 using System.Text.Json;
-using Massif.Admin;
 using Massif.Domain;
 using Massif.Hosting;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using Massif.Admin;
 using Massif.Domain;
 using Massif.Mis.Edge.Sources;
 using Spectre.Console;

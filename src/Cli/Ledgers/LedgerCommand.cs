@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Massif.Admin;
 using Massif.Domain;
 using Massif.Ledger;
 using static System.FormattableString;

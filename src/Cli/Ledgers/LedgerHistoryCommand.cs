@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Massif.Admin;
 using Massif.Configuration;
 using Massif.Events;
 using Massif.Ledger;

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Net;
-using Massif.Admin;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Ledger;

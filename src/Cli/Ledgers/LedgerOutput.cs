@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Massif.Admin;
 
 namespace Massif.Cli;
 

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Text;
 using System.Text.Json.Nodes;
-using Massif.Admin;
 using Massif.Configuration;
 using Massif.Events;
 using Massif.Ledger;

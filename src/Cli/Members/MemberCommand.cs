@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Security.Cryptography.X509Certificates;
-using Massif.Admin;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting;

@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using Massif.Admin;
 
 namespace Massif.Cli;
 

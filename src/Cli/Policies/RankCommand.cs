@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Massif.Admin;
 using Massif.Analysis.Rori;
 using Massif.Configuration;
 using static System.FormattableString;

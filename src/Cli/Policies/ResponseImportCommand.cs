@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Massif.Admin;
 using Massif.Analysis.Nftables;
 using Massif.Contracts;
 

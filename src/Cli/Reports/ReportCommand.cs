@@ -1,12 +1,10 @@
 using System.CommandLine;
 using System.Globalization;
-using Massif.Admin;
 using Massif.Configuration;
 using Massif.Outputs;
 using Massif.Outputs.Notifications.Mail;
-using Massif.WebConsole.Dashboards;
+using Massif.WebConsole;
 using Massif.WebConsole.Reports;
-using Massif.WebConsole.Shared;
 
 namespace Massif.Cli;
 

@@ -1,6 +1,6 @@
 using Massif.Domain;
 
-namespace Massif.Admin;
+namespace Massif.Cli;
 
 /// <summary>The exit codes of the program.</summary>
 internal static class ExitCodes

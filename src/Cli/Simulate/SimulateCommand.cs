@@ -3,7 +3,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Massif.Admin;
 using Massif.Simulation;
 
 namespace Massif.Cli;

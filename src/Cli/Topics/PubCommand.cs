@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text;
-using Massif.Admin;
 using Massif.Contracts;
 using Massif.Events;
 

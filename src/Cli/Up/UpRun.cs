@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
-using Massif.Admin;
 using Massif.Hosting;
 using Massif.Warden;
 

@@ -2,7 +2,7 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.WebConsole.Dashboards;
+using Massif.WebConsole;
 using static System.FormattableString;
 
 namespace Massif.Cli;

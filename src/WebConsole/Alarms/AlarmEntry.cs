@@ -1,7 +1,7 @@
 using Massif.Cep;
 using Massif.Client;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>An alarm with the values by which lists filter, group and sort it, computed once.</summary>
 public sealed class AlarmEntry

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Massif.Cep;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>What the alarms of a row have in common.</summary>
 public enum AlarmGrouping

@@ -1,7 +1,7 @@
 using Massif.Cep;
 using Massif.Client;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>The latest revision of each alarm, for all browsers whose visitors may see the same. Thread-safe.</summary>
 internal sealed class AlarmIndex

@@ -1,7 +1,7 @@
 using Massif.Cep;
 using Massif.Client;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>The time range that pivots from an alarm or incident keep: its events, and half an hour on either side.</summary>
 internal static class AlarmTime

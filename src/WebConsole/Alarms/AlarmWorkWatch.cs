@@ -1,7 +1,7 @@
 using Massif.Client;
 using Microsoft.Extensions.Hosting;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Asks the replicas again and again what people did with alarms, once for all browsers, and only for what is new.</summary>
 internal sealed class AlarmWorkWatch(VotingClient client, WatchOptions options, TimeProvider time) : BackgroundService

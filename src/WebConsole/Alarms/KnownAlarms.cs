@@ -1,7 +1,7 @@
 using Massif.Client;
 using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>All alarms that the replicas keep, with one index for each limit of what people may see. Thread-safe.</summary>
 internal sealed class KnownAlarms

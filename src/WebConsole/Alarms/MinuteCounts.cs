@@ -1,4 +1,4 @@
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Counts what happened in each minute.</summary>
 internal sealed class MinuteCounts

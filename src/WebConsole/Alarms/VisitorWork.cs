@@ -6,7 +6,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>What a visitor may see of the work on alarms, and do with them.</summary>
 internal sealed class VisitorWork(AlarmWorkWatch watch, ConsoleContext context, Visitor visitor, TimeProvider time)

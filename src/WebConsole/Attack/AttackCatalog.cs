@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>The tactics and techniques of MITRE ATT&amp;CK for Enterprise, and the sub-techniques that the built-in rules use.</summary>
 internal static class AttackCatalog

@@ -3,7 +3,7 @@ using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Says in words what a command is, and where it stands.</summary>
 internal static class CommandWords

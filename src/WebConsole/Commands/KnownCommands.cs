@@ -1,6 +1,6 @@
 using Massif.Client;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>
 /// The commands to edges, for all browsers. The replicas are asked only while a page shows commands, and only for what is new.

@@ -3,7 +3,7 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>What a visitor may see of the commands to edges, and order.</summary>
 /// <remarks>A command names an address of events, of whatever channel. So who is limited to channels sees none.</remarks>

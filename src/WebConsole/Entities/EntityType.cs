@@ -1,6 +1,6 @@
 using Massif.Cep;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>A kind of entity that has a page.</summary>
 /// <param name="Word">Its name in URLs.</param>

@@ -1,7 +1,7 @@
 using Massif.Analysis.Exposure;
 using Microsoft.AspNetCore.Components;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>A component that loads results of the attack graph. A new load cancels the previous one.</summary>
 public abstract class ExposureComponent : ComponentBase, IDisposable

@@ -4,7 +4,7 @@ using Massif.Admin;
 using Massif.Analysis.Exposure;
 using Massif.Client;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>The network at one time, with the results computed for it.</summary>
 internal sealed record ExposureSnapshot(NetworkModel Model, ScanInventory Inventory, DateTimeOffset Time)

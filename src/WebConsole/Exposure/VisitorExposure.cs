@@ -3,7 +3,7 @@ using Massif.Analysis.Exposure;
 using Massif.Domain;
 using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>A visitor's access to the attack graph, which draws on all channels.</summary>
 internal sealed class VisitorExposure(KnownExposure known, ConsoleContext context, Visitor visitor)

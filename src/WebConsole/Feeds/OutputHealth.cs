@@ -1,8 +1,8 @@
 using Massif.Contracts;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
-/// <summary>The state of an output, as the arguments of a <see cref="Mark"/>.</summary>
+/// <summary>The state of an output, as the arguments of a <see cref="Shared.Mark"/>.</summary>
 internal readonly record struct OutputHealth(string Kind, string State)
 {
     /// <summary>Returns the state of an output. Only a written record proves that its destination works.</summary>

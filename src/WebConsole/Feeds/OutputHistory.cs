@@ -1,6 +1,6 @@
 using Massif.Contracts;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>The agreed counters of all outputs over the last 30 minutes, as this console has sampled them. Immutable.</summary>
 internal sealed class OutputHistory(IReadOnlyList<(DateTimeOffset Time, IReadOnlyList<OutputReport> Outputs)> samples)

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Massif.Client;
 using Massif.Configuration;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>The agreed assets, or those of the local file if none were applied. Parses only what has changed. Thread-safe.</summary>
 internal sealed class KnownAssets(VotingClient client, IncidentSettings settings)

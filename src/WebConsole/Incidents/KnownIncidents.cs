@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using Massif.Cep;
 using Massif.Client;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>The incidents of some alarms at one time.</summary>
 /// <param name="All">The incidents, highest risk first.</param>

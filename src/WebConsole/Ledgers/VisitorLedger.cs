@@ -3,8 +3,9 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
+using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Access;
+namespace Massif.WebConsole;
 
 /// <summary>A ledger entry as a visitor may see it.</summary>
 /// <param name="Index">Its index.</param>

@@ -2,7 +2,7 @@ using Massif.Analysis.Policies;
 using Massif.Client;
 using Massif.Contracts;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>The agreed state of the response policy. <paramref name="Policy"/> is null if none was applied.</summary>
 internal sealed record PolicySnapshot(PolicyResponse State, ResponsePolicy? Policy, Cep.Assets Assets);

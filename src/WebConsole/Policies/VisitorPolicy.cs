@@ -3,7 +3,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>A visitor's access to the response policy. Contexts name addresses and accounts from all channels.</summary>
 internal sealed class VisitorPolicy(KnownPolicy known, VisitorCommands commands, ConsoleContext context, Visitor visitor)

@@ -1,8 +1,6 @@
 using Massif.Client;
 using Massif.Domain;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Dashboards;
-using Massif.WebConsole.Shared;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.Extensions.DependencyInjection;

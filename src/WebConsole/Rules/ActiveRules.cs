@@ -3,7 +3,7 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Reads the rules on which f + 1 cores agree, and compiles each version once for all browsers.</summary>
 internal sealed class ActiveRules(VotingClient cores, DomainWatch watch, IncidentSettings settings)

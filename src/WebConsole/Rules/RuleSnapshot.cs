@@ -3,7 +3,7 @@ using Massif.Configuration;
 using Massif.RuleFiles;
 using Massif.RuleLanguages;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>One version of a domain's rules.</summary>
 public sealed class RuleSnapshot

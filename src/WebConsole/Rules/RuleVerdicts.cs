@@ -1,6 +1,6 @@
 using Massif.Contracts;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>The retained alarms of a rule, and the verdicts with which they were closed.</summary>
 public sealed record RuleOutcome(int Alarms, int TruePositives, int FalsePositives, int Benign)

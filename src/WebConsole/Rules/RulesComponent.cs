@@ -2,7 +2,7 @@ using Massif.Domain;
 using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Components;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>A page that shows the active rules, and reloads them when the cores report others.</summary>
 public abstract class RulesComponent : WatchingComponent

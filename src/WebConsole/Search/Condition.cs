@@ -1,6 +1,6 @@
 using Massif.Client.Queries;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Queries that users type into the console.</summary>
 internal static class Condition

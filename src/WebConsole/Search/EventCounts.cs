@@ -2,7 +2,7 @@ using System.Text.Json;
 using Massif.Client;
 using Massif.Contracts;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>A part of the time and how many events are in it.</summary>
 /// <param name="Start">Where it begins.</param>

@@ -2,7 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using Massif.Events;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>A field of an event as text.</summary>
 /// <param name="Name">Its name, as in conditions.</param>

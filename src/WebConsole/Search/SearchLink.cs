@@ -1,7 +1,7 @@
 using System.Globalization;
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Addresses of searches and conditions in them. What a page shows is in its address, so it can be kept and sent.</summary>
 internal static class SearchLink

@@ -1,6 +1,6 @@
 using Massif.Configuration;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>The time in which a search looks, and the parts in which it counts.</summary>
 /// <param name="Since">Where it begins.</param>

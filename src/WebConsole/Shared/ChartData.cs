@@ -1,4 +1,4 @@
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>How a chart draws its data.</summary>
 public enum ChartKind

@@ -1,6 +1,6 @@
 using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Keeps what replicas answer to a question for a minute, for all browsers whose visitors may see the same.</summary>
 internal sealed class KeptAnswers<T>(TimeProvider time) : IDisposable

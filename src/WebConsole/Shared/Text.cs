@@ -1,7 +1,7 @@
 using System.Globalization;
 using Massif.Events;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Texts as the console shows them. All times are UTC, as in events and at the command line.</summary>
 internal static class Text

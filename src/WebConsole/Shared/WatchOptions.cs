@@ -1,4 +1,4 @@
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>How the console watches the domain.</summary>
 /// <param name="Faults">f: how many replicas may be faulty.</param>

@@ -1,6 +1,5 @@
 using Massif.Hosting;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Accounts;
 using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;

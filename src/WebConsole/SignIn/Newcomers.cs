@@ -4,7 +4,6 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Accounts;
 
 namespace Massif.WebConsole.SignIn;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Security.Claims;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Accounts;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Builder;

@@ -1,4 +1,3 @@
-using Massif.WebConsole.Accounts;
 using Microsoft.AspNetCore.Identity;
 
 namespace Massif.WebConsole.SignIn;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Massif.WebConsole.Accounts;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.WebConsole.SignIn;

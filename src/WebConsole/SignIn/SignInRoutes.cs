@@ -1,7 +1,6 @@
 using System.Globalization;
 using Massif.Contracts;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Accounts;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -61,7 +60,7 @@ internal static class SignInRoutes
                 $"Too many failed attempts. Password sign-in is locked until {until:HH:mm} UTC. Passkeys still work."));
         }
 
-        if (!Massif.WebConsole.Accounts.Passwords.Is(form.Password, accounts.Find(name)?.Password))
+        if (!Massif.WebConsole.Passwords.Is(form.Password, accounts.Find(name)?.Password))
             return Fail(context, accounts.Find(name)?.Name, "wrong_password", 401, "Incorrect user name or password.");
         wrong.WasRight(name, address);
         return Begin(context, cookie, people, name);
@@ -78,12 +77,12 @@ internal static class SignInRoutes
     {
         if (links.Find(form.Key) is null) return Fail(context, null, "wrong_link", 410, "This link has already been used or has expired.");
         var password = form.Password ?? "";
-        if (Massif.WebConsole.Accounts.Passwords.MistakeIn(password, NameOf(form.Name)) is { } mistake) return Refuse(400, mistake);
+        if (Massif.WebConsole.Passwords.MistakeIn(password, NameOf(form.Name)) is { } mistake) return Refuse(400, mistake);
         string hash;
         using (var turn = await passwords.EnterAsync(context.RequestAborted))
         {
             if (!turn.IsAcquired) return Refuse(503, "Too many sign-ins are in progress. Try again.");
-            hash = Massif.WebConsole.Accounts.Passwords.Hash(password);
+            hash = Massif.WebConsole.Passwords.Hash(password);
         }
 
         var (person, trouble) = await newcomers.JoinAsync(form.Key, NameOf(form.Name), account => account with { Password = hash });

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Massif.WebConsole.Accounts;
 
 namespace Massif.WebConsole.SignIn;
 

@@ -2,7 +2,6 @@ using System.Text;
 using Massif.Client;
 using Massif.Domain;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Accounts;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;

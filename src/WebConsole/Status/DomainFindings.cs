@@ -2,7 +2,7 @@ using System.Globalization;
 using Massif.Client;
 using Massif.Domain;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Says what is wrong in a domain, and what helps. Pure functions.</summary>
 internal static class DomainFindings

@@ -1,6 +1,6 @@
 using Massif.Client;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>What the console knows of the domain, the same for all browsers.</summary>
 /// <param name="StaleAfter">The age from which it counts as old.</param>

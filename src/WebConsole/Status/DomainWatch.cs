@@ -1,7 +1,7 @@
 using Massif.Client;
 using Microsoft.Extensions.Hosting;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Asks the replicas for their state again and again, once for all browsers.</summary>
 internal sealed class DomainWatch(VotingClient client, WatchOptions options, TimeProvider time) : BackgroundService

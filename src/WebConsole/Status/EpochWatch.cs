@@ -1,4 +1,4 @@
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Notices when the domain has other members or keys than those with which the console was started.</summary>
 internal sealed class EpochWatch : IDisposable

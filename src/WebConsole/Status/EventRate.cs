@@ -1,6 +1,6 @@
 using Massif.Client;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Calculates events per second from the counters of all replicas, so that f of them cannot falsify the number.</summary>
 /// <param name="oneCorrect">f + 1.</param>

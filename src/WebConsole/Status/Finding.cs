@@ -1,4 +1,4 @@
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Something that is wrong, and what to do about it.</summary>
 /// <param name="Kind"><c>bad</c> if a promise is broken or nearly so, <c>warn</c> for the rest.</param>

@@ -1,6 +1,6 @@
 using Massif.Client;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>Leaves out that a replica is behind until it stays so: while events flow, replicas are always some batches apart.</summary>
 internal sealed class ShortLag

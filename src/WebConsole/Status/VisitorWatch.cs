@@ -1,7 +1,7 @@
 using Massif.Client;
 using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>What a visitor may see of the state of the domain. Pages have no other way to it.</summary>
 /// <remarks>

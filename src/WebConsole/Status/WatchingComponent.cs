@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Components;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>A part of a page that shows the state of the domain and changes with it.</summary>
 public abstract class WatchingComponent : ComponentBase, IDisposable

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Massif.WebConsole.Accounts;
+namespace Massif.WebConsole;
 
 /// <summary>How a person proves to be this person. What the person may do is in the list of the domain.</summary>
 /// <param name="Name">The name in the list of the domain.</param>

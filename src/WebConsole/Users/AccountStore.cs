@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Accounts;
+namespace Massif.WebConsole;
 
 /// <summary>The accounts of a console, in one file. Thread-safe.</summary>
 internal sealed class AccountStore

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Accounts;
+namespace Massif.WebConsole;
 
 /// <summary>A link with which a person gets a way to sign in.</summary>
 /// <param name="Person">The name of the person; null for the first administrator, who chooses one.</param>

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Threading.RateLimiting;
 using NSec.Cryptography;
 
-namespace Massif.WebConsole.Accounts;
+namespace Massif.WebConsole;
 
 /// <summary>Hashes passwords with Argon2id, as the second choice of RFC 9106 section 4 says: 64 MiB and 3 passes.</summary>
 /// <remarks>

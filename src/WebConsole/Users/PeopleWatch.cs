@@ -4,7 +4,7 @@ using Massif.Contracts;
 using Massif.WebConsole.Access;
 using Microsoft.Extensions.Hosting;
 
-namespace Massif.WebConsole.Accounts;
+namespace Massif.WebConsole;
 
 /// <summary>Knows who may do what, as f + 1 replicas say, and ends the sessions of people who may do nothing any more.</summary>
 /// <remarks>The last list is kept in a file: people need the console most when the replicas do not answer.</remarks>

@@ -1,4 +1,4 @@
-namespace Massif.WebConsole.Accounts;
+namespace Massif.WebConsole;
 
 /// <summary>What the file says of a session.</summary>
 /// <param name="Digest">SHA-256 of the secret in the cookie, in hex. From it nobody can make the cookie.</param>

@@ -4,7 +4,7 @@ using System.Text.Json;
 using Massif.Contracts;
 using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Accounts;
+namespace Massif.WebConsole;
 
 /// <summary>The browsers that are signed in. Thread-safe.</summary>
 /// <remarks>

@@ -3,7 +3,7 @@ using Massif.Contracts;
 using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Components.Authorization;
 
-namespace Massif.WebConsole.Accounts;
+namespace Massif.WebConsole;
 
 /// <summary>The visitor of a console for a team. A role that changes counts at once, also on a page that is open.</summary>
 internal sealed class SignedInPerson(AuthenticationStateProvider state, Sessions sessions, PeopleWatch people, SigningKey key) : Visitor

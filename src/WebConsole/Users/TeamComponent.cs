@@ -2,7 +2,7 @@ using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Massif.WebConsole.Accounts;
+namespace Massif.WebConsole;
 
 /// <summary>A page about people, which changes with what is known of them.</summary>
 public abstract class TeamComponent : ComponentBase, IDisposable

@@ -1,4 +1,4 @@
-namespace Massif.WebConsole.Accounts;
+namespace Massif.WebConsole;
 
 /// <summary>What pages about people need. Only a console for a team has it.</summary>
 /// <param name="People">Who may do what.</param>

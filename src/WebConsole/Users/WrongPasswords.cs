@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace Massif.WebConsole.Accounts;
+namespace Massif.WebConsole;
 
 /// <summary>Limits wrong passwords per account and per address, so that nobody can go on guessing. Thread-safe.</summary>
 /// <remarks>

@@ -2,9 +2,8 @@ using System.Globalization;
 using Massif.Cep;
 using Massif.Client;
 using Massif.Events;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Dashboards;
+namespace Massif.WebConsole;
 
 /// <summary>Selects alarms with a condition on their rule, their severity and the fields of their key.</summary>
 internal static class AlarmQuery

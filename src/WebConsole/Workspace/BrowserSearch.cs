@@ -2,7 +2,7 @@ using Massif.Contracts;
 using Massif.WebConsole.Assets;
 using Microsoft.JSInterop;
 
-namespace Massif.WebConsole.Shared;
+namespace Massif.WebConsole;
 
 /// <summary>A search in the browser's local storage, in the format of release 0.1.0.</summary>
 /// <param name="Name">Its name.</param>

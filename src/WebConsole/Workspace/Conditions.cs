@@ -1,7 +1,6 @@
 using System.Text;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Dashboards;
+namespace Massif.WebConsole;
 
 /// <summary>Builds the conditions behind the marks of a chart.</summary>
 internal static class Conditions

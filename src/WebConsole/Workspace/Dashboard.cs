@@ -1,7 +1,7 @@
 using Massif.Configuration;
 using static System.FormattableString;
 
-namespace Massif.WebConsole.Dashboards;
+namespace Massif.WebConsole;
 
 /// <summary>A dashboard, and its form as a YAML file.</summary>
 /// <param name="Title">The heading.</param>

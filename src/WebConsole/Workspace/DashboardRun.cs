@@ -1,9 +1,8 @@
 using Massif.Client;
 using Massif.Domain;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Dashboards;
+namespace Massif.WebConsole;
 
 /// <summary>Where panels get their data.</summary>
 /// <param name="Client">Searches events.</param>

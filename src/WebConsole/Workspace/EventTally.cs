@@ -3,10 +3,9 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Shared;
 using static System.FormattableString;
 
-namespace Massif.WebConsole.Dashboards;
+namespace Massif.WebConsole;
 
 /// <summary>Counts the events of one panel. All its searches cover the same feed positions.</summary>
 internal sealed class EventTally(VisitorClient client, Panel panel, string? where, SearchSpan span, bool isLevel1, CancellationToken cancel)

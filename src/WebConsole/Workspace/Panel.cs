@@ -1,9 +1,8 @@
 using System.Text.RegularExpressions;
 using Massif.Configuration;
 using Massif.Events;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Dashboards;
+namespace Massif.WebConsole;
 
 /// <summary>How a panel shows its counts.</summary>
 public enum PanelChart

@@ -1,7 +1,6 @@
 using Massif.Client;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Dashboards;
+namespace Massif.WebConsole;
 
 /// <summary>What a panel shows: an error, or its data.</summary>
 /// <param name="Error">Why the panel failed; null if it has data.</param>

@@ -1,6 +1,6 @@
 using Massif.Contracts;
 
-namespace Massif.WebConsole.Dashboards;
+namespace Massif.WebConsole;
 
 /// <summary>The dashboards of <c>configs/dashboards</c>. They are part of the program, so they work at every feature level.</summary>
 public static class ShippedDashboards

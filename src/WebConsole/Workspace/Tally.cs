@@ -1,4 +1,4 @@
-namespace Massif.WebConsole.Dashboards;
+namespace Massif.WebConsole;
 
 /// <summary>A count. Cells with the same time and value add up.</summary>
 /// <param name="Time">The start of its interval, in seconds since 1970; 0 for a panel that is not over time.</param>

@@ -3,9 +3,8 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Dashboards;
+namespace Massif.WebConsole;
 
 /// <summary>Finds and runs dashboards for a visitor.</summary>
 internal sealed class VisitorDashboards(VisitorClient client, VisitorWatch watch, ConsoleContext context)

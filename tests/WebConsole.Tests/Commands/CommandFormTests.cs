@@ -1,7 +1,7 @@
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Protocol;
-using Massif.WebConsole.Pages.Commands;
+using Massif.WebConsole.Commands.Pages;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;

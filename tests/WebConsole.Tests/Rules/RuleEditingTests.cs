@@ -1,6 +1,5 @@
 using Massif.Admin;
-using Massif.WebConsole.Pages.Rules;
-using Massif.WebConsole.Shared;
+using Massif.WebConsole.Rules.Pages;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.WebConsole.Tests;

@@ -4,9 +4,8 @@ using Massif.Archive.Tests;
 using Massif.Client;
 using Massif.Domain;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Pages.Attack;
-using Massif.WebConsole.Pages.Rules;
-using Massif.WebConsole.Shared;
+using Massif.WebConsole.Attack.Pages;
+using Massif.WebConsole.Rules.Pages;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;

@@ -1,7 +1,7 @@
 using Massif.Client;
 using Massif.Client.Tests;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Pages.Live;
+using Massif.WebConsole.Live.Pages;
 
 namespace Massif.WebConsole.Tests;
 

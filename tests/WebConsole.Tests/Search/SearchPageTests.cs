@@ -1,6 +1,5 @@
 using System.Web;
 using Massif.Events;
-using Massif.WebConsole.Shared;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;

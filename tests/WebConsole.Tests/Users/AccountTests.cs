@@ -1,5 +1,4 @@
 using System.Net;
-using Massif.WebConsole.Accounts;
 using Massif.WebConsole.SignIn;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.Extensions.Time.Testing;

@@ -7,8 +7,7 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Pages.Map;
-using Massif.WebConsole.Shared;
+using Massif.WebConsole.Status.Pages;
 
 namespace Massif.WebConsole.Tests;
 
@@ -69,9 +68,9 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
         Assert.Equal(["host1", "host2"], await HostsOfAsync(sources, new LimitedVisitor("payments", "events")));
         Assert.Equal(["host2"], await HostsOfAsync(sources, new LimitedVisitor("payments")));
         Assert.Empty(await HostsOfAsync(sources, new LimitedVisitor()));
-        var source = new Dashboards.PanelSource(new(_client, new LimitedVisitor("payments")), 2, null!);
-        var run = new Dashboards.DashboardRun(source, SearchSpan.Read(null, null, "24h", DateTimeOffset.UtcNow), null, default);
-        Assert.Equal(6, (await run.ResultAsync(new("Events", Dashboards.PanelChart.Columns))).Total);
+        var source = new PanelSource(new(_client, new LimitedVisitor("payments")), 2, null!);
+        var run = new DashboardRun(source, SearchSpan.Read(null, null, "24h", DateTimeOffset.UtcNow), null, default);
+        Assert.Equal(6, (await run.ResultAsync(new("Events", PanelChart.Columns))).Total);
     }
 
     [Fact]
@@ -121,6 +120,13 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
         Assert.Equal(4, (await new VisitorClient(_client, new KeyOwner(null)).GetHistoryAsync(default))!.Count);
         var seen = Assert.Single((await new VisitorClient(_client, new LimitedVisitor("payments")).GetHistoryAsync(default))!);
         Assert.Equal("people", seen.Kind);
+    }
+
+    [Fact]
+    public async Task An_operation_of_a_user_who_was_signed_out_reads_nothing()
+    {
+        var context = new ConsoleContext(_client, null, new LimitedVisitor());
+        await Assert.ThrowsAsync<Admin.OperationException>(() => Admin.UserOperations.ReadAsync(context, default));
     }
 
     /// <summary>So that the limit is in one place, which no page can forget.</summary>

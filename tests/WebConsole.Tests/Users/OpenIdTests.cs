@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
 using Massif.Domain;
-using Massif.WebConsole.Accounts;
 
 namespace Massif.WebConsole.Tests;
 

@@ -1,6 +1,5 @@
 using Massif.Client;
 using Massif.Domain;
-using Massif.WebConsole.Accounts;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.WebConsole.Tests;

@@ -5,7 +5,6 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Accounts;
 using Massif.WebConsole.SignIn;
 
 namespace Massif.WebConsole.Tests;
@@ -139,6 +138,22 @@ public sealed class TeamAccessTests : IAsyncLifetime
         _team.Decide(DecisionKind.People, PeopleList.Parse("people", _team.Order.People, new())!.Without("bob"));
         await Wait.UntilAsync(async () => !await IsSignedInAsync(browser), () => "bob is still signed in");
         await RefusedAsync(HttpStatusCode.Forbidden, browser, "/sign-in/password", new { name = "bob", password = TestTeam.Password });
+    }
+
+    [Fact]
+    public async Task Replacing_an_indicator_list_in_the_console_returns_its_warnings()
+    {
+        await _team.AddAsync("ann", PersonRole.Analyst);
+        using var client = new VotingClient(_team.Replicas.Options);
+        var context = new ConsoleContext(client, _team.Key, new TestVisitor("ann", isLetThrough: true));
+        var set = IndicatorFile.Read("198.51.100.7\n"u8.ToArray(), DateTimeOffset.UtcNow).Set;
+        var withoutLists = RuleFiles.RuleFile.Parse("rules", ShippedRules.FirstRelease, new());
+        Task<IntelUpdate> ReplaceAsync(DateTimeOffset? expires, Cep.RuleSet? rules) =>
+            IntelOperations.ReplaceAsync(context, "bad", set, expires, () => Task.FromResult(rules), default);
+
+        var added = await ReplaceAsync(DateTimeOffset.UtcNow.AddDays(1), null);
+        Assert.Equal((1, 0), (added.Added, added.Warnings.Count));
+        Assert.Equal(2, (await ReplaceAsync(null, withoutLists)).Warnings.Count); // The expiry is gone, and no rule uses the list.
     }
 
     [Fact]

@@ -1,9 +1,7 @@
 using System.Web;
 using Massif.Client;
 using Massif.Configuration;
-using Massif.WebConsole.Dashboards;
 using Massif.WebConsole.Reports;
-using Massif.WebConsole.Shared;
 
 namespace Massif.WebConsole.Tests;
 

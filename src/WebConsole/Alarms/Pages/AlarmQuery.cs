@@ -2,9 +2,8 @@ using Massif.Cep;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Alarms;
+namespace Massif.WebConsole.Alarms.Pages;
 
 /// <summary>The filters and grouping of the Alarms page, as in its URL. Null selects the default.</summary>
 internal sealed record AlarmQuery(

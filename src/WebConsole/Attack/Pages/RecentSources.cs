@@ -3,9 +3,8 @@ using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Attack;
+namespace Massif.WebConsole.Attack.Pages;
 
 /// <summary>Which rules had data in the last 24 hours.</summary>
 /// <param name="HasData">By rule ID; null if it is unknown.</param>

@@ -1,9 +1,8 @@
 using Massif.Client;
 using Massif.Contracts;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Entities;
+namespace Massif.WebConsole.Entities.Pages;
 
 /// <summary>What the archive knows about an address, host or user. A property is null until its search is confirmed.</summary>
 internal sealed class EntityActivity(VisitorClient client, EntityType type, string value, SearchSpan span)

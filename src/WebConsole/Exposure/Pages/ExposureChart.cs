@@ -1,7 +1,6 @@
 using Massif.Analysis.Exposure;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Exposure;
+namespace Massif.WebConsole.Exposure.Pages;
 
 /// <summary>Lays out attack paths with one column per hop.</summary>
 internal static class ExposureChart

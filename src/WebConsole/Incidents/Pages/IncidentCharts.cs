@@ -1,7 +1,6 @@
 using Massif.Cep;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Incidents;
+namespace Massif.WebConsole.Incidents.Pages;
 
 /// <summary>The charts of an incident.</summary>
 internal static class IncidentCharts

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
-namespace Massif.WebConsole.Pages.Ledgers;
+namespace Massif.WebConsole.Ledgers.Pages;
 
 /// <summary>Sends the two files that <c>massif verify</c> needs.</summary>
 internal static class LedgerDownloads

@@ -1,6 +1,6 @@
 using Massif.Client;
 
-namespace Massif.WebConsole.Pages.Live;
+namespace Massif.WebConsole.Live.Pages;
 
 /// <summary>The events that arrive now, for all browsers with the same condition. Keeps the last ones.</summary>
 internal sealed class LiveStream : IAsyncDisposable

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using Massif.Client;
 using Massif.WebConsole.Access;
 
-namespace Massif.WebConsole.Pages.Live;
+namespace Massif.WebConsole.Live.Pages;
 
 /// <summary>The live streams of all browsers, one for each condition.</summary>
 internal sealed class LiveStreams(VotingClient client) : IAsyncDisposable

@@ -1,6 +1,4 @@
-using Massif.WebConsole.Dashboards;
-
-namespace Massif.WebConsole.Pages.Overview;
+namespace Massif.WebConsole.Overview.Pages;
 
 /// <summary>Runs the overview dashboard once a minute for all browsers whose visitors may see the same channels.</summary>
 internal sealed class OverviewRuns(TimeProvider time)

@@ -1,7 +1,6 @@
-using Massif.WebConsole.Shared;
 using Microsoft.AspNetCore.Components;
 
-namespace Massif.WebConsole.Pages.Response;
+namespace Massif.WebConsole.Policies.Pages;
 
 /// <summary>A component that follows the response policy.</summary>
 public abstract class PolicyComponent : WatchingComponent

@@ -1,6 +1,6 @@
 using Massif.Cep;
 
-namespace Massif.WebConsole.Pages.Processes;
+namespace Massif.WebConsole.Processes.Pages;
 
 /// <summary>What a node of a drawing stands for. A bend carries an arc through a row.</summary>
 internal enum NetShape

@@ -2,7 +2,7 @@ using Massif.WebConsole.Assets;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
-namespace Massif.WebConsole.Pages.Rules;
+namespace Massif.WebConsole.Rules.Pages;
 
 /// <summary>Calls <c>rule-editor.js</c> in the browser of one circuit.</summary>
 internal sealed class EditorScript(IJSRuntime browser)

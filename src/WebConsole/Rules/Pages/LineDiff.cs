@@ -1,4 +1,4 @@
-namespace Massif.WebConsole.Pages.Rules;
+namespace Massif.WebConsole.Rules.Pages;
 
 /// <summary>Compares two texts line by line.</summary>
 internal static class LineDiff

@@ -2,9 +2,8 @@ using Massif.Admin;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.RuleLanguages;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Rules;
+namespace Massif.WebConsole.Rules.Pages;
 
 /// <summary>A change that waits for the user's confirmation.</summary>
 /// <param name="Before">The rules that it is based on. The cores reject the change if they have others.</param>

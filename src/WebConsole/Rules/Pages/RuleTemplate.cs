@@ -1,6 +1,4 @@
-using Massif.WebConsole.Shared;
-
-namespace Massif.WebConsole.Pages.Rules;
+namespace Massif.WebConsole.Rules.Pages;
 
 /// <summary>The text with which a new rule starts.</summary>
 internal static class RuleTemplate

@@ -2,9 +2,8 @@ using Massif.Admin;
 using Massif.Cep;
 using Massif.Client;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Rules;
+namespace Massif.WebConsole.Rules.Pages;
 
 /// <summary>Runs tests and backtests of rules in the background, within limits that keep the console responsive.</summary>
 internal sealed class TestRuns(TimeProvider time) : IDisposable

@@ -4,10 +4,9 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Shared;
 using Microsoft.AspNetCore.Http;
 
-namespace Massif.WebConsole.Pages.Search;
+namespace Massif.WebConsole.Search.Pages;
 
 /// <summary>Sends the events of a search as a file: one JSON object per line, or CSV.</summary>
 internal static class EventExport

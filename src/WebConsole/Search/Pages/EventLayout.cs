@@ -1,9 +1,8 @@
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Events;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Search;
+namespace Massif.WebConsole.Search.Pages;
 
 /// <summary>The columns and the order of a table of events: the URL parameters <c>columns</c> and <c>sort</c>.</summary>
 /// <param name="Columns">The fields that follow the time.</param>

@@ -1,8 +1,7 @@
 using Massif.Client;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Search;
+namespace Massif.WebConsole.Search.Pages;
 
 /// <summary>The reasons why a search may not cover its whole time range.</summary>
 /// <param name="Limits">The limits of the searched history within the range.</param>

@@ -1,8 +1,7 @@
 using Massif.Client;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Search;
+namespace Massif.WebConsole.Search.Pages;
 
 /// <summary>One search and what has arrived of its results. Each search has its own, so a late response cannot mix into the next.</summary>
 internal sealed class SearchResults(VisitorClient client, string? where, SearchSpan span, EventLayout layout) : IDisposable

@@ -1,8 +1,7 @@
 using Massif.Client;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Search;
+namespace Massif.WebConsole.Search.Pages;
 
 /// <summary>An event and its neighbors, oldest first.</summary>
 internal sealed record SurroundingEvents(IReadOnlyList<EventFields> Events, bool HasEarlier, bool HasLater)

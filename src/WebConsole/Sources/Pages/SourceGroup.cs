@@ -1,6 +1,4 @@
-using Massif.WebConsole.Shared;
-
-namespace Massif.WebConsole.Pages.Sources;
+namespace Massif.WebConsole.Sources.Pages;
 
 /// <summary>A field by which events are grouped into sources.</summary>
 /// <param name="Word">Its name in URLs.</param>

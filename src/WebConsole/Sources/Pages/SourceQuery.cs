@@ -2,9 +2,8 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Sources;
+namespace Massif.WebConsole.Sources.Pages;
 
 /// <summary>A source, with its events in the chosen time range and in the last five minutes.</summary>
 public sealed record SourceRow(string Name, SourceState State, long Events, long Unparsed, long Recent)

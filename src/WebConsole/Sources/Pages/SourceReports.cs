@@ -1,7 +1,6 @@
 using Massif.Client;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Sources;
+namespace Massif.WebConsole.Sources.Pages;
 
 /// <summary>The state of a source, the most urgent first.</summary>
 public enum SourceState

@@ -1,6 +1,6 @@
 using Massif.Client;
 
-namespace Massif.WebConsole.Pages.Map;
+namespace Massif.WebConsole.Status.Pages;
 
 /// <summary>A place where a replica has another digest than f + 1 others.</summary>
 /// <param name="Edge">The edge of the stream.</param>

@@ -1,7 +1,6 @@
 using Massif.Client;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Map;
+namespace Massif.WebConsole.Status.Pages;
 
 /// <summary>A place on the map.</summary>
 /// <param name="Id">Id of the node, or name of the host or output.</param>

@@ -1,8 +1,7 @@
 using Massif.Client;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Shared;
 
-namespace Massif.WebConsole.Pages.Map;
+namespace Massif.WebConsole.Status.Pages;
 
 /// <summary>A host and the edge that got its events.</summary>
 /// <param name="Edge">Id of the edge.</param>
@@ -15,7 +14,8 @@ internal sealed class RecentHosts(TimeProvider time) : IDisposable
 {
     private const int Most = 12;
     private const string Query =
-        "SELECT edge, host_name, count(*) AS events FROM events WHERE host_name IS NOT NULL GROUP BY edge, host_name ORDER BY events DESC, edge, host_name";
+        "SELECT edge, host_name, count(*) AS events FROM events WHERE host_name IS NOT NULL "
+        + "GROUP BY edge, host_name ORDER BY events DESC, edge, host_name";
 
     private static readonly TimeSpan Lately = TimeSpan.FromMinutes(15);
     private readonly KeptAnswers<IReadOnlyList<SourceCount>> _sources = new(time);

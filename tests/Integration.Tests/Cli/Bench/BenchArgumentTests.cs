@@ -1,4 +1,3 @@
-using Massif.Admin;
 using Massif.Benchmarks;
 using Massif.Cli;
 

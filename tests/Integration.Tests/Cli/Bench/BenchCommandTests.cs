@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Massif.Admin;
 using Massif.Benchmarks;
 using Massif.Cli;
 
