@@ -56,7 +56,7 @@ internal static class OutputVote
             Records = votes.Highest(reports.Select(report => report.Records)),
             Refused = votes.Highest(reports.Select(report => report.Refused)),
             WaitingSince = votes.Highest(reports.Select(report => report.WaitingSince)),
-            StandsSeconds = votes.Highest(stalls.Select(report => report.StandsSeconds)),
+            StandsSeconds = votes.Highest(reports.Select(report => report.StandsSeconds)),
             StandsSince = stalls.Count < votes.OneCorrect ? null : votes.Lowest(stalls.Select(report => report.StandsSince)),
             Paused = votes.Highest(reports.Select(report => report.Paused)),
             GatewayIsLinked = votes.Lowest(reports.Select(report => report.GatewayIsLinked)),
