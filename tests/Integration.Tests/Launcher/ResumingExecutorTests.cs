@@ -58,7 +58,9 @@ public sealed class ResumingExecutorTests : IDisposable
         using var executor = new ResumingExecutor(_directory["record"], assembly, framework.SourceInformationProvider, silent);
         var results = new Sink<ITestAssemblyFinished>(() => !Ran.Contains(cancelAfter));
         executor.RunTests(cases, results, new Options());
-        var passed = (await results.Messages).OfType<ITestPassed>().Count();
+
+        // VSTest ignores results outside of a class.
+        var passed = (await results.Messages).SkipWhile(message => message is not ITestClassStarting).OfType<ITestPassed>().Count();
         return (string.Join(' ', Ran.Order(StringComparer.Ordinal)), passed);
     }
 
