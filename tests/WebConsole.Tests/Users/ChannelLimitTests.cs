@@ -91,8 +91,9 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
     public async Task Who_is_limited_sees_nothing_of_outputs_and_no_number_of_all_events()
     {
         var stuck = new OutputReport("siem", "gateway1", 0, 9, 7, 2, "the disk is full") { StandsSeconds = 3_600, GatewayIsLinked = true };
+        var now = TimeProvider.System.GetUtcNow();
         foreach (var replica in _team.Replicas.Replicas)
-            replica.Lie = status => status with { VoteLog = "ok", EventsDelivered = 8_675_309, Outputs = [stuck] };
+            replica.Lie = status => status with { Time = now, VoteLog = "ok", EventsDelivered = 8_675_309, Outputs = [stuck] };
         using var watch = new DomainWatch(_client, new(1, TimeSpan.FromMilliseconds(20), Wait.Hang), TimeProvider.System);
         await watch.StartAsync(default);
         using var whole = new VisitorWatch(watch, new KeyOwner(null));
