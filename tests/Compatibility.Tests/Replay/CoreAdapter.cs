@@ -61,7 +61,8 @@ internal sealed class CoreAdapter : IDisposable
         let state = Host.Commands.StateOf(edge.Index)
         select $"{edge.Id} {state.Index} {state.Digest.ToString()[..16]}";
 
-    private Applications Applications => Host.Replica.Kernel.Applications;
+    /// <summary>Gets the kernel's list of applications.</summary>
+    public Applications Applications => Host.Replica.Kernel.Applications;
 
     /// <summary>Returns whether a correct core would vote for a cut that holds these bytes as its decision.</summary>
     public bool MayOrder(byte[] bytes) => new OperatorRequests(Domain).Read(bytes, out _) is not null;

@@ -1,0 +1,12 @@
+using Massif.Domain;
+
+namespace Massif.Compatibility.Tests.Hostile;
+
+/// <summary>Valid decisions of an administrator, for applications that the recordings of the last release never change.</summary>
+internal static class Examples
+{
+    public static readonly (string Kind, string Text)[] All =
+    [
+        (DecisionKind.Commands, "do: deny\naddresses: [203.0.113.200]\nedges: [edge1]\nreason: Scanned the network\n"),
+    ];
+}
