@@ -9,6 +9,7 @@ using Massif.Reb.Wire;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Formats;
 using Massif.Replicated.Framework;
+using Massif.Replicated.Level2;
 using Massif.Telemetry;
 using static Massif.Replicated.Commands.CommandForms;
 
@@ -193,7 +194,14 @@ public sealed class CommandBook : StoredState, IOrderedApplication
         Level1Seen.Clear();
         foreach (var (digest, seconds) in stored.Seen ?? []) Level1Seen.Add(digest, seconds);
         _table.Clear();
-        foreach (var one in stored.Commands) _table.Keep(json.Parts.Read<CommandRecord>(one.Utf8.Span).Rendered());
+        var commands = stored.Commands.Select(one => json.Parts.Read<CommandRecord>(one.Utf8.Span).Rendered());
+        if (LeavesLevel2(json) && stored.Change > 0)
+        {
+            commands = RepeatedReports.Remove(commands);
+            _table.Change = RepeatedReports.FirstChange + stored.Commands.Count;
+        }
+
+        foreach (var command in commands) _table.Keep(command);
         _table.Edges.Restore(stored.Index, stored.Edges.Select(
             one => ((ushort)one[0], new CommandState(_domain.Epoch, one[1], CommandsOf(_domain.Nodes[(int)one[0]].Id)))));
         _table.Addresses.Clear();

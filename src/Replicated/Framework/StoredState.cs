@@ -36,6 +36,9 @@ public abstract class StoredState(string name, StateFormat format, int? level) :
     /// <inheritdoc />
     public void Restore(ReadOnlySpan<byte> state, byte storedVersion) => Read(state, format.Of(storedVersion));
 
+    /// <summary>Returns whether a state of this encoder is migrated from level 1 or 2 to a later one.</summary>
+    private protected bool LeavesLevel2(StateJson json) => json != format.Canonical && Feature.StoredRecords.IsAt(FeatureLevel);
+
     /// <summary>Replaces the state by one that may be empty. <paramref name="json"/> is the encoder of the version that wrote it.</summary>
     protected abstract void Read(ReadOnlySpan<byte> state, StateJson json);
 }

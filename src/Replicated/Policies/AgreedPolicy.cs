@@ -81,6 +81,12 @@ public sealed class AgreedPolicy : StoredState, IOrderedApplication
     protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
         _state = state.IsEmpty ? new() : json.Read<PolicyState>(state);
+        if (HasPolicy && LeavesLevel2(json))
+        {
+            _state.Published = Current with { Version = RepeatedReports.FirstChange };
+            _state.Seen = _state.Seen with { Commands = 0 };
+        }
+
         _compiled = null; // The assets may not be restored yet.
         _log.Measure(Current.Contexts);
     }
