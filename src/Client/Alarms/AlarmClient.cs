@@ -54,7 +54,7 @@ public static class AlarmClient
         var told = await eventsAsked;
         var texts = answers.Select(answer => answer.Document?.RootElement.GetRawText()).ToArray();
         // Of several revisions, the latest: replicas that are behind and a faulty one that repeats their answer can be f+1 too.
-        var info = client.Options.Votes.Identical(texts).Select(text => AlarmInfo.Parse(text!)).MaxBy(alarm => alarm.Revision);
+        var info = client.Options.Votes.IdenticalJson(texts).Select(text => AlarmInfo.Parse(text)).MaxBy(alarm => alarm.Revision);
         foreach (var answer in answers) answer.Document?.Dispose();
         if (info is null)
         {
@@ -68,7 +68,7 @@ public static class AlarmClient
         var missing = new List<string>();
         foreach (var wanted in info.Events)
         {
-            if (client.Options.Votes.Identical(told.Select(one => one.GetValueOrDefault(wanted))).FirstOrDefault() is { } json)
+            if (client.Options.Votes.IdenticalJson(told.Select(one => one.GetValueOrDefault(wanted))).FirstOrDefault() is { } json)
                 events.Add(json);
             else
                 missing.Add(wanted);

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using Massif.Contracts;
 
@@ -6,6 +7,21 @@ namespace Massif.Client.Tests;
 /// <summary>Tries each primitive with every combination of small values, for every number of cores that respond.</summary>
 public sealed class VotesTests
 {
+    [Theory]
+    [InlineData("é😀<\\n\\\"/", @"\u00e9\uD83D\uDE00\u003C\u000a\u0022\/", @"\u00E9\uD83D\uDE00<\u000A\u0022/")]
+    [InlineData("é", "é", "é")]
+    [InlineData("é", @"\\u00e9", null)]
+    [InlineData(@"a\"",\""b", "a\",\"b", null)]
+    public void Escaping_is_no_difference_between_responses(string one, string other, string? agreed)
+    {
+        string[] texts = [$"[\"{one}\"]", $"[\"{other}\"]"];
+        string[] expected = agreed is null ? [] : [$"[\"{agreed}\"]"];
+        var votes = new Votes(1);
+
+        Assert.Equal(expected, votes.JsonItems(texts.Select(text => new[] { new RawJson<string[]>(Encoding.UTF8.GetBytes(text)) })));
+        Assert.Equal(expected, votes.IdenticalJson(texts));
+    }
+
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
