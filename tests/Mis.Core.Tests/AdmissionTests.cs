@@ -79,5 +79,17 @@ public sealed class AdmissionTests
         Assert.Equal(code, Admit(DecisionKind.Outputs, "operator", text));
     }
 
+    [Fact]
+    public void From_level_3_on_the_history_cuts_such_a_text_before_the_character()
+    {
+        var (rig, start) = (new DecisionRig(FeatureLevels.Level3), $"message == \"{new string('x', 387)}");
+        var text = $"outputs: [{{gateway: gateway1, to: {{kind: file, path: x}}, name: siem, where: '{start}\U0001F525\"'}}]";
+        var decision = rig.Sign(DecisionKind.Outputs, "operator", text);
+
+        Assert.Null(rig.State.Decisions.Admit(decision, Now));
+        rig.State.Decisions.Decide(decision, Now);
+        Assert.Equal($"{start} ...", rig.State.History.Decisions[^1].Details![0]["where"]);
+    }
+
     private string? Admit(string kind, string who, string text) => _rig.State.Decisions.Admit(_rig.Sign(kind, who, text), Now)?.Code;
 }

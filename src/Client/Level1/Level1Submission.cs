@@ -116,7 +116,7 @@ internal sealed class Level1Submission(VotingClient client, DomainDescription do
             DecisionKind.Alarms => AlarmAction.Parse(text, new())?.Describe(),
             DecisionKind.Commands => CommandRequest.Parse(text, new())?.Describe(),
             DecisionKind.Outputs when _textBefore is not null && OutputList.Parse(kind, text, new()) is { } next =>
-                OutputList.Parse(kind, _textBefore, new())?.ChangesTo(next),
+                OutputList.Parse(kind, _textBefore, new())?.ChangesTo(next, FeatureLevels.Level1),
             DecisionKind.People when _textBefore is not null && PeopleList.Parse(kind, text, new()) is { } next =>
                 PeopleList.Parse(kind, _textBefore, new())?.ChangesTo(next),
             _ => null,

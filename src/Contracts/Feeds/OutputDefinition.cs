@@ -189,14 +189,17 @@ public sealed class OutputList
     }
 
     /// <summary>Describes the change to the next list.</summary>
-    public IReadOnlyList<Change> ChangesTo(OutputList next)
+    /// <param name="next">That list.</param>
+    /// <param name="level">The feature level. Levels 1 and 2 can cut a long condition inside a surrogate pair.</param>
+    public IReadOnlyList<Change> ChangesTo(OutputList next, int level = FeatureLevels.Newest)
     {
         ArgumentNullException.ThrowIfNull(next);
         var before = Outputs.ToDictionary(output => output.Name);
         var after = next.Outputs.Select(output => output.Name).ToHashSet();
         return
         [
-            .. next.Outputs.SelectMany(output => before.TryGetValue(output.Name, out var known) ? Changes(known, output) : Added(output)),
+            .. next.Outputs.SelectMany(
+                output => before.TryGetValue(output.Name, out var known) ? Changes(known, output, level) : Added(output, level)),
             .. Outputs.Where(output => !after.Contains(output.Name)).Select(output => Of("output.removed", output)),
         ];
     }
@@ -206,19 +209,24 @@ public sealed class OutputList
 
     private static Change Of(string code, OutputDefinition output) => Change.Of(code, ("output", output.Name));
 
-    private static IEnumerable<Change> Added(OutputDefinition output) =>
-        [Of("output.added", output).With(("send", YamlMap.Word(output.Content)), ("where", Short(output.Where)))];
+    private static IEnumerable<Change> Added(OutputDefinition output, int level) =>
+        [Of("output.added", output).With(("send", YamlMap.Word(output.Content)), ("where", Short(output.Where, level)))];
 
-    private static IEnumerable<Change> Changes(OutputDefinition before, OutputDefinition output) =>
+    private static IEnumerable<Change> Changes(OutputDefinition before, OutputDefinition output, int level) =>
         output.KeysThatDiffer(before).Select(key => key switch
         {
             OutputDefinition.PausedKey => Of(output.Paused ? "output.paused" : "output.resumed", output),
             OutputDefinition.RetriesKey => Of("output.retried", output),
-            "where" => Of("output.filtered", output).With(("where", Short(output.Where))),
+            "where" => Of("output.filtered", output).With(("where", Short(output.Where, level))),
             _ => Of("output.changed", output).With(("key", key)),
         });
 
-    private static string? Short(string? condition) => condition is { Length: > ShownMax } ? $"{condition[..ShownMax]} ..." : condition;
+    private static string? Short(string? condition, int level)
+    {
+        if (condition is not { Length: > ShownMax }) return condition;
+        var keepsPair = Feature.StoredRecords.IsAt(level) && char.IsSurrogatePair(condition, ShownMax - 1);
+        return $"{condition[..(keepsPair ? ShownMax - 1 : ShownMax)]} ...";
+    }
 
     private static OutputDefinition Read(YamlMap map)
     {

@@ -21,7 +21,7 @@ internal sealed class OutputsHandler(DomainDescription domain, AgreedFeed feed)
         context.CheckBase(request.Replaces, feed.Outputs.Hash, feed.OutputsVersion)
         ?? Rejection.Invalid(request.Outputs.Select(output => ErrorIn(output, context)).FirstOrDefault(error => error is not null));
 
-    protected override IReadOnlyList<Change> Describe(OutputList request) => feed.Outputs.ChangesTo(request);
+    protected override IReadOnlyList<Change> Describe(OutputList request) => feed.Outputs.ChangesTo(request, domain.FeatureLevel);
 
     protected override void Apply(OutputList request, DecisionContext context, PastDecision entry) =>
         feed.Replace(request, context.VersionAfter(feed.OutputsVersion));
