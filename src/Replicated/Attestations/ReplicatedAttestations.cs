@@ -6,6 +6,7 @@ namespace Massif.Replicated.Attestations;
 
 internal static class ReplicatedAttestations
 {
-    public static StateModule Create(ModuleSet state) =>
-        new(Feature.Attestations, [new AgreedAttestations(state.Domain, state.Get<AgreedLedger>())], [], []);
+    public static StateModule Create(ModuleSet state) => new(
+        Feature.Attestations, [new AgreedAttestations(state.Domain, state.Get<AgreedLedger>())], [],
+        [new("the latest attestation of each node, with its copies", 4 * 8192L * state.Domain.Nodes.Count)]);
 }

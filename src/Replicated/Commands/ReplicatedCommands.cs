@@ -1,3 +1,6 @@
+using Massif.Contracts;
+using Massif.Events;
+using Massif.Reb.Protocol;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Modules;
 
@@ -5,9 +8,19 @@ namespace Massif.Replicated.Commands;
 
 internal static class ReplicatedCommands
 {
+    private const int StepBytes = 128 + (6 * CommandReport.StoredDetailMax);
+
     public static StateModule Create(ModuleSet state, Authorizer authorizer)
     {
         var book = new CommandBook(state.Domain, authorizer, state.History, state.Counters);
-        return new(null, [book, new EdgeTroubles(state.Domain)], [new CommandsHandler(book)], []);
+        var edges = state.Domain.Edges.Count;
+        var entries = (long)(CommandBook.OpenMax + CommandBook.EndedMax) * (1 + edges + CommandRecord.StepsMax);
+        return new(
+            null, [book, new EdgeTroubles(state.Domain)], [new CommandsHandler(book)],
+            [
+                // A character takes up to 6 bytes in JSON. The longer answers to queries, which only users issue, count like other details.
+                new("commands with their steps, and their copies", 4 * entries * StepBytes),
+                new("commands and health of each edge", 4L * edges * (CommandState.BytesMax + BlockingReport.ReasonMax)),
+            ]);
     }
 }

@@ -20,7 +20,7 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
     /// <summary>From feature level 2 on, how many automatic entries are kept in addition to <see cref="Most"/> decisions.</summary>
     public const int AutomaticReserve = 200;
 
-    private const int LinesMax = AlarmAction.AlarmsMax; // Of one decision.
+    internal const int LinesMax = AlarmAction.AlarmsMax; // Of one decision.
     private const int ManyMost = Most / 3; // Of alarms, and of commands: there are many of them, and they must not push out others.
 
     private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)

@@ -11,6 +11,8 @@ internal static class ReplicatedDiversity
     {
         var renewals = state.Get<AgreedRenewals>();
         var diversity = new AgreedDiversity(() => renewals.Current.Cores, state.Get<AgreedCustody>());
-        return new(Feature.Diversity, [diversity], [new DiversityHandler(state.Domain, diversity)], []);
+        return new(
+            Feature.Diversity, [diversity], [new DiversityHandler(state.Domain, diversity)],
+            [new("image pool and draws, with their copies", 8 * SignedText.BytesMax)]);
     }
 }

@@ -13,6 +13,8 @@ internal static class ReplicatedFeeds
         feed.Late = state.Domain.Has(Feature.Watermarks) ? new(state.Domain, state.Counters) : null;
         feed.Ledger = state.Find<AgreedLedger>() is { } ledger ? new(state.Domain, ledger) : null;
         feed.Topics = state.Find<AgreedTopics>();
-        return new(null, [feed], [new OutputsHandler(state.Domain, feed)], []);
+        return new(
+            null, [feed], [new OutputsHandler(state.Domain, feed)],
+            [new("definitions of outputs, with their copies", 8 * SignedText.BytesMax)]);
     }
 }

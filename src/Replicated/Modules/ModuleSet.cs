@@ -20,24 +20,29 @@ public abstract class ModuleSet
     ];
 
     private readonly Dictionary<Type, (IOrderedApplication Application, bool IsActive)> _applications = [];
-    private readonly List<DecisionHandler> _handlers = [];
-    private readonly List<MemoryItem> _memory = [];
+    private readonly List<StateModule> _modules = [];
 
     private protected ModuleSet(DomainDescription domain, Counters counters, Action<PastDecision, SignedText?> recorded)
     {
         Domain = domain;
         Counters = counters;
-        Add(new(null, [new DecisionHistory(domain, recorded)], [], []));
+        var bytes = 4 * 1024L * DecisionHistory.Most * (1 + DecisionHistory.LinesMax);
+        Add(new(null, [new DecisionHistory(domain, recorded)], [], [new("history of decisions, with its copies", bytes)]));
     }
 
     /// <summary>Gets the applications of the domain's feature level, in the order in which the kernel calls them.</summary>
     public IReadOnlyList<IOrderedApplication> Applications { get; private set; } = [];
 
     /// <summary>Gets the memory bounds of the modules.</summary>
-    public IReadOnlyList<MemoryItem> Memory => _memory;
+    public IReadOnlyList<MemoryItem> Memory => [.. _modules.SelectMany(module => module.Memory)];
 
     /// <summary>Gets the history of decisions.</summary>
     public DecisionHistory History => Get<DecisionHistory>();
+
+    internal IReadOnlyList<StateModule> Modules => _modules;
+
+    /// <summary>Gets the most keys that can sign claims: those of operators, of nodes and of their wardens.</summary>
+    internal int Signers => Domain.Operators.Count + (2 * Domain.Nodes.Count);
 
     internal DomainDescription Domain { get; }
 
@@ -55,16 +60,16 @@ public abstract class ModuleSet
     {
         var isActive = module.Feature is not { } feature || Domain.Has(feature);
         foreach (var application in module.Applications) _applications.Add(application.GetType(), (application, isActive));
-        _handlers.AddRange(module.Handlers);
-        _memory.AddRange(module.Memory);
+        _modules.Add(module);
     }
 
     /// <summary>Adds the dispatchers, after the last module.</summary>
     private protected void Complete(Authorizer authorizer, IReplayCheck? level1)
     {
-        var decisions = new DecisionDispatcher(_handlers, authorizer, History, level1, Counters);
+        var decisions = new DecisionDispatcher([.. _modules.SelectMany(one => one.Handlers)], authorizer, History, level1, Counters);
         Add(new(null, [decisions], [], [new("receipts of decisions, for one operator", ReceiptLog.MaxPerSigner * ReceiptLog.MaxBytes)]));
-        Add(new(Feature.Ledger, [new PostBoard(Domain, [.. Active().OfType<IPostHandler>()], Counters)], [], []));
+        IPostHandler[] topics = [.. Active().OfType<IPostHandler>()];
+        Add(new(Feature.Ledger, [new PostBoard(Domain, topics, Counters)], [], [new("post accounts", 1024L * Signers * topics.Length)]));
         Applications = [.. Active()];
     }
 

@@ -6,6 +6,7 @@ namespace Massif.Replicated.Outages;
 
 internal static class ReplicatedOutages
 {
-    public static StateModule Create(ModuleSet state) =>
-        new(Feature.Outages, [new OutageAlarms(state.Domain, state.Get<Correlation>())], [], []);
+    public static StateModule Create(ModuleSet state) => new(
+        Feature.Outages, [new OutageAlarms(state.Domain, state.Get<Correlation>())], [],
+        [new("outages of nodes", 128L * state.Domain.Nodes.Count)]);
 }

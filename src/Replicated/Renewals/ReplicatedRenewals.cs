@@ -14,6 +14,9 @@ internal static class ReplicatedRenewals
         {
             StorageObstacle = core => state.Get<AgreedEvidence>().Table.RenewalObstacle(core),
         };
-        return new(Feature.Renewals, [renewals], [new RenewalHandler(state.Domain, renewals)], []);
+        var cores = state.Domain.Replicas.Count;
+        return new(
+            Feature.Renewals, [renewals], [new RenewalHandler(state.Domain, renewals)],
+            [new("renewals, and accusations between cores, with their copies", 4 * 1024L * cores * (cores + 1))]);
     }
 }

@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Replicated.Modules;
 
 namespace Massif.Replicated.Users;
@@ -7,6 +8,6 @@ internal static class ReplicatedUsers
     public static StateModule Create(ModuleSet state)
     {
         var users = new AgreedPeople();
-        return new(null, [users], [new UsersHandler(state.Domain, users)], []);
+        return new(null, [users], [new UsersHandler(state.Domain, users)], [new("users, with their copies", 8 * SignedText.BytesMax)]);
     }
 }

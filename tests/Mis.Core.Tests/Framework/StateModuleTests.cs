@@ -16,6 +16,15 @@ public sealed class StateModuleTests
         type => !_state.Applications.Any(type.IsInstanceOfType));
 
     [Fact]
+    public void Every_module_with_state_declares_a_memory_bound_under_its_own_label()
+    {
+        var unbounded = _state.Modules.Where(module => module.Memory.Length == 0 || module.Memory.Any(item => item.Bytes <= 0));
+
+        Assert.Empty(unbounded.SelectMany(module => module.Applications).Select(application => application.Name));
+        Assert.Distinct(_state.Memory.Select(item => item.What));
+    }
+
+    [Fact]
     public void The_checkpoint_order_of_release_0_2_0_is_kept()
     {
         var released = ("ledger correlation alarm-cases policy commands history earlier-rules people edge-troubles receipts outages audit "
