@@ -62,7 +62,7 @@ internal static class DashboardBenchmark
         {
             await LoadAsync(client, Panels, cancel); // Meanwhile the slow search starts on all cores.
             var time = await LoadAsync(client, Panels, cancel);
-            return slow.IsCompleted ? throw new BenchException($"the slow search ended first: {(await slow).Trouble ?? "no error"}") : time;
+            return slow.IsCompleted ? throw new BenchException($"the slow search ended first: {(await slow).Error ?? "no error"}") : time;
         }
         finally
         {
@@ -80,7 +80,7 @@ internal static class DashboardBenchmark
         foreach (var answer in answers)
         {
             if (answer.Read() is not ({ Count: > 0 } or { Times.Count: > 0 } or { Values.Count: > 0 }))
-                throw new BenchException($"a search failed: {answer.Trouble ?? "it found nothing"}");
+                throw new BenchException($"a search failed: {answer.Error ?? "it found nothing"}");
             if (answer.Replicas.FirstOrDefault(core => core.State == ReplicaState.Differs) is { } differing)
                 throw new BenchException($"{differing.Id} returned a different result");
         }

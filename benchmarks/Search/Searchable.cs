@@ -76,7 +76,7 @@ internal static class Searchable
     private static async Task<SearchAnswer> SearchAsync(OperatorClient client, SearchRequest request, CancellationToken cancel)
     {
         var answer = await client.Voting.SearchAsync(request with { IsUrgent = true }, cancel);
-        return answer.Json is null ? throw new BenchException($"the search failed: {answer.Trouble}") : answer;
+        return answer.Json is null ? throw new BenchException($"the search failed: {answer.Error}") : answer;
     }
 
     private static Connections Connect(IReadOnlyList<IPEndPoint> listeners)

@@ -95,7 +95,7 @@ internal sealed class KeyEviction
     }
 
     /// <summary>Visits each event that has an amount. Its time is reduced by <see cref="KeyWindow.ExtraAge"/>.</summary>
-    private void Visit<T>(T visitor)
+    private void Visit<T>(T user)
         where T : struct, IVisitor
     {
         var (keys, edges, counts) = (_keys, Edges, new int[Edges.Count]);
@@ -110,7 +110,7 @@ internal sealed class KeyEviction
             var amountOfLast = perEvent + perKey + (countsNames ? keys.NameOf(key).Length : 0);
             if (items.Length == 1 && !isLearning)
             {
-                visitor.Take(edges.Of(items[0]), items[0].Time - ageOfOnly, amountOfLast);
+                user.Take(edges.Of(items[0]), items[0].Time - ageOfOnly, amountOfLast);
                 continue;
             }
 
@@ -119,7 +119,7 @@ internal sealed class KeyEviction
             {
                 var edge = edges.Of(items[i]);
                 var amount = counts[edge] > 0 ? amountOfLast : perEvent; // The key itself counts with the last event of each edge.
-                if (amount > 0) visitor.Take(edge, items[i].Time - KeyWindow.ExtraAge(counts[edge], isLearning, _rule), amount);
+                if (amount > 0) user.Take(edge, items[i].Time - KeyWindow.ExtraAge(counts[edge], isLearning, _rule), amount);
                 counts[edge] = 0;
             }
         }

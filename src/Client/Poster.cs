@@ -26,9 +26,9 @@ public sealed class Poster(VotingClient client, DomainDescription domain, string
             var agreed = PostAnswer.Agreed(new(domain.Quorums.Faults), answers).ToList();
             if (agreed.Exists(answer => answer.Code == RejectionCodes.Recorded)) return null;
             // The first rejection can come from cores that lag behind the state to which the post responds.
-            if (attempt > 1 && agreed is [var first, ..]) return new(first.Code ?? RejectionCodes.Invalid, first.Trouble ?? "");
-            if (attempt == Attempts || answers.All(answer => answer is { Trouble: not null, Refused: false }))
-                return new(RejectionCodes.Busy, answers[0].Trouble ?? "the cores have not ordered the post; see: massif status");
+            if (attempt > 1 && agreed is [var first, ..]) return new(first.Code ?? RejectionCodes.Invalid, first.Error ?? "");
+            if (attempt == Attempts || answers.All(answer => answer is { Error: not null, Refused: false }))
+                return new(RejectionCodes.Busy, answers[0].Error ?? "the cores have not ordered the post; see: massif status");
             await Task.Delay(Pause * attempt, cancel);
         }
     }

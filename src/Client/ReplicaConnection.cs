@@ -22,8 +22,8 @@ internal sealed record BinaryResponse(byte[]? Bytes, string? Error, HttpStatusCo
 /// <summary>The answer of one replica: a document, or the reason why there is none.</summary>
 /// <param name="Document">The answer; null if there is none.</param>
 /// <param name="Absent">Whether the replica answered that it does not have the requested data.</param>
-/// <param name="Trouble">Why there is no document; null if there is one.</param>
-internal sealed record Answer(JsonDocument? Document, bool Absent, string? Trouble)
+/// <param name="Error">Why there is no document; null if there is one.</param>
+internal sealed record Answer(JsonDocument? Document, bool Absent, string? Error)
 {
     /// <summary>Gets the HTTP status code of an error response other than 404; otherwise null.</summary>
     public HttpStatusCode? ErrorStatus { get; init; }
@@ -32,13 +32,13 @@ internal sealed record Answer(JsonDocument? Document, bool Absent, string? Troub
 /// <summary>What became of something that was sent to a replica.</summary>
 /// <param name="Replica">Id of the replica.</param>
 /// <param name="Refused">Whether it will not take it later either; otherwise it may only be busy.</param>
-/// <param name="Trouble">Why it did not take it; null if it did.</param>
-public sealed record PostAnswer(string Replica, bool Refused, string? Trouble)
+/// <param name="Error">Why it did not take it; null if it did.</param>
+public sealed record PostAnswer(string Replica, bool Refused, string? Error)
 {
     /// <summary>Returns a rejection for each code that f + 1 cores give. If they also agree on a text, it has that text.</summary>
     internal static IEnumerable<PostAnswer> Agreed(Votes votes, IEnumerable<PostAnswer> answers) =>
         votes.Group(answers.Where(answer => answer.Refused), answer => answer.Code)
-            .Select(same => (votes.Group(same, answer => answer.Trouble).FirstOrDefault() ?? same).First());
+            .Select(same => (votes.Group(same, answer => answer.Error).FirstOrDefault() ?? same).First());
 
     /// <summary>Gets the error code; null if there is no error, or the replica runs release 0.1.0.</summary>
     public string? Code { get; init; }
@@ -102,16 +102,16 @@ internal sealed class ReplicaConnection : IDisposable
     public ReplicaConnection For(string user) => new(this, user);
 
     /// <summary>Sends a query. Waits no longer than the common time limit of all replicas.</summary>
-    public async Task<Answer> GetAsync(string path, QuorumTimeout patience, CancellationToken cancel)
+    public async Task<Answer> GetAsync(string path, QuorumTimeout timeout, CancellationToken cancel)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var question = AskAcrossEpochsAsync(path, patience, end.Token);
-        var (inTime, seconds) = await patience.WaitAsync(question, cancel);
+        var question = AskAcrossEpochsAsync(path, timeout, end.Token);
+        var (inTime, seconds) = await timeout.WaitAsync(question, cancel);
         if (!inTime) await end.CancelAsync();
         try
         {
             var answer = await question;
-            if (answer.Document is not null || answer.Absent) patience.Answered(Address.Id);
+            if (answer.Document is not null || answer.Absent) timeout.Answered(Address.Id);
             return answer;
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
@@ -123,14 +123,14 @@ internal sealed class ReplicaConnection : IDisposable
     /// <summary>Sends a body.</summary>
     public async Task<PostAnswer> PostAsync(string path, ReadOnlyMemory<byte> body, CancellationToken cancel)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        patience.CancelAfter(_options.LongestTimeout);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        timeout.CancelAfter(_options.LongestTimeout);
         try
         {
             using var content = new ReadOnlyMemoryContent(body);
-            using var response = await _http.PostAsync(new Uri(path, UriKind.Relative), content, patience.Token);
+            using var response = await _http.PostAsync(new Uri(path, UriKind.Relative), content, timeout.Token);
             if (response.IsSuccessStatusCode) return new(Address.Id, false, null);
-            var (message, code) = await ErrorAsync(response, patience.Token);
+            var (message, code) = await ErrorAsync(response, timeout.Token);
             return new(Address.Id, response.StatusCode == HttpStatusCode.Conflict, message) { Code = code };
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
@@ -139,7 +139,7 @@ internal sealed class ReplicaConnection : IDisposable
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException)
         {
-            return new(Address.Id, false, TroubleOf(exception));
+            return new(Address.Id, false, ErrorOf(exception));
         }
     }
 
@@ -147,16 +147,16 @@ internal sealed class ReplicaConnection : IDisposable
     /// <exception cref="HttpRequestException">The replica cannot be reached or refuses the request.</exception>
     public async Task<HttpResponseMessage> OpenStreamAsync(string path, CancellationToken cancel)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        patience.CancelAfter(_options.LongestTimeout);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        timeout.CancelAfter(_options.LongestTimeout);
         using var request = CreateGet(path);
-        var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, patience.Token);
+        var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, timeout.Token);
         if (response.IsSuccessStatusCode) return response;
-        using (response) throw new HttpRequestException(await RefusalAsync(response, patience.Token));
+        using (response) throw new HttpRequestException(await RefusalAsync(response, timeout.Token));
     }
 
     /// <summary>Returns the error in one line: the reason why a certificate was refused, or else the innermost exception.</summary>
-    public string TroubleOf(Exception exception)
+    public string ErrorOf(Exception exception)
     {
         if (exception is JsonException) return "the response is not JSON";
         if ((_owner ?? this)._refusal is { } refusal) return refusal;
@@ -184,7 +184,7 @@ internal sealed class ReplicaConnection : IDisposable
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException or JsonException)
         {
-            return new(null, false, TroubleOf(exception));
+            return new(null, false, ErrorOf(exception));
         }
     }
 
@@ -220,12 +220,12 @@ internal sealed class ReplicaConnection : IDisposable
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException)
         {
-            return new(null, TroubleOf(exception));
+            return new(null, ErrorOf(exception));
         }
     }
 
     // All cores restart their API when an epoch ends.
-    private async Task<Answer> AskAcrossEpochsAsync(string path, QuorumTimeout patience, CancellationToken cancel)
+    private async Task<Answer> AskAcrossEpochsAsync(string path, QuorumTimeout timeout, CancellationToken cancel)
     {
         // Half of the time limit, so that the result is the core's error and not a timeout.
         var attempts = _options.LongestTimeout.TotalMilliseconds / 2 / RestartPauseMs;
@@ -233,7 +233,7 @@ internal sealed class ReplicaConnection : IDisposable
         {
             var answer = await AskAsync(path, cancel);
             var isUnavailable = answer is { Document: null, Absent: false, ErrorStatus: null or HttpStatusCode.ServiceUnavailable };
-            if (!isUnavailable || !_options.ExpectsRenewals || patience.HasMajority || attempt >= attempts) return answer;
+            if (!isUnavailable || !_options.ExpectsRenewals || timeout.HasMajority || attempt >= attempts) return answer;
             await Task.Delay(RestartPauseMs, cancel);
         }
     }

@@ -20,24 +20,24 @@ internal static class Submissions
     /// <param name="wasRejected">Whether the submission before was rejected too.</param>
     /// <param name="domain">The domain.</param>
     public static bool IsFinal(IEnumerable<PostAnswer> answers, bool wasRejected, DomainDescription domain) =>
-        answers.Count(answer => answer.Trouble is null) <= (wasRejected ? domain.Quorums.Faults : 0);
+        answers.Count(answer => answer.Error is null) <= (wasRejected ? domain.Quorums.Faults : 0);
 
     /// <summary>Returns the final rejections, with a caution if some core accepted the decision.</summary>
     public static IReadOnlyList<string> Rejected(IReadOnlyList<string> rejections, IEnumerable<PostAnswer> answers) =>
-        string.Join(", ", answers.Where(answer => answer.Trouble is null).Select(answer => answer.Replica)) is { Length: > 0 } cores
+        string.Join(", ", answers.Where(answer => answer.Error is null).Select(answer => answer.Replica)) is { Length: > 0 } cores
             ? [.. rejections, $"{cores} accepted it, so it may still take effect. See: massif history"]
             : rejections;
 
     /// <summary>Returns the error for a decision whose outcome is unknown.</summary>
     public static IReadOnlyList<string> Unconfirmed(IEnumerable<PostAnswer> answers) =>
     [
-        .. Lines(answers.Where(answer => answer.Trouble is not null)),
+        .. Lines(answers.Where(answer => answer.Error is not null)),
         "The cores did not confirm the decision in time. It may still take effect. See: massif history, massif status",
     ];
 
     private static List<string> Lines(IEnumerable<PostAnswer> answers) =>
     [
-        .. answers.GroupBy(answer => answer.Trouble?.Replace("HTTP 409: ", "", StringComparison.Ordinal))
+        .. answers.GroupBy(answer => answer.Error?.Replace("HTTP 409: ", "", StringComparison.Ordinal))
             .Select(alike => $"{string.Join(", ", alike.Select(answer => answer.Replica))}: {alike.Key}"),
     ];
 }

@@ -53,7 +53,7 @@ public sealed class VotingClient : IDisposable
         await foreach (var next in Task.WhenEach(_replicas.Select(replica => replica.PostAsync(DecisionApi.Submit.Path, claim, cancel))))
         {
             answers.Add(await next);
-            if (answers.Count(answer => answer.Refused || answer.Trouble is null) >= Options.AllCorrect) break;
+            if (answers.Count(answer => answer.Refused || answer.Error is null) >= Options.AllCorrect) break;
         }
 
         return answers;

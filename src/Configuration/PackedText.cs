@@ -26,16 +26,16 @@ public static class PackedText
     }
 
     /// <summary>Returns the text as it was written; null if it is not what <see cref="Pack"/> makes, with the reason.</summary>
-    public static string? Unpack(string text, out string mistake)
+    public static string? Unpack(string text, out string error)
     {
         ArgumentNullException.ThrowIfNull(text);
-        mistake = "";
+        error = "";
         if (!text.StartsWith(Start, StringComparison.Ordinal)) return text;
         var base64 = text.AsSpan(Start.Length).TrimEnd('\n');
         var packed = new byte[Base64.GetMaxDecodedFromUtf8Length(base64.Length)];
-        mistake = "is not base64";
+        error = "is not base64";
         if (!Convert.TryFromBase64Chars(base64, packed, out var length)) return null;
-        mistake = "is not Brotli-compressed text, or exceeds 16 MiB";
+        error = "is not Brotli-compressed text, or exceeds 16 MiB";
         var plain = new byte[BytesMax];
         return BrotliDecoder.TryDecompress(packed.AsSpan(0, length), plain, out var read) ? Encoding.UTF8.GetString(plain, 0, read) : null;
     }

@@ -301,12 +301,12 @@ internal static partial class DomainReader
 
     private static void CheckGroup(YamlMap map, List<DomainNode> nodes, int faults, int recovering)
     {
-        if (GroupMistake(nodes.Count(node => node.Role == NodeRole.Core), faults, recovering) is { } mistake)
-            map.Error("f", mistake, GroupRule);
+        if (GroupError(nodes.Count(node => node.Role == NodeRole.Core), faults, recovering) is { } error)
+            map.Error("f", error, GroupRule);
     }
 
     /// <summary>Returns why a number of cores does not allow f and k; null if it does, or if the number itself is wrong.</summary>
-    public static string? GroupMistake(int replicas, int faults, int recovering)
+    public static string? GroupError(int replicas, int faults, int recovering)
     {
         var fits = replicas == 1 ? (faults, recovering) == (0, 0) : faults > 0 && Quorums.Fit(replicas, faults, recovering);
         if (replicas is 0 or 2 or 3 || fits) return null;

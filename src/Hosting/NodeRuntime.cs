@@ -123,7 +123,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
             Durability = Config.Options.Durability,
             FreePercentMin = stopAtFreePercent / 2,
         };
-        return _disk = FileDisk.Open(Config.Options.DataDirectory, options, OnSynced, LogTrouble);
+        return _disk = FileDisk.Open(Config.Options.DataDirectory, options, OnSynced, LogError);
     }
 
     /// <summary>Posts a query from inside the process.</summary>
@@ -180,7 +180,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
 
     /// <summary>Opens <c>/metrics</c> and <c>/healthz</c>.</summary>
     /// <param name="more">Additional metrics of this node; null for none.</param>
-    /// <param name="trouble">
+    /// <param name="error">
     /// Returns why the host does not work, or null if it does. Pass null if only other nodes can prevent it from working.
     /// </param>
     /// <param name="pages">Additional pages of this node, by path; each returns JSON. Null for none.</param>
@@ -188,7 +188,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     /// <exception cref="IOException">The address cannot be used.</exception>
     public async Task ServeMetricsAsync(
         Func<IEnumerable<Metric>>? more = null,
-        Func<string?>? trouble = null,
+        Func<string?>? error = null,
         IReadOnlyDictionary<string, Func<CancellationToken, Task<byte[]>>>? pages = null,
         Func<string?>? warning = null)
     {
@@ -201,7 +201,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
                 .Concat(Clock.Metrics())
                 .Concat(more?.Invoke() ?? [])
                 .Append(Memory.ToMetric()),
-            () => Health(trouble?.Invoke(), warning?.Invoke()))
+            () => Health(error?.Invoke(), warning?.Invoke()))
         {
             Pages = pages ?? new Dictionary<string, Func<CancellationToken, Task<byte[]>>>(),
         };
@@ -223,9 +223,9 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         return Task.FromResult<Func<CancellationToken, Task>>(Links.AcceptAsync);
     }
 
-    private NodeHealth Health(string? trouble, string? warning)
+    private NodeHealth Health(string? error, string? warning)
     {
-        var health = trouble is null ? LinkTelemetry.Health(Config.Domain, Config.Index, Links) : new(false, trouble);
+        var health = error is null ? LinkTelemetry.Health(Config.Domain, Config.Index, Links) : new(false, error);
         var warnings = string.Join("; ", new[] { warning, Clock.State.Warning }.OfType<string>());
         return health with { Warning = warnings.Length > 0 ? warnings : null };
     }
@@ -302,10 +302,10 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
             _diskInbox.PostAsync(_wrap(HostInput.OfSynced(ticket))).AsTask().GetAwaiter().GetResult();
     }
 
-    private void LogTrouble(string? trouble)
+    private void LogError(string? error)
     {
-        if (trouble is null) LogDiskWell(_logger);
-        else LogDiskTrouble(_logger, trouble);
+        if (error is null) LogDiskWell(_logger);
+        else LogDiskError(_logger, error);
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "renewed the certificate with the same key, valid until {End:yyyy-MM-dd}")]
@@ -315,7 +315,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     private static partial void LogNotStored(ILogger logger, string reason);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "disk: {Trouble}; nothing is acknowledged until writes succeed")]
-    private static partial void LogDiskTrouble(ILogger logger, string trouble);
+    private static partial void LogDiskError(ILogger logger, string trouble);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "memory: at most {Size} for {What}")]
     private static partial void LogMemoryItem(ILogger logger, string size, string what);

@@ -122,7 +122,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         var state = _host.Replica.Voters.Own;
         if (state == _said) return;
         if (state == VoterState.VotesLost) LogVotesLost(_logger);
-        if (state == VoterState.DiskFull && _host.Replica.Kernel.Journal.Trouble is { } trouble) LogDiskFull(_logger, trouble);
+        if (state == VoterState.DiskFull && _host.Replica.Kernel.Journal.Error is { } error) LogDiskFull(_logger, error);
         if (_said == VoterState.DiskFull) LogRoom(_logger);
         _said = state;
     }
@@ -135,7 +135,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         foreach (var module in modules) module.Open(_context);
         foreach (var module in modules.OfType<IHostModule>()) module.Connect(_context, _host, _model, _members);
         await _runtime.StartAsync(this);
-        await _runtime.ServeMetricsAsync(Metrics, Trouble);
+        await _runtime.ServeMetricsAsync(Metrics, Error);
         foreach (var service in _context.Services) _runtime.Start(service);
         var trust = new DomainTrust(config.Domain, config.Identity.Authority);
         _runtime.Start(await Service.OpenServerAsync("api", async () => _api = await new CoreApi(trust, new(), _operators)
@@ -154,13 +154,13 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     }
 
     /// <summary>Returns why an event that arrives now would not be agreed on, kept here and correlated; null if it would.</summary>
-    private string? Trouble()
+    private string? Error()
     {
         var replica = _host.Replica;
         if (_host.AgreementTrouble is { } agreement) return agreement;
         // Whoever restarts the cores one by one must wait for this one before the next.
         if (replica.Voters.Own == VoterState.Starting) return "this replica has just started and does not vote yet";
-        return replica.Kernel.Journal.Trouble is { } disk ? $"this replica cannot store new batches: {disk}" : replica.Order.Trouble;
+        return replica.Kernel.Journal.Error is { } disk ? $"this replica cannot store new batches: {disk}" : replica.Order.Error;
     }
 
     /// <summary>Tells the order that others are in the next epoch; it knows whether this replica still needs something here.</summary>

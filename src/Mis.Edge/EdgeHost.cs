@@ -118,13 +118,13 @@ public sealed class EdgeHost : IInputHost
     public bool HoldsTurn => _pair?.HoldsTurn != false;
 
     /// <summary>Gets why the machines of a pair do not work together; null if they do, or if the edge has one machine.</summary>
-    public string? PairTrouble => _pair?.Trouble;
+    public string? PairError => _pair?.Error;
 
     /// <summary>Gets why only this machine of a pair has what it acknowledges; null if both have it, or if there is one.</summary>
     public string? PairWarning => _pair?.Warning;
 
     /// <summary>Gets why this edge does not block what the cores order; null if it does.</summary>
-    public string? BlockingTrouble => _commands.Trouble;
+    public string? BlockingError => _commands.Error;
 
     /// <summary>Gets how the clock of this edge differs from the time of the cores; null unless it is skewed.</summary>
     public string? ClockWarning => _commands.Clock.Warning;

@@ -74,7 +74,7 @@ public sealed partial class EdgeNode : INode
         _sources = new(_runtime, config.Options.DataDirectory, logger);
         _sources.Restore(_host);
         var hold = new HoldLog(logger);
-        _inputs = new(_host, _runtime.Host, _runtime.Clock, new(logger, () => Trouble() ?? ""))
+        _inputs = new(_host, _runtime.Host, _runtime.Clock, new(logger, () => Error() ?? ""))
         {
             AfterTurn = () => hold.Take(_host.Source.IsHoldingBack),
             Commands = _host.CommandHost.Demands.Inputs,
@@ -120,7 +120,7 @@ public sealed partial class EdgeNode : INode
             if (node._parsers.Service is { } watch) node._runtime.Start(watch);
             if (node._geoIp.Service is { } reload) node._runtime.Start(reload);
             var pages = node._sources.Pages.Concat(node._parsers.Pages).ToDictionary();
-            await node._runtime.ServeMetricsAsync(node.Metrics, node.Trouble, pages, node.Warning);
+            await node._runtime.ServeMetricsAsync(node.Metrics, node.Error, pages, node.Warning);
             return node;
         }
         catch
@@ -218,12 +218,12 @@ public sealed partial class EdgeNode : INode
     private string? Warning()
     {
         var holding = _host.Source.IsHoldingBack ? HoldLog.Reason : null;
-        string?[] all = [holding, _host.PairWarning, _host.BlockingTrouble, _parsers.Warning, _members.Warning, _host.MemberWarning];
+        string?[] all = [holding, _host.PairWarning, _host.BlockingError, _parsers.Warning, _members.Warning, _host.MemberWarning];
         var warnings = string.Join("; ", all.Append(_host.ClockWarning).Append(_geoIp.Error).OfType<string>());
         return warnings.Length > 0 ? warnings : null;
     }
 
-    private string? Trouble() => (_host.Accepts, _host.PairTrouble ?? _host.Source.Trouble ?? _host.UrgentSource?.Trouble) switch
+    private string? Error() => (_host.Accepts, _host.PairError ?? _host.Source.Error ?? _host.UrgentSource?.Error) switch
     {
         (true, var standstill) => standstill,
         (false, null) => "the spool is full: TCP senders are blocked",

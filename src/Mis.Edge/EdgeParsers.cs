@@ -86,9 +86,9 @@ internal sealed partial class EdgeParsers(
         _warning = warning;
     }
 
-    private async Task RefuseAsync(string what, IReadOnlyList<ConfigError> mistakes, CancellationToken cancel)
+    private async Task RefuseAsync(string what, IReadOnlyList<ConfigError> errors, CancellationToken cancel)
     {
-        var reasons = TextsOf(mistakes);
+        var reasons = TextsOf(errors);
         _state = _state with { Refused = reasons };
         foreach (var reason in reasons) LogRefused(logger, what, reason);
         var more = reasons.Length > 1 ? $" (and {reasons.Length - 1} more errors)" : "";
@@ -96,7 +96,7 @@ internal sealed partial class EdgeParsers(
         await TellAsync(host => host.RefuseParsers(text, runtime.Clock.Read()), cancel);
     }
 
-    private static string[] TextsOf(IReadOnlyList<ConfigError> mistakes) => [.. mistakes.Select(mistake => mistake.ToString())];
+    private static string[] TextsOf(IReadOnlyList<ConfigError> errors) => [.. errors.Select(error => error.ToString())];
 
     private async Task TellAsync(Action<EdgeHost> what, CancellationToken cancel)
     {

@@ -27,8 +27,8 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
         {
             var message = report switch
             {
-                { Members: > 0 } => $"member {report.Id}: {(report.Trouble.Length > 0 ? report.Trouble : report.Mode)}",
-                { PairTrouble.Length: > 0 } => report.PairTrouble,
+                { Members: > 0 } => $"member {report.Id}: {(report.Error.Length > 0 ? report.Error : report.Mode)}",
+                { PairError.Length: > 0 } => report.PairError,
                 { GeoIpError.Length: > 0 } => $"the GeoIP database {report.GeoIpError}",
                 _ => "no members and no errors",
             };
@@ -80,9 +80,9 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
             Report(isQuestion ? news with { Detail = Answer(news.Command.Target) } : news, now);
         }
 
-        if (commands.TakeTrouble() is not { } trouble) return;
-        var draft = path.BeginInternal(EventActions.BlockingChanged, trouble.Length == 0 ? "blocking has resumed" : trouble, now);
-        BlockingReport.AddTo(draft, trouble);
+        if (commands.TakeError() is not { } error) return;
+        var draft = path.BeginInternal(EventActions.BlockingChanged, error.Length == 0 ? "blocking has resumed" : error, now);
+        BlockingReport.AddTo(draft, error);
         path.AddInternal(now); // After the start, which the cores take for the end of all troubles.
     }
 

@@ -21,10 +21,10 @@ internal sealed class StatusSchedule
 
     /// <summary>Returns the events to send now.</summary>
     public IReadOnlyList<EdgeStatusReport> Check(
-        int machine, string? pairTrouble, IReadOnlyList<MemberReport> members, Instant now, string? geoIpError = null)
+        int machine, string? pairError, IReadOnlyList<MemberReport> members, Instant now, string? geoIpError = null)
     {
         NextCheck = now.PlusMilliseconds(CheckMs);
-        var head = new EdgeStatusReport(machine, pairTrouble ?? "", Math.Min(members.Count, EdgeStatusReport.MembersMax))
+        var head = new EdgeStatusReport(machine, pairError ?? "", Math.Min(members.Count, EdgeStatusReport.MembersMax))
         {
             GeoIpError = geoIpError ?? "",
         };
@@ -36,12 +36,12 @@ internal sealed class StatusSchedule
                 Id = member.Id,
                 Address = member.Address,
                 Mode = member.Mode ?? "",
-                Trouble = member.Trouble ?? "",
+                Error = member.Trouble ?? "",
                 Load = member.Load,
                 Batches = member.Batches,
             }),
         ];
-        if (current.Count == 0 && (pairTrouble ?? geoIpError) is not null) current.Add(head);
+        if (current.Count == 0 && (pairError ?? geoIpError) is not null) current.Add(head);
         var isSame = current.Select(StateOf).SequenceEqual(_sent.Select(StateOf));
         if (isSame && (current.Count == 0 || now < _repeat)) return [];
         (_sent, _repeat) = (current, now.PlusMilliseconds(RepeatMs));

@@ -137,11 +137,11 @@ public static class DomainMaker
         if (errors.Count > 0) return errors;
         if (options.Replicas is not (1 or (>= 4 and <= 64)))
         {
-            var mistake = string.Create(CultureInfo.InvariantCulture, $"is {options.Replicas}");
-            errors.Add(new(directory, 0, "replicas", mistake, "1, or 4 to 64"));
+            var error = string.Create(CultureInfo.InvariantCulture, $"is {options.Replicas}");
+            errors.Add(new(directory, 0, "replicas", error, "1, or 4 to 64"));
         }
 
-        if (DomainReader.GroupMistake(options.Replicas, DomainPlan.FaultsOf(options), options.Recovering) is { } tooMany)
+        if (DomainReader.GroupError(options.Replicas, DomainPlan.FaultsOf(options), options.Recovering) is { } tooMany)
             errors.Add(new(directory, 0, options.Recovering > 0 ? "replicas" : "f", tooMany, DomainReader.GroupRule));
         Range("edges", options.Edges, 1, 512);
         if (options is { MqttPort: not null, Gateways: < 1 })

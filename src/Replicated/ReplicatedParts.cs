@@ -48,7 +48,7 @@ public abstract class ReplicatedParts(DomainDescription domain, Counters counter
     public AgreedPolicy Policy => Get<AgreedPolicy>();
 
     /// <summary>Gets the edges that report failing blocks.</summary>
-    public EdgeTroubles EdgeTroubles => Get<EdgeTroubles>();
+    public EdgeErrors EdgeErrors => Get<EdgeErrors>();
 
     /// <summary>Gets which nodes are agreed to be down; null at feature level 1.</summary>
     public OutageAlarms? Outages => Find<OutageAlarms>();

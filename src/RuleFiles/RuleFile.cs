@@ -21,9 +21,9 @@ public static class RuleFile
     {
         ArgumentNullException.ThrowIfNull(text);
         if (Known.TryGetValue(text, out var known)) return known;
-        if (PackedText.Unpack(text, out var mistake) is not { } plain)
+        if (PackedText.Unpack(text, out var error) is not { } plain)
         {
-            errors.Add(file, 1, "packed", mistake);
+            errors.Add(file, 1, "packed", error);
             return null;
         }
 
@@ -66,20 +66,20 @@ public static class RuleFile
         var before = errors.Count;
         var maps = root.Maps("rules", 1, RulesMax);
         root.End();
-        if (RuleSet.TryCreate([.. maps.Select(RuleReader.Read)], out var rules, out var mistakes, isPartial) && errors.Count == before)
+        if (RuleSet.TryCreate([.. maps.Select(RuleReader.Read)], out var rules, out var failures, isPartial) && errors.Count == before)
             return rules;
 
         // A key that is missing or malformed is already reported. Its default value must not cause a second message.
         var told = errors.Items.Select(error => error.Key).ToHashSet(StringComparer.Ordinal);
-        foreach (var mistake in mistakes)
+        foreach (var failure in failures)
         {
-            var map = RuleReader.MapOf(maps[mistake.Rule], mistake.Step);
-            if (told.Contains($"{map.Path}.{mistake.Property}")) continue;
-            var (inner, property) = (map, mistake.Property);
+            var map = RuleReader.MapOf(maps[failure.Rule], failure.Step);
+            if (told.Contains($"{map.Path}.{failure.Property}")) continue;
+            var (inner, property) = (map, failure.Property);
             while (!inner.Has(property) && property.Split('.', 2) is [var outer, var rest] && inner.Map(outer, false) is { } nested)
                 (inner, property) = (nested, rest);
-            var place = mistake.Column > 0 ? $"column {mistake.Column}: " : "";
-            inner.Error(property, place + mistake.Message);
+            var place = failure.Column > 0 ? $"column {failure.Column}: " : "";
+            inner.Error(property, place + failure.Message);
         }
 
         return null;

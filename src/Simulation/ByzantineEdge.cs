@@ -49,7 +49,7 @@ internal sealed class ByzantineEdge : SimulatedNode
             PlanAct(_prng.Between(0, (1 + (times * 100)) * 5 * VirtualTime.Millisecond), _plans.Count - 1);
     }
 
-    public void PlanNext() => PlanAct(_prng.Between(0, 2 * World.Plan.Trouble / World.Plan.LinesPerEdge), NewPlan);
+    public void PlanNext() => PlanAct(_prng.Between(0, 2 * World.Plan.FaultyPeriod / World.Plan.LinesPerEdge), NewPlan);
 
     protected override void Open(in ClockReading now) => _links = new(World, this);
 

@@ -78,7 +78,7 @@ internal sealed class CommandChecker(DomainWorld world)
         foreach (var block in edge.Enforcer!.Blocks)
         {
             if (world.Trace.IsRead) world.Trace.Write($"{edge.Name} blocks {block.Range} for {block.Command}");
-            var isOrdered = _sent.Contains(block.Command) && _known[block.Command] is var command && command.Action == CommandDeed.Deny
+            var isOrdered = _sent.Contains(block.Command) && _known[block.Command] is var command && command.Action == CommandVerb.Deny
                 && CommandOrders.Range(command.Target).Contains(block.Range) && command.Edges.Any(place => place.Id == edge.Name);
             Demand.That(isOrdered, "OnlyAgreed", $"{edge.Name} blocks {block.Range} for {block.Command}, which nobody ordered");
             var isOver = seen.Over.Contains(block.Command);
@@ -125,7 +125,7 @@ internal sealed class CommandChecker(DomainWorld world)
             var isLate = edge.Clock.Now > since.PlusMilliseconds(CommandFollower.ConfirmMs + 3_000)
                 && !_confirmed.Contains((edge.Index, id));
             Demand.That(!isLate, "Unconfirmed", $"{edge.Name} still has {id} in force, which no core has confirmed");
-            if (seen.LacksTime && world.Time.Now < world.Plan.Trouble + (40 * Second)) continue;
+            if (seen.LacksTime && world.Time.Now < world.Plan.FaultyPeriod + (40 * Second)) continue;
             var until = (_known[id].Until - DateTimeOffset.UnixEpoch).Ticks * 100;
             Demand.That(Time < until + Slack, "EndsInTime", $"{edge.Name} still has {id} in force, {(Time - until) / Second} s too long");
         }

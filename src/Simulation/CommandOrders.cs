@@ -50,7 +50,7 @@ internal sealed class CommandOrders(DomainWorld world, Prng prng)
         {
             // An order holds only in its epoch. The operator is told so, and orders again what no core has.
             if (_last is { } old && old.Epoch != world.Domain.Epoch && !Books().Exists(HasLast)) _last = null;
-            Submit(_last ??= Sign(new(CommandDeed.Deny) { Addresses = [LastTarget] }));
+            Submit(_last ??= Sign(new(CommandVerb.Deny) { Addresses = [LastTarget] }));
             return;
         }
 
@@ -76,26 +76,26 @@ internal sealed class CommandOrders(DomainWorld world, Prng prng)
     {
         var restricts = world.Domain.Has(Feature.Restrictions);
         var open = CommandChecker.Read(book, after: 0).Where(one => one.IsOpen).ToList();
-        if (open.Count > 0 && prng.OneIn(4)) return new(CommandDeed.Undo) { Commands = [prng.Pick(open).Id] };
+        if (open.Count > 0 && prng.OneIn(4)) return new(CommandVerb.Undo) { Commands = [prng.Pick(open).Id] };
         if (open.FirstOrDefault(one => one.State == CommandStage.Proposed) is { } proposed && prng.Chance(70))
-            return new(CommandDeed.Approve) { Commands = [proposed.Id] };
+            return new(CommandVerb.Approve) { Commands = [proposed.Id] };
         if (prng.OneIn(20))
         {
             var strict = new CommandPolicy([CommandClass.Network], [Range("192.0.2.6")]);
             if (restricts) strict = strict with { NeverAccounts = ["bob"] };
-            return new(CommandDeed.Policy) { Policy = prng.OneIn(2) ? CommandPolicy.Default : strict };
+            return new(CommandVerb.Policy) { Policy = prng.OneIn(2) ? CommandPolicy.Default : strict };
         }
 
-        var request = new CommandRequest(prng.OneIn(5) ? CommandDeed.Allow : CommandDeed.Deny)
+        var request = new CommandRequest(prng.OneIn(5) ? CommandVerb.Allow : CommandVerb.Deny)
         {
             Addresses = [.. Enumerable.Range(0, 1 + prng.Below(3)).Select(_ => AnyRange())],
             Edges = prng.OneIn(3) ? [prng.Pick([.. world.Edges]).Name] : [],
             Length = TimeSpan.FromSeconds(prng.Between(10, 120)),
         };
         if (!restricts || !prng.OneIn(4)) return request;
-        if (prng.OneIn(3)) return request with { Deed = CommandDeed.Suspend, Addresses = [], Accounts = [prng.Pick(Accounts)] };
+        if (prng.OneIn(3)) return request with { Verb = CommandVerb.Suspend, Addresses = [], Accounts = [prng.Pick(Accounts)] };
         var flows = request.Addresses.Select(from => new Flow(from, AnyRange(), new(PortRange.Tcp, 5432, 5432)));
-        return request with { Deed = CommandDeed.Restrict, Addresses = [], Flows = [.. flows] };
+        return request with { Verb = CommandVerb.Restrict, Addresses = [], Flows = [.. flows] };
     }
 
     private AddressRange AnyRange()

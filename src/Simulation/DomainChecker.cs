@@ -284,9 +284,9 @@ internal sealed class DomainChecker(DomainWorld world)
 
     /// <summary>Returns who says that nothing can be agreed on, although at most f replicas are faulty or lost their disks.</summary>
     private string? FalseAlarm() => world.CorrectCores
-        .Select(core => (core.Name, core.Host?.Replica.Voters.Health.Trouble))
-        .Concat(world.Edges.Select(edge => (edge.Name, edge.Source?.Trouble)))
-        .Select(said => said.Trouble is { } trouble ? $"{said.Name} says: {trouble}" : null)
+        .Select(core => (core.Name, core.Host?.Replica.Voters.Health.Error))
+        .Concat(world.Edges.Select(edge => (edge.Name, edge.Source?.Error)))
+        .Select(said => said.Error is { } error ? $"{said.Name} says: {error}" : null)
         .FirstOrDefault(said => said is not null);
 
     /// <summary>Returns who has not handed on in order everything that is delivered.</summary>

@@ -327,12 +327,12 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     private void RunToTheEnd()
     {
         Begin();
-        RunUntil(Plan.Trouble);
+        RunUntil(Plan.FaultyPeriod);
         Overload?.CheckOverload();
         Trace.Write("Faults heal.");
         _networkFaults.Heal();
         _processFaults.Heal();
-        var limit = Plan.Trouble + (ProgressWithin * (Plan.HasEvidence ? 5 : 1)); // Rule E4 can take a minute in each epoch.
+        var limit = Plan.FaultyPeriod + (ProgressWithin * (Plan.HasEvidence ? 5 : 1)); // Rule E4 can take a minute in each epoch.
         while (Missing() is { } missing)
         {
             if (Time.Now > limit) throw new PropertyViolationException("Progress", missing);

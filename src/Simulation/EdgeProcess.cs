@@ -325,7 +325,7 @@ internal sealed class BatchEdge(DomainWorld world, int index) : EdgeProcess(worl
             PostCollected(new(EdgeInputKind.Chunk, Bytes: payload));
         }
 
-        var period = World.Plan.HasOverload ? OverloadDriver.FeedPeriod(IsUrgent) : World.Plan.Trouble * 5 / 4;
+        var period = World.Plan.HasOverload ? OverloadDriver.FeedPeriod(IsUrgent) : World.Plan.FaultyPeriod * 5 / 4;
         var pause = period / World.Plan.LinesPerEdge;
         World.Schedule(_prng.Between(1, 2 * pause), new(WorldEventKind.Feed, Index, 0, 0, default));
     }

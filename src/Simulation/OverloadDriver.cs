@@ -124,7 +124,7 @@ internal sealed class OverloadDriver
     {
         foreach (var edge in _world.Edges)
         {
-            Demand.That(edge.Source!.Trouble is null, "NoFalseStall", $"{edge.Name} reports: {edge.Source.Trouble}");
+            Demand.That(edge.Source!.Error is null, "NoFalseStall", $"{edge.Name} reports: {edge.Source.Error}");
             Demand.That(_manyLag || !edge.Source.IsHoldingBack, "FewSlowNobody", $"{edge.Name} holds back");
         }
 

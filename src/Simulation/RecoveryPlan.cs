@@ -67,7 +67,7 @@ internal static class RecoveryPlan
             ByzantineEdges = 0,
             LinesPerEdge = attack == RecoveryCase.FailingLeader ? 100 : 40 * attack.Rounds(),
             PaddingBytes = 64,
-            Trouble = attack.Rounds() * Schedule(settings.Replicas).Every.Ticks * 100,
+            FaultyPeriod = attack.Rounds() * Schedule(settings.Replicas).Every.Ticks * 100,
             MeanPause = VirtualTime.Second,
             Constants = plan.Constants with { DigestMemory = 4_096, CheckpointInterval = 16 },
             JournalLimit = 64 * 1024 * 1024,

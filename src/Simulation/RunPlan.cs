@@ -43,7 +43,7 @@ internal sealed record RunPlan
     public required int PaddingBytes { get; init; }
 
     /// <summary>Length of the first phase in nanoseconds.</summary>
-    public required long Trouble { get; init; }
+    public required long FaultyPeriod { get; init; }
 
     /// <summary>Mean pause between two faults of a kind in nanoseconds.</summary>
     public required long MeanPause { get; init; }
@@ -167,7 +167,7 @@ internal sealed record RunPlan
         ByzantineEdges = 0,
         LinesPerEdge = 60,
         PaddingBytes = 0,
-        Trouble = prng.Between(3, 8) * VirtualTime.Second,
+        FaultyPeriod = prng.Between(3, 8) * VirtualTime.Second,
         JournalLimit = 64 * 1024 * 1024,
         BatchDelay = 5,
     };
@@ -188,7 +188,7 @@ internal sealed record RunPlan
             ByzantineEdges = 0,
             LinesPerEdge = 80,
             PaddingBytes = 192 * 1024, // Twice the journal on average.
-            Trouble = OverloadDriver.Duration,
+            FaultyPeriod = OverloadDriver.Duration,
             MeanPause = VirtualTime.Second,
             EpochChanges = prng.OneIn(3) ? 1 : 0,
             Constants = new() { Window = 16, DigestMemory = 4_096, CheckpointInterval = 16 },
@@ -202,7 +202,7 @@ internal sealed record RunPlan
         Scenario = Scenario.Retention,
         CorrectEdges = 1,
         PaddingBytes = 128 * 1024,
-        Trouble = RetentionDriver.Duration,
+        FaultyPeriod = RetentionDriver.Duration,
         EpochChanges = 0,
         JournalLimit = 2 * 1024 * 1024,
     };
@@ -225,7 +225,7 @@ internal sealed record RunPlan
             ByzantineEdges = 0,
             LinesPerEdge = 100,
             PaddingBytes = 48 * 1024,
-            Trouble = PathDriver.Duration,
+            FaultyPeriod = PathDriver.Duration,
             Constants = new() { Window = 64, DigestMemory = 256, CheckpointInterval = 16 },
             JournalLimit = 64 * 1024 * 1024,
         };
@@ -241,7 +241,7 @@ internal sealed record RunPlan
             More = plan.More & NodeFaults.SlowNodes,
             Tactics = (Tactics)prng.Subset((ulong)(Tactics.ForgeItems | Tactics.WithholdItems | Tactics.ConfuseGateways)),
             LossBudget = 0,
-            Trouble = prng.Between(6, 10) * VirtualTime.Second,
+            FaultyPeriod = prng.Between(6, 10) * VirtualTime.Second,
             MeanPause = prng.Between(200, 800) * VirtualTime.Millisecond,
             EpochChanges = 1,
             Constants = plan.Constants with { DigestMemory = 4_096, CheckpointInterval = 16 },
@@ -257,7 +257,7 @@ internal sealed record RunPlan
         Faults = FaultKinds.Crash | FaultKinds.PowerCut,
         LossBudget = 0,
         LinesPerEdge = 100,
-        Trouble = 12 * VirtualTime.Second,
+        FaultyPeriod = 12 * VirtualTime.Second,
         MeanPause = VirtualTime.Second / 2,
     };
 
@@ -269,7 +269,7 @@ internal sealed record RunPlan
         FeatureLevel = seed % 3 == 0 ? FeatureLevels.Level2 : FeatureLevels.Level1,
         UpgradeStep = seed % 3 == 2 ? 1 : FeatureLevels.Newest,
         Faults = Faults | FaultKinds.Crash | FaultKinds.PowerCut,
-        Trouble = Trouble + (2 * VirtualTime.Second),
+        FaultyPeriod = FaultyPeriod + (2 * VirtualTime.Second),
     };
 
     private static RunPlan DrawAtNewestLevel(RunSettings settings, Prng prng)
@@ -316,7 +316,7 @@ internal sealed record RunPlan
     {
         HasCommands = true,
         Tactics = Tactics & ~Tactics.Silent,
-        Trouble = prng.Between(20, 90) * VirtualTime.Second,
+        FaultyPeriod = prng.Between(20, 90) * VirtualTime.Second,
         MeanPause = prng.Between(1, 8) * VirtualTime.Second,
     };
 
@@ -331,7 +331,7 @@ internal sealed record RunPlan
         ByzantineEdges = 0,
         LinesPerEdge = 8,
         PaddingBytes = 0,
-        Trouble = OutageDriver.Duration,
+        FaultyPeriod = OutageDriver.Duration,
         MeanPause = 10 * VirtualTime.Second,
         Constants = Constants with { StatusIntervalMilliseconds = 2_000 },
         JournalLimit = 64 * 1024 * 1024,
@@ -351,7 +351,7 @@ internal sealed record RunPlan
     private RunPlan WithEpochs(Prng prng) => this with
     {
         EpochChanges = 1 + prng.Below(3),
-        Trouble = Trouble + (prng.Between(500, 4_000) * VirtualTime.Millisecond),
+        FaultyPeriod = FaultyPeriod + (prng.Between(500, 4_000) * VirtualTime.Millisecond),
         MeanPause = MeanPause * 4,
         Constants = Constants with { DigestMemory = 4_096, CheckpointInterval = 16 },
     };
@@ -391,7 +391,7 @@ internal sealed record RunPlan
             LinesPerEdge = (int)prng.Between(30, 160) * (retention ? 2 : 1),
             PaddingBytes = retention ? (int)prng.Between(400, 900)
                 : (more & NodeFaults.LongPayloads) != 0 ? (int)prng.Between(500, 3_500) : 0,
-            Trouble = prng.Between(500, 3_000) * VirtualTime.Millisecond,
+            FaultyPeriod = prng.Between(500, 3_000) * VirtualTime.Millisecond,
             MeanPause = prng.Between(60, 600) * VirtualTime.Millisecond,
             Constants = DrawConstants(retention, prng.Chance(60) || retention ? 16 : 64, prng),
             Paths = prng.Chance(50) ? ChannelPaths.Copies : ChannelPaths.One,
@@ -427,7 +427,7 @@ internal sealed record RunPlan
             ByzantineEdges = byzantineEdges,
             LinesPerEdge = 4 + prng.Below(scenario == Scenario.Starve ? 36 : 16),
             PaddingBytes = longPayloads ? (int)prng.Between(4, 24) * 1024 : 64,
-            Trouble = prng.Between(100, 1_200) * VirtualTime.Millisecond,
+            FaultyPeriod = prng.Between(100, 1_200) * VirtualTime.Millisecond,
             MeanPause = prng.Between(15, 150) * VirtualTime.Millisecond,
             Constants = DrawConstants(longPayloads, window: 16, prng),
             Paths = ChannelPaths.One,

@@ -38,7 +38,7 @@ internal sealed class SimulatedEnforcer(DomainWorld world, LineEdge edge) : IEnf
         var failures = fails ? commands.Distinct().ToDictionary(id => id, _ => "it is busy") : [];
         if (fails) Plan(200 * VirtualTime.Millisecond);
         else (_, Blocks, Restrictions) = _next;
-        edge.Tell(new(number, failures) { Trouble = fails ? "it is busy" : null, AppliedBy = "firewall" });
+        edge.Tell(new(number, failures) { Error = fails ? "it is busy" : null, AppliedBy = "firewall" });
         if (!fails) world.Commands!.Enforced(edge);
     }
 

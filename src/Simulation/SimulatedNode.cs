@@ -230,7 +230,7 @@ internal abstract class SimulatedNode
             OnCompleted(ticket);
             Post(_inboxes.Length - 2, new(EdgeInputKind.Bus, HostInput.OfSynced(ticket)));
         }
-        else if (Disk.Trouble is not null)
+        else if (Disk.Error is not null)
         {
             World.Schedule(100 * VirtualTime.Millisecond, new(WorldEventKind.Synced, Index, Incarnation, ticket, default));
         }

@@ -10,7 +10,7 @@ public sealed class DiskPart(IDisk disk, string prefix) : IDisk
         [.. disk.Files.Where(file => file.StartsWith(prefix, StringComparison.Ordinal)).Select(file => file[prefix.Length..])];
 
     /// <inheritdoc />
-    public string? Trouble => disk.Trouble;
+    public string? Error => disk.Error;
 
     /// <inheritdoc />
     public long FreeBytes => disk.FreeBytes;

@@ -14,7 +14,7 @@ internal sealed class DiskWriter
     private readonly FileDiskOptions _options;
     private readonly FileCalls _calls;
     private readonly Action<long> _synced;
-    private readonly Action<string?>? _troubleChanged;
+    private readonly Action<string?>? _errorChanged;
     private readonly BackOff _backOff;
     private readonly Thread _thread;
     private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -30,7 +30,7 @@ internal sealed class DiskWriter
     private List<DiskRequest> _taken = [];
     private int _takenUsed;
 
-    private string? _trouble;
+    private string? _error;
     private long _bytesStored;
     private long _bytesWaiting;
     private long _bytesWritten;
@@ -39,14 +39,14 @@ internal sealed class DiskWriter
     private long _failures;
 
     public DiskWriter(
-        string directory, FileDiskOptions options, FileCalls calls, Action<long> synced, Action<string?>? troubleChanged)
+        string directory, FileDiskOptions options, FileCalls calls, Action<long> synced, Action<string?>? errorChanged)
     {
-        (_directory, _options, _calls, _synced, _troubleChanged) = (directory, options, calls, synced, troubleChanged);
+        (_directory, _options, _calls, _synced, _errorChanged) = (directory, options, calls, synced, errorChanged);
         _backOff = new BackOff(options.RetryFirst, options.RetryLongest, new Random());
         _thread = new Thread(Run) { IsBackground = true, Name = "disk " + Path.GetFileName(directory) };
     }
 
-    public string? Trouble => Volatile.Read(ref _trouble);
+    public string? Error => Volatile.Read(ref _error);
 
     /// <summary>Gets the completion of the thread; it fails if an error in the program ended it.</summary>
     public Task Completion => _completion.Task;
@@ -148,12 +148,12 @@ internal sealed class DiskWriter
         while (TryOnce() is { } failure)
         {
             Interlocked.Increment(ref _failures);
-            SayTrouble(failure);
+            SayError(failure);
             if (!WaitBeforeRetry(_backOff.Next())) return false;
         }
 
         _backOff.Reset();
-        SayTrouble(null);
+        SayError(null);
         TakeNote();
         foreach (var ticket in _round.Tickets) _synced(ticket);
         _round.Clear();
@@ -245,11 +245,11 @@ internal sealed class DiskWriter
         }
     }
 
-    private void SayTrouble(string? text)
+    private void SayError(string? text)
     {
-        if (text == _trouble) return;
-        Volatile.Write(ref _trouble, text);
-        _troubleChanged?.Invoke(text);
+        if (text == _error) return;
+        Volatile.Write(ref _error, text);
+        _errorChanged?.Invoke(text);
     }
 
     private void TakeNote()

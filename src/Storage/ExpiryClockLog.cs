@@ -27,7 +27,7 @@ public sealed class ExpiryClockLog
     /// <summary>Appends the clock if that is due and the disk works. Returns the number of bytes that need a sync.</summary>
     public int SaveIfDue()
     {
-        if (!Clock.NeedsSave || _disk.Trouble is not null) return 0;
+        if (!Clock.NeedsSave || _disk.Error is not null) return 0;
         var length = 0;
         if (_log.NeedsRoll) _log.Roll();
         Clock.Save(bytes =>

@@ -5,10 +5,10 @@ namespace Massif.Storage;
 /// <para>
 /// Only one process can use it, because the directory is locked while it is open. A separate thread carries out appends, syncs and
 /// deletes in order, with one fdatasync per file for all waiting requests. Errors (no space, a faulty disk, limits of the operator)
-/// are reported in <see cref="Trouble"/>, and the requests are repeated. Nothing is confirmed meanwhile.
+/// are reported in <see cref="Error"/>, and the requests are repeated. Nothing is confirmed meanwhile.
 /// </para>
 /// <para>It opens and lists only files with the names of <see cref="OwnFiles"/>, and creates no others.</para>
-/// <para>Only the thread of the host may call it. Counters, <see cref="Trouble"/> and the sizes may be read by any thread.</para>
+/// <para>Only the thread of the host may call it. Counters, <see cref="Error"/> and the sizes may be read by any thread.</para>
 /// </remarks>
 public sealed class FileDisk : IDisk, IDisposable
 {
@@ -29,10 +29,10 @@ public sealed class FileDisk : IDisk, IDisposable
     private readonly SortedDictionary<string, StoredFile> _files = new(StringComparer.Ordinal);
 
     private FileDisk(
-        string directory, FileDiskOptions options, FileCalls calls, Action<long> synced, Action<string?>? troubleChanged)
+        string directory, FileDiskOptions options, FileCalls calls, Action<long> synced, Action<string?>? errorChanged)
     {
         (_directory, _options, _calls) = (directory, options, calls);
-        _writer = new DiskWriter(directory, options, calls, synced, troubleChanged);
+        _writer = new DiskWriter(directory, options, calls, synced, errorChanged);
         _lock = LockDirectory(directory);
     }
 
@@ -46,7 +46,7 @@ public sealed class FileDisk : IDisk, IDisposable
     }
 
     /// <inheritdoc />
-    public string? Trouble => _writer.Trouble;
+    public string? Error => _writer.Error;
 
     /// <inheritdoc />
     public long FreeBytes => Space().Free;
@@ -61,14 +61,14 @@ public sealed class FileDisk : IDisk, IDisposable
     /// <param name="directory">Its path. Names that begin with a dot are reserved for this class.</param>
     /// <param name="options">The settings of the operator.</param>
     /// <param name="synced">Called with each ticket when it is durable, on the writer's thread; must neither block nor throw.</param>
-    /// <param name="troubleChanged">Called when <see cref="Trouble"/> changes, on the writer's thread, for the log.</param>
+    /// <param name="errorChanged">Called when <see cref="Error"/> changes, on the writer's thread, for the log.</param>
     /// <exception cref="IOException">The directory is in use by another process, or cannot be read.</exception>
     public static FileDisk Open(
-        string directory, FileDiskOptions options, Action<long> synced, Action<string?>? troubleChanged = null) =>
-        Open(directory, options, new FileCalls(), synced, troubleChanged);
+        string directory, FileDiskOptions options, Action<long> synced, Action<string?>? errorChanged = null) =>
+        Open(directory, options, new FileCalls(), synced, errorChanged);
 
     internal static FileDisk Open(
-        string directory, FileDiskOptions options, FileCalls calls, Action<long> synced, Action<string?>? troubleChanged)
+        string directory, FileDiskOptions options, FileCalls calls, Action<long> synced, Action<string?>? errorChanged)
     {
         ArgumentException.ThrowIfNullOrEmpty(directory);
         ArgumentNullException.ThrowIfNull(options);
@@ -77,7 +77,7 @@ public sealed class FileDisk : IDisk, IDisposable
         if (OperatingSystem.IsWindows()) Directory.CreateDirectory(directory);
         else Directory.CreateDirectory(directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
 
-        var disk = new FileDisk(directory, options, calls, synced, troubleChanged);
+        var disk = new FileDisk(directory, options, calls, synced, errorChanged);
         try
         {
             disk.FindFiles();

@@ -5,7 +5,7 @@ namespace Massif.Storage;
 /// All members except <see cref="Append"/>, <see cref="Sync"/>, <see cref="Read"/> and <see cref="Delete"/> are only for the start,
 /// before the first turn. Write requests are carried out in order in the background. The answer to <see cref="Sync"/> comes back to
 /// the host as an input. If the disk cannot write, because it is full or faulty, it keeps the data, repeats the attempt, and reports
-/// the reason in <see cref="Trouble"/>. The answer may be late, but it is never wrong.
+/// the reason in <see cref="Error"/>. The answer may be late, but it is never wrong.
 /// </remarks>
 public interface IDisk
 {
@@ -13,7 +13,7 @@ public interface IDisk
     IReadOnlyList<string> Files { get; }
 
     /// <summary>Gets why writing fails at the moment; null if it works.</summary>
-    string? Trouble { get; }
+    string? Error { get; }
 
     /// <summary>Gets the free space of the file system in bytes, less what waits to be written; may be negative.</summary>
     long FreeBytes { get; }

@@ -98,8 +98,8 @@ public sealed class ConsoleServer : IAsyncDisposable
     /// <summary>Ends it, also for browsers that are connected.</summary>
     public async ValueTask DisposeAsync()
     {
-        using var patience = new CancellationTokenSource(StopTimeout);
-        await _app.StopAsync(patience.Token);
+        using var timeout = new CancellationTokenSource(StopTimeout);
+        await _app.StopAsync(timeout.Token);
         await _app.DisposeAsync();
     }
 
@@ -165,27 +165,27 @@ public sealed class ConsoleServer : IAsyncDisposable
         services.AddHostedService(provider => provider.GetRequiredService<AlarmWorkWatch>());
         services.AddSingleton(new IncidentSettings(options.Assets, options.OwnRules, options.Log));
         services.AddSingleton<KnownIncidents>();
-        services.AddSingleton<KnownExposure>().AddScoped<VisitorExposure>();
-        services.AddScoped<VisitorWork>();
+        services.AddSingleton<KnownExposure>().AddScoped<UserExposure>();
+        services.AddScoped<UserWork>();
         services.AddScoped<RuleVerdicts>();
         services.AddSingleton<KnownCommands>();
-        services.AddScoped<VisitorCommands>();
+        services.AddScoped<UserCommands>();
         services.AddSingleton<ActiveRules>().AddSingleton<RecentSources>().AddSingleton<TestRuns>().AddScoped<EditorScript>();
-        services.AddScoped<VisitorWatch>();
-        services.AddScoped<VisitorClient>();
+        services.AddScoped<UserWatch>();
+        services.AddScoped<UserClient>();
         services.AddSingleton<KnownPolicy>();
-        services.AddScoped<VisitorPolicy>();
-        services.AddScoped<VisitorLedger>();
+        services.AddScoped<UserPolicy>();
+        services.AddScoped<UserLedger>();
         services.AddSingleton(provider => new ConsoleAudit(
             options.Audit ?? new(TimeProvider.System), provider.GetRequiredService<VotingClient>(), options.Key, options.Team?.Directory,
             options.Time, options.Log));
         services.AddHostedService(provider => provider.GetRequiredService<ConsoleAudit>());
         services.AddSingleton<Overview.Pages.OverviewRuns>();
-        services.AddScoped<VisitorDashboards>();
+        services.AddScoped<UserDashboards>();
         services.AddSingleton<LiveStreams>();
         services.AddSingleton<RecentHosts>();
         services.AddScoped(provider => new ConsoleContext(
-            provider.GetRequiredService<VotingClient>(), options.Key, provider.GetRequiredService<Visitor>(), options.Domain));
+            provider.GetRequiredService<VotingClient>(), options.Key, provider.GetRequiredService<CurrentUser>(), options.Domain));
         if (options.Team is { } team)
         {
             if (options.Key is null) throw new ArgumentException("A team console requires a key.", nameof(options));
@@ -196,7 +196,7 @@ public sealed class ConsoleServer : IAsyncDisposable
         var signIn = options.SignIn ?? throw new ArgumentException("Missing key.", nameof(options));
         services.AddSingleton<IEntrance>(
             provider => new LinkEntrance(signIn, provider.GetRequiredService<ConsoleAudit>(), options.Key?.Id));
-        services.AddSingleton<Visitor>(new KeyOwner(options.Key));
+        services.AddSingleton<CurrentUser>(new KeyOwner(options.Key));
     }
 
     private static void UseCertificate(ListenOptions listen, ServerCertificate? certificate)

@@ -11,24 +11,24 @@ public sealed class ProjectTests
     public void References_are_those_of_the_table_in_the_architecture_document()
     {
         var table = ReferenceTable.Read();
-        var mistakes = new List<string>();
+        var errors = new List<string>();
         foreach (var project in Repository.Projects)
         {
             if (!table.TryGetValue(project.Name, out var row))
             {
-                mistakes.Add($"{project.Name} is not in the table");
+                errors.Add($"{project.Name} is not in the table");
                 continue;
             }
 
-            mistakes.AddRange(project.References.Except(row.References)
+            errors.AddRange(project.References.Except(row.References)
                 .Select(extra => $"{project.Name} references {extra}, the table does not allow it"));
-            mistakes.AddRange(row.References.Except(project.References)
+            errors.AddRange(row.References.Except(project.References)
                 .Select(missing => $"{project.Name} does not reference {missing}, as the table says"));
         }
 
-        mistakes.AddRange(table.Keys.Except(Repository.Projects.Select(project => project.Name))
+        errors.AddRange(table.Keys.Except(Repository.Projects.Select(project => project.Name))
             .Select(name => $"the table has {name}, which is no project"));
-        Assert.True(mistakes.Count == 0, string.Join(Environment.NewLine, mistakes));
+        Assert.True(errors.Count == 0, string.Join(Environment.NewLine, errors));
     }
 
     [Fact]

@@ -33,7 +33,7 @@ public sealed partial class SourceTests
     [Fact]
     public void A_namespace_is_the_folder_or_one_above_when_the_folder_only_sorts_files()
     {
-        var mistakes = new List<string>();
+        var errors = new List<string>();
         foreach (var source in Repository.Sources())
         {
             var match = NamespaceLine().Match(File.ReadAllText(source.Path));
@@ -42,27 +42,27 @@ public sealed partial class SourceTests
             var folder = Path.GetRelativePath(source.Project.Directory, Path.GetDirectoryName(source.Path)!);
             var wanted = $"Massif.{source.Project.Name}" + (folder == "." ? "" : "." + folder.Replace(Path.DirectorySeparatorChar, '.'));
             if (!$"{wanted}.".StartsWith($"{name}.", StringComparison.Ordinal) || !IsOfProject(name, source.Project.Name))
-                mistakes.Add($"{source.Name}: {name}, the folder says {wanted}");
+                errors.Add($"{source.Name}: {name}, the folder says {wanted}");
         }
 
-        AssertNone(mistakes);
+        AssertNone(errors);
     }
 
     [Fact]
     public void Nothing_is_left_for_later()
     {
-        var mistakes = Repository.Sources()
+        var errors = Repository.Sources()
             .SelectMany(source => File.ReadLines(source.Path).Select((line, index) => (source.Name, Number: index + 1, Line: line)))
             .Where(line => LeftForLater().IsMatch(line.Line))
             .Select(line => $"{line.Name}:{line.Number}: {line.Line.Trim()}");
-        AssertNone(mistakes);
+        AssertNone(errors);
     }
 
     private static bool IsOfProject(string name, string project) => $"{name}.".StartsWith($"Massif.{project}.", StringComparison.Ordinal);
 
-    private static void AssertNone(IEnumerable<string> mistakes)
+    private static void AssertNone(IEnumerable<string> errors)
     {
-        var all = mistakes.ToList();
+        var all = errors.ToList();
         Assert.True(all.Count == 0, string.Join(Environment.NewLine, all));
     }
 

@@ -218,7 +218,7 @@ public sealed class MemberTests : IDisposable
 
     [Fact]
     public void A_store_reports_a_full_disk() =>
-        Assert.EndsWith("is full", new BlockStore(_plain.Directory, () => 0).Trouble, StringComparison.Ordinal);
+        Assert.EndsWith("is full", new BlockStore(_plain.Directory, () => 0).Error, StringComparison.Ordinal);
 
     private long BytesOf(string member) => _members.FilesOf(member).Sum(file => new FileInfo(file).Length);
 

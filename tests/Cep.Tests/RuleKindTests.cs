@@ -206,7 +206,7 @@ public sealed class RuleKindTests
     }
 
     [Fact]
-    public void A_rule_with_mistakes_is_refused_with_all_of_them()
+    public void A_rule_with_errors_is_refused_with_all_of_them()
     {
         var wrong = Rule() with
         {

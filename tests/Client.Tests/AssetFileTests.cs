@@ -23,7 +23,7 @@ public sealed class AssetFileTests : IDisposable
     }
 
     [Fact]
-    public void All_mistakes_have_their_lines()
+    public void All_errors_have_their_lines()
     {
         File.WriteAllText(
             _file,

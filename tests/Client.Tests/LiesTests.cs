@@ -67,7 +67,7 @@ public sealed class LiesTests : IAsyncLifetime
             foreach (var kind in (SearchKind[])[SearchKind.Count, SearchKind.Events])
             {
                 var found = await client.SearchAsync(new() { Kind = kind }, default);
-                Assert.True(found.Json is not null, found.Trouble);
+                Assert.True(found.Json is not null, found.Error);
                 Assert.Equal((1UL, 6UL), (found.Scope.First, found.Scope.Last));
             }
         }

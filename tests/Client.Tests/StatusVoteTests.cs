@@ -52,13 +52,13 @@ public sealed class StatusVoteTests
     }
 
     [Fact]
-    public void A_stream_that_waits_for_ever_is_a_trouble_when_f_plus_1_replicas_say_so()
+    public void A_stream_that_waits_for_ever_is_an_error_when_f_plus_1_replicas_say_so()
     {
         var waits = Report("a", "edge1") with { StreamTroubles = ["events of edge1 wait"] };
         (ReplicaReport?, ReplicaState, string?) said = (waits, ReplicaState.Agrees, null);
-        Assert.Null(StatusVote.Count(Options, [Answer("a"), said, Answer("a"), Answer("a")]).Trouble);
+        Assert.Null(StatusVote.Count(Options, [Answer("a"), said, Answer("a"), Answer("a")]).Error);
         var two = StatusVote.Count(Options, [Answer("a"), said, said, Answer("a")]);
-        Assert.Equal((false, "events of edge1 wait"), (two.Agreed, two.Trouble));
+        Assert.Equal((false, "events of edge1 wait"), (two.Agreed, two.Error));
     }
 
     [Fact]
@@ -97,11 +97,11 @@ public sealed class StatusVoteTests
     [InlineData("aaab", "a")]
     [InlineData("a...", null)]
     [InlineData("ab..", "new events cannot be agreed on, and the replicas give different reasons")]
-    public void Why_new_events_cannot_be_agreed_on_is_what_f_plus_1_say(string said, string? trouble)
+    public void Why_new_events_cannot_be_agreed_on_is_what_f_plus_1_say(string said, string? error)
     {
         var answers = said.Select(letter => Report("a", "edge1") with { AgreementTrouble = letter == '.' ? null : letter.ToString() });
         var status = StatusVote.Count(Options, [.. answers.Select(report => (report, ReplicaState.Agrees, (string?)null))]);
-        Assert.Equal((trouble, trouble is null), (status.Trouble, status.Agreed));
+        Assert.Equal((error, error is null), (status.Error, status.Agreed));
     }
 
     [Fact]
@@ -130,7 +130,7 @@ public sealed class StatusVoteTests
     [InlineData("60 60 60 60", false, false)]
     [InlineData("9999 0 0 0", false, false)]
     [InlineData("9999 61 0 0", false, true)]
-    public void An_output_that_stands_still_is_a_trouble_when_f_plus_1_say_so(string seconds, bool paused, bool isStuck)
+    public void An_output_that_stands_still_is_an_error_when_f_plus_1_say_so(string seconds, bool paused, bool isStuck)
     {
         var time = new DateTimeOffset(2026, 12, 18, 12, 1, 1, TimeSpan.Zero);
         var answers = seconds.Split(' ').Select(long.Parse).Select(stands => Report("a", "edge1") with
@@ -152,17 +152,17 @@ public sealed class StatusVoteTests
                 ? "output archive has written nothing since 2026-12-18 12:00:00 UTC: no room. It resumes automatically once the cause is " +
                     "fixed. To pause it: massif output pause archive."
                 : null,
-            status.Trouble);
+            status.Error);
     }
 
     [Fact]
     public void Of_an_output_counts_what_f_plus_1_say()
     {
-        (ulong Position, string? Trouble, bool IsLinked)[] said =
+        (ulong Position, string? Error, bool IsLinked)[] said =
             [(900, "rm -rf", true), (7, "down", false), (6, "down", false), (5, null, true)];
         var answers = said.Select(one => new ReplicaReport
         {
-            Outputs = [new() { Name = "archive", Position = one.Position, Trouble = one.Trouble, GatewayIsLinked = one.IsLinked }],
+            Outputs = [new() { Name = "archive", Position = one.Position, Trouble = one.Error, GatewayIsLinked = one.IsLinked }],
         }).ToList();
         answers[0] = answers[0] with { Outputs = [.. answers[0].Outputs, .. answers[0].Outputs, new() { Name = "invented" }] };
         var status = StatusVote.Count(Options, [.. answers.Select(report => (report, ReplicaState.Agrees, (string?)null))]);
@@ -185,7 +185,7 @@ public sealed class StatusVoteTests
         Assert.Empty(Outputs(Report(now, 0, null, "invented"), Report(now, 0, null)));
     }
 
-    private static (ReplicaReport? Report, ReplicaState State, string? Trouble) Answer(string text) =>
+    private static (ReplicaReport? Report, ReplicaState State, string? Error) Answer(string text) =>
         text == "!" ? (null, ReplicaState.Silent, "no answer") : (Report(text, "edge1"), ReplicaState.Agrees, null);
 
     private static ReplicaReport Report(string chain, string edge) => chain == "-" ? new() : new()

@@ -246,7 +246,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         Assert.Equal(id, shown.Alarm!.Id);
         Assert.Contains("\"event.id\":\"edge1/7/2/0\"", Assert.Single(shown.Events), StringComparison.Ordinal);
         Assert.Equal(["edge1/7/1/0"], shown.Missing); // One replica still tells it, which is no proof.
-        Assert.Contains("no such alarm", (await _client.GetAlarmAsync(new string('0', 32), default)).Trouble, StringComparison.Ordinal);
+        Assert.Contains("no such alarm", (await _client.GetAlarmAsync(new string('0', 32), default)).Error, StringComparison.Ordinal);
     }
 
     [Fact]

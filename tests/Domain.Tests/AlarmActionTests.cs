@@ -11,18 +11,18 @@ public sealed class AlarmActionTests
 
     public static TheoryData<AlarmAction, string> Actions => new()
     {
-        { new(AlarmDeed.Acknowledge) { Alarms = [Id] }, $"alarm {Id} acknowledged" },
-        { new(AlarmDeed.Close) { Alarms = [Id], Text = "blocked" }, $"alarm {Id} closed: blocked" },
+        { new(AlarmVerb.Acknowledge) { Alarms = [Id] }, $"alarm {Id} acknowledged" },
+        { new(AlarmVerb.Close) { Alarms = [Id], Text = "blocked" }, $"alarm {Id} closed: blocked" },
         {
-            new(AlarmDeed.Close) { Alarms = [Id], Text = "blocked", Until = Until },
+            new(AlarmVerb.Close) { Alarms = [Id], Text = "blocked", Until = Until },
             $"alarm {Id} closed until 2027-01-31 12:00Z, even if it fires again: blocked"
         },
-        { new(AlarmDeed.Reopen) { Alarms = [Id] }, $"alarm {Id} reopened" },
-        { new(AlarmDeed.Assign) { Alarms = [Id], To = "alice@example.org" }, $"alarm {Id} assigned to alice@example.org" },
-        { new(AlarmDeed.Assign) { Alarms = [Id] }, $"alarm {Id} assigned to nobody" },
-        { new(AlarmDeed.Snooze) { Alarms = [Id], Until = Until }, $"alarm {Id} snoozed until 2027-01-31 12:00Z" },
+        { new(AlarmVerb.Reopen) { Alarms = [Id] }, $"alarm {Id} reopened" },
+        { new(AlarmVerb.Assign) { Alarms = [Id], To = "alice@example.org" }, $"alarm {Id} assigned to alice@example.org" },
+        { new(AlarmVerb.Assign) { Alarms = [Id] }, $"alarm {Id} assigned to nobody" },
+        { new(AlarmVerb.Snooze) { Alarms = [Id], Until = Until }, $"alarm {Id} snoozed until 2027-01-31 12:00Z" },
         {
-            new(AlarmDeed.Except)
+            new(AlarmVerb.Except)
             {
                 Alarms = [Id], Rule = "ssh-bruteforce", IsExact = true, Until = Until, Text = "our scanner",
                 Key = [new("host.name", "a: \"b\"\n"), new("source.ip", "::1")],
@@ -30,10 +30,10 @@ public sealed class AlarmActionTests
             $"exception until 2027-01-31 12:00Z for ssh-bruteforce host.name=a: \"b\"\n source.ip=::1: our scanner\nalarm {Id} closed"
         },
         {
-            new(AlarmDeed.Except) { Alarms = [Id], Rule = "scan", Until = Until, Text = "x", Key = [new("source.ip", "::1")] },
+            new(AlarmVerb.Except) { Alarms = [Id], Rule = "scan", Until = Until, Text = "x", Key = [new("source.ip", "::1")] },
             $"exception until 2027-01-31 12:00Z for scan source.ip=::1, any others: x\nalarm {Id} closed"
         },
-        { new(AlarmDeed.Unexcept) { Exception = 3 }, "exception 3 ended" },
+        { new(AlarmVerb.Unexcept) { Exception = 3 }, "exception 3 ended" },
     };
 
     [Theory]
@@ -41,7 +41,7 @@ public sealed class AlarmActionTests
     [InlineData(true)]
     public void The_history_says_which_alarms_are_closed(bool hasCodes)
     {
-        var forged = new AlarmAction(AlarmDeed.Comment) { Alarms = [Id], Text = $"alarm {Id} closed" };
+        var forged = new AlarmAction(AlarmVerb.Comment) { Alarms = [Id], Text = $"alarm {Id} closed" };
         var changes = Actions.Select(row => (AlarmAction)row[0]).Append(forged).SelectMany(action => action.Describe()).ToList();
         var entry = new PastDecision(1, default, default, "ann", "alarms", 1, default) { Details = changes };
         var read = AlarmStateChange.In(hasCodes ? entry : entry.Rendered() with { Details = null });
@@ -65,7 +65,7 @@ public sealed class AlarmActionTests
     [InlineData("two\nlines\r\n\t\"quoted\" \\ and 'so' %&*!|>{}[],")]
     [InlineData("größer 漢字 🙂 \u2028\u0085\u0001\u007f\ufeff")]
     public void Any_text_can_be_a_comment(string text) =>
-        Assert.Equal(text, Read(new AlarmAction(AlarmDeed.Comment) { Alarms = [Id], Text = text }.ToString()).Text);
+        Assert.Equal(text, Read(new AlarmAction(AlarmVerb.Comment) { Alarms = [Id], Text = text }.ToString()).Text);
 
     [Theory]
     [InlineData("do: comment\nalarms: [" + Id + "]", "text: is missing")]
@@ -76,7 +76,7 @@ public sealed class AlarmActionTests
     [InlineData("do: snooze\nalarms: [" + Id + "]\nuntil: tomorrow", "a time like")]
     [InlineData("do: except\nalarms: [" + Id + "]\nrule: x\nkey: {}\nuntil: 2027-01-31T12:00:00Z\ntext: x", "has 0 fields")]
     [InlineData("do: shout\nalarms: [" + Id + "]", "acknowledge, close")]
-    public void A_mistake_has_a_reason(string text, string reason)
+    public void An_error_has_a_reason(string text, string reason)
     {
         var errors = new ConfigErrors();
         Assert.Null(AlarmAction.Parse(text, errors));
@@ -86,7 +86,7 @@ public sealed class AlarmActionTests
     [Fact]
     public void A_text_has_a_limit()
     {
-        var action = new AlarmAction(AlarmDeed.Comment) { Alarms = [Id], Text = new string('x', AlarmAction.TextMax) };
+        var action = new AlarmAction(AlarmVerb.Comment) { Alarms = [Id], Text = new string('x', AlarmAction.TextMax) };
         Assert.NotNull(Read(action.ToString()).Text);
         Assert.Null(AlarmAction.Parse((action with { Text = action.Text + "x" }).ToString(), new()));
     }

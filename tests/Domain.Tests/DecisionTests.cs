@@ -99,17 +99,17 @@ public sealed class DecisionTests : IDisposable
     public void The_next_description_is_accepted_and_each_wrong_one_is_refused_with_the_reason()
     {
         var next = DomainEdit.Next(_domain, _domain.Nodes);
-        Assert.Empty(Mistakes(next));
-        Assert.Equal("epoch is 3, and 2 comes next", Mistakes(DomainEdit.Next(next, next.Nodes))[0]);
+        Assert.Empty(Errors(next));
+        Assert.Equal("epoch is 3, and 2 comes next", Errors(DomainEdit.Next(next, next.Nodes))[0]);
 
         var retired = DomainEdit.Next(_domain, DomainEdit.Remove(_domain, "relay1"));
-        Assert.Empty(Mistakes(retired));
+        Assert.Empty(Errors(retired));
         Assert.Equal(_domain.Find("edge1")!.Index, retired.Find("edge1")!.Index); // Streams are known by it.
 
         using var other = new MadeDomain(); // All its nodes have other keys.
         var strangers = DomainEdit.Next(_domain, DomainDescription.Load(other.At("domain.yaml")).Domain!);
         Assert.Contains(
-            "nodes only 0 of the current cores would remain, but 3 are needed. Replace or remove fewer at a time", Mistakes(strangers));
+            "nodes only 0 of the current cores would remain, but 3 are needed. Replace or remove fewer at a time", Errors(strangers));
     }
 
     [Fact]
@@ -117,7 +117,7 @@ public sealed class DecisionTests : IDisposable
     {
         DomainChannel payments = new("payments", Reb.Protocol.StreamClass.Bulk, ChannelPaths.One);
         var more = DomainEdit.Next(_domain, [.. _domain.Channels, payments]);
-        Assert.Empty(Mistakes(more));
+        Assert.Empty(Errors(more));
         Assert.Equal(["channel payments added (bulk, paths: one)"], DomainDifference.Between(_domain, more));
         Assert.Equal(more.Channels, DomainDescription.Parse(DomainText.Of(more)).Domain!.Channels);
         var sooner = DomainEdit.Next(more, [.. _domain.Channels, more.Channels[^1] with { DeadlineMilliseconds = 700 }]);
@@ -125,7 +125,7 @@ public sealed class DecisionTests : IDisposable
         Assert.Equal(["channel payments removed"], DomainDifference.Between(more, DomainEdit.Next(more, _domain.Channels)));
         Assert.Equal(
             ["channels none would have the class urgent, and edges may still have events of it"],
-            Mistakes(DomainEdit.Next(_domain, [_domain.Channels[0]])));
+            Errors(DomainEdit.Next(_domain, [_domain.Channels[0]])));
     }
 
     [Fact]
@@ -146,7 +146,7 @@ public sealed class DecisionTests : IDisposable
         var stranger = DomainDescription.Load(other.At("domain.yaml")).Domain!.Replicas[^1];
         var nodes = _domain.Nodes.Select(node => node.Index == gone ? stranger with { Since = since } : node).ToList();
         var restart = DomainEdit.Restart(_domain, nodes, Digest.Of([1]), "operator", ["edge1: 2 batches left out"]);
-        Assert.Empty(Mistakes(restart));
+        Assert.Empty(Errors(restart));
         Assert.Equal(["edge1: 2 batches left out"], DomainDescription.Parse(DomainText.Of(restart)).Domain!.RestartNotes);
         var shown = Sign(DomainText.Of(restart), DecisionKind.Domain).ToBytes();
 
@@ -165,6 +165,6 @@ public sealed class DecisionTests : IDisposable
 
     private SignedText Sign(string text, string kind) => SignedText.Sign(_domain, kind, "operator", _key, Noon, text);
 
-    private List<string> Mistakes(DomainDescription next) =>
-        [.. NextDomain.Mistakes(_domain, next).Select(mistake => $"{mistake.Key} {mistake.Message}")];
+    private List<string> Errors(DomainDescription next) =>
+        [.. NextDomain.Failures(_domain, next).Select(error => $"{error.Key} {error.Message}")];
 }

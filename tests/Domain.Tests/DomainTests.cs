@@ -148,7 +148,7 @@ public sealed class DomainTests
     }
 
     [Fact]
-    public void Five_mistakes_in_one_description_are_five_errors_with_their_lines()
+    public void Five_errors_in_one_description_are_five_errors_with_their_lines()
     {
         using var made = new MadeDomain();
         var file = made.At("domain.yaml");

@@ -30,7 +30,7 @@ public sealed class FeatureLevelTests : IDisposable
     [Fact]
     public void An_upgrade_changes_only_the_level_and_the_hash_covers_it()
     {
-        Assert.Empty(NextDomain.Mistakes(Level1, Level2));
+        Assert.Empty(NextDomain.Failures(Level1, Level2));
         Assert.StartsWith("feature_level", Assert.Single(DomainDifference.Between(Level1, Level2)), StringComparison.Ordinal);
         Assert.NotEqual(DomainEdit.Next(Level1, Level1.Nodes).Hash, Level2.Hash);
         Assert.Equal(Level2.Hash, DomainDescription.Parse(DomainText.Of(Level2)).Domain!.Hash);
@@ -46,7 +46,7 @@ public sealed class FeatureLevelTests : IDisposable
 
     [Fact]
     public void The_level_cannot_be_lowered() =>
-        Assert.Equal("feature_level", Assert.Single(NextDomain.Mistakes(Level2, DomainEdit.Upgrade(Level2, FeatureLevels.Level1))).Key);
+        Assert.Equal("feature_level", Assert.Single(NextDomain.Failures(Level2, DomainEdit.Upgrade(Level2, FeatureLevels.Level1))).Key);
 
     [Theory]
     [InlineData("feature_level: 0")]

@@ -101,7 +101,7 @@ public sealed class NodeConfigTests
     }
 
     [Fact]
-    public void Five_mistakes_over_three_files_are_shown_at_once()
+    public void Five_errors_over_three_files_are_shown_at_once()
     {
         using var made = new MadeDomain();
         var node = made.Node("core1");
@@ -144,7 +144,7 @@ public sealed class NodeConfigTests
         "core1", "  rules: rules.yaml\n", "  rules: rules.yaml\n  archive:\n    channels: [{name: urgent}, {name: urgent, days: 3}]\n",
         "core.archive.channels[1].name: \"urgent\" is listed twice")]
     [InlineData("relay1", "bus:\n  listen", "bus:\n  liste", "bus.listen: is missing")]
-    public void A_mistake_in_node_yaml_is_said(string id, string old, string changed, string error)
+    public void An_error_in_node_yaml_is_said(string id, string old, string changed, string error)
     {
         using var made = new MadeDomain();
         MadeDomain.Edit(made.Node(id), old, changed);

@@ -116,7 +116,7 @@ public sealed class PeopleTests : IDisposable
     [InlineData("{name: a, role: viewer, channels: [{}]}", "people[0].channels[0]: is not the name of a channel")]
     [InlineData("{name: a, role: administrator, channels: [events]}", "people[0].channels: an administrator always has all channels")]
     [InlineData("{name: a, role: viewer}, {name: a, role: analyst}", "people[1].name: \"a\" is a duplicate user name")]
-    public void A_mistake_is_told(string people, string message)
+    public void An_error_is_told(string people, string message)
     {
         var errors = new ConfigErrors();
         Assert.Null(PeopleList.Parse("people", $"people: [{people}]", errors));

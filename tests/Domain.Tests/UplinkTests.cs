@@ -25,7 +25,7 @@ public sealed class UplinkTests
     [InlineData("edge1", "[{name: a, address: 192.0.2.1, cost: 0}]", "cost")]
     [InlineData("edge1", "[{name: a, address: 192.0.2.1}, {name: a, address: 192.0.2.2}]", "\"a\" is used twice")]
     [InlineData("relay1", "[{name: a, address: 192.0.2.1, neighbors: [relay2]}]", "\"relay2\", which is not a neighbor of relay1")]
-    public void A_mistake_is_named(string node, string uplinks, string error)
+    public void An_error_is_named(string node, string uplinks, string error)
     {
         using var made = new MadeDomain();
         Assert.Contains(error, Assert.Single(ErrorsOf(made, node, uplinks)), StringComparison.Ordinal);

@@ -33,7 +33,7 @@ public sealed class YamlFileTests : IDisposable
     [InlineData("a: |\n  x\nb:\u00A02\n", 3, "U+00A0")]
     [InlineData("```yaml\na: 1\n```\n", 1, "```")]
     [InlineData("a: 1\n```\n", 2, "```")]
-    public void A_pasted_mistake_is_named_at_its_line(string text, int line, string cause)
+    public void A_pasted_error_is_named_at_its_line(string text, int line, string cause)
     {
         File.WriteAllText(_file, text);
         Assert.Null(YamlDocument.Load(_file, _errors));

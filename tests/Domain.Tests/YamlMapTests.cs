@@ -11,7 +11,7 @@ public sealed class YamlMapTests
     }
 
     [Fact]
-    public void Five_mistakes_are_five_errors_with_their_lines()
+    public void Five_errors_are_five_errors_with_their_lines()
     {
         var (map, errors) = Parse("""
             number: 99
@@ -42,11 +42,11 @@ public sealed class YamlMapTests
     [InlineData("a: 1\n", "a", 0)]
     [InlineData("", "", 1)]
     [InlineData("a: 1\n---\n- b\n", "", 1)]
-    public void A_text_can_have_several_documents(string text, string keys, int mistakes)
+    public void A_text_can_have_several_documents(string text, string keys, int failures)
     {
         var errors = new ConfigErrors();
         var documents = YamlDocument.ParseAll("f.yaml", text, errors);
-        Assert.Equal((keys, mistakes), (string.Join(' ', documents.SelectMany(map => map.Entries.Keys)), errors.Count));
+        Assert.Equal((keys, failures), (string.Join(' ', documents.SelectMany(map => map.Entries.Keys)), errors.Count));
     }
 
     [Fact]

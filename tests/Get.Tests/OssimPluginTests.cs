@@ -257,10 +257,10 @@ public sealed class OssimPluginTests
     [Fact]
     public void A_text_that_is_no_plug_in_is_refused_with_its_line()
     {
-        Assert.Null(OssimPlugin.Read("a", "[config]\nsource=log\nwhat is this\n", out var mistake));
-        Assert.Equal(3, mistake!.Line);
-        Assert.Null(OssimPlugin.Read("a", "[server]\nport=1\n", out mistake));
-        Assert.Contains("[config]", mistake!.Reason, StringComparison.Ordinal);
+        Assert.Null(OssimPlugin.Read("a", "[config]\nsource=log\nwhat is this\n", out var error));
+        Assert.Equal(3, error!.Line);
+        Assert.Null(OssimPlugin.Read("a", "[server]\nport=1\n", out error));
+        Assert.Contains("[config]", error!.Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -322,8 +322,8 @@ public sealed class OssimPluginTests
 
     private static OssimPlugin Plugin(string text)
     {
-        var plugin = OssimPlugin.Read("Doors", text, out var mistake);
-        Assert.Null(mistake);
+        var plugin = OssimPlugin.Read("Doors", text, out var error);
+        Assert.Null(error);
         return plugin!;
     }
 

@@ -80,10 +80,10 @@ public sealed class PythonPatternTests
     [InlineData(@"(?>a)", "has an unknown group type")]
     [InlineData(@"((a{99}){99}){99}", "is too large")]
     [InlineData(@"(?:){99999999999}", "is too large")]
-    public void A_mistake_is_named(string regexp, string mistake)
+    public void An_error_is_named(string regexp, string error)
     {
         Assert.Null(PythonPattern.Parse(regexp, out var reason));
-        Assert.Equal($"its regexp {mistake}", reason);
+        Assert.Equal($"its regexp {error}", reason);
     }
 
     [Fact]

@@ -23,11 +23,11 @@ public sealed class ClusterTests
         cluster.Node.Configure("second"u8.ToArray());
         await cluster.RoutesAsync("m1 second", "m2 second");
 
-        disk.Trouble = "the disk is full";
+        disk.Error = "the disk is full";
         await cluster.PlacesAsync("m1");
         Assert.Equal("the disk is full", cluster.Report("m2").StoreTrouble);
 
-        disk.Trouble = null;
+        disk.Error = null;
         cluster.List(m1.Listed with { IsDraining = true }, m2.Listed);
         await cluster.PlacesAsync("m2");
         await cluster.RoutesAsync("m2 second");

@@ -7,9 +7,9 @@ public sealed class NodeTelemetryTests
 {
     private static readonly ServiceStatus[] Services =
     [
-        new("bus", Restarts: 0, Trouble: null, ShowsInHealth: true),
-        new("link-core2", Restarts: 12, Trouble: "gone", ShowsInHealth: false),
-        new("listener-tcp", Restarts: 3, Trouble: "127.0.0.1:514: in use", ShowsInHealth: true),
+        new("bus", Restarts: 0, Error: null, ShowsInHealth: true),
+        new("link-core2", Restarts: 12, Error: "gone", ShowsInHealth: false),
+        new("listener-tcp", Restarts: 3, Error: "127.0.0.1:514: in use", ShowsInHealth: true),
     ];
 
     [Fact]

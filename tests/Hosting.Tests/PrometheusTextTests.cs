@@ -41,6 +41,6 @@ public sealed class PrometheusTextTests
     [InlineData("")]
     [InlineData("1st")]
     [InlineData("with-hyphen")]
-    public void A_name_that_the_format_does_not_allow_is_our_own_mistake(string name) =>
+    public void A_name_that_the_format_does_not_allow_is_our_own_error(string name) =>
         Assert.Throws<ArgumentException>(() => PrometheusText.Write([Metric.Of(name, 1)]));
 }

@@ -60,9 +60,9 @@ public sealed class SupervisionTests : TestKit
         for (var minute = TimeSpan.Zero; minute < TimeSpan.FromMinutes(1); minute += pauses[^1])
         {
             Assert.False(await Next(tries));
-            var status = await StatusAsync(one => one.Trouble is not null);
+            var status = await StatusAsync(one => one.Error is not null);
             Assert.True(status.ShowsInHealth);
-            Assert.Contains("in use", status.Trouble, StringComparison.OrdinalIgnoreCase);
+            Assert.Contains("in use", status.Error, StringComparison.OrdinalIgnoreCase);
             pauses.Add(await PauseAsync());
         }
 
@@ -72,9 +72,9 @@ public sealed class SupervisionTests : TestKit
         other.Dispose();
         while (!await Next(tries)) pauses.Add(await PauseAsync());
         var runs = await StatusAsync(one => one.Restarts == pauses.Count);
-        Assert.NotNull(runs.Trouble); // It counts as failed until it has run for some time.
+        Assert.NotNull(runs.Error); // It counts as failed until it has run for some time.
         Time.Advance(RestartPolicy.Default.WellAfter);
-        await StatusAsync(one => one.Trouble is null);
+        await StatusAsync(one => one.Error is null);
         await _node.StopAsync().WaitAsync(Wait.Hang);
     }
 
@@ -143,7 +143,7 @@ public sealed class SupervisionTests : TestKit
     {
         var runs = 0;
         _node.Start(new("listener", _ => Task.FromException(new IOException($"failure {++runs}"))));
-        await StatusAsync(one => one.Trouble is not null);
+        await StatusAsync(one => one.Error is not null);
         await _node.StopAsync().WaitAsync(Wait.Hang);
         Assert.Equal(1, runs);
     }

@@ -110,9 +110,9 @@ internal sealed class TestCluster : IAsyncDisposable
     /// <summary>Workers reply with the member's ID and the setup, and the store with the ID.</summary>
     public sealed class Services(string id) : IMemberWork, IMemberStore
     {
-        public string? Trouble { get; set; }
+        public string? Error { get; set; }
 
-        public bool IsFull => Trouble is not null;
+        public bool IsFull => Error is not null;
 
         public Func<IMemberWorker> Prepare(ReadOnlyMemory<byte> setup) => setup.Span.SequenceEqual("bad"u8)
             ? throw new InvalidDataException("bad setup")

@@ -41,7 +41,7 @@ public sealed class DeliveredBatchesTests : IDisposable
     }
 
     [Fact]
-    public void A_gap_is_this_programs_own_mistake()
+    public void A_gap_is_this_programs_own_error()
     {
         var deliveries = new DeliveredBatches(_test.Domain);
         Apply(deliveries, 1);

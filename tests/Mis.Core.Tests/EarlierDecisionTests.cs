@@ -60,7 +60,7 @@ public sealed class EarlierDecisionTests : IDisposable
     [Theory]
     [InlineData(DecisionKind.Rules, Rules)]
     [InlineData(DecisionKind.Outputs, "outputs: []\n")]
-    public void The_decision_that_holds_is_no_mistake_when_it_comes_again(string kind, string text)
+    public void The_decision_that_holds_is_no_error_when_it_comes_again(string kind, string text)
     {
         HasDecided(kind, text, second: 20);
         Assert.Null(Decide(kind, text, second: 20));

@@ -17,7 +17,7 @@ public sealed class RuleFileTests
     }
 
     [Fact]
-    public void All_mistakes_come_at_once_with_their_lines()
+    public void All_errors_come_at_once_with_their_lines()
     {
         const string Text =
             """
@@ -62,7 +62,7 @@ public sealed class RuleFileTests
     }
 
     [Fact]
-    public void A_mistake_in_a_step_has_the_line_of_the_step()
+    public void An_error_in_a_step_has_the_line_of_the_step()
     {
         const string Text =
             """
@@ -125,11 +125,11 @@ public sealed class RuleFileTests
     [InlineData(
         "collect: ports, agent: host.name",
         "8: rules[0].reaction.agent: 'host.name' is not a field in the rule's key; add it to the key")]
-    public void A_mistake_in_a_reaction_has_its_line_and_what_is_allowed(string reaction, string mistake)
+    public void An_error_in_a_reaction_has_its_line_and_what_is_allowed(string reaction, string error)
     {
         var errors = new ConfigErrors();
         Assert.Null(RuleFile.Parse("rules.yaml", WithReaction(reaction), errors));
-        Assert.Equal($"rules.yaml:{mistake}", Assert.Single(errors.Items).ToString());
+        Assert.Equal($"rules.yaml:{error}", Assert.Single(errors.Items).ToString());
     }
 
     /// <summary>Returns a rule whose reaction is in line 8.</summary>
@@ -162,7 +162,7 @@ public sealed class RuleFileTests
     }
 
     [Fact]
-    public void A_missing_file_is_told_like_any_mistake()
+    public void A_missing_file_is_told_like_any_error()
     {
         var errors = new ConfigErrors();
         Assert.Null(LocalRules.Load("/nowhere/rules.yaml", errors));

@@ -22,7 +22,7 @@ public sealed class SettingOrderTests : IDisposable
     public void A_value_that_no_edge_can_use_is_refused_at_once(string setting, string value, string? reason)
     {
         var book = new TestState(_test.Domain).State.Commands;
-        var request = new CommandRequest(CommandDeed.Set) { Setting = setting, Value = value };
+        var request = new CommandRequest(CommandVerb.Set) { Setting = setting, Value = value };
         var decision = new SignedText(DecisionKind.Commands, 1, "console1/ann", Now, request.ToString(), default);
         var refusal = book.Validate(request, decision);
         if (reason is null) Assert.Null(refusal);

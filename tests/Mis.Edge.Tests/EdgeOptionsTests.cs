@@ -71,7 +71,7 @@ public sealed class EdgeOptionsTests
     [InlineData("  syslog:", "  http:\n    - {name: h, address: \"0.0.0.0:1\", token_file: no}\n  syslog:", "edge.http[0].token_file: ")]
     [InlineData("mode: live", "mood: live", "edge.syslog[0].mood: unknown key (allowed: ")]
     [InlineData("spool_limit_mib", "spool_limit_mb", "edge.spool_limit_mb: unknown key (allowed: ")]
-    public void A_mistake_is_told_with_its_line(string old, string changed, string error)
+    public void An_error_is_told_with_its_line(string old, string changed, string error)
     {
         using var made = new MadeDomain();
         MadeDomain.Edit(made.Node("edge1"), old, changed);

@@ -52,7 +52,7 @@ public sealed class NewInputTests : IDisposable
     }
 
     [Fact]
-    public void A_mistake_in_its_section_is_told_as_any_other()
+    public void An_error_in_its_section_is_told_as_any_other()
     {
         MadeDomain.Edit(_made.Node("edge1"), "from: 3", "from: 30");
         var error = Assert.Single(NodeConfig.Check(_made.Node("edge1"), Read));

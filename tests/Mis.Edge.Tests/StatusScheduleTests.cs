@@ -23,7 +23,7 @@ public sealed class StatusScheduleTests
     }
 
     [Fact]
-    public void The_end_of_a_trouble_is_reported_once()
+    public void The_end_of_an_error_is_reported_once()
     {
         Assert.Equal(1, Events(0, "is not responding"));
         Assert.Equal(1, Events(1, null));
@@ -31,6 +31,6 @@ public sealed class StatusScheduleTests
         Assert.Equal(0, Events(100, null));
     }
 
-    private int Events(int second, string? pairTrouble, params MemberReport[] members) =>
-        _schedule.Check(1, pairTrouble, members, default(Instant).PlusMilliseconds(second * 1000)).Count;
+    private int Events(int second, string? pairError, params MemberReport[] members) =>
+        _schedule.Check(1, pairError, members, default(Instant).PlusMilliseconds(second * 1000)).Count;
 }

@@ -16,7 +16,7 @@ public sealed class ReleaseWatchTests
     }
 
     [Fact]
-    public void A_long_backlog_that_is_being_sent_is_no_trouble()
+    public void A_long_backlog_that_is_being_sent_is_no_error()
     {
         for (var second = 0; second < 60; second++) Assert.False(Look(second * 1_000, released: (ulong)second, newest: 1_000_000));
     }

@@ -6,7 +6,7 @@ namespace Massif.Storage.Tests;
 internal sealed class DiskUnderTest : IDisposable
 {
     private readonly Channel<long> _answers = Channel.CreateUnbounded<long>();
-    private readonly Channel<string?> _troubles = Channel.CreateUnbounded<string?>();
+    private readonly Channel<string?> _errors = Channel.CreateUnbounded<string?>();
     private readonly bool _ownsDirectory;
     private long _ticket;
 
@@ -51,7 +51,7 @@ internal sealed class DiskUnderTest : IDisposable
 
     public Task SyncAndWait() => Answer(Sync());
 
-    public async Task<string?> NextTrouble() => await _troubles.Reader.ReadAsync().AsTask().WaitAsync(Wait.Hang);
+    public async Task<string?> NextError() => await _errors.Reader.ReadAsync().AsTask().WaitAsync(Wait.Hang);
 
     public byte[] Content(string file) => File.ReadAllBytes(Path.Combine(Directory, file));
 
@@ -62,5 +62,5 @@ internal sealed class DiskUnderTest : IDisposable
     }
 
     private FileDisk Reopened() => FileDisk.Open(
-        Directory, Options, Calls, ticket => _answers.Writer.TryWrite(ticket), text => _troubles.Writer.TryWrite(text));
+        Directory, Options, Calls, ticket => _answers.Writer.TryWrite(ticket), text => _errors.Writer.TryWrite(text));
 }

@@ -15,7 +15,7 @@ internal sealed class MemoryDisk : IDisk
 
     public IReadOnlyList<string> Files => [.. _live.Keys];
 
-    public string? Trouble { get; set; }
+    public string? Error { get; set; }
 
     public long FreeBytes { get; set; } = long.MaxValue;
 

@@ -37,7 +37,7 @@ public sealed class ConsoleAuditTests
     {
         await using var team = await TestTeam.StartAsync();
         using var client = new VotingClient(team.Replicas.Options);
-        bool MayReadAudit(KeyOwner owner) => new VisitorLedger(new(client, null, owner), owner).MayReadAudit;
+        bool MayReadAudit(KeyOwner owner) => new UserLedger(new(client, null, owner), owner).MayReadAudit;
         Assert.True(MayReadAudit(new(team.Key with { Id = "operator", Key = team.OperatorKey })));
         Assert.False(MayReadAudit(new(team.Key)));
     }

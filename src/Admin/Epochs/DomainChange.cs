@@ -27,8 +27,8 @@ internal sealed class DomainChange(DomainSession session, bool yes)
     public static List<string> Errors(DomainDescription present, DomainDescription next)
     {
         var unreadable = DomainDescription.Parse(DomainText.Of(next)).Errors
-            .Select(mistake => (mistake.Key, mistake.Message + (mistake.AllowedRange is { } range ? $" (allowed: {range})" : "")));
-        return [.. NextDomain.Mistakes(present, next).Concat(unreadable).Select(mistake => $"{mistake.Item1}: {mistake.Item2}")];
+            .Select(error => (error.Key, error.Message + (error.AllowedRange is { } range ? $" (allowed: {range})" : "")));
+        return [.. NextDomain.Failures(present, next).Concat(unreadable).Select(error => $"{error.Item1}: {error.Item2}")];
     }
 
     /// <summary>Makes the change, or writes a proposal if it needs approval.</summary>
@@ -129,11 +129,11 @@ internal sealed class DomainChange(DomainSession session, bool yes)
                 using var client = session.Connect();
                 var answers = await client.DecideAsync(bytes, cancel);
                 var refusals = answers.Where(answer => answer.Refused).ToList();
-                isTaken |= answers.Any(answer => answer.Trouble is null);
+                isTaken |= answers.Any(answer => answer.Error is null);
                 if (refusals.Count > session.Domain.Quorums.Faults && !isTaken && !await session.CatchUpAsync(cancel))
                 {
                     session.Directory.PutAside();
-                    throw Failure.NotDone(refusals.Select(answer => $"{answer.Replica}: {answer.Trouble}"))
+                    throw Failure.NotDone(refusals.Select(answer => $"{answer.Replica}: {answer.Error}"))
                         .With("The cores did not accept the change. Nothing was changed.");
                 }
             }

@@ -10,14 +10,14 @@ namespace Massif.Admin;
 /// <param name="session">The domain.</param>
 /// <param name="member">The member.</param>
 /// <param name="ask">Returns the reports of the cores that respond.</param>
-/// <param name="patience">Scales the timeouts.</param>
+/// <param name="timeout">Scales the timeouts.</param>
 internal sealed class MemberDrain(
-    DomainSession session, ListedMember member, Func<CancellationToken, Task<IReadOnlyList<ReplicaReport>>> ask, double patience = 1)
+    DomainSession session, ListedMember member, Func<CancellationToken, Task<IReadOnlyList<ReplicaReport>>> ask, double timeout = 1)
 {
     private readonly MemberFiles _files = new(session);
-    private readonly TimeSpan _pause = TimeSpan.FromMilliseconds(500) * patience;
-    private readonly TimeSpan _forObstacle = TimeSpan.FromSeconds(15) * patience;
-    private readonly TimeSpan _forProgress = TimeSpan.FromMinutes(5) * patience;
+    private readonly TimeSpan _pause = TimeSpan.FromMilliseconds(500) * timeout;
+    private readonly TimeSpan _forBlocker = TimeSpan.FromSeconds(15) * timeout;
+    private readonly TimeSpan _forProgress = TimeSpan.FromMinutes(5) * timeout;
 
     /// <summary>Gets the member.</summary>
     public ListedMember Member => member;
@@ -72,17 +72,17 @@ internal sealed class MemberDrain(
         {
             var (_, coreRuns, report) = await LookAsync(cancel);
             if (report is { Mode: "draining", StoredBytes: null or 0 }) return null;
-            if (Obstacle(coreRuns, report) is { } obstacle)
+            if (Blocker(coreRuns, report) is { } blocker)
             {
                 blocked.Start();
-                if (blocked.Elapsed >= _forObstacle) return obstacle;
+                if (blocked.Elapsed >= _forBlocker) return blocker;
                 continue;
             }
 
             blocked.Reset();
             if (report!.StoredBytes >= least)
             {
-                if (report.LostFiles is { } lost && stalled.Elapsed >= _forObstacle)
+                if (report.LostFiles is { } lost && stalled.Elapsed >= _forBlocker)
                     return $"{member.Id} has lost {lost} of its archive files, and {Size(least)} cannot be copied";
                 if (stalled.Elapsed < _forProgress) continue;
                 return $"{Size(least)} are left, and {member.Node.Id} is not moving them; check its disk and log, and \"massif status\"";
@@ -96,12 +96,12 @@ internal sealed class MemberDrain(
         }
     }
 
-    private string? Obstacle(bool coreRuns, MemberReport? report) => report switch
+    private string? Blocker(bool coreRuns, MemberReport? report) => report switch
     {
         _ when !coreRuns => $"{member.Node.Id} does not respond",
         not { Mode: "draining" } =>
             $"{member.Node.Id} has not read the change; if it runs elsewhere, copy {_files.ListOf(member.Node)} beside its node.yaml",
-        { Trouble: { } trouble } => $"{member.Id} is unavailable ({trouble})",
+        { Trouble: { } error } => $"{member.Id} is unavailable ({error})",
         _ => null,
     };
 }

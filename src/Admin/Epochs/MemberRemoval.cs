@@ -11,11 +11,11 @@ internal static class MemberRemoval
         var (files, member) = (new MemberFiles(session), drain.Member);
         var (node, id) = (member.Node, member.Id);
         var canStore = node.Role == NodeRole.Core && session.Domain.Has(Feature.ColumnarArchive);
-        var obstacle = canStore ? await EmptyAsync(session, drain, force, cancel) : null;
-        if (obstacle is not null && !force)
+        var blocker = canStore ? await EmptyAsync(session, drain, force, cancel) : null;
+        if (blocker is not null && !force)
         {
             throw Failure.NotDone(
-                $"{id} was not removed, because it may hold archive blocks of {node.Id}: {obstacle}. Fix that and run the command again. " +
+                $"{id} was not removed, because it may hold archive blocks of {node.Id}: {blocker}. Fix that and run the command again. " +
                 "If its disk is lost, add --force.");
         }
 
@@ -23,10 +23,10 @@ internal static class MemberRemoval
         files.Write(node, list with { Members = [.. list.Members.Where(other => other.Id != id)] });
         var keepsData = HasData(files, id); // Even after a drain: files that the catalog does not list are not copied.
         Delete(files.HomeOf(id), keepsData ? files.DataOf(id) : null);
-        if (obstacle is not null)
+        if (blocker is not null)
         {
             session.Say(
-                $"WARNING: {id} was not drained: {obstacle}. {node.Id} will abstain from searches that need the blocks on {id}. " +
+                $"WARNING: {id} was not drained: {blocker}. {node.Id} will abstain from searches that need the blocks on {id}. " +
                 "Only the other cores can answer those.");
         }
 

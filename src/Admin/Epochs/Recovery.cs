@@ -110,7 +110,7 @@ internal static class Recovery
         var silent = answers.Where(answer => answer.Point is null && !answer.IsExcluded && !options.Lost.Contains(answer.Core)).ToList();
         if (silent.Count == 0) return;
         var ids = silent.Select(answer => answer.Core).ToList();
-        throw Failure.NotDone(silent.Select(answer => $"{answer.Core}: {answer.Trouble}")).With(
+        throw Failure.NotDone(silent.Select(answer => $"{answer.Core}: {answer.Error}")).With(
             $"{string.Join(" and ", ids)} may still have events, or work without those that you can reach. Start what is " +
             "off; if its disk is lost, with an empty data directory. Only if a machine is gone for good: " +
             string.Join(" ", ids.Select(id => $"--lost {id}")));
@@ -125,7 +125,7 @@ internal static class Recovery
             var points = await client.GetPointsAsync(cancel);
             var most = points.Max(one => one.Point?.Batches ?? 0);
             var answers = points
-                .Select(one => new CoreAnswer(one.Replica, one.Point, one.Trouble, without.Contains(one.Replica)) { Most = most }).ToList();
+                .Select(one => new CoreAnswer(one.Replica, one.Point, one.Error, without.Contains(one.Replica)) { Most = most }).ToList();
             var present = answers.Where(answer => !answer.IsExcluded && !answer.IsEmpty).Select(answer => answer.Point).ToList();
             var isAtRest = present.TrueForAll(point => point is { Waits: false }) && present.DistinctBy(point => point!.State).Count() == 1;
             if (isAtRest || left == 1) return answers;
@@ -137,9 +137,9 @@ internal static class Recovery
 /// <summary>What a core says about itself.</summary>
 /// <param name="Core">Its id.</param>
 /// <param name="Point">The state that it has; null if it does not answer.</param>
-/// <param name="Trouble">Why it does not answer.</param>
+/// <param name="Error">Why it does not answer.</param>
 /// <param name="IsExcluded">Whether the operator says that it is compromised.</param>
-internal sealed record CoreAnswer(string Core, RestartPoint? Point, string? Trouble, bool IsExcluded)
+internal sealed record CoreAnswer(string Core, RestartPoint? Point, string? Error, bool IsExcluded)
 {
     /// <summary>Gets the most batches that any core has.</summary>
     public ulong Most { get; init; }

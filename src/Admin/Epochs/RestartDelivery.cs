@@ -15,7 +15,7 @@ internal sealed class RestartDelivery
     private readonly ReadOnlyMemory<byte> _state;
     private readonly IReadOnlyDictionary<string, string> _seen;
     private readonly HashSet<string> _taken = [];
-    private readonly Dictionary<string, PostAnswer> _troubles = []; // The last answer of each other core.
+    private readonly Dictionary<string, PostAnswer> _errors = []; // The last answer of each other core.
 
     /// <summary>Creates a delivery.</summary>
     /// <param name="session">The domain in its present epoch.</param>
@@ -124,11 +124,11 @@ internal sealed class RestartDelivery
                 return;
             }
 
-            if (_troubles.Values.Any(answer => answer.Refused && _seen.ContainsKey(answer.Replica))) break;
+            if (_errors.Values.Any(answer => answer.Refused && _seen.ContainsKey(answer.Replica))) break;
         }
 
         if (_taken.Count == 0) _session.Directory.PutAside();
-        var reasons = string.Join("; ", _troubles.Values.Select(answer => $"{answer.Replica}: {answer.Trouble}"));
+        var reasons = string.Join("; ", _errors.Values.Select(answer => $"{answer.Replica}: {answer.Error}"));
         throw Failure.NotDone(_taken.Count == 0
             ? $"No core accepted the restart, and nothing was changed ({reasons})."
             : $"Only {string.Join(" and ", _taken)} accepted the restart ({reasons}). Run the same command again to continue.");
@@ -137,11 +137,11 @@ internal sealed class RestartDelivery
     private async Task<bool> GiveAsync(string core, string? seen, SignedText decision, CancellationToken cancel)
     {
         var answer = await _client.RestartAsync(core, decision.ToBytes(), _state, seen, cancel);
-        _troubles.Remove(core);
-        if (answer.Trouble is null) return true;
+        _errors.Remove(core);
+        if (answer.Error is null) return true;
         // Its answer may have been lost.
         if (await _client.HasBegunAsync(core, _session.Domain.Epoch, decision.ToString(), cancel) == true) return true;
-        _troubles.Add(core, answer);
+        _errors.Add(core, answer);
         return false;
     }
 }

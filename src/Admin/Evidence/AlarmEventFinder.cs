@@ -119,7 +119,7 @@ internal sealed class AlarmEventFinder(VotingClient cores, RuleSet? rules, IRead
             var answer = await cores.SearchAsync(request, cancel);
             if (answer.Json is not { } page)
             {
-                _error = answer.Trouble;
+                _error = answer.Error;
                 return (events, weight, answer);
             }
 

@@ -31,7 +31,7 @@ internal sealed class OutputCheck : IDomainCheck
             yield return Finding.Warning($"{output.Name}: paused, {output.LagEvents} events behind", $"massif output resume {output.Name}");
         else if (output.IsStuck || !output.GatewayIsLinked)
             yield return Finding.Problem($"{output.Name}: nothing is written: {output.Trouble ?? "no reason is known"}", output.Help);
-        else if (output.Trouble is { } trouble) yield return Finding.Warning($"{output.Name}: {trouble}", output.Help);
+        else if (output.Trouble is { } error) yield return Finding.Warning($"{output.Name}: {error}", output.Help);
         else if (output.Refused == 0) yield return Finding.Ok($"{output.Name}: {output.Records} records written");
     }
 }

@@ -6,9 +6,9 @@ namespace Massif.Admin;
 /// <summary>A member of a core or an edge with a directory on this machine.</summary>
 /// <param name="Id">Name of its directory, which is its id.</param>
 /// <param name="File">Path of its <c>member.yaml</c>.</param>
-/// <param name="Mistakes">Why it cannot run; empty if it can.</param>
+/// <param name="Errors">Why it cannot run; empty if it can.</param>
 /// <param name="Options">The settings in the file; null if they have mistakes.</param>
-internal sealed record MemberDirectory(string Id, string File, IReadOnlyList<ConfigError> Mistakes, MemberOptions? Options)
+internal sealed record MemberDirectory(string Id, string File, IReadOnlyList<ConfigError> Errors, MemberOptions? Options)
 {
     /// <summary>Gets the path of its key.</summary>
     public string KeyFile => Path.Combine(Path.GetDirectoryName(File)!, MemberOptions.KeyName);

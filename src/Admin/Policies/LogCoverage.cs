@@ -26,7 +26,7 @@ internal sealed class LogCoverage(TrialSources sources, DateTimeOffset since, Da
         var answer = await sources.Search(request with { Limit = 10_000, IsUrgent = true }, cancel);
         if (answer.Read()?.Times is not { } times)
         {
-            Fail($"The search for {what} failed: {answer.Trouble ?? "the response is invalid."}");
+            Fail($"The search for {what} failed: {answer.Error ?? "the response is invalid."}");
             return false;
         }
 

@@ -36,7 +36,7 @@ internal sealed class RenewalCheck : IDomainCheck
             {
                 var cause = core.Grant switch
                 {
-                    null => rules.Obstacle(core, now, []) ?? "its warden has not obtained a grant",
+                    null => rules.Blocker(core, now, []) ?? "its warden has not obtained a grant",
                     { NewEpoch: null } => "its warden has not submitted new keys",
                     _ => "its warden has not reported that it caught up",
                 };

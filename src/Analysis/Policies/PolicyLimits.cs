@@ -14,8 +14,8 @@ public static class PolicyLimits
         ArgumentNullException.ThrowIfNull(context);
         var about = policy.FindContext(context.Name)?.About;
         var effect = policy.EffectOf(context with { Subject = context.Subject is { } text ? about?.FindSubject(text) : null });
-        var cause = effect.Flows.Select(flow => Restrictions.CauseOf(CommandDeed.Restrict, flow.ToString(), domain, commands))
-            .Concat(effect.Accounts.Select(account => Restrictions.CauseOf(CommandDeed.Suspend, account, domain, commands)))
+        var cause = effect.Flows.Select(flow => Restrictions.CauseOf(CommandVerb.Restrict, flow.ToString(), domain, commands))
+            .Concat(effect.Accounts.Select(account => Restrictions.CauseOf(CommandVerb.Suspend, account, domain, commands)))
             .FirstOrDefault(found => found is not null);
         var scope = about is not null && context.Subject is null ? " for some or all subjects" : "";
         return cause is null ? null : $"the context '{context.Name}' cannot take effect{scope}: {ChangeWording.Of(cause)}";

@@ -39,12 +39,12 @@ public sealed class BlockStore
     }
 
     /// <summary>Gets whether it stores nothing new because its disk is full.</summary>
-    public bool IsFull => Trouble == FullDisk;
+    public bool IsFull => Error == FullDisk;
 
     private string FullDisk => $"the disk of {_directory} is full";
 
     /// <summary>Gets why it stores nothing new; null if it does.</summary>
-    public string? Trouble
+    public string? Error
     {
         get
         {
@@ -117,7 +117,7 @@ public sealed class BlockStore
         BinaryWriter reply,
         CancellationToken cancel)
     {
-        if (Trouble is { } trouble) throw new IOException(trouble);
+        if (Error is { } error) throw new IOException(error);
         var (id, channels) = (reader.ReadUInt64(), reader.ReadList(reader.ReadString));
         var files = pack(new(request[(int)reader.BaseStream.Position..]), channels).GroupBy(one => one.Channel, one => one.Block).ToList();
         try

@@ -29,14 +29,14 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
     private readonly Dictionary<HostPort, string> _errors = []; // Since the last successful connection.
     private readonly Counters.Counter _connected = counters.Of("massif_mqtt_edge_connected");
     private readonly Counters.Counter _resent = counters.Of("massif_mqtt_resent_bundles_total");
-    private volatile string? _trouble = config.Options.Mqtt is { Edges.Count: > 0 } ? "not connected to an edge yet" : null;
+    private volatile string? _error = config.Options.Mqtt is { Edges.Count: > 0 } ? "not connected to an edge yet" : null;
     private long _durable;
 
     /// <summary>Gets the service that runs the link.</summary>
     public Service Service => new("mqtt-edge", RunAsync);
 
     /// <summary>Gets why no edge accepts messages; null if one does, or if none is configured. Thread-safe.</summary>
-    public string? Trouble => _trouble;
+    public string? Error => _error;
 
     /// <inheritdoc />
     public string? Edge { get; private set; }
@@ -84,7 +84,7 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
         if (!_errors.ContainsKey(edge))
             logger.LogWarning(new EventId(0, "mqtt_edge_down"), "cannot publish through the edge at {Edge}: {Reason}", edge, reason);
         _errors[edge] = reason;
-        _trouble = $"no edge is reachable ({string.Join("; ", _errors.Take(4).Select(error => $"{error.Key}: {error.Value}"))})";
+        _error = $"no edge is reachable ({string.Join("; ", _errors.Take(4).Select(error => $"{error.Key}: {error.Value}"))})";
     }
 
     private async Task UseAsync(HostPort address, CancellationToken cancel)
@@ -98,7 +98,7 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
         await tls.ReadExactlyAsync(new byte[sizeof(long)], timeout.Token); // In TLS 1.3, only this shows that the edge has accepted us.
         logger.LogInformation(new EventId(0, "mqtt_edge_up"), "publishing through {Id} at {Edge}", edge.Id, address);
         _errors.Clear();
-        (_trouble, _connected.Value, Edge) = (null, 1, edge.Id);
+        (_error, _connected.Value, Edge) = (null, 1, edge.Id);
         var writing = WriteAsync(tls, new(_unacknowledged), timeout.Token);
         try
         {
@@ -150,12 +150,12 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
             if (more > 0) await durable(_durable += more);
             if (more > 0 || waiting == 0)
             {
-                (progressed, _trouble) = (Stopwatch.GetTimestamp(), null);
+                (progressed, _error) = (Stopwatch.GetTimestamp(), null);
             }
             else if (Stopwatch.GetElapsedTime(progressed) > ProgressTimeout)
             {
-                _trouble = $"{edge} does not store published messages; its spool may be full";
-                if (_edges.Count > 1) throw new IOException(_trouble);
+                _error = $"{edge} does not store published messages; its spool may be full";
+                if (_edges.Count > 1) throw new IOException(_error);
             }
         }
     }

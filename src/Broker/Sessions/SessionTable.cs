@@ -114,7 +114,7 @@ internal sealed class SessionTable
             : Math.Max(before.Expires, session.EndsAt);
         var value = new RegisterValue(stamp, expires, SessionFormat.Write(session));
         (session.Saved, session.SavedAt, _context.MustSync) = (value, _context.Now, true);
-        if (_context.Parts.Disk.Trouble is null) _log.Set(session.Key, value);
+        if (_context.Parts.Disk.Error is null) _log.Set(session.Key, value);
         _context.Parts.Registers.Write(session.Key, value, outcome =>
         {
             if (ReferenceEquals(_sessions.GetValueOrDefault(session.Key)?.Saved, value)) OnSaved(session, outcome);

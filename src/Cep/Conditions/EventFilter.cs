@@ -54,13 +54,13 @@ public sealed class EventFilter
         string text, FieldTests maker, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error)
     {
         (filter, error) = (null, null);
-        if (PredicateParser.TryParse(text, out var condition, out var mistake, maker: maker))
+        if (PredicateParser.TryParse(text, out var condition, out var failure, maker: maker))
         {
             filter = new(condition, [text]);
             return true;
         }
 
-        error = string.Create(CultureInfo.InvariantCulture, $"column {mistake.Column}: {mistake.Message}");
+        error = string.Create(CultureInfo.InvariantCulture, $"column {failure.Column}: {failure.Message}");
         return false;
     }
 }

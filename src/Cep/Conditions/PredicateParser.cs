@@ -54,9 +54,9 @@ internal sealed class PredicateParser<TCondition, TField>
             condition = parsed;
             return true;
         }
-        catch (MistakeException mistake)
+        catch (PredicateSyntaxException failure)
         {
-            error = mistake.Error;
+            error = failure.Error;
             return false;
         }
     }
@@ -79,7 +79,7 @@ internal sealed class PredicateParser<TCondition, TField>
 
     private TCondition Part()
     {
-        if (++_depth > DepthMax) throw Mistake(Current, $"more than {DepthMax} nested levels");
+        if (++_depth > DepthMax) throw Error(Current, $"more than {DepthMax} nested levels");
         var part = Nested();
         _depth--;
         return part;
@@ -126,9 +126,9 @@ internal sealed class PredicateParser<TCondition, TField>
 
     private Token Searched(Token op, Token value) => ++_searches <= _searchesMax
         ? value
-        : throw Mistake(op, $"'contains', 'like' and 'matches' can have {_searchesMax} values");
+        : throw Error(op, $"'contains', 'like' and 'matches' can have {_searchesMax} values");
 
-    private static MistakeException NoOperator(Token op, string field) => Mistake(
+    private static PredicateSyntaxException NoOperator(Token op, string field) => Error(
         op,
         $"{op} is not a comparison: '{field}' is followed by ==, !=, in, starts_with, ends_with, contains, like, matches, same_as, has, " +
         "listed_in, <, <=, > or >=");
@@ -137,7 +137,7 @@ internal sealed class PredicateParser<TCondition, TField>
     {
         var token = Current;
         if (token.Kind != TokenKind.Word) throw Expected("a field name");
-        if (!_make.TryFind(token.Text, out var field)) throw Mistake(token, $"there is no field '{token.Text}'{_make.Hint}");
+        if (!_make.TryFind(token.Text, out var field)) throw Error(token, $"there is no field '{token.Text}'{_make.Hint}");
         _at++;
         name = token.Text;
         return field;
@@ -165,9 +165,9 @@ internal sealed class PredicateParser<TCondition, TField>
         return true;
     }
 
-    private MistakeException Expected(string what) => Mistake(Current, $"{what} was expected instead of {Current}");
+    private PredicateSyntaxException Expected(string what) => Error(Current, $"{what} was expected instead of {Current}");
 
-    private static MistakeException Mistake(Token token, string message) => new(token, message);
+    private static PredicateSyntaxException Error(Token token, string message) => new(token, message);
 }
 
 /// <summary>Reads conditions on events.</summary>
@@ -184,7 +184,7 @@ internal static class PredicateParser
 }
 
 /// <summary>Thrown at the first mistake, and caught inside the parser.</summary>
-internal sealed class MistakeException(Token token, string message) : Exception(message)
+internal sealed class PredicateSyntaxException(Token token, string message) : Exception(message)
 {
     public PredicateError Error { get; } = new(token.Column, message);
 }

@@ -82,9 +82,9 @@ internal sealed class MatchesExpression(Regex expression, byte[] needle, NeedleI
     private const int LengthMax = 1024;
 
     /// <summary>Reads an expression; null with the reason if it cannot be used.</summary>
-    public static MatchesExpression? Parse(string text, out string mistake, Func<string, byte[]>? needleOf = null)
+    public static MatchesExpression? Parse(string text, out string error, Func<string, byte[]>? needleOf = null)
     {
-        mistake = $"a regular expression has at most {LengthMax} characters";
+        error = $"a regular expression has at most {LengthMax} characters";
         if (text.Length > LengthMax) return null;
         try
         {
@@ -94,11 +94,11 @@ internal sealed class MatchesExpression(Regex expression, byte[] needle, NeedleI
         }
         catch (ArgumentException wrong)
         {
-            mistake = $"this is not a regular expression: {wrong.Message}";
+            error = $"this is not a regular expression: {wrong.Message}";
         }
         catch (NotSupportedException)
         {
-            mistake = "this regular expression could take very long: it looks ahead, looks behind, refers to a group, or is too large";
+            error = "this regular expression could take very long: it looks ahead, looks behind, refers to a group, or is too large";
         }
 
         return null;

@@ -33,7 +33,7 @@ public static class KeyNetwork
     /// <summary>Returns why a value cannot stand in the key of an exception; null if it can.</summary>
     /// <param name="field">ECS name of the field.</param>
     /// <param name="wanted">The value.</param>
-    public static string? MistakeIn(string field, string wanted)
+    public static string? ErrorIn(string field, string wanted)
     {
         ArgumentNullException.ThrowIfNull(wanted);
         if (!wanted.Contains('/', StringComparison.Ordinal) || !IsFor(field)) return null;

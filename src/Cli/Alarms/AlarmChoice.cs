@@ -73,7 +73,7 @@ internal static class AlarmChoice
         {
             var detail = await client.GetAlarmAsync(id, cancel);
             if (detail.Alarm is { } alarm) return [alarm];
-            say($"{id}: {detail.Trouble}");
+            say($"{id}: {detail.Error}");
             return null;
         }
 

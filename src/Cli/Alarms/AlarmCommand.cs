@@ -156,7 +156,7 @@ internal static class AlarmCommand
         var (asked, ruled) = (client.GetAlarmWorkAsync(null, cancel), KnownRules.AskAsync(client, DomainLocation.Of(parse), cancel));
         var detail = await client.GetAlarmAsync(id, cancel);
         var (work, rules) = (await asked, await ruled);
-        var alarm = detail.Alarm ?? throw Failure.NotDone($"{id}: {detail.Trouble}");
+        var alarm = detail.Alarm ?? throw Failure.NotDone($"{id}: {detail.Error}");
         await output.WriteLineAsync(json ? Output.Json(parse, alarm.Json) : Describe(alarm, rules.Of(alarm.Rule)));
         if (!json && alarm.Process is { } finding) DescribeFinding(output, finding);
         if (!json) DescribeWork(output, work, id);

@@ -18,10 +18,10 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
     /// <summary>Makes the commands.</summary>
     public IEnumerable<Command> Create() =>
     [
-        Simple(AlarmDeed.Acknowledge, "ack", $"Acknowledge {choice.Alarms}. Unassigned alarms are assigned to you.")
+        Simple(AlarmVerb.Acknowledge, "ack", $"Acknowledge {choice.Alarms}. Unassigned alarms are assigned to you.")
             .WithExamples($"massif {choice.Name} ack 1db601c0"),
         Close(),
-        Simple(AlarmDeed.Reopen, "reopen", $"Reopen {choice.Alarms}. Applies to closed, acknowledged, and snoozed alarms.")
+        Simple(AlarmVerb.Reopen, "reopen", $"Reopen {choice.Alarms}. Applies to closed, acknowledged, and snoozed alarms.")
             .WithExamples($"massif {choice.Name} reopen 1db601c0 --text \"not a false positive\""),
         Assign(),
         Comment(),
@@ -56,8 +56,8 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
         };
     }
 
-    private Command Simple(AlarmDeed deed, string name, string description) =>
-        Make(name, description, [], (_, _) => new AlarmAction(deed));
+    private Command Simple(AlarmVerb verb, string name, string description) =>
+        Make(name, description, [], (_, _) => new AlarmAction(verb));
 
     private Command Close()
     {
@@ -81,7 +81,7 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
 
                 var span = parse.GetValue(length);
                 if (span == default && parse.GetValue(final)) span = AlarmAction.ClosedDefault;
-                return new(AlarmDeed.Close)
+                return new(AlarmVerb.Close)
                 {
                     Until = span == default ? null : TimeProvider.System.GetUtcNow() + span,
                     Verdict = parse.GetValue(verdict),
@@ -123,15 +123,15 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
         return Make("assign", $"Assign {choice.Alarms} to a user.", [to], (parse, _) =>
         {
             var name = parse.GetValue(to)!;
-            if (name == Nobody) return new(AlarmDeed.Assign);
+            if (name == Nobody) return new(AlarmVerb.Assign);
             UserOperations.CheckName(name);
-            return new(AlarmDeed.Assign) { To = name };
+            return new(AlarmVerb.Assign) { To = name };
         }).WithExamples($"massif {choice.Name} assign 1db601c0 --to alice", $"massif {choice.Name} assign 1db601c0 --to {Nobody}");
     }
 
     private Command Comment()
     {
-        var command = Make("comment", $"Add a comment to {choice.Alarms}.", [], (_, _) => new AlarmAction(AlarmDeed.Comment));
+        var command = Make("comment", $"Add a comment to {choice.Alarms}.", [], (_, _) => new AlarmAction(AlarmVerb.Comment));
         command.Options.First(option => option.Name == "--text").Required = true;
         return command.WithExamples($"massif {choice.Name} comment 1db601c0 --text \"asked the owner of the server\"");
     }
@@ -143,7 +143,7 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
             "snooze",
             $"Snooze {choice.Alarms}. Snoozed alarms are hidden and reopen when the duration has passed.",
             [length],
-            (parse, _) => new AlarmAction(AlarmDeed.Snooze) { Until = TimeProvider.System.GetUtcNow() + parse.GetValue(length) })
+            (parse, _) => new AlarmAction(AlarmVerb.Snooze) { Until = TimeProvider.System.GetUtcNow() + parse.GetValue(length) })
             .WithExamples($"massif {choice.Name} snooze 1db601c0 --for 12h");
     }
 
@@ -159,7 +159,7 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
             var action = make(parse, session) with { Text = parse.GetValue(text) };
             if (action.To is { } name && !await IsKnownAsync(session, name, cancel))
                 throw Failure.NotDone($"\"{name}\" has no role in this domain. See: massif user ls");
-            var alarms = await choice.FindAsync(parse, session.Cores, action.Deed, session.Say, cancel) ?? throw Failure.NotDone();
+            var alarms = await choice.FindAsync(parse, session.Cores, action.Verb, session.Say, cancel) ?? throw Failure.NotDone();
             await AlarmOperations.ApplyAsync(session, action, alarms, session.Print, cancel);
             if (alarms.Count > 1) session.Show($"{alarms.Count} alarms {action.Did}");
         });

@@ -49,7 +49,7 @@ internal static class ExceptionCommands
                 throw Failure.NotDone();
             return await AlarmOperations.ApplyAsync(
                 session,
-                new(AlarmDeed.Except)
+                new(AlarmVerb.Except)
                 {
                     Alarms = [alarm.Id],
                     Rule = alarm.Rule,
@@ -83,8 +83,8 @@ internal static class ExceptionCommands
         var wanted = alarm.Key.Where(one => fields.Length == 0 || fields.Contains(one.Key));
         IReadOnlyList<ExceptionField> key = [.. wanted.Select(one => new ExceptionField(one.Key, one.Value))];
         if (network is null) return key;
-        var inNetwork = ExceptionKey.InNetwork(key, network, out var mistake);
-        if (mistake is not null) throw Failure.Invalid(mistake);
+        var inNetwork = ExceptionKey.InNetwork(key, network, out var error);
+        if (error is not null) throw Failure.Invalid(error);
 
         if (fields.Length == 0 && key.Intersect(inNetwork).ToList() is { Count: > 0 } rest)
         {
@@ -130,7 +130,7 @@ internal static class ExceptionCommands
         var text = AlarmWorkCommands.TextOption("Reason for ending the exception.");
         var command = new Command("unexcept", "End an exception before it expires.") { number, text };
         command.Bind((parse, session, cancel) => AlarmOperations.ApplyAsync(
-            session, new(AlarmDeed.Unexcept) { Exception = parse.GetValue(number), Text = parse.GetValue(text) }, cancel));
+            session, new(AlarmVerb.Unexcept) { Exception = parse.GetValue(number), Text = parse.GetValue(text) }, cancel));
         return command.WithExamples("massif alarm unexcept 3");
     }
 

@@ -22,11 +22,11 @@ internal interface IWorkChoice
     /// <summary>Returns the ids of the alarms; null if there are none, which is told.</summary>
     /// <param name="parse">The command line.</param>
     /// <param name="client">The cores.</param>
-    /// <param name="deed">What will be done with them.</param>
+    /// <param name="verb">What will be done with them.</param>
     /// <param name="say">Takes what people have to know.</param>
     /// <param name="cancel">Ends the questions.</param>
     Task<IReadOnlyList<string>?> FindAsync(
-        ParseResult parse, VotingClient client, AlarmDeed deed, Action<string> say, CancellationToken cancel);
+        ParseResult parse, VotingClient client, AlarmVerb verb, Action<string> say, CancellationToken cancel);
 }
 
 /// <summary>Alarms by their ids.</summary>
@@ -46,6 +46,6 @@ internal sealed class AlarmIds : IWorkChoice
 
     /// <inheritdoc />
     public async Task<IReadOnlyList<string>?> FindAsync(
-        ParseResult parse, VotingClient client, AlarmDeed deed, Action<string> say, CancellationToken cancel) =>
+        ParseResult parse, VotingClient client, AlarmVerb verb, Action<string> say, CancellationToken cancel) =>
         (await AlarmChoice.FindAsync(client, parse.GetValue(Ids)!, say, cancel))?.Select(alarm => alarm.Id).ToList();
 }

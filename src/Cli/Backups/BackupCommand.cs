@@ -60,8 +60,8 @@ internal static class BackupCommand
     {
         var (options, errors) = NodeOptions.Load(nodeFile, EdgeOptions.Read);
         if (Report.Errors(errors, parse) is { } code) return code;
-        var (domain, mistakes) = NodeConfig.LoadDomain(options!);
-        if (Report.Errors(mistakes, parse) is { } wrong) return wrong;
+        var (domain, failures) = NodeConfig.LoadDomain(options!);
+        if (Report.Errors(failures, parse) is { } wrong) return wrong;
         var console = parse.InvocationConfiguration;
         if (withSpool && options!.Role != NodeRole.Edge)
             throw Failure.Invalid($"--spool: {options.Id} is a {YamlMap.Word(options.Role)}, and only an edge has a spool");

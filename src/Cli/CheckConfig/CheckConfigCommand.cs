@@ -40,7 +40,7 @@ internal static partial class CheckConfigCommand
         };
         command.SetAction(parse =>
         {
-            var mistakes = new List<ConfigError>();
+            var errors = new List<ConfigError>();
             var warnings = new HashSet<string>(); // Nodes of one domain have the same warnings.
             foreach (var path in parse.GetValue(files)!)
             {
@@ -51,7 +51,7 @@ internal static partial class CheckConfigCommand
                     warnings.Add($"{locked}. The key and its certificate were not checked.");
                 }
 
-                mistakes.AddRange(found.Except(mistakes)); // Nodes that name the same file report the same mistakes.
+                errors.AddRange(found.Except(errors)); // Nodes that name the same file report the same mistakes.
                 if (found.Count > 0) continue;
                 parse.InvocationConfiguration.Output.WriteLine($"{path}: OK");
                 if (AddressWarning.OfFile(path) is { } warning) warnings.Add(warning);
@@ -60,7 +60,7 @@ internal static partial class CheckConfigCommand
             }
 
             foreach (var warning in warnings) parse.InvocationConfiguration.Error.WriteLine(warning);
-            return Report.Errors(mistakes, parse) ?? ExitCodes.Ok;
+            return Report.Errors(errors, parse) ?? ExitCodes.Ok;
         });
         return command.WithExamples(
             "massif check-config /etc/massif/nodes/core1/node.yaml",

@@ -12,7 +12,7 @@ internal static class BlockCommands
 {
     /// <summary>Makes <c>deny</c>.</summary>
     public static Command CreateDeny() => Create(
-        CommandDeed.Deny,
+        CommandVerb.Deny,
         "Block addresses. Edges add them to their block lists, which the configured enforcers apply. Without --yes, the command first " +
         "shows who would be affected. Success does not imply that a firewall has fetched the block; \"massif command ls\" shows that." +
         "\n\nExit status:\n0: Success.\n1: An edge did not apply the command.")
@@ -23,7 +23,7 @@ internal static class BlockCommands
 
     /// <summary>Makes <c>allow</c>.</summary>
     public static Command CreateAllow() => Create(
-        CommandDeed.Allow,
+        CommandVerb.Allow,
         "Exempt addresses from blocking. This overrides every block, including later and more specific ones. The command asks for " +
         "confirmation if the network is larger than any block can be.")
         .WithExamples("massif command allow 203.0.113.20 --for 30d --reason \"our customer\"");
@@ -47,7 +47,7 @@ internal static class BlockCommands
         return length;
     }
 
-    private static Command Create(CommandDeed deed, string description)
+    private static Command Create(CommandVerb verb, string description)
     {
         var addresses = new Argument<string[]>("ADDRESS")
         {
@@ -64,7 +64,7 @@ internal static class BlockCommands
         {
             Description = "Show what would happen and who would be affected, without changing anything.",
         };
-        var command = new Command(YamlMap.Word(deed), description) { addresses, file, edges, all, length, reason, yes, dry, json, domain };
+        var command = new Command(YamlMap.Word(verb), description) { addresses, file, edges, all, length, reason, yes, dry, json, domain };
         command.SetAction(async (parse, cancel) =>
         {
             if (parse.GetValue(all) && parse.GetValue(edges) is { Length: > 0 })
@@ -72,7 +72,7 @@ internal static class BlockCommands
 
             var ranges = Read(parse.GetValue(addresses) ?? [], parse.GetValue(file));
             using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
-            var request = new CommandRequest(deed)
+            var request = new CommandRequest(verb)
             {
                 Addresses = ranges,
                 Edges = parse.GetValue(edges) ?? [],
@@ -89,7 +89,7 @@ internal static class BlockCommands
             }
 
             // An allow is often urgent: somebody is locked out.
-            if (!parse.GetValue(yes) && (deed != CommandDeed.Allow || ranges.Any(CommandLimits.IsLarge)))
+            if (!parse.GetValue(yes) && (verb != CommandVerb.Allow || ranges.Any(CommandLimits.IsLarge)))
             {
                 await TargetPreview.PrintAsync(parse, session, request, parse.InvocationConfiguration.Error, cancel);
                 session.Confirm();
@@ -105,7 +105,7 @@ internal static class BlockCommands
     {
         using var client = session.Connect();
         var (known, ranges) = (await client.GetCommandsAsync(null, cancel), request.Addresses);
-        var refusal = request.Deed != CommandDeed.Deny ? null
+        var refusal = request.Verb != CommandVerb.Deny ? null
             : ranges.Select(range => CommandLimits.RefusalOf(range, session.Domain) ?? known.RefusalOf(range))
                 .FirstOrDefault(one => one is not null) ?? OperatorAddresses.RefusalOf(ranges);
         var open = known.Commands.Values.Count(one => one.IsOpen);

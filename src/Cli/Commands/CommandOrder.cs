@@ -13,7 +13,7 @@ namespace Massif.Cli;
 /// <param name="isJson">Whether a program reads the output.</param>
 internal sealed class CommandOrder(ParseResult parse, DomainSession session, bool isJson)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private int _ordered;
@@ -40,7 +40,7 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
         _ordered += request.Addresses.Count + request.Commands.Count;
         var results = await SettledAsync(client, before, request, cancel);
         // What an edge had refused before does not make an undo fail.
-        var isUndo = request.Deed == CommandDeed.Undo;
+        var isUndo = request.Verb == CommandVerb.Undo;
         var view = await CommandView.CreateAsync(client, results, cancel);
         foreach (var one in results) Print(view, one, place => !isUndo || place.State == CommandStage.Undone);
         if (!isJson && results.Any(IsOnlyListed))
@@ -63,7 +63,7 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
         IReadOnlyList<CommandRecord> found = [];
         var list = before;
         HashSet<string?> names = [request.Setting, .. request.Commands, .. request.Targets];
-        for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Patience; await Task.Delay(Pause, cancel))
+        for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Timeout; await Task.Delay(Pause, cancel))
         {
             list = await client.GetCommandsAsync(list, cancel);
             found = [.. list.Commands.Values.Where(one => IsAbout(request, names, one, before)).OrderBy(one => one.Change)];
@@ -76,7 +76,7 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
 
     private static bool HasEvents(CommandRecord one) =>
         one.State is CommandStage.Sent or CommandStage.Active or CommandStage.Answered
-        && (one.Action == CommandDeed.Collect || one.Agent is not null);
+        && (one.Action == CommandVerb.Collect || one.Agent is not null);
 
     private static bool IsOnlyListed(CommandRecord one) => one.Edges.Any(place => place.Detail == EnforcementDetail.Listed)
         && !one.Edges.Any(place => EnforcementDetail.IsEnforced(place.Detail));
@@ -88,7 +88,7 @@ internal sealed class CommandOrder(ParseResult parse, DomainSession session, boo
     {
         var known = before.Commands.GetValueOrDefault(one.Id);
         if (request.Commands.Count > 0) return names.Contains(one.Id) && one.Change > (known?.Change ?? 0);
-        return known is null && one.Action == request.Deed && names.Contains(one.Target)
+        return known is null && one.Action == request.Verb && names.Contains(one.Target)
             && string.Equals(one.Agent, request.Agent, StringComparison.OrdinalIgnoreCase);
     }
 

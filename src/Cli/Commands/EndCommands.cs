@@ -9,7 +9,7 @@ internal static class EndCommands
 {
     /// <summary>Makes <c>undo</c>.</summary>
     public static Command CreateUndo() => Create(
-        CommandDeed.Undo, "undo",
+        CommandVerb.Undo, "undo",
         "Revoke commands before they expire.\n\n" +
         "Exit status:\n0: Success.\n1: An edge has not reverted a command yet; it will as soon as it can.")
         .WithExamples(
@@ -19,10 +19,10 @@ internal static class EndCommands
 
     /// <summary>Makes <c>approve</c>.</summary>
     public static Command CreateApprove() => Create(
-        CommandDeed.Approve, "approve", "Approve commands that require a second person. You cannot approve a command that you proposed.")
+        CommandVerb.Approve, "approve", "Approve commands that require a second person. You cannot approve a command that you proposed.")
         .WithExamples("massif command approve 5f0c2a91");
 
-    private static Command Create(CommandDeed deed, string name, string description)
+    private static Command Create(CommandVerb verb, string name, string description)
     {
         var (ids, domain) = (CommandChoice.Several(), OperatorAccess.DomainOption());
         var reason = BlockCommands.ReasonOption();
@@ -36,7 +36,7 @@ internal static class EndCommands
 
             using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
             if (await CommandChoice.FindAsync(session, words, cancel) is not { Count: > 0 } found) return ExitCodes.Failed;
-            var request = new CommandRequest(deed)
+            var request = new CommandRequest(verb)
             {
                 Commands = [.. found.Select(one => one.Id).Distinct()],
                 Reason = parse.GetValue(reason),

@@ -10,7 +10,7 @@ internal static class OnDemandCommands
 {
     /// <summary>Makes <c>detail</c>.</summary>
     public static Command CreateDetail() => Create(
-        CommandDeed.Detail,
+        CommandVerb.Detail,
         "Make edges or agents report more for a time: start the inputs and suspend the pipeline steps that their own configuration " +
         "marks with on_demand: NAME. See docs/respond/on-demand.md.",
         "The value of on_demand in node.yaml or agent.yaml.")
@@ -18,13 +18,13 @@ internal static class OnDemandCommands
 
     /// <summary>Makes <c>collect</c>.</summary>
     public static Command CreateCollect() => Create(
-        CommandDeed.Collect,
+        CommandVerb.Collect,
         "Make edges or agents run a program that their own configuration lists under collections, and send its output as events. " +
         "--for limits how long the command waits for a node that is offline. See docs/respond/on-demand.md.",
         "The name of the collection in node.yaml or agent.yaml.")
         .WithExamples("massif command collect sockets --edge edge1", "massif command collect sockets --agent web1");
 
-    private static Command Create(CommandDeed deed, string description, string nameDescription)
+    private static Command Create(CommandVerb verb, string description, string nameDescription)
     {
         var name = new Argument<string>("NAME") { Description = nameDescription };
         var agent = new Option<string?>("--agent")
@@ -37,12 +37,12 @@ internal static class OnDemandCommands
         var edges = BlockCommands.EdgeOption();
         var reason = BlockCommands.ReasonOption();
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
-        var command = new Command(YamlMap.Word(deed), description) { name, agent, edges, length, reason, json };
+        var command = new Command(YamlMap.Word(verb), description) { name, agent, edges, length, reason, json };
         command.Bind(async (parse, session, cancel) =>
         {
             session.Require(Feature.OnDemand, $"{command.Name} requires");
 
-            var request = new CommandRequest(deed)
+            var request = new CommandRequest(verb)
             {
                 Setting = parse.GetValue(name),
                 Agent = parse.GetValue(agent),

@@ -58,7 +58,7 @@ internal static class PolicyCommand
                 NeverAccounts = [.. names.Contains(Nothing) ? names.Except([Nothing]) : policy.NeverAccounts.Union(names)],
             };
             if (next.NamesAccounts && !session.Domain.Has(Feature.Restrictions)) throw Failure.NotDone(Restrictions.NeedsUpgrade);
-            if (!next.Equals(policy)) await CommandOperations.OrderAsync(session, new(CommandDeed.Policy) { Policy = next }, cancel);
+            if (!next.Equals(policy)) await CommandOperations.OrderAsync(session, new(CommandVerb.Policy) { Policy = next }, cancel);
 
             var output = parse.InvocationConfiguration.Output;
             foreach (var line in next.ToLines()) await output.WriteLineAsync(line);

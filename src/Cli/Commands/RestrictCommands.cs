@@ -27,7 +27,7 @@ internal static class RestrictCommands
             var flows = parse.GetValue(ports)!.Select(range =>
                 Flow.Parse($"{parse.GetValue(from)} to {parse.GetValue(to)} {range}", out var error) ?? throw Failure.Invalid(error));
 
-            return new(CommandDeed.Restrict) { Flows = [.. flows.Distinct()] };
+            return new(CommandVerb.Restrict) { Flows = [.. flows.Distinct()] };
         }).WithExamples(
             "massif command restrict 10.0.1.5 10.0.2.7 tcp/5432 --for 2h",
             "massif command restrict 10.0.1.5 any tcp/25 tcp/587 --edge edge1 --yes");
@@ -43,7 +43,7 @@ internal static class RestrictCommands
         };
         return Complete(command, parse => parse.GetValue(accounts)!.FirstOrDefault(name => !AccountName.IsValid(name)) is { } invalid
                 ? throw Failure.Invalid($"\"{invalid}\" is not {AccountName.Form}")
-                : new(CommandDeed.Suspend) { Accounts = [.. parse.GetValue(accounts)!.Distinct()] })
+                : new(CommandVerb.Suspend) { Accounts = [.. parse.GetValue(accounts)!.Distinct()] })
             .WithExamples("massif command suspend deploy --for 4h --reason \"leaked key\"");
     }
 
@@ -56,7 +56,7 @@ internal static class RestrictCommands
             return null;
         }
 
-        return request.Targets.Select(target => Restrictions.CauseOf(request.Deed, target, session.Domain, policy))
+        return request.Targets.Select(target => Restrictions.CauseOf(request.Verb, target, session.Domain, policy))
             .OfType<Change>().Select(cause => ChangeWording.Of(cause)).FirstOrDefault();
     }
 

@@ -16,7 +16,7 @@ internal static class SettingCommands
             "set",
             "Temporarily override a setting on edges. When the override expires, the value in node.yaml applies again.",
             [name, value],
-            parse => new(CommandDeed.Set) { Setting = parse.GetValue(name), Value = parse.GetValue(value) });
+            parse => new(CommandVerb.Set) { Setting = parse.GetValue(name), Value = parse.GetValue(value) });
         return command.WithExamples(
             "massif command set verbosity warning --edge edge1 --for 2h", "massif command set filter \"process.name == CRON\" --for 1d");
     }
@@ -27,7 +27,7 @@ internal static class SettingCommands
         var name = new Argument<string>("QUESTION") { Description = EdgeQuestion.Description };
         name.AcceptOnlyFromAmong([.. EdgeQuestion.Names]);
         return Create("query", "Query the state of edges. Each edge responds with signed events.", [name], parse =>
-            new(CommandDeed.Query) { Setting = parse.GetValue(name), Length = TimeSpan.FromMinutes(10) })
+            new(CommandVerb.Query) { Setting = parse.GetValue(name), Length = TimeSpan.FromMinutes(10) })
             .WithExamples("massif command query blocks", "massif command query limits --edge edge1 --json");
     }
 

@@ -31,7 +31,7 @@ internal static class TargetPreview
         var notes = CommandForecast.Of(request, known.Commands.Values, TimeProvider.System.GetUtcNow());
         foreach (var note in notes.Take(AddressesMax)) await output.WriteLineAsync(Output.Printable($"Note: {note.Text}."));
         if (notes.Count > AddressesMax) await output.WriteLineAsync($"... and {notes.Count - AddressesMax} more notes");
-        if (request.Deed == CommandDeed.Deny)
+        if (request.Verb == CommandVerb.Deny)
         {
             await output.WriteLineAsync("Traffic is blocked only where an enforcer applies the block or a firewall fetches it.");
             await output.WriteLineAsync("An edge can still reject it because of its local limits. See: massif command query limits");
@@ -52,7 +52,7 @@ internal static class TargetPreview
             works &= !notes.Any(note => note.IsInVain);
             var one = new JsonObject
             {
-                ["action"] = YamlMap.Word(request.Deed),
+                ["action"] = YamlMap.Word(request.Verb),
                 ["target"] = range.ToString(),
                 ["events_last_day"] = await CountAsync(client, range, cancel),
                 ["notes"] = new JsonArray([.. notes.Select(note => (JsonNode)note.Text)]),

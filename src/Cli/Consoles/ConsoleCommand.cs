@@ -56,8 +56,8 @@ internal static class ConsoleCommand
         {
             var (settings, errors) = TeamSettings.Load(parse.GetValue(team)!);
             if (Report.Errors(errors, parse) is { } code) return code;
-            var (link, trouble) = TeamLinks.Make(settings!.Directory, parse.GetValue(name)!);
-            if (link is null) parse.InvocationConfiguration.Error.WriteLine(trouble);
+            var (link, error) = TeamLinks.Make(settings!.Directory, parse.GetValue(name)!);
+            if (link is null) parse.InvocationConfiguration.Error.WriteLine(error);
             else parse.InvocationConfiguration.Output.WriteLine(link);
             return link is null ? ExitCodes.Failed : ExitCodes.Ok;
         });

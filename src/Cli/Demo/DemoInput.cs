@@ -11,11 +11,11 @@ internal sealed record DemoInput(IReadOnlyList<string> Files, long Lines)
     private const string StandardInputFile = "/dev/stdin";
 
     /// <summary>Returns the mistakes in the given names; empty if there are none.</summary>
-    public static IReadOnlyList<string> MistakesIn(DemoRequest request)
+    public static IReadOnlyList<string> ErrorsIn(DemoRequest request)
     {
         if (request is { Live: true, History: > 0 }) return ["--history cannot be combined with --live, which ignores timestamps."];
         if (request.UsesSamples) return Samples.Find().Count > 0 ? [] : ["The samples are missing. Specify a log file with --input FILE."];
-        return [.. request.Inputs.Select(MistakeIn).OfType<string>()];
+        return [.. request.Inputs.Select(ErrorIn).OfType<string>()];
     }
 
     /// <summary>Counts the lines. An input that can be read only once, such as a pipe, is copied to a file first.</summary>
@@ -23,7 +23,7 @@ internal sealed record DemoInput(IReadOnlyList<string> Files, long Lines)
     /// <param name="directory">The directory for such copies.</param>
     /// <param name="cancel">Ends waiting for a pipe.</param>
     /// <returns>The input, or the mistake.</returns>
-    public static async Task<(DemoInput? Input, string Mistake)> OpenAsync(DemoRequest request, string directory, CancellationToken cancel)
+    public static async Task<(DemoInput? Input, string Error)> OpenAsync(DemoRequest request, string directory, CancellationToken cancel)
     {
         var files = new List<string>();
         try
@@ -39,7 +39,7 @@ internal sealed record DemoInput(IReadOnlyList<string> Files, long Lines)
         }
     }
 
-    private static string? MistakeIn(string file)
+    private static string? ErrorIn(string file)
     {
         if (file == StandardInput || File.Exists(file)) return null;
         if (Directory.Exists(file)) return $"--input: {file} is a directory; specify the files in it.";

@@ -63,7 +63,7 @@ internal sealed class DemoOutputs(string directory)
         {
             var answers = await client.DecideAsync(decision.ToBytes(), cancel);
             if (answers.FirstOrDefault(answer => answer.Refused) is { } refusal)
-                throw new DemoFailedException($"{refusal.Replica} rejected the outputs: {refusal.Trouble}");
+                throw new DemoFailedException($"{refusal.Replica} rejected the outputs: {refusal.Error}");
             for (var sent = DateTime.UtcNow; DateTime.UtcNow - sent < Again; await Task.Delay(50, cancel))
                 if (await client.GetOutputsAsync(cancel) == decision.Text) return;
         }
@@ -74,10 +74,10 @@ internal sealed class DemoOutputs(string directory)
     /// <summary>Waits until the gateway has written everything, and compares its files with what the cores have.</summary>
     /// <param name="delivered">The events that a core delivered.</param>
     /// <param name="look">Reads the state of the domain.</param>
-    /// <param name="patience">Time limit without anything new in the files.</param>
+    /// <param name="timeout">Time limit without anything new in the files.</param>
     /// <param name="cancel">Ends waiting.</param>
     public async Task<IReadOnlyList<OutputResult>> AuditAsync(
-        SeenEvents delivered, Func<Task<DomainReading>> look, Func<TimeSpan> patience, CancellationToken cancel)
+        SeenEvents delivered, Func<Task<DomainReading>> look, Func<TimeSpan> timeout, CancellationToken cancel)
     {
         var audit = new OutputAudit(Events, Alarms);
         var (written, since) = (-1L, Stopwatch.StartNew());
@@ -90,7 +90,7 @@ internal sealed class DemoOutputs(string directory)
             if (now != written) (written, since) = (now, Stopwatch.StartNew());
             // A repetition could still come while something waits. But a user may send events all the time.
             var isSettled = reading.Outputs.All(output => output.WaitingSince is null) || since.Elapsed > SettleTime;
-            if ((isSettled && !results.Any(result => result.Broken.Any())) || since.Elapsed > patience()) return results;
+            if ((isSettled && !results.Any(result => result.Broken.Any())) || since.Elapsed > timeout()) return results;
             await Task.Delay(100, cancel);
         }
     }

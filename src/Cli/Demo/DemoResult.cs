@@ -77,7 +77,7 @@ internal sealed record DemoResult
     /// <param name="agree">Whether chained digests and alarms are equal at all replicas.</param>
     /// <param name="alarms">The agreed alarms.</param>
     /// <param name="faults">The faults.</param>
-    /// <param name="troubles">Other errors, in words.</param>
+    /// <param name="errors">Other errors, in words.</param>
     public static DemoResult From(
         long sent,
         IReadOnlyList<string> sentDigests,
@@ -85,9 +85,9 @@ internal sealed record DemoResult
         bool agree,
         IReadOnlyList<AgreedAlarm> alarms,
         IReadOnlyList<Fault> faults,
-        IReadOnlyList<string> troubles)
+        IReadOnlyList<string> errors)
     {
-        var broken = new List<string>(troubles);
+        var broken = new List<string>(errors);
         foreach (var (replica, audit) in audits)
         {
             if (audit.Delivered < sent) broken.Add($"{replica} lacks {sent - audit.Delivered} of {sent} events");

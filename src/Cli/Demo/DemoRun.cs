@@ -36,7 +36,7 @@ internal sealed class DemoRun : IDisposable
     private readonly DemoOutputs _outputs;
     private readonly DemoHistory? _history;
     private readonly IDemoView _view;
-    private readonly List<string> _troubles = [];
+    private readonly List<string> _errors = [];
 
     private DemoRun(DemoRequest request, DemoInput input, DemoDomain domain, DomainObserver observer, IDemoView view)
     {
@@ -54,7 +54,7 @@ internal sealed class DemoRun : IDisposable
     /// <summary>Runs a demonstration and returns the exit code.</summary>
     public static async Task<int> RunAsync(DemoRequest request, CancellationToken cancel)
     {
-        if (DemoInput.MistakesIn(request) is { Count: > 0 } mistakes) return Refuse(mistakes);
+        if (DemoInput.ErrorsIn(request) is { Count: > 0 } failures) return Refuse(failures);
         if (request.Out is { } place && new DemoOutputs(Path.GetFullPath(place)).PutAside() is { } wrong) return Refuse([wrong]);
         if (MakeDirectory() is not { } directory) return ExitCodes.Usage;
         var keep = true; // After any error the files are kept for examination.
@@ -64,12 +64,12 @@ internal sealed class DemoRun : IDisposable
             view.Say($"creating a domain of 4 replicas, 2 relays, a gateway and {request.Edges} edge{(request.Edges == 1 ? "" : "s")}");
             var (domain, errors) = DemoDomain.Create(directory, request);
             if (domain is null) return Refuse(errors.Select(error => error.ToString()));
-            var (input, mistake) = await DemoInput.OpenAsync(request, directory, cancel);
+            var (input, issue) = await DemoInput.OpenAsync(request, directory, cancel);
             if (input is null)
             {
                 view.Dispose();
                 keep = false;
-                return Refuse([mistake]);
+                return Refuse([issue]);
             }
 
             using var observer = new DomainObserver(domain);
@@ -204,7 +204,7 @@ internal sealed class DemoRun : IDisposable
         }
         catch (IOException e)
         {
-            _troubles.Add($"the edge stopped accepting lines after {_feeder.Sent}: {e.Message}");
+            _errors.Add($"the edge stopped accepting lines after {_feeder.Sent}: {e.Message}");
         }
 
         async Task BeginFaultsAsync(long planned)
@@ -220,7 +220,7 @@ internal sealed class DemoRun : IDisposable
             case FaultKind.Kill:
                 string? forwarder = null;
                 if (!await UntilAsync(async () => (forwarder = await _observer.ForwarderAsync(cancel)) is not null, cancel))
-                    _troubles.Add("the gateway does not report which core forwards to it");
+                    _errors.Add("the gateway does not report which core forwards to it");
                 _script.Choose(forwarder ?? fault.Node);
                 _processes[fault.Node].Kill();
                 fault.Begin(_feeder.Sent);
@@ -234,7 +234,7 @@ internal sealed class DemoRun : IDisposable
                 fault.Node = _monitor.Reading!.RelayInUse ?? fault.Node;
                 await File.WriteAllTextAsync(MisbehaveFile(fault.Node), "", cancel);
                 if (!await UntilAsync(() => _observer.IsMisbehavingAsync(fault.Node, cancel), cancel))
-                    _troubles.Add($"{fault.Node} did not begin to misbehave");
+                    _errors.Add($"{fault.Node} did not begin to misbehave");
                 fault.Begin(_feeder.Sent);
                 break;
             default:
@@ -287,10 +287,10 @@ internal sealed class DemoRun : IDisposable
             var reading = _monitor.Reading!;
             if (reading.IsComplete(_feeder.Total)) return;
             if (reading.Progress != progress) (progress, since, said) = (reading.Progress, Stopwatch.StartNew(), TimeSpan.Zero);
-            var most = Patience();
+            var most = TimeLimit();
             if (since.Elapsed > most)
             {
-                _troubles.Add($"no progress for {most.TotalSeconds:F0} s");
+                _errors.Add($"no progress for {most.TotalSeconds:F0} s");
                 return;
             }
 
@@ -304,7 +304,7 @@ internal sealed class DemoRun : IDisposable
         }
     }
 
-    private TimeSpan Patience() => _processes.Lost().Count > 0 ? NoProgressTimeOfLost : NoProgressTime;
+    private TimeSpan TimeLimit() => _processes.Lost().Count > 0 ? NoProgressTimeOfLost : NoProgressTime;
 
     /// <summary>Reads back the delivered events from every replica and compares them, also with what the gateway wrote.</summary>
     private async Task<DemoResult> JudgeAsync(CancellationToken cancel)
@@ -315,17 +315,17 @@ internal sealed class DemoRun : IDisposable
         {
             foreach (var replica in _domain.Domain.Replicas) audits.Add(replica.Id, await AuditAsync(replica.Id, cancel));
             var differences = await _observer.CompareAsync(cancel);
-            foreach (var lost in _processes.Lost()) _troubles.Add($"{lost.Id} {lost.Ended}, see {lost.LogFile}");
-            _troubles.AddRange(differences);
-            var outputs = await _outputs.AuditAsync(audits.Values.MaxBy(audit => audit.Seen.Count)!.Seen, ReadAsync, Patience, cancel);
-            _troubles.AddRange(outputs.SelectMany(output => output.Broken));
+            foreach (var lost in _processes.Lost()) _errors.Add($"{lost.Id} {lost.Ended}, see {lost.LogFile}");
+            _errors.AddRange(differences);
+            var outputs = await _outputs.AuditAsync(audits.Values.MaxBy(audit => audit.Seen.Count)!.Seen, ReadAsync, TimeLimit, cancel);
+            _errors.AddRange(outputs.SelectMany(output => output.Broken));
             // The result includes the faults that were detected last, and the blocks for the last alarms.
             await UntilAsync(async () => !(await ReadAsync()).AwaitsBlocks, cancel);
             var last = await _monitor.LookAsync(cancel);
             _view.Show(last);
             var proof = await ProveAsync(last.Alarms is [var first, ..] ? first.Id : null, cancel);
             return DemoResult.From(
-                _feeder.Total, _feeder.Digests(), audits, differences.Count == 0, last.Alarms, _script.Faults, _troubles) with
+                _feeder.Total, _feeder.Digests(), audits, differences.Count == 0, last.Alarms, _script.Faults, _errors) with
             {
                 Outputs = outputs,
                 Blocked = last.Blocks,
@@ -352,7 +352,7 @@ internal sealed class DemoRun : IDisposable
         }
         catch (Exception e) when (e is IOException or FormatException or UnauthorizedAccessException)
         {
-            _troubles.Add($"there is no valid proof from the ledger: {e.Message}");
+            _errors.Add($"there is no valid proof from the ledger: {e.Message}");
             return null;
         }
     }
@@ -366,7 +366,7 @@ internal sealed class DemoRun : IDisposable
         catch (Exception e) when (e is HttpRequestException or IOException or InvalidDataException
             || (e is OperationCanceledException && !cancel.IsCancellationRequested))
         {
-            _troubles.Add($"what {replica} delivered cannot be read back: {e.Message}");
+            _errors.Add($"what {replica} delivered cannot be read back: {e.Message}");
             return new(_domain.LineBytesMax, _domain.IsLive);
         }
     }
@@ -485,9 +485,9 @@ internal sealed class DemoRun : IDisposable
         }
     }
 
-    private static int Refuse(IEnumerable<string> mistakes)
+    private static int Refuse(IEnumerable<string> errors)
     {
-        foreach (var mistake in mistakes) Console.Error.WriteLine(mistake);
+        foreach (var error in errors) Console.Error.WriteLine(error);
         return ExitCodes.Usage;
     }
 }

@@ -16,11 +16,11 @@ namespace Massif.Cli;
 /// </summary>
 internal sealed class DomainObserver : IDomainObserver
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(10);
 
     private readonly DemoDomain _domain;
-    private readonly HttpClient _http = HttpClients.Create(Patience);
+    private readonly HttpClient _http = HttpClients.Create(TimeLimit);
     private readonly X509Certificate2 _certificate;
     private readonly VotingClient _client;
     private readonly Dictionary<string, RisingCount> _rising = [];
@@ -36,7 +36,7 @@ internal sealed class DomainObserver : IDomainObserver
         _certificate = X509Certificate2.CreateFromPemFile(Mine("cert.pem"), Mine("key.pem"));
         var replicas = domain.Domain.Replicas.Select(node =>
             new ReplicaAddress(node.Id, node.ApiAddress!.Value.Host, node.ApiAddress.Value.Port) { PublicKey = node.PublicKey });
-        Client = new(domain.Domain.Name, domain.Domain.Quorums.Faults, [.. replicas], _certificate) { Timeout = Patience };
+        Client = new(domain.Domain.Name, domain.Domain.Quorums.Faults, [.. replicas], _certificate) { Timeout = TimeLimit };
         _client = new(Client);
         _firewall = new(domain.Edges[0]);
     }
@@ -152,11 +152,11 @@ internal sealed class DomainObserver : IDomainObserver
     /// <summary>Repeats a query until the replica answers, because a busy machine may need several attempts.</summary>
     /// <param name="ask">Queries all replicas.</param>
     /// <param name="replica">The replica whose answer is needed.</param>
-    /// <param name="patience">Time limit for the repetitions.</param>
+    /// <param name="timeout">Time limit for the repetitions.</param>
     /// <param name="cancel">Ends the repetitions.</param>
     /// <exception cref="IOException">The replica does not answer.</exception>
     internal static async Task<ReplicaReport> ReportAsync(
-        Func<CancellationToken, Task<DomainStatus>> ask, string replica, TimeSpan patience, CancellationToken cancel)
+        Func<CancellationToken, Task<DomainStatus>> ask, string replica, TimeSpan timeout, CancellationToken cancel)
     {
         var began = Stopwatch.StartNew();
         while (true)
@@ -164,7 +164,7 @@ internal sealed class DomainObserver : IDomainObserver
             var status = await ask(cancel);
             var answer = status.Replicas.First(one => one.Id == replica);
             if (answer.Report is { } report) return report;
-            if (began.Elapsed >= patience) throw new IOException(answer.Note);
+            if (began.Elapsed >= timeout) throw new IOException(answer.Note);
             await Task.Delay(200, cancel);
         }
     }

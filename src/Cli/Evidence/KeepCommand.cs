@@ -97,7 +97,7 @@ internal sealed class KeepCommand
         do
         {
             var answer = await search.SearchAsync(request, cancel);
-            var page = answer.Json ?? throw new EvidenceException($"Nothing was kept, because the search failed: {answer.Trouble}");
+            var page = answer.Json ?? throw new EvidenceException($"Nothing was kept, because the search failed: {answer.Error}");
             ids.AddRange(page.GetProperty("events").EnumerateArray().Select(one => one.GetProperty("event.id").GetString()!));
             if (ids.Count > KeepRequest.MaxEvents)
                 throw new EvidenceException("Nothing was kept: more than 10,000 events match. Split the search with --since and --until.");

@@ -38,7 +38,7 @@ internal static class OutputEdit
         OutputSettings.Check(outputs);
         foreach (var output in outputs.Outputs)
         {
-            if (OutputCondition.MistakeIn(output) is { } mistake) output.Map.Error("where", mistake);
+            if (OutputCondition.ErrorIn(output) is { } error) output.Map.Error("where", error);
             // Only the client can check this: at level 1, the cores must accept what release 0.1.0 accepts.
             if (!Feature.Idmef.IsAt(featureLevel) && FormatKinds.IsIdmef(output.Format))
                 output.Map.Error("format", Feature.Idmef.UpgradeMessage($"is {output.Format}, which requires"));

@@ -49,7 +49,7 @@ internal sealed class IncidentIds : IWorkChoice
 
     /// <inheritdoc />
     public async Task<IReadOnlyList<string>?> FindAsync(
-        ParseResult parse, VotingClient client, AlarmDeed deed, Action<string> say, CancellationToken cancel)
+        ParseResult parse, VotingClient client, AlarmVerb verb, Action<string> say, CancellationToken cancel)
     {
         var asked = client.GetAlarmWorkAsync(null, cancel);
         var list = await client.GetAlarmsAsync(cancel);
@@ -69,7 +69,7 @@ internal sealed class IncidentIds : IWorkChoice
         foreach (var (_, flood) in named.Zip(found).Where(pair => pair.Second.Alarms.Count > pair.First.Alarms.Count))
             say($"This applies to a whole flood: {Output.Printable(flood.Title)}");
         var now = TimeProvider.System.GetUtcNow();
-        var alarms = found.SelectMany(one => IncidentInfo.AlarmsFor(deed, one, work, now)).Distinct().ToList();
+        var alarms = found.SelectMany(one => IncidentInfo.AlarmsFor(verb, one, work, now)).Distinct().ToList();
         if (parse.GetValue(_before) is not { } before) return alarms;
 
         var end = (before - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick;

@@ -23,7 +23,7 @@ internal sealed class HolderRun : ITelemetrySource, IDisposable
     private readonly Dictionary<string, long> _due = [];
     private VotingClient _client;
     private LedgerClient _ledger;
-    private volatile string? _trouble = "the copy is being checked";
+    private volatile string? _error = "the copy is being checked";
 
     /// <summary>Connects a holder to the cores of its domain.</summary>
     public HolderRun(DomainSession session, Holder holder, IReadOnlyList<Witness> witnesses)
@@ -39,8 +39,8 @@ internal sealed class HolderRun : ITelemetrySource, IDisposable
         await RoundAsync(waits: true, cancel);
         if (_holder is { Fork: null, Checkpoint.Head: var head })
             _session.Show(Invariant($"Endorsed {head.Size} entries of {head.Origin}."));
-        if (_errors.Count == 0 && _trouble is { } trouble) _session.Say($"WARNING: {trouble}.");
-        return _trouble is null ? ExitCodes.Ok : ExitCodes.Failed;
+        if (_errors.Count == 0 && _error is { } error) _session.Say($"WARNING: {error}.");
+        return _error is null ? ExitCodes.Ok : ExitCodes.Failed;
     }
 
     /// <summary>Runs until it is cancelled.</summary>
@@ -61,7 +61,7 @@ internal sealed class HolderRun : ITelemetrySource, IDisposable
 
     /// <inheritdoc />
     public ValueTask<NodeHealth> CheckAsync(CancellationToken cancel) =>
-        new(_trouble is { } trouble ? new NodeHealth(false, Output.Printable(trouble)) : new(true, "ok"));
+        new(_error is { } error ? new NodeHealth(false, Output.Printable(error)) : new(true, "ok"));
 
     /// <inheritdoc />
     public async ValueTask<byte[]?> ReadPageAsync(string path, CancellationToken cancel) =>
@@ -92,7 +92,7 @@ internal sealed class HolderRun : ITelemetrySource, IDisposable
         if (IsDue(Cores)) await TryAsync(Cores, async () => await _holder.FollowAsync(await fetch(cancel), cancel));
         await TryAsync(Witnesses, () => AskWitnessesAsync(cancel));
         if (!ReferenceEquals(before, _holder.Checkpoint) || IsDue(Reports)) await TryAsync(Reports, () => ReportAsync(cancel));
-        _trouble = _holder.Fork is { } fork ? $"there is evidence of a fork: {fork}"
+        _error = _holder.Fork is { } fork ? $"there is evidence of a fork: {fork}"
             : _errors.Values.FirstOrDefault()
             ?? (_holder.Incomplete > 0 ? Invariant($"files that no reachable core can complete: {_holder.Incomplete}") : null);
     }
@@ -136,9 +136,9 @@ internal sealed class HolderRun : ITelemetrySource, IDisposable
     private async Task ReportAsync(CancellationToken cancel)
     {
         Postpone(Reports, Heartbeat);
-        var rejections = (await _ledger.SubmitAsync(_holder.SignReport(_witnesses), cancel)).Where(one => one.Trouble is not null).ToList();
+        var rejections = (await _ledger.SubmitAsync(_holder.SignReport(_witnesses), cancel)).Where(one => one.Error is not null).ToList();
         if (_client.Options.Replicas.Count - rejections.Count < _client.Options.OneCorrect)
-            throw new LedgerGapException($"fewer than f + 1 cores accepted the report ({rejections[0].Replica}: {rejections[0].Trouble})");
+            throw new LedgerGapException($"fewer than f + 1 cores accepted the report ({rejections[0].Replica}: {rejections[0].Error})");
     }
 
     private (VotingClient, LedgerClient) Connect()

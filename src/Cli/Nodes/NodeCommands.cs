@@ -207,8 +207,8 @@ internal static partial class NodeCommands
             case DiskFailedException disk:
                 LogDiskFailed(logger, disk.Message);
                 return ExitCodes.Disk;
-            case IOException trouble:
-                LogFailed(logger, trouble.Message);
+            case IOException error:
+                LogFailed(logger, error.Message);
                 return ExitCodes.Failed;
             case NotInDomainException gone:
                 LogFailed(logger, gone.Message);

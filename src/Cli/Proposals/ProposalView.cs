@@ -118,7 +118,7 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
         var (next, errors) = DomainDescription.Parse(proposal.Text, "proposal");
         _errors.AddRange(errors);
         if (next is null) return null;
-        foreach (var (key, message) in NextDomain.Mistakes(before, next)) _errors.Add("proposal", 0, key, message);
+        foreach (var (key, message) in NextDomain.Failures(before, next)) _errors.Add("proposal", 0, key, message);
         var lines = DomainDifference.Between(before, next).DefaultIfEmpty("the same members, new MAC keys").ToList();
         var known = before.Members.Select(KeyOf).Concat(before.Operators.Select(KeyOf));
         lines.AddRange(next.Members.Select(KeyOf).Concat(next.Operators.Select(KeyOf)).Except(known)

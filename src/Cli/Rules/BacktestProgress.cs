@@ -7,10 +7,10 @@ namespace Massif.Cli;
 /// <param name="error">Standard error.</param>
 internal sealed class BacktestProgress(TextWriter error)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
     private readonly bool _isTerminal = ReferenceEquals(error, Console.Error) && !Console.IsErrorRedirected;
     private readonly Stopwatch _watch = Stopwatch.StartNew();
-    private TimeSpan _next = Patience;
+    private TimeSpan _next = Timeout;
     private int _width;
 
     /// <summary>Says it if it is time.</summary>

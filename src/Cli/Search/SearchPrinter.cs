@@ -23,7 +23,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
     private const int LimitDefault = 100;
     private const int PageMax = 10_000;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     private readonly SearchWarnings _warnings = new(parse, client);
     private bool _isEmpty = true;
@@ -210,14 +210,14 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
     private async Task<SearchAnswer> AskAsync(SearchRequest page, CancellationToken cancel)
     {
         var answer = _warnings.SearchAsync(page, cancel);
-        if (!Console.IsErrorRedirected && await Task.WhenAny(answer, Task.Delay(Patience, cancel)) != answer)
+        if (!Console.IsErrorRedirected && await Task.WhenAny(answer, Task.Delay(Timeout, cancel)) != answer)
             await Error.WriteLineAsync("Searching... (press Ctrl-C to cancel)");
         return await answer;
     }
 
     private async Task<int> RefuseAsync(SearchAnswer answer)
     {
-        await Error.WriteLineAsync($"massif search: {Output.Printable(answer.Trouble!)}");
+        await Error.WriteLineAsync($"massif search: {Output.Printable(answer.Error!)}");
         return ExitCodes.Failed;
     }
 

@@ -73,9 +73,9 @@ internal static class SimulateCommand
 
     private static int Run(Request request, CancellationToken cancel)
     {
-        if (request.Mistake() is { } mistake)
+        if (request.Error() is { } error)
         {
-            Console.Error.WriteLine(mistake);
+            Console.Error.WriteLine(error);
             Console.Error.WriteLine("Try: massif simulate --help");
             return ExitCodes.Usage;
         }
@@ -135,7 +135,7 @@ internal static class SimulateCommand
 
     private sealed record Request(string World, int Replicas, long Seeds, ulong From, Scenario? Scenario, bool Trace, bool Json)
     {
-        public string? Mistake() =>
+        public string? Error() =>
             !Worlds.Names.Contains(World) ? $"--world is {World}; allowed: {string.Join(", ", Worlds.Names)}."
             : Replicas is < ReplicasMin or > ReplicasMax ? $"--replicas is {Replicas}; allowed: {ReplicasMin} to {ReplicasMax}."
             : Seeds is < 1 or > SeedsMax ? $"--seeds is {Seeds}; allowed: 1 to {SeedsMax}."

@@ -37,16 +37,16 @@ internal static class StatusCommand
         var status = await client.GetFullStatusAsync(cancel);
         if (json) await parse.InvocationConfiguration.Output.WriteLineAsync(status.ToJson());
         else Print(parse, status);
-        return status.Trouble is null ? ExitCodes.Ok : ExitCodes.Failed;
+        return status.Error is null ? ExitCodes.Ok : ExitCodes.Failed;
     }
 
     private static void Print(ParseResult parse, DomainStatus status)
     {
         var output = parse.InvocationConfiguration.Output;
         var verdict = !status.Agreed ? "NOT AGREED" : status.Replicas.Count == 1 ? "healthy, but nothing checks a single core" : "agreed";
-        if (status is { Agreed: true, Trouble: not null }) verdict += ", but AN OUTPUT STANDS STILL";
+        if (status is { Agreed: true, Error: not null }) verdict += ", but AN OUTPUT STANDS STILL";
         output.WriteLine(Output.Printable($"Domain {status.Domain}: {status.Replicas.Count} replicas, f = {status.Faults}: {verdict}"));
-        if (status.Trouble is { } trouble) output.WriteLine(Output.Printable(trouble));
+        if (status.Error is { } error) output.WriteLine(Output.Printable(error));
         foreach (var warning in status.Warnings.Concat(status.Members.SelectMany(member => member.Warnings())))
             output.WriteLine(Output.Printable($"WARNING: {warning}"));
         foreach (var warning in status.RetentionWarnings) output.WriteLine(Output.Printable($"WARNING: {warning}; {warning.Remedy}"));
@@ -83,7 +83,7 @@ internal static class StatusCommand
             Members(status).Print(parse);
         }
 
-        foreach (var line in Troubles(status)) output.WriteLine(Output.Printable(line));
+        foreach (var line in Errors(status)) output.WriteLine(Output.Printable(line));
     }
 
     private static string LevelHint(int level) => level switch
@@ -194,12 +194,12 @@ internal static class StatusCommand
         return table;
     }
 
-    private static IEnumerable<string> Troubles(DomainStatus status)
+    private static IEnumerable<string> Errors(DomainStatus status)
     {
         foreach (var replica in status.Replicas)
         {
             if (replica.Report is not { } said) continue;
-            if (said.DiskTrouble is { } trouble) yield return $"{replica.Id}: the disk accepts no new data: {trouble}";
+            if (said.DiskTrouble is { } error) yield return $"{replica.Id}: the disk accepts no new data: {error}";
             if (said.ArchiveTrouble is { } search) yield return $"{replica.Id}: new events cannot be searched there: {search}";
             foreach (var gap in said.Archive?.Gaps.TakeLast(GapsShown) ?? [])
             {

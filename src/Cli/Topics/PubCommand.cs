@@ -36,8 +36,8 @@ internal static class PubCommand
         {
             await using var connection = new BrokerConnection();
             var limits = await connection.OpenAsync(login, new() { ClientId = $"pub-{Guid.NewGuid():N}", CleanSession = true }, cancel);
-            var patience = TimeSpan.FromSeconds(parse.GetValue(timeout) ?? TimeoutSeconds);
-            var run = new PublishRun(connection, limits, protector, patience, parse.InvocationConfiguration.Error);
+            var timeLimit = TimeSpan.FromSeconds(parse.GetValue(timeout) ?? TimeoutSeconds);
+            var run = new PublishRun(connection, limits, protector, timeLimit, parse.InvocationConfiguration.Error);
             var payloads = parse.GetValue(message) is { } text ? [Encoding.UTF8.GetBytes(text)] : ReadLines();
             return await run.RunAsync(parse.GetValue(topic)!, payloads, cancel) ? ExitCodes.Ok : ExitCodes.Failed;
         }).WithExamples(

@@ -64,11 +64,11 @@ internal static class UpCommand
         if (Choose(directory, only, parse) is not { } chosen) return ExitCodes.Usage;
         // The files of a core are not valid at every step of a renewal, which its warden must be able to finish.
         var unsupervised = chosen.Nodes.Where(node => node.Options is null || !File.Exists(NewWarden.FileIn(directory, node.Id)));
-        var mistakes = CheckConfigCommand.CheckNodes(unsupervised.Select(node => node.File))
-            .Concat(chosen.Members.SelectMany(member => member.Mistakes))
+        var errors = CheckConfigCommand.CheckNodes(unsupervised.Select(node => node.File))
+            .Concat(chosen.Members.SelectMany(member => member.Errors))
             .Distinct()
             .ToArray();
-        if (Report.Errors(mistakes, parse) is { } code) return code;
+        if (Report.Errors(errors, parse) is { } code) return code;
 
         var ids = chosen.Nodes.Select(node => node.Id).Concat(chosen.Members.Select(member => member.Id));
         var log = new UpLog(parse.InvocationConfiguration.Output, ids, verbose);

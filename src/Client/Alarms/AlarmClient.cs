@@ -6,8 +6,8 @@ namespace Massif.Client;
 /// <param name="Alarm">The alarm; null if f+1 replicas do not report it identically.</param>
 /// <param name="Events">JSON of the events that f+1 replicas report identically, in the order of the alarm.</param>
 /// <param name="Missing">Ids of the other events: deleted by retention, or not confirmed.</param>
-/// <param name="Trouble">Why there is no alarm; null if there is one.</param>
-public sealed record AlarmDetail(AlarmInfo? Alarm, IReadOnlyList<string> Events, IReadOnlyList<string> Missing, string? Trouble)
+/// <param name="Error">Why there is no alarm; null if there is one.</param>
+public sealed record AlarmDetail(AlarmInfo? Alarm, IReadOnlyList<string> Events, IReadOnlyList<string> Missing, string? Error)
 {
     /// <summary>Gets the replicas that report the alarm, byte for byte the same.</summary>
     public IReadOnlyList<string> Agreeing { get; init; } = [];
@@ -28,29 +28,29 @@ public static class AlarmClient
     public static async Task<AlarmList> GetAlarmsAsync(this VotingClient client, AlarmMemory memory, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(memory);
-        var patience = new QuorumTimeout(client.Options);
+        var timeout = new QuorumTimeout(client.Options);
         memory.Begin(client.Options);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var began = TimeProvider.System.GetTimestamp();
-        var lists = client.Connections.Select((replica, i) => ListAsync(replica, i, memory, patience, end.Token)).ToList();
+        var lists = client.Connections.Select((replica, i) => ListAsync(replica, i, memory, timeout, end.Token)).ToList();
         // Each list is looked at once per round: it may end at any moment.
         for (var running = lists; running.Count > client.Options.Faults; running = [.. running.Where(list => !list.IsCompleted)])
             await Task.WhenAny(running);
         // The others get as much time again. A faulty one could send page after page for half an hour.
         end.CancelAfter(client.Options.Timeout + TimeProvider.System.GetElapsedTime(began));
-        var troubles = await Task.WhenAll(lists);
+        var errors = await Task.WhenAll(lists);
         cancel.ThrowIfCancellationRequested();
-        return memory.End(client.Options, troubles);
+        return memory.End(client.Options, errors);
     }
 
     /// <summary>Returns one alarm with its events.</summary>
     public static async Task<AlarmDetail> GetAlarmAsync(this VotingClient client, string id, CancellationToken cancel)
     {
         var path = AlarmApi.Get.PathFor(new(id));
-        var (patience, forEvents) = (new QuorumTimeout(client.Options), new QuorumTimeout(client.Options));
+        var (timeout, forEvents) = (new QuorumTimeout(client.Options), new QuorumTimeout(client.Options));
         var eventsAsked = Task.WhenAll(
             client.Connections.Select(replica => EventsAsync(replica, AlarmApi.Events.PathFor(new(id)), forEvents, cancel)));
-        var answers = await Task.WhenAll(client.Connections.Select(replica => replica.GetAsync(path, patience, cancel)));
+        var answers = await Task.WhenAll(client.Connections.Select(replica => replica.GetAsync(path, timeout, cancel)));
         var told = await eventsAsked;
         var texts = answers.Select(answer => answer.Document?.RootElement.GetRawText()).ToArray();
         // Of several revisions, the latest: replicas that are behind and a faulty one that repeats their answer can be f+1 too.
@@ -88,20 +88,20 @@ public static class AlarmClient
 
     /// <summary>Reads what is new in the list of one replica. Returns why it cannot be read; null if it can.</summary>
     private static async Task<string?> ListAsync(
-        ReplicaConnection replica, int number, AlarmMemory memory, QuorumTimeout patience, CancellationToken cancel)
+        ReplicaConnection replica, int number, AlarmMemory memory, QuorumTimeout timeout, CancellationToken cancel)
     {
         for (var page = 0; page < PagesMax; page++)
         {
             var path = AlarmApi.List.PathFor(memory.RequestFor(number, PageSize));
             if (cancel.IsCancellationRequested) return TooSlow;
-            var answer = await WithoutEndAsync(replica.GetAsync(path, patience, cancel));
+            var answer = await WithoutEndAsync(replica.GetAsync(path, timeout, cancel));
             using (answer.Document)
             {
-                if (answer.Document is null) return answer.Trouble;
+                if (answer.Document is null) return answer.Error;
                 if (ApiJson.TryRead<AlarmsResponse>(answer.Document.RootElement) is not { } response) return "invalid alarm list";
                 try
                 {
-                    if (memory.Take(number, response, out var isLast) is { } trouble) return trouble;
+                    if (memory.Take(number, response, out var isLast) is { } error) return error;
                     if (isLast) return null;
                 }
                 catch (FormatException)
@@ -127,10 +127,10 @@ public static class AlarmClient
     }
 
     private static async Task<Dictionary<string, string>> EventsAsync(
-        ReplicaConnection replica, string path, QuorumTimeout patience, CancellationToken cancel)
+        ReplicaConnection replica, string path, QuorumTimeout timeout, CancellationToken cancel)
     {
         var byId = new Dictionary<string, string>(StringComparer.Ordinal);
-        var answer = await replica.GetAsync(path, patience, cancel);
+        var answer = await replica.GetAsync(path, timeout, cancel);
         using (answer.Document)
         {
             try

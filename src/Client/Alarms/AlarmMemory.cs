@@ -78,10 +78,10 @@ public sealed class AlarmMemory
 
     /// <summary>Ends a question, and returns what is new.</summary>
     /// <param name="options">The replicas.</param>
-    /// <param name="troubles">Why a replica did not answer; null for those that did.</param>
-    internal AlarmList End(ClientOptions options, IReadOnlyList<string?> troubles)
+    /// <param name="errors">Why a replica did not answer; null for those that did.</param>
+    internal AlarmList End(ClientOptions options, IReadOnlyList<string?> errors)
     {
-        Told[] answered = [.. _told.Where((_, i) => troubles[i] is null)];
+        Told[] answered = [.. _told.Where((_, i) => errors[i] is null)];
         var isOther = answered.Count(one => one.IsOther) >= _votes.OneCorrect;
         if (isOther) BeginAgain();
         var isAnswered = answered.Length >= _votes.OneCorrect && !isOther;
@@ -95,7 +95,7 @@ public sealed class AlarmMemory
             .. _new.GroupBy(alarm => alarm.Id).Select(Latest)
                 .OrderBy(alarm => alarm.Last, StringComparer.Ordinal).ThenBy(alarm => alarm.Id, StringComparer.Ordinal),
         ];
-        ReplicaStatus[] replicas = [.. options.Replicas.Select((replica, i) => Judge(replica.Id, i, troubles[i]))];
+        ReplicaStatus[] replicas = [.. options.Replicas.Select((replica, i) => Judge(replica.Id, i, errors[i]))];
         if (isAnswered) _new.Clear();
         return new(alarms, unconfirmed, replicas, isAnswered, dropped) { Gone = gone };
     }
@@ -239,9 +239,9 @@ public sealed class AlarmMemory
         _told = [.. _told.Select(_ => new Told())];
     }
 
-    private ReplicaStatus Judge(string id, int replica, string? trouble)
+    private ReplicaStatus Judge(string id, int replica, string? error)
     {
-        if (trouble is not null) return new(id, ReplicaState.Silent, trouble, null);
+        if (error is not null) return new(id, ReplicaState.Silent, error, null);
         var missing = 0;
         foreach (var (alarm, opinions) in _open)
         {

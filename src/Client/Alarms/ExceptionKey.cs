@@ -23,8 +23,8 @@ public static class ExceptionKey
     /// <summary>Returns a key with a network in the place of the first address that is in it.</summary>
     /// <param name="key">The key, with the values of an alarm.</param>
     /// <param name="text">The network, as in <c>10.1.0.0/16</c>.</param>
-    /// <param name="mistake">Gets why that is not possible; else null.</param>
-    public static IReadOnlyList<ExceptionField> InNetwork(IReadOnlyList<ExceptionField> key, string text, out string? mistake)
+    /// <param name="error">Gets why that is not possible; else null.</param>
+    public static IReadOnlyList<ExceptionField> InNetwork(IReadOnlyList<ExceptionField> key, string text, out string? error)
     {
         ArgumentNullException.ThrowIfNull(key);
         ArgumentNullException.ThrowIfNull(text);
@@ -32,30 +32,30 @@ public static class ExceptionKey
             .Where(one => one.Address is not null).ToList();
         if (addresses.Count == 0)
         {
-            mistake = $"The key {AlarmAction.KeyText(key, isExact: true)} has no address, so the exception cannot cover a network.";
+            error = $"The key {AlarmAction.KeyText(key, isExact: true)} has no address, so the exception cannot cover a network.";
             return key;
         }
 
         text = text.Trim();
         if (!text.Contains('/', StringComparison.Ordinal) || !AssetNetwork.TryParse(text, out var network))
         {
-            mistake = $"\"{text}\" is not a network; use CIDR notation, such as 10.1.0.0/16 or 2001:db8::/32.";
+            error = $"\"{text}\" is not a network; use CIDR notation, such as 10.1.0.0/16 or 2001:db8::/32.";
             return key;
         }
 
-        if (KeyNetwork.MistakeIn(addresses[0].Field, text) is { } wrong)
+        if (KeyNetwork.ErrorIn(addresses[0].Field, text) is { } wrong)
         {
-            mistake = $"{wrong}.";
+            error = $"{wrong}.";
             return key;
         }
 
         if (addresses.FindIndex(one => KeyNetwork.Has(network, one.Address!.Value)) is var at && at < 0)
         {
-            mistake = $"{string.Join(" and ", addresses.Select(one => one.Address))} is not in {network}.";
+            error = $"{string.Join(" and ", addresses.Select(one => one.Address))} is not in {network}.";
             return key;
         }
 
-        mistake = null;
+        error = null;
         var place = addresses[at].Index;
         return [.. key.Select((one, index) => index == place ? one with { Value = network.ToString() } : one)];
     }

@@ -59,8 +59,8 @@ public sealed class AuditReporter(AuditQueue queue, VotingClient client, DomainD
                     break;
             }
 
-            if (agreed is not null) return agreed.Trouble;
-            if (answers.All(answer => answer.Trouble is not null && answer.Code != RejectionCodes.Recorded)) return answers[0].Trouble;
+            if (agreed is not null) return agreed.Error;
+            if (answers.All(answer => answer.Error is not null && answer.Code != RejectionCodes.Recorded)) return answers[0].Error;
             await Task.Delay(Pause, cancel);
         }
 

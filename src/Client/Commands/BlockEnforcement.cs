@@ -43,7 +43,7 @@ public sealed record BlockEnforcement(IReadOnlyList<EdgeEnforcement> Edges)
 
     /// <summary>Returns whether a command is a block that edges should be enforcing.</summary>
     public static bool AppliesTo(CommandRecord command) =>
-        command is { Action: CommandDeed.Deny or CommandDeed.Restrict or CommandDeed.Suspend }
+        command is { Action: CommandVerb.Deny or CommandVerb.Restrict or CommandVerb.Suspend }
             and { State: CommandStage.Sent or CommandStage.Active or CommandStage.Failed };
 
     /// <summary>Returns the enforcement of a command; null unless it is a block that edges should be enforcing.</summary>

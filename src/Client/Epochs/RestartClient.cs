@@ -19,16 +19,16 @@ public sealed class RestartClient : IDisposable
     }
 
     /// <summary>Returns per core the state with which the domain could be restarted; null for those that do not answer.</summary>
-    public async Task<IReadOnlyList<(string Replica, RestartPoint? Point, string? Trouble)>> GetPointsAsync(CancellationToken cancel)
+    public async Task<IReadOnlyList<(string Replica, RestartPoint? Point, string? Error)>> GetPointsAsync(CancellationToken cancel)
     {
-        var patience = new QuorumTimeout(_options);
+        var timeout = new QuorumTimeout(_options);
         return await Task.WhenAll(_replicas.Select(async replica =>
         {
-            var answer = await replica.GetAsync(RestartApi.Point.Path, patience, cancel);
+            var answer = await replica.GetAsync(RestartApi.Point.Path, timeout, cancel);
             using (answer.Document)
             {
                 var point = ApiJson.TryRead<RestartPoint>(answer.Document?.RootElement);
-                return (replica.Address.Id, point is { State: null or { Length: 2 * HashBytes } } ? point : null, answer.Trouble);
+                return (replica.Address.Id, point is { State: null or { Length: 2 * HashBytes } } ? point : null, answer.Error);
             }
         }));
     }

@@ -23,7 +23,7 @@ internal sealed class FeedMerger : IAsyncDisposable
     private FeedPlace _place;
     private PassedGap? _gap;
     private long? _blockedSince;
-    private TimeSpan _patience = Timeout.InfiniteTimeSpan;
+    private TimeSpan _timeout = Timeout.InfiniteTimeSpan;
 
     /// <summary>Begins to read.</summary>
     public FeedMerger(TailRequest request, ClientOptions options, ReplicaConnection[] replicas, FeedPlace start)
@@ -81,7 +81,7 @@ internal sealed class FeedMerger : IAsyncDisposable
     }
 
     /// <summary>Waits until there may be another item.</summary>
-    public Task WaitAsync(CancellationToken cancel) => _arrived.WaitAsync(_patience, cancel);
+    public Task WaitAsync(CancellationToken cancel) => _arrived.WaitAsync(_timeout, cancel);
 
     /// <inheritdoc />
     public async ValueTask DisposeAsync()
@@ -115,13 +115,13 @@ internal sealed class FeedMerger : IAsyncDisposable
     /// </summary>
     private bool TryPassGap()
     {
-        _patience = Timeout.InfiniteTimeSpan;
+        _timeout = Timeout.InfiniteTimeSpan;
         if (_vote.GapEnd() is not { } end) return false;
         _blockedSince ??= Stopwatch.GetTimestamp();
         var left = _options.LongestTimeout - Stopwatch.GetElapsedTime(_blockedSince.Value);
         if (left > TimeSpan.Zero && Enumerable.Range(0, _feeds.Length).Any(i => _vote.MayHave(i, end)))
         {
-            _patience = left;
+            _timeout = left;
             return false;
         }
 

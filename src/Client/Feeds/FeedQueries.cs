@@ -44,13 +44,13 @@ internal sealed class FeedQueries(ClientOptions options, ReplicaConnection[] rep
     private async Task<List<FeedFacts>> AskAsync(string from, Action<string, string> told, CancellationToken cancel)
     {
         var path = PathFor(from);
-        var patience = new QuorumTimeout(options);
+        var timeout = new QuorumTimeout(options);
         var facts = new List<FeedFacts>();
-        foreach (var (replica, answer) in replicas.Zip(await Task.WhenAll(replicas.Select(one => one.GetAsync(path, patience, cancel)))))
+        foreach (var (replica, answer) in replicas.Zip(await Task.WhenAll(replicas.Select(one => one.GetAsync(path, timeout, cancel)))))
         {
             using (answer.Document)
             {
-                if (answer.Document is null) told(replica.Address.Id, $"silent: {answer.Trouble}");
+                if (answer.Document is null) told(replica.Address.Id, $"silent: {answer.Error}");
                 else if (Read(answer.Document.RootElement) is { } read) facts.Add(read);
                 else told(replica.Address.Id, "differs: invalid feed position");
             }

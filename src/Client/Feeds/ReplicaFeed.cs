@@ -57,9 +57,9 @@ internal sealed class ReplicaFeed(
         {
             while (true)
             {
-                var trouble = await FollowOnceAsync(cancel);
+                var error = await FollowOnceAsync(cancel);
                 // A replica closes the stream of a client that reads nothing for some time, for example because its output is paused.
-                if (!_outageTold && !_wasSlow) Tell(trouble);
+                if (!_outageTold && !_wasSlow) Tell(error);
                 _wasSlow = false;
                 await Task.Delay(options.RetryPause, cancel);
             }
@@ -92,7 +92,7 @@ internal sealed class ReplicaFeed(
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException)
         {
-            return $"silent: {replica.TroubleOf(exception)}";
+            return $"silent: {replica.ErrorOf(exception)}";
         }
     }
 

@@ -59,11 +59,11 @@ internal static class SseReader
 
     private static async ValueTask<ReadResult> ReadSomeAsync(PipeReader pipe, TimeSpan silence, CancellationToken cancel)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        patience.CancelAfter(silence);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        timeout.CancelAfter(silence);
         try
         {
-            return await pipe.ReadAsync(patience.Token);
+            return await pipe.ReadAsync(timeout.Token);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {

@@ -45,12 +45,12 @@ public sealed record IncidentInfo(Incident Incident, AlarmState State, IReadOnly
     /// Returns the alarms on which an action on the whole incident works: those that are not closed. If all are, and to open them again, it
     /// is all of them.
     /// </summary>
-    public static IReadOnlyList<string> AlarmsFor(AlarmDeed deed, Incident incident, AlarmWork work, DateTimeOffset now)
+    public static IReadOnlyList<string> AlarmsFor(AlarmVerb verb, Incident incident, AlarmWork work, DateTimeOffset now)
     {
         ArgumentNullException.ThrowIfNull(incident);
         ArgumentNullException.ThrowIfNull(work);
         string[] all = [.. incident.Alarms.Select(alarm => alarm.Id)];
-        string[] some = deed == AlarmDeed.Reopen ? all : [.. all.Where(id => work.StateOf(id, now) != AlarmState.Closed)];
+        string[] some = verb == AlarmVerb.Reopen ? all : [.. all.Where(id => work.StateOf(id, now) != AlarmState.Closed)];
         return some.Length == 0 ? all : some;
     }
 

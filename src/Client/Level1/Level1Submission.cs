@@ -85,7 +85,7 @@ internal sealed class Level1Submission(VotingClient client, DomainDescription do
 
     private static bool IsTransient(PostAnswer answer) => answer.Code is { } code
         ? code is RejectionCodes.Superseded or RejectionCodes.Busy or RejectionCodes.Duplicate
-        : Transient.Any(phrase => answer.Trouble?.Contains(phrase, StringComparison.Ordinal) == true);
+        : Transient.Any(phrase => answer.Error?.Contains(phrase, StringComparison.Ordinal) == true);
 
     private bool IsRival(PastDecision past) =>
         past.Kind == kind && (kind is not (DecisionKind.Alarms or DecisionKind.Commands) || past.Operator == id);

@@ -36,7 +36,7 @@ public sealed class RenewalClient(VotingClient client, DomainDescription domain,
         if (RenewalRules.IsAway(own, Now)) return new(own.Grant, null);
         var rules = new RenewalRules(domain, state);
         if (rules.ReasonFor(own, Now) is null) return new(null, null);
-        if (rules.Obstacle(own, Now, []) is { } obstacle) return new(null, obstacle);
+        if (rules.Blocker(own, Now, []) is { } blocker) return new(null, blocker);
         var rejection = await _poster.PostAsync(RenewalApi.Topic, RenewalApi.Ask, cancel);
         return (await GetStateAsync(cancel))?.Find(core) is { } after && RenewalRules.IsAway(after, Now)
             ? new(after.Grant, null)
@@ -71,7 +71,7 @@ public sealed class RenewalClient(VotingClient client, DomainDescription domain,
     {
         var rejections = PostAnswer.Agreed(new(domain.Quorums.Faults), await client.ClaimAsync(renewal.ToBytes(), cancel));
         if (rejections.FirstOrDefault(one => one.Code != RejectionCodes.WrongEpoch) is { } rejected)
-            return new(rejected.Code ?? RejectionCodes.Invalid, rejected.Trouble ?? "");
+            return new(rejected.Code ?? RejectionCodes.Invalid, rejected.Error ?? "");
         for (var attempt = 1; attempt <= Attempts; attempt++)
         {
             if (await client.GetDescriptionAfterAsync(domain.Epoch, cancel) is { } text && SignedText.TryParse(text, out var next))

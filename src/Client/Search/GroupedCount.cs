@@ -40,7 +40,7 @@ internal sealed class GroupedCount(Func<SearchRequest, CancellationToken, Task<S
             var answer = await search(request with { Since = since, Until = until, Scope = _scope }, cancel);
             if (answer.Read() is not { Rows: { } rows } page)
             {
-                var error = answer.Trouble ?? "the response is invalid.";
+                var error = answer.Error ?? "the response is invalid.";
                 if (offset > 0 || !IsTooLarge(error)) return error;
                 var middle = since + (((until ?? DateTimeOffset.UtcNow) - since) / 2);
                 return await ReadAsync(middle, until, cancel) ?? await ReadAsync(since, middle, cancel);

@@ -161,8 +161,8 @@ public sealed record SearchRequest
 /// <param name="Json">The answer, as <see cref="SearchKind"/> describes it; null if there is none.</param>
 /// <param name="Scope">The positions that were looked at.</param>
 /// <param name="Replicas">The state of each replica compared with the answer.</param>
-/// <param name="Trouble">Why there is no answer; null if there is one.</param>
-public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnlyList<ReplicaStatus> Replicas, string? Trouble)
+/// <param name="Error">Why there is no answer; null if there is one.</param>
+public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnlyList<ReplicaStatus> Replicas, string? Error)
 {
     /// <summary>Returns <see cref="Json"/> as a record; null if there is no answer.</summary>
     public SearchResponse? Read() => ApiJson.TryRead<SearchResponse>(Json);

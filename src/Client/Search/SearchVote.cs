@@ -43,13 +43,13 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         var ranges = await RangesAsync(cancel);
         SearchScope[] claims = [.. ranges.Select(one => one.Range).OfType<SearchScope>()];
         ReplicaStatus[] states =
-            [.. ranges.Select((one, i) => Status(i, one.Range is null ? StateOf(one.Trouble) : ReplicaState.Agrees, one.Trouble))];
+            [.. ranges.Select((one, i) => Status(i, one.Range is null ? StateOf(one.Error) : ReplicaState.Agrees, one.Error))];
         if (claims.Length < options.OneCorrect)
             return new(null, new(0, 0), states, $"fewer than {options.OneCorrect} cores have an archive available");
 
         var answer = default(SearchAnswer);
         string[] unresponsive = [.. ranges.Where(one => !one.Responded).Select(one => one.Id)];
-        var unknown = ranges.Count(one => one.Range is null && one.Trouble != NoArchive);
+        var unknown = ranges.Count(one => one.Range is null && one.Error != NoArchive);
         var abstained = new HashSet<string>();
         foreach (var scope in Scopes().Distinct())
         {
@@ -130,18 +130,18 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         var began = TimeProvider.System.GetTimestamp();
         var path = request.PathFor(scope);
         var votes = new Dictionary<string, int>(StringComparer.Ordinal);
-        var answers = new (string? Text, string? Trouble)[replicas.Length];
+        var answers = new (string? Text, string? Error)[replicas.Length];
         var running = replicas.Select((replica, i) => OneAsync(replica, i)).ToList();
         var (agreed, judged) = (default(string), 0);
         while (running.Count > 0)
         {
             var done = await Task.WhenAny(running);
             running.Remove(done);
-            var (number, text, trouble) = await done;
-            answers[number] = (text, trouble);
-            var key = text ?? trouble!;
+            var (number, text, error) = await done;
+            answers[number] = (text, error);
+            var key = text ?? error!;
             // If so many have looked at their archives without agreement, the others may be liars that never answer.
-            if (text is not null || trouble == NotCovered || LacksMember(trouble)) judged++;
+            if (text is not null || error == NotCovered || LacksMember(error)) judged++;
             // But a correct one that only takes longer has to be heard: otherwise an answer about a shorter time would follow.
             if (agreed is null && judged == replicas.Length - options.Faults) LeaveTime(options.Timeout, 5);
             if (text is null && !IsRefusal(key)) continue;
@@ -172,7 +172,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
                     if (answer.ErrorStatus == HttpStatusCode.Conflict) return (number, null, NotCovered);
                     if (answer.Document is { } result && IgnoresParameter(request, result.RootElement)) return (number, null, TooOld);
                     var text = answer.Document is null ? null : KeyOf(request, answer.Document.RootElement);
-                    return (number, text, text is null ? answer.Trouble ?? "invalid response" : null);
+                    return (number, text, text is null ? answer.Error ?? "invalid response" : null);
                 }
             }
             catch (OperationCanceledException)
@@ -182,14 +182,14 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         }
     }
 
-    private SearchAnswer Judge(SearchRequest request, SearchScope scope, (string? Text, string? Trouble)[] answers, string? agreed)
+    private SearchAnswer Judge(SearchRequest request, SearchScope scope, (string? Text, string? Error)[] answers, string? agreed)
     {
         var isAnswer = agreed is not null && !IsRefusal(agreed);
         ReplicaStatus[] judged =
         [
             .. answers.Select((answer, i) => answer switch
             {
-                (null, var trouble) when trouble != agreed => Status(i, StateOf(trouble), trouble),
+                (null, var failure) when failure != agreed => Status(i, StateOf(failure), failure),
                 (not null, _) when isAnswer && answer.Text != agreed => Status(i, ReplicaState.Differs, "returned a different result"),
                 _ => Status(i, ReplicaState.Agrees, null),
             }),
@@ -227,7 +227,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         && ((request is { Kind: SearchKind.Events, SortBy: not null } && !answer.TryGetProperty("more", out _))
             || (request is { Kind: SearchKind.Times, SplitBy: not null } && !answer.TryGetProperty("values", out _)));
 
-    private static bool LacksMember(string? trouble) => trouble?.StartsWith(MemberFailed, StringComparison.Ordinal) is true;
+    private static bool LacksMember(string? error) => error?.StartsWith(MemberFailed, StringComparison.Ordinal) is true;
 
     // If f + 1 say what is wrong with the question, that is the answer.
     private static bool IsRefusal(string text) => Array.Exists(Refusals, start => text.StartsWith(start, StringComparison.Ordinal));
@@ -250,9 +250,9 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         }
     }
 
-    private async Task<List<(string Id, SearchScope? Range, string? Trouble, bool Responded)>> RangesAsync(CancellationToken cancel)
+    private async Task<List<(string Id, SearchScope? Range, string? Error, bool Responded)>> RangesAsync(CancellationToken cancel)
     {
-        var patience = new QuorumTimeout(options) { ShortestShare = options.SearchWaitsForAll ? null : ShortestShare };
+        var timeout = new QuorumTimeout(options) { ShortestShare = options.SearchWaitsForAll ? null : ShortestShare };
         var ranges = new List<(string, SearchScope?, string?, bool)>();
         foreach (var (replica, answer) in replicas.Zip(await Task.WhenAll(replicas.Select(AskOneAsync))))
         {
@@ -260,7 +260,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
             {
                 var range = answer.Document is null ? null : ReadRange(answer.Document.RootElement);
                 var responded = answer.Document is not null || answer.Absent || answer.ErrorStatus is not null;
-                ranges.Add((replica.Address.Id, range, answer.Trouble ?? (range is null ? "invalid archive range" : null), responded));
+                ranges.Add((replica.Address.Id, range, answer.Error ?? (range is null ? "invalid archive range" : null), responded));
             }
         }
 
@@ -268,10 +268,10 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
 
         async Task<Answer> AskOneAsync(ReplicaConnection replica)
         {
-            var answer = await replica.GetAsync(SearchApi.Archive.Path, patience, cancel);
+            var answer = await replica.GetAsync(SearchApi.Archive.Path, timeout, cancel);
             // One without an archive says so, and nobody has to wait for it.
-            if (answer.Absent || answer.ErrorStatus is not null) patience.Answered(replica.Address.Id);
-            return answer.Absent ? answer with { Trouble = NoArchive } : answer;
+            if (answer.Absent || answer.ErrorStatus is not null) timeout.Answered(replica.Address.Id);
+            return answer.Absent ? answer with { Error = NoArchive } : answer;
         }
     }
 
@@ -284,7 +284,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         return new(range.First, range.Last) { Channels = channels, SingleCoreUntil = range.SingleCoreUntil ?? 0, Evicted = range.Evicted };
     }
 
-    private static ReplicaState StateOf(string? trouble) => trouble is NotCovered or NoArchive ? ReplicaState.Behind : ReplicaState.Silent;
+    private static ReplicaState StateOf(string? error) => error is NotCovered or NoArchive ? ReplicaState.Behind : ReplicaState.Silent;
 
     private static JsonElement Empty(SearchKind kind)
     {

@@ -16,7 +16,7 @@ public sealed record FeatureResponse(string Core, CoreFeatures? Features, string
     internal static FeatureResponse Read(string core, Answer answer)
     {
         using var document = answer.Document;
-        if (document is null) return answer.Absent ? new(core, Level1) : new(core, null, answer.Trouble);
+        if (document is null) return answer.Absent ? new(core, Level1) : new(core, null, answer.Error);
         try
         {
             if (document.Deserialize(ClientJsonContext.Default.CoreFeatures) is { } features

@@ -11,10 +11,10 @@ public sealed record MemberStatus(string Node, MemberReport Member)
     public IEnumerable<string> Warnings()
     {
         var name = Member.Id.Length > 0 ? Member.Id : Member.Address;
-        if (Member.Trouble is { } trouble)
+        if (Member.Trouble is { } error)
         {
             var blocks = Member.StoredBytes > 0 ? $"; {Node} abstains from searches that need its blocks" : "";
-            yield return $"member {name} of {Node}: {trouble}{blocks}";
+            yield return $"member {name} of {Node}: {error}{blocks}";
         }
 
         if (Member.StoreTrouble is { } store) yield return $"member {name} of {Node} stores no new blocks: {store}";

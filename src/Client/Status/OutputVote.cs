@@ -29,7 +29,7 @@ internal static class OutputVote
         time > DateTimeOffset.UnixEpoch ? time.AddSeconds(-seconds) : null;
 
     /// <summary>Returns which output stands still, since when, why, and what helps; null if none does.</summary>
-    public static string? TroubleOf(IReadOnlyList<OutputReport> outputs)
+    public static string? ErrorOf(IReadOnlyList<OutputReport> outputs)
     {
         var stuck = outputs.Where(output => output.IsStuck).OrderByDescending(output => output.StandsSeconds).ToArray();
         if (stuck.Length == 0) return null;

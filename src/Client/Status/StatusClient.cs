@@ -44,15 +44,15 @@ public static class StatusClient
 
     private static async Task<DomainStatus> StatusAsync(this VotingClient client, Task<DomainFeatures>? features, CancellationToken cancel)
     {
-        var patience = new QuorumTimeout(client.Options);
+        var timeout = new QuorumTimeout(client.Options);
         var answers = await Task.WhenAll(client.Connections.Select(async replica =>
         {
             var asked = DateTimeOffset.UtcNow;
-            var answer = await replica.GetAsync(StatusApi.Status.Path, patience, cancel);
+            var answer = await replica.GetAsync(StatusApi.Status.Path, timeout, cancel);
             var answered = DateTimeOffset.UtcNow;
             using (answer.Document)
             {
-                if (answer.Document is null) return (null, ReplicaState.Silent, answer.Trouble);
+                if (answer.Document is null) return (null, ReplicaState.Silent, answer.Error);
                 return ClientJsonContext.TryRead(answer.Document) is { } report
                     ? (report with { Measured = ReplicaMeasurement.Of(asked, report.Time, answered, replica.CertificateEnds) },
                         ReplicaState.Agrees, null)

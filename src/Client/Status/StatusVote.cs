@@ -13,11 +13,11 @@ internal static class StatusVote
     /// <summary>Compares the reports. A null report means that the replica did not answer, for the given reason.</summary>
     public static DomainStatus Count(
         ClientOptions options,
-        IReadOnlyList<(ReplicaReport? Report, ReplicaState State, string? Trouble)> answers,
+        IReadOnlyList<(ReplicaReport? Report, ReplicaState State, string? Error)> answers,
         DomainFeatures? features = null)
     {
         var judged = answers
-            .Select((answer, i) => new ReplicaStatus(options.Replicas[i].Id, answer.State, answer.Trouble, answer.Report))
+            .Select((answer, i) => new ReplicaStatus(options.Replicas[i].Id, answer.State, answer.Error, answer.Report))
             .ToArray();
         var streams = new List<StreamAgreement>();
         foreach (var name in StreamsOf(judged, options.Votes))
@@ -29,12 +29,12 @@ internal static class StatusVote
 
         CompareRules(judged, options.Votes);
         if (features is not null) CompareStates(judged, features);
-        var trouble = TroubleOf(options, judged, streams);
+        var error = ErrorOf(options, judged, streams);
         var outputs = OutputVote.Count(judged, options.Votes);
         var edges = options.Votes.Items(judged.Select(core => core.Report?.EdgeTroubles)).ToArray();
-        return new(options.Domain, options.Faults, trouble is null, judged, streams)
+        return new(options.Domain, options.Faults, error is null, judged, streams)
         {
-            Trouble = trouble ?? OutputVote.TroubleOf(outputs),
+            Error = error ?? OutputVote.ErrorOf(outputs),
             Outputs = outputs,
             Warnings =
             [
@@ -48,7 +48,7 @@ internal static class StatusVote
     }
 
     // One correct replica among f + 1 is enough, and fewer may all be lying. The reason that helps most comes first.
-    private static string? TroubleOf(ClientOptions options, ReplicaStatus[] replicas, List<StreamAgreement> streams)
+    private static string? ErrorOf(ClientOptions options, ReplicaStatus[] replicas, List<StreamAgreement> streams)
     {
         if (replicas.Count(replica => replica.Report?.AgreementTrouble is not null) >= options.OneCorrect)
         {

@@ -8,7 +8,7 @@ using Massif.Domain;
 namespace Massif.Contracts;
 
 /// <summary>What a person can do with alarms.</summary>
-public enum AlarmDeed : byte
+public enum AlarmVerb : byte
 {
     /// <summary>Somebody looks at them.</summary>
     [JsonStringEnumMemberName("acknowledge")]
@@ -49,8 +49,8 @@ public enum AlarmDeed : byte
 public readonly record struct ExceptionField(string Field, string Value);
 
 /// <summary>What a person does with alarms: a small text that the person signs, and all cores put into their one order.</summary>
-/// <param name="Deed">What it is.</param>
-public sealed partial record AlarmAction(AlarmDeed Deed)
+/// <param name="Verb">What it is.</param>
+public sealed partial record AlarmAction(AlarmVerb Verb)
 {
     /// <summary>Most alarms of one action.</summary>
     public const int AlarmsMax = 100;
@@ -125,20 +125,20 @@ public sealed partial record AlarmAction(AlarmDeed Deed)
         ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Parse("alarms", text, errors) is not { } root) return null;
-        var deed = root.Enum<AlarmDeed>("do");
-        var ends = deed is AlarmDeed.Snooze or AlarmDeed.Except || (deed == AlarmDeed.Close && root.Has("until"));
-        var action = new AlarmAction(deed)
+        var verb = root.Enum<AlarmVerb>("do");
+        var ends = verb is AlarmVerb.Snooze or AlarmVerb.Except || (verb == AlarmVerb.Close && root.Has("until"));
+        var action = new AlarmAction(verb)
         {
-            Alarms = deed == AlarmDeed.Unexcept ? [] : ReadAlarms(root, deed == AlarmDeed.Except ? 1 : AlarmsMax),
-            Text = deed is AlarmDeed.Comment or AlarmDeed.Except || root.Has("text") ? ReadText(root) : null,
-            To = deed == AlarmDeed.Assign && root.Has("to") ? root.Text("to", pattern: Person.Form(), allowed: Person.NameForm) : null,
+            Alarms = verb == AlarmVerb.Unexcept ? [] : ReadAlarms(root, verb == AlarmVerb.Except ? 1 : AlarmsMax),
+            Text = verb is AlarmVerb.Comment or AlarmVerb.Except || root.Has("text") ? ReadText(root) : null,
+            To = verb == AlarmVerb.Assign && root.Has("to") ? root.Text("to", pattern: Person.Form(), allowed: Person.NameForm) : null,
             Until = ends ? root.Value("until", ReadTime, "a time like 2027-01-31T12:00:00Z") : null,
-            Verdict = deed == AlarmDeed.Close && root.Has("verdict") ? root.Enum<AlarmVerdict>("verdict") : null,
-            IsExact = deed == AlarmDeed.Except && root.Flag("exact", false),
-            Rule = deed == AlarmDeed.Except ? root.Text("rule") : null,
-            Exception = deed == AlarmDeed.Unexcept ? root.Integer("exception", 1, long.MaxValue) : 0,
+            Verdict = verb == AlarmVerb.Close && root.Has("verdict") ? root.Enum<AlarmVerdict>("verdict") : null,
+            IsExact = verb == AlarmVerb.Except && root.Flag("exact", false),
+            Rule = verb == AlarmVerb.Except ? root.Text("rule") : null,
+            Exception = verb == AlarmVerb.Unexcept ? root.Integer("exception", 1, long.MaxValue) : 0,
         };
-        if (deed == AlarmDeed.Except) action = action with { Key = ReadKey(root) };
+        if (verb == AlarmVerb.Except) action = action with { Key = ReadKey(root) };
         root.End();
         return errors.Count == before ? action : null;
     }
@@ -159,8 +159,8 @@ public sealed partial record AlarmAction(AlarmDeed Deed)
     /// <summary>Describes the action as codes.</summary>
     public IReadOnlyList<Change> Describe()
     {
-        if (Deed == AlarmDeed.Unexcept) return [Change.Of("exception.ended", ("exception", Exception), ("reason", Text))];
-        if (Deed == AlarmDeed.Except)
+        if (Verb == AlarmVerb.Unexcept) return [Change.Of("exception.ended", ("exception", Exception), ("reason", Text))];
+        if (Verb == AlarmVerb.Except)
         {
             var key = KeyText(Key, isExact: true);
             return
@@ -170,13 +170,13 @@ public sealed partial record AlarmAction(AlarmDeed Deed)
             ];
         }
 
-        var code = Deed switch
+        var code = Verb switch
         {
-            AlarmDeed.Acknowledge => "alarm.acknowledged",
-            AlarmDeed.Close => "alarm.closed",
-            AlarmDeed.Reopen => "alarm.reopened",
-            AlarmDeed.Assign => "alarm.assigned",
-            AlarmDeed.Snooze => "alarm.snoozed",
+            AlarmVerb.Acknowledge => "alarm.acknowledged",
+            AlarmVerb.Close => "alarm.closed",
+            AlarmVerb.Reopen => "alarm.reopened",
+            AlarmVerb.Assign => "alarm.assigned",
+            AlarmVerb.Snooze => "alarm.snoozed",
             _ => "alarm.commented",
         };
         (string, object?)[] details = [("until", Until), ("to", To), ("verdict", VerdictWord), ("reason", Text)];
@@ -187,15 +187,15 @@ public sealed partial record AlarmAction(AlarmDeed Deed)
     public string Did => ChangeWording.Of(Note());
 
     /// <summary>Returns the code of the note that the action leaves on each alarm.</summary>
-    public Change Note() => Deed switch
+    public Change Note() => Verb switch
     {
-        AlarmDeed.Acknowledge => Change.Of("note.acknowledged"),
-        AlarmDeed.Close => Change.Of("note.closed", ("until", Until), ("verdict", VerdictWord)),
-        AlarmDeed.Reopen => Change.Of("note.reopened"),
-        AlarmDeed.Assign => Change.Of("note.assigned", ("to", To)),
-        AlarmDeed.Comment => Change.Of("note.commented"),
-        AlarmDeed.Snooze => Change.Of("note.snoozed", ("until", Until)),
-        AlarmDeed.Except => Change.Of("note.excepted", ("until", Until)),
+        AlarmVerb.Acknowledge => Change.Of("note.acknowledged"),
+        AlarmVerb.Close => Change.Of("note.closed", ("until", Until), ("verdict", VerdictWord)),
+        AlarmVerb.Reopen => Change.Of("note.reopened"),
+        AlarmVerb.Assign => Change.Of("note.assigned", ("to", To)),
+        AlarmVerb.Comment => Change.Of("note.commented"),
+        AlarmVerb.Snooze => Change.Of("note.snoozed", ("until", Until)),
+        AlarmVerb.Except => Change.Of("note.excepted", ("until", Until)),
         _ => Change.Of("note.exception_ended"),
     };
 
@@ -210,7 +210,7 @@ public sealed partial record AlarmAction(AlarmDeed Deed)
     {
         var text = new StringBuilder();
         void Line(string line) => text.Append(line).Append('\n');
-        Line($"do: {YamlMap.Word(Deed)}");
+        Line($"do: {YamlMap.Word(Verb)}");
         if (Alarms.Count > 0) Line($"alarms: [{string.Join(", ", Alarms.Select(id => $"\"{id}\""))}]");
         if (To is not null) Line($"to: \"{To}\"");
         if (Rule is not null) Line($"rule: {YamlText.Value(Rule)}");

@@ -68,15 +68,15 @@ public readonly partial record struct AddressRange
     }
 
     /// <summary>Reads an address or a network. If it is none, returns null and says why.</summary>
-    public static AddressRange? Parse(string text, out string mistake)
+    public static AddressRange? Parse(string text, out string error)
     {
         ArgumentNullException.ThrowIfNull(text);
-        mistake = "";
+        error = "";
         var slash = text.IndexOf('/', StringComparison.Ordinal);
         var written = slash < 0 ? text : text[..slash];
         if (!IPv4Form().IsMatch(written) && !(written.Contains(':', StringComparison.Ordinal) && IPv6Form().IsMatch(written)))
         {
-            mistake = NameForm().IsMatch(written)
+            error = NameForm().IsMatch(written)
                 ? $"\"{text}\" is a host name, which its owner can point anywhere; use the IP address"
                 : $"\"{text}\" is not an address or network such as 192.0.2.7, 192.0.2.0/24 or 2001:db8::/48";
             return null;
@@ -84,7 +84,7 @@ public readonly partial record struct AddressRange
 
         if (!IPAddress.TryParse(written, out var address))
         {
-            mistake = $"\"{text}\" is not an address or network such as 192.0.2.7, 192.0.2.0/24 or 2001:db8::/48";
+            error = $"\"{text}\" is not an address or network such as 192.0.2.7, 192.0.2.0/24 or 2001:db8::/48";
             return null;
         }
 
@@ -94,14 +94,14 @@ public readonly partial record struct AddressRange
         if (!int.TryParse(text[(slash + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var prefix)
             || (isMapped && prefix < MappedBits) || (prefix -= isMapped ? MappedBits : 0) > single.Bits)
         {
-            mistake = $"\"{text}\": the prefix length must be 0 to {(single.IsIPv6 ? 128 : 32)}";
+            error = $"\"{text}\": the prefix length must be 0 to {(single.IsIPv6 ? 128 : 32)}";
             return null;
         }
 
         var first = Cut(single._first, single.Bits - prefix);
         var range = new AddressRange(first, prefix, single.IsIPv6);
         if (first == single._first) return range;
-        mistake = $"\"{text}\" has host bits set; use either {single} or {range}";
+        error = $"\"{text}\" has host bits set; use either {single} or {range}";
         return null;
     }
 

@@ -26,12 +26,12 @@ public static class CommandForecast
     public static IReadOnlyList<CommandNote> Of(CommandRequest request, IEnumerable<CommandRecord> commands, DateTimeOffset now)
     {
         ArgumentNullException.ThrowIfNull(request);
-        if (request.Deed is not (CommandDeed.Deny or CommandDeed.Allow)) return [];
-        var inForce = commands.Where(one => one.Action is CommandDeed.Deny or CommandDeed.Allow)
+        if (request.Verb is not (CommandVerb.Deny or CommandVerb.Allow)) return [];
+        var inForce = commands.Where(one => one.Action is CommandVerb.Deny or CommandVerb.Allow)
             .Select(one => (Command: one, Where: WhereOf(one, request))).Where(one => one.Where.Length > 0).ToList();
-        if (request.Deed == CommandDeed.Allow) return OfAllow(request, inForce.FindAll(one => one.Command.Action == CommandDeed.Deny));
-        var denied = inForce.Where(one => one.Command.Action == CommandDeed.Deny).ToLookup(one => one.Command.Target);
-        var allowed = inForce.Where(one => one.Command.Action == CommandDeed.Allow)
+        if (request.Verb == CommandVerb.Allow) return OfAllow(request, inForce.FindAll(one => one.Command.Action == CommandVerb.Deny));
+        var denied = inForce.Where(one => one.Command.Action == CommandVerb.Deny).ToLookup(one => one.Command.Target);
+        var allowed = inForce.Where(one => one.Command.Action == CommandVerb.Allow)
             .Select(one => (one.Command, one.Where, Range: AddressRange.Parse(one.Command.Target, out _))).ToList();
         var notes = new List<CommandNote>();
         foreach (var address in request.Addresses)

@@ -52,7 +52,7 @@ public sealed record CommandPolicy(IReadOnlyList<CommandClass> SecondPerson, IRe
             CommandClass.Network => request.Addresses.Any(range => !range.IsSingle)
                 || request.Flows.Any(flow => !flow.From.IsSingle || !flow.To.IsSingle),
             CommandClass.Lasting => request.Length > Day,
-            CommandClass.Setting => request.Deed is CommandDeed.Set or CommandDeed.Detail,
+            CommandClass.Setting => request.Verb is CommandVerb.Set or CommandVerb.Detail,
             _ => true,
         });
     }

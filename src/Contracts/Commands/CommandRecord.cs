@@ -90,7 +90,7 @@ public sealed record CommandStep(DateTimeOffset Time, string Did, string? By, st
 public sealed record CommandRecord(
     string Id,
     long Change,
-    CommandDeed Action,
+    CommandVerb Action,
     string Target,
     CommandStage State,
     string By,
@@ -205,7 +205,7 @@ public sealed record CommandRecord(
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    Converters = [typeof(CommandStageConverter), typeof(CommandDeedConverter)])]
+    Converters = [typeof(CommandStageConverter), typeof(CommandVerbConverter)])]
 [JsonSerializable(typeof(CommandRecord))]
 internal sealed partial class CommandJson : JsonSerializerContext
 {
@@ -227,5 +227,5 @@ internal sealed class CommandStageConverter()
     : JsonStringEnumConverter<CommandStage>(JsonNamingPolicy.SnakeCaseLower, allowIntegerValues: false);
 
 /// <summary>Writes deeds as words.</summary>
-internal sealed class CommandDeedConverter()
-    : JsonStringEnumConverter<CommandDeed>(JsonNamingPolicy.SnakeCaseLower, allowIntegerValues: false);
+internal sealed class CommandVerbConverter()
+    : JsonStringEnumConverter<CommandVerb>(JsonNamingPolicy.SnakeCaseLower, allowIntegerValues: false);

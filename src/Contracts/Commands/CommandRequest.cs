@@ -8,7 +8,7 @@ using Massif.Domain;
 namespace Massif.Contracts;
 
 /// <summary>What a person can do with commands to edges.</summary>
-public enum CommandDeed : byte
+public enum CommandVerb : byte
 {
     /// <summary>Blocks addresses.</summary>
     [JsonStringEnumMemberName("deny")]
@@ -56,8 +56,8 @@ public enum CommandDeed : byte
 }
 
 /// <summary>What a person wants of edges: a small text that the person signs, and all cores put into their one order.</summary>
-/// <param name="Deed">What it is.</param>
-public sealed partial record CommandRequest(CommandDeed Deed)
+/// <param name="Verb">What it is.</param>
+public sealed partial record CommandRequest(CommandVerb Verb)
 {
     /// <summary>Most addresses, or other commands, of one request.</summary>
     public const int TargetsMax = 1_000;
@@ -92,7 +92,7 @@ public sealed partial record CommandRequest(CommandDeed Deed)
 
     /// <summary>Gets whether it is about flows or accounts, which requires feature level 2.</summary>
     public bool NamesFlowsOrAccounts =>
-        Deed is CommandDeed.Restrict or CommandDeed.Suspend || Policy is { NamesAccounts: true } or { HasAccountsKey: true };
+        Verb is CommandVerb.Restrict or CommandVerb.Suspend || Policy is { NamesAccounts: true } or { HasAccountsKey: true };
 
     /// <summary>Gets the ids of the edges; empty for all of them.</summary>
     public IReadOnlyList<string> Edges { get; init; } = [];
@@ -119,7 +119,7 @@ public sealed partial record CommandRequest(CommandDeed Deed)
     public CommandPolicy? Policy { get; init; }
 
     /// <summary>Gets whether it asks for a detail or a collection, which requires feature level 2.</summary>
-    public bool IsOnDemand => Deed is CommandDeed.Detail or CommandDeed.Collect;
+    public bool IsOnDemand => Verb is CommandVerb.Detail or CommandVerb.Collect;
 
     /// <summary>Reads a text. If there is a mistake, returns null, and <paramref name="errors"/> has the reasons.</summary>
     public static CommandRequest? Parse(string text, ConfigErrors errors)
@@ -127,29 +127,29 @@ public sealed partial record CommandRequest(CommandDeed Deed)
         ArgumentNullException.ThrowIfNull(errors);
         var before = errors.Count;
         if (YamlDocument.Parse("commands", text, errors) is not { } root) return null;
-        var request = new CommandRequest(root.Enum<CommandDeed>("do"));
-        request = request.Deed switch
+        var request = new CommandRequest(root.Enum<CommandVerb>("do"));
+        request = request.Verb switch
         {
-            CommandDeed.Deny or CommandDeed.Allow => WithPlace(root, request with
+            CommandVerb.Deny or CommandVerb.Allow => WithPlace(root, request with
             {
                 Addresses = ReadRanges(root, "addresses", 1),
             }),
-            CommandDeed.Restrict => WithPlace(root, request with { Flows = ReadFlows(root, "flows", 1) }),
-            CommandDeed.Suspend => WithPlace(root, request with { Accounts = AccountName.ReadList(root, "accounts", 1) }),
-            CommandDeed.Undo or CommandDeed.Approve => request with
+            CommandVerb.Restrict => WithPlace(root, request with { Flows = ReadFlows(root, "flows", 1) }),
+            CommandVerb.Suspend => WithPlace(root, request with { Accounts = AccountName.ReadList(root, "accounts", 1) }),
+            CommandVerb.Undo or CommandVerb.Approve => request with
             {
                 Commands = ReadWords(root, "commands", IsId, IdForm),
             },
-            CommandDeed.Set => WithPlace(root, request with
+            CommandVerb.Set => WithPlace(root, request with
             {
                 Setting = root.Text("setting", pattern: SettingForm(), allowed: "the name of a setting"),
                 Value = Short(root, "value"),
             }),
-            CommandDeed.Query => WithPlace(root, request with
+            CommandVerb.Query => WithPlace(root, request with
             {
                 Setting = root.Text("setting", pattern: SettingForm(), allowed: "the name of a question"),
             }),
-            CommandDeed.Detail or CommandDeed.Collect => WithPlace(root, request with
+            CommandVerb.Detail or CommandVerb.Collect => WithPlace(root, request with
             {
                 Setting = root.Name("name"),
                 Agent = root.Value("agent", ReadAgent, $"{OnDemand.AgentForm}, or {OnDemand.AllAgents}", required: false),
@@ -171,18 +171,18 @@ public sealed partial record CommandRequest(CommandDeed Deed)
     public IReadOnlyList<Change> Describe()
     {
         Change Timed(Change change) => change.With(("edges", Edges), ("seconds", Length), ("reason", Reason));
-        return Deed switch
+        return Verb switch
         {
-            CommandDeed.Deny => [.. Addresses.Select(one => Timed(Change.Of("address.denied", ("address", one))))],
-            CommandDeed.Allow => [.. Addresses.Select(one => Timed(Change.Of("address.allowed", ("address", one))))],
-            CommandDeed.Restrict => [.. Flows.Select(one => Timed(Change.Of("flow.restricted", ("flow", one))))],
-            CommandDeed.Suspend => [.. Accounts.Select(one => Timed(Change.Of("account.suspended", ("account", one))))],
-            CommandDeed.Undo => [.. Commands.Select(one => Change.Of("command.undone", ("command", one), ("reason", Reason)))],
-            CommandDeed.Approve => [.. Commands.Select(one => Change.Of("command.approved", ("command", one), ("reason", Reason)))],
-            CommandDeed.Set => [Timed(Change.Of("edge.setting_changed", ("setting", Setting), ("value", Value)))],
-            CommandDeed.Query => [Change.Of("edge.queried", ("query", Setting), ("edges", Edges), ("reason", Reason))],
-            CommandDeed.Detail => [Timed(Change.Of("detail.requested", ("name", Setting), ("agent", Agent)))],
-            CommandDeed.Collect => [Timed(Change.Of("collection.requested", ("name", Setting), ("agent", Agent)))],
+            CommandVerb.Deny => [.. Addresses.Select(one => Timed(Change.Of("address.denied", ("address", one))))],
+            CommandVerb.Allow => [.. Addresses.Select(one => Timed(Change.Of("address.allowed", ("address", one))))],
+            CommandVerb.Restrict => [.. Flows.Select(one => Timed(Change.Of("flow.restricted", ("flow", one))))],
+            CommandVerb.Suspend => [.. Accounts.Select(one => Timed(Change.Of("account.suspended", ("account", one))))],
+            CommandVerb.Undo => [.. Commands.Select(one => Change.Of("command.undone", ("command", one), ("reason", Reason)))],
+            CommandVerb.Approve => [.. Commands.Select(one => Change.Of("command.approved", ("command", one), ("reason", Reason)))],
+            CommandVerb.Set => [Timed(Change.Of("edge.setting_changed", ("setting", Setting), ("value", Value)))],
+            CommandVerb.Query => [Change.Of("edge.queried", ("query", Setting), ("edges", Edges), ("reason", Reason))],
+            CommandVerb.Detail => [Timed(Change.Of("detail.requested", ("name", Setting), ("agent", Agent)))],
+            CommandVerb.Collect => [Timed(Change.Of("collection.requested", ("name", Setting), ("agent", Agent)))],
             _ => Policy!.Describe(),
         };
     }
@@ -196,7 +196,7 @@ public sealed partial record CommandRequest(CommandDeed Deed)
         var text = new StringBuilder();
         void Line(string line) => text.Append(line).Append('\n');
         string List(IEnumerable<string> items) => $"[{string.Join(", ", items.Select(one => $"\"{one}\""))}]";
-        Line($"do: {YamlMap.Word(Deed)}");
+        Line($"do: {YamlMap.Word(Verb)}");
         if (Addresses.Count > 0) Line($"addresses: {List(Addresses.Select(one => one.ToString()))}");
         if (Flows.Count > 0) Line($"flows: {List(Flows.Select(one => one.ToString()))}");
         if (Accounts.Count > 0) Line($"accounts: [{string.Join(", ", Accounts.Select(one => YamlText.Quoted(one)))}]");
@@ -204,7 +204,7 @@ public sealed partial record CommandRequest(CommandDeed Deed)
         if (Setting is not null) Line($"{(IsOnDemand ? "name" : "setting")}: {YamlText.Quoted(Setting)}");
         if (Agent is not null) Line($"agent: {YamlText.Quoted(Agent)}");
         if (Value is not null) Line($"value: {YamlText.Quoted(Value)}");
-        if (Deed is not (CommandDeed.Undo or CommandDeed.Approve or CommandDeed.Policy))
+        if (Verb is not (CommandVerb.Undo or CommandVerb.Approve or CommandVerb.Policy))
         {
             if (Edges.Count > 0) Line($"edges: {List(Edges)}");
             Line(string.Create(CultureInfo.InvariantCulture, $"seconds: {(long)Length.TotalSeconds}"));
@@ -222,9 +222,9 @@ public sealed partial record CommandRequest(CommandDeed Deed)
         var ranges = new List<AddressRange>();
         foreach (var item in root.List(key, min, TargetsMax))
         {
-            var mistake = $"is {item.Kind}";
-            if (item is YamlScalar { Text: var text } && AddressRange.Parse(text, out mistake) is { } range) ranges.Add(range);
-            else root.Error(item, mistake, "addresses and networks such as 192.0.2.7 or 192.0.2.0/24");
+            var error = $"is {item.Kind}";
+            if (item is YamlScalar { Text: var text } && AddressRange.Parse(text, out error) is { } range) ranges.Add(range);
+            else root.Error(item, error, "addresses and networks such as 192.0.2.7 or 192.0.2.0/24");
         }
 
         return ranges;

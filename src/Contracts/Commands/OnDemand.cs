@@ -28,8 +28,8 @@ public static partial class OnDemand
     public static string? AgentOf(string? text) => text is not null && HostName().IsMatch(text) ? text.ToLowerInvariant() : null;
 
     /// <summary>Returns the target under which the state of an edge holds a command. It differs for each name and agent.</summary>
-    public static string TargetOf(CommandDeed deed, string name, string? agent) =>
-        $"{YamlMap.Word(deed)}:{name}{(agent is null ? "" : $"@{Digest.Of(Encoding.UTF8.GetBytes(agent)).ToString()[..HashDigits]}")}";
+    public static string TargetOf(CommandVerb verb, string name, string? agent) =>
+        $"{YamlMap.Word(verb)}:{name}{(agent is null ? "" : $"@{Digest.Of(Encoding.UTF8.GetBytes(agent)).ToString()[..HashDigits]}")}";
 
     /// <summary>Returns whether a command is for a detail or a collection.</summary>
     public static bool Includes(EdgeCommand command) => command is { Kind: CommandKind.Detail or CommandKind.Collect };

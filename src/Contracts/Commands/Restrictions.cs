@@ -52,16 +52,16 @@ public static class Restrictions
     }
 
     /// <summary>Returns why the cores reject a restrict or suspend command; null if they accept it, and for other commands.</summary>
-    public static Change? CauseOf(CommandDeed deed, string target, DomainDescription domain, CommandPolicy policy)
+    public static Change? CauseOf(CommandVerb verb, string target, DomainDescription domain, CommandPolicy policy)
     {
         ArgumentNullException.ThrowIfNull(policy);
-        return deed switch
+        return verb switch
         {
-            CommandDeed.Restrict when Flow.TryParse(target, out var flow) => CauseOf(flow, domain) ?? policy.Never.Where(flow.Hits)
+            CommandVerb.Restrict when Flow.TryParse(target, out var flow) => CauseOf(flow, domain) ?? policy.Never.Where(flow.Hits)
                 .Select(never => Change.Of("cause.flow_exempt", ("flow", flow), ("address", never))).FirstOrDefault(),
-            CommandDeed.Suspend when AccountName.IsValid(target) =>
+            CommandVerb.Suspend when AccountName.IsValid(target) =>
                 AccountName.IsListed(target, policy.NeverAccounts) ? Change.Of("cause.account_exempt", ("account", target)) : null,
-            CommandDeed.Restrict or CommandDeed.Suspend => Change.Of("cause.invalid_target"),
+            CommandVerb.Restrict or CommandVerb.Suspend => Change.Of("cause.invalid_target"),
             _ => null,
         };
     }

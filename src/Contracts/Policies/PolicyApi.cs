@@ -72,7 +72,7 @@ public sealed record ContextStatus(
 /// <param name="Action"><c>restrict</c> or <c>suspend</c>.</param>
 /// <param name="Target">The flow or account.</param>
 /// <param name="State">Its state across all edges.</param>
-public sealed record ContextCommand(string Id, CommandDeed Action, string Target, CommandStage State);
+public sealed record ContextCommand(string Id, CommandVerb Action, string Target, CommandStage State);
 
 /// <summary>An alarm that did not start a context, although the context names its rule.</summary>
 /// <param name="Context">The context.</param>

@@ -52,7 +52,7 @@ public sealed class RenewalRules(DomainDescription domain, RenewalState state)
     /// <param name="core">The core.</param>
     /// <param name="now">The time.</param>
     /// <param name="down">The cores that are known to be down.</param>
-    public string? Obstacle(CoreRenewal core, DateTimeOffset now, IEnumerable<string> down)
+    public string? Blocker(CoreRenewal core, DateTimeOffset now, IEnumerable<string> down)
     {
         var away = state.Cores.Where(other => IsAway(other, now)).Select(other => other.Core).ToList();
         if (away.Count >= Math.Max(1, domain.Quorums.Recovering)) return $"waiting for the renewal of {string.Join(", ", away)}";

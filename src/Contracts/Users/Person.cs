@@ -27,7 +27,7 @@ public sealed partial record Person(string Name, PersonRole Role)
         Channels.Count == 0 && DecisionKinds.Allows(Role, isConsole: true, kind, operation);
 
     /// <summary>Returns whether the person may order something of edges. An analyst can only propose it.</summary>
-    public bool MayOrder(CommandDeed deed) => MayDecide(DecisionKind.Commands, YamlMap.Word(deed));
+    public bool MayOrder(CommandVerb verb) => MayDecide(DecisionKind.Commands, YamlMap.Word(verb));
 
     /// <summary>Gets the role in words, as in "an analyst for the channels a, b".</summary>
     public string Description

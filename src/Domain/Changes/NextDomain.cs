@@ -17,10 +17,10 @@ public static class NextDomain
             return (null, [new("domain.yaml", 0, "", "it would exceed 512 KiB with the signatures of the cores")]);
         var (next, errors) = DomainDescription.Parse(decision.Text);
         if (next is null) return (null, errors);
-        var mistakes = Mistakes(present, next);
+        var failures = Failures(present, next);
         if (next.RestartedBy is { } by && by != decision.Operator)
-            mistakes = mistakes.Append(("restarted_by", $"is {by}, and {decision.Operator} signed"));
-        errors = [.. mistakes.Select(mistake => new ConfigError("domain.yaml", 0, mistake.Key, mistake.Message))];
+            failures = failures.Append(("restarted_by", $"is {by}, and {decision.Operator} signed"));
+        errors = [.. failures.Select(error => new ConfigError("domain.yaml", 0, error.Key, error.Message))];
         return errors.Count == 0 ? (next, []) : (null, errors);
     }
 
@@ -31,7 +31,7 @@ public static class NextDomain
             : null;
 
     /// <summary>Returns why one description may not follow another; empty if it may.</summary>
-    public static IEnumerable<(string Key, string Message)> Mistakes(DomainDescription present, DomainDescription next)
+    public static IEnumerable<(string Key, string Message)> Failures(DomainDescription present, DomainDescription next)
     {
         ArgumentNullException.ThrowIfNull(present);
         ArgumentNullException.ThrowIfNull(next);
@@ -51,7 +51,7 @@ public static class NextDomain
         for (var i = 0; i < next.Nodes.Count; i++)
         {
             var before = i < present.Nodes.Count ? present.Nodes[i] : null;
-            if (Mistake(before, next.Nodes[i], next.Epoch) is { } mistake) yield return ("nodes", mistake);
+            if (Error(before, next.Nodes[i], next.Epoch) is { } error) yield return ("nodes", error);
         }
 
         if (next.RestartState is not null && next.Replicas.Count != present.Replicas.Count)
@@ -73,7 +73,7 @@ public static class NextDomain
         && before.PublicKey.Span.SequenceEqual(after.PublicKey.Span)
         && before.EndToEndKeys.Signature.Equals(after.EndToEndKeys.Signature);
 
-    private static string? Mistake(DomainNode? before, DomainNode after, uint epoch)
+    private static string? Error(DomainNode? before, DomainNode after, uint epoch)
     {
         if (before is not null && before.Id != after.Id)
             return $"\"{after.Id}\" takes the position of \"{before.Id}\"; positions cannot change";

@@ -33,9 +33,9 @@ public sealed record TlsFiles(string Certificate, string Key, string? ClientCa)
         {
             if (!KeyCredential.IsLocked(key)) files.Load(files.ReadAll());
         }
-        catch (TlsFileException mistake)
+        catch (TlsFileException error)
         {
-            entry.Error(mistake.Key, mistake.Message);
+            entry.Error(error.Key, error.Message);
         }
 
         return files;

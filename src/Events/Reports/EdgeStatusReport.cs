@@ -4,9 +4,9 @@ namespace Massif.Events;
 
 /// <summary>The state of one machine of an edge, as an event. A machine with several members sends one event for each.</summary>
 /// <param name="Machine">1 or 2 for a paired edge, otherwise 0.</param>
-/// <param name="PairTrouble">Why this machine does not work together with the other one; empty if it does.</param>
+/// <param name="PairError">Why this machine does not work together with the other one; empty if it does.</param>
 /// <param name="Members">The number of its members.</param>
-public sealed record EdgeStatusReport(long Machine, string PairTrouble, long Members)
+public sealed record EdgeStatusReport(long Machine, string PairError, long Members)
 {
     /// <summary>The most members that are reported, including rejected ones.</summary>
     public const int MembersMax = 128;
@@ -32,7 +32,7 @@ public sealed record EdgeStatusReport(long Machine, string PairTrouble, long Mem
     public string Mode { get; init; } = "";
 
     /// <summary>Gets why the member is unavailable; empty if it is healthy.</summary>
-    public string Trouble { get; init; } = "";
+    public string Error { get; init; } = "";
 
     /// <summary>Gets the member's load in percent.</summary>
     public long Load { get; init; }
@@ -51,14 +51,14 @@ public sealed record EdgeStatusReport(long Machine, string PairTrouble, long Mem
             report = Encoding.UTF8.GetString(attributes.Name) switch
             {
                 "machine" => report with { Machine = number },
-                "pair_trouble" => report with { PairTrouble = text },
+                "pair_trouble" => report with { PairError = text },
                 "geoip_error" => report with { GeoIpError = text },
                 "members" => report with { Members = number },
                 "member_index" => report with { Index = number },
                 "member" => report with { Id = text },
                 "member_address" => report with { Address = text },
                 "member_mode" => report with { Mode = text },
-                "member_trouble" => report with { Trouble = text },
+                "member_trouble" => report with { Error = text },
                 "member_load" => report with { Load = Math.Clamp(number, 0, 100) },
                 "member_batches" => report with { Batches = number },
                 _ => report,
@@ -73,7 +73,7 @@ public sealed record EdgeStatusReport(long Machine, string PairTrouble, long Mem
     {
         ArgumentNullException.ThrowIfNull(draft);
         draft.AddAttribute("machine"u8, Machine);
-        Add(draft, "pair_trouble"u8, PairTrouble);
+        Add(draft, "pair_trouble"u8, PairError);
         Add(draft, "geoip_error"u8, GeoIpError);
         draft.AddAttribute("members"u8, Members);
         if (Members == 0) return;
@@ -81,7 +81,7 @@ public sealed record EdgeStatusReport(long Machine, string PairTrouble, long Mem
         Add(draft, "member"u8, Id);
         Add(draft, "member_address"u8, Address);
         Add(draft, "member_mode"u8, Mode);
-        Add(draft, "member_trouble"u8, Trouble);
+        Add(draft, "member_trouble"u8, Error);
         draft.AddAttribute("member_load"u8, Load);
         draft.AddAttribute("member_batches"u8, Batches);
     }

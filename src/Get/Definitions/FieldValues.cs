@@ -42,7 +42,7 @@ public sealed class FieldValues
             EventField.Dataset => AddWord(value, (draft, word) => draft.Dataset = word),
             EventField.Level => AddLevel(value),
             EventField.Flags when HasAnyTags =>
-                value.Split(',', StringSplitOptions.TrimEntries).Select(AddTag).FirstOrDefault(mistake => mistake is not null),
+                value.Split(',', StringSplitOptions.TrimEntries).Select(AddTag).FirstOrDefault(error => error is not null),
             EventField.Flags => AddFlag(value),
             _ when (int)field < 64 && FieldNames.KindOf(field) == FieldKind.Text => AddText(field, value),
             _ when (int)field < 64 && FieldNames.KindOf(field) == FieldKind.Number => AddNumber(field, value),

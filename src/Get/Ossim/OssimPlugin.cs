@@ -78,22 +78,22 @@ public sealed class OssimPlugin : IMessageParser
     /// <inheritdoc />
     public bool MayBegin(byte first) => _rules.Length > 0;
 
-    /// <summary>Reads a plug-in. Null if the text is none; <paramref name="mistake"/> says where and why.</summary>
+    /// <summary>Reads a plug-in. Null if the text is none; <paramref name="error"/> says where and why.</summary>
     /// <param name="name">The name of its file, without <c>.cfg</c>.</param>
     /// <param name="text">The text.</param>
-    /// <param name="mistake">The mistake.</param>
-    public static OssimPlugin? Read(string name, string text, out PluginNote? mistake)
+    /// <param name="error">The mistake.</param>
+    public static OssimPlugin? Read(string name, string text, out PluginNote? error)
     {
         ArgumentNullException.ThrowIfNull(name);
         ArgumentNullException.ThrowIfNull(text);
         var sections = PluginText.Read(text, out var line);
-        mistake = sections is null ? new(line, "", "", "is neither a [section] nor option=value") : null;
+        error = sections is null ? new(line, "", "", "is neither a [section] nor option=value") : null;
         if (sections is null) return null;
         var all = sections.ToDictionary(section => section.Name, StringComparer.Ordinal);
         var found = sections.Where(one => one.Options.ContainsKey("regexp")).OrderBy(one => one.Name, StringComparer.Ordinal).ToList();
-        if (!all.TryGetValue("config", out var config)) mistake = new(0, "", "", "has no [config] section, so it is not an OSSIM plugin");
-        else if (found.Count > SectionsMax) mistake = new(0, "", "", $"has {found.Count} sections with a regexp, more than {SectionsMax}");
-        if (mistake is not null) return null;
+        if (!all.TryGetValue("config", out var config)) error = new(0, "", "", "has no [config] section, so it is not an OSSIM plugin");
+        else if (found.Count > SectionsMax) error = new(0, "", "", $"has {found.Count} sections with a regexp, more than {SectionsMax}");
+        if (error is not null) return null;
 
         var notes = new List<PluginNote>();
         var (type, source) = (config!.Word("type"), config.Word("source"));

@@ -147,7 +147,7 @@ internal sealed class PluginRule
         else
         {
             var name = Fields.GetValueOrDefault(option) ?? $"labels.{option.ToLowerInvariant()}";
-            if (FieldTarget.Parse(name, NoTables, out var mistake) is not { } target) return mistake;
+            if (FieldTarget.Parse(name, NoTables, out var error) is not { } target) return error;
             _values.Add((target, value));
         }
 

@@ -21,15 +21,15 @@ internal static partial class PluginText
     private const int InsertedMax = 1_000_000; // Options that name each other must not fill the memory.
 
     /// <summary>Reads a text. If a line is neither a section nor an option, returns null and this line.</summary>
-    public static List<PluginSection>? Read(string text, out int mistake)
+    public static List<PluginSection>? Read(string text, out int error)
     {
         var sections = new List<PluginSection>();
         var lines = text.Split('\n');
         PluginSection? section = null;
         var option = "";
-        for (mistake = 1; mistake <= lines.Length; mistake++)
+        for (error = 1; error <= lines.Length; error++)
         {
-            var line = lines[mistake - 1].TrimEnd();
+            var line = lines[error - 1].TrimEnd();
             if (line.Length == 0 || line[0] is '#' or ';') continue;
             if (char.IsWhiteSpace(line[0]) && option.Length > 0)
             {
@@ -41,7 +41,7 @@ internal static partial class PluginText
             if (line[0] == '[' && line.IndexOf(']', StringComparison.Ordinal) is > 1 and var end)
             {
                 section = sections.Find(known => known.Name == line[1..end]);
-                if (section is null) sections.Add(section = new(line[1..end], mistake));
+                if (section is null) sections.Add(section = new(line[1..end], error));
                 option = "";
                 continue;
             }

@@ -72,7 +72,7 @@ internal static class JsonParts
             using var document = JsonDocument.Parse(json);
             return read(document.RootElement);
         }
-        catch (Exception mistake) when (mistake is InvalidOperationException or JsonException)
+        catch (Exception error) when (error is InvalidOperationException or JsonException)
         {
             return new(json, given);
         }

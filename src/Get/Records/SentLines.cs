@@ -11,7 +11,7 @@ namespace Massif.Get.Records;
 public static class SentLines
 {
     // To find a mistake takes 20 microseconds, so a text full of them could keep the edge busy for minutes.
-    private const int MistakesMax = 1_000;
+    private const int MaxErrors = 1_000;
 
     internal const int DepthMax = 64; // That of JsonDocument.
 
@@ -41,16 +41,16 @@ public static class SentLines
 
         while (!isInJson && TryTakeSeveralLines(ref rest, given, out var indented)) yield return indented;
 
-        for (var mistakes = 0; !rest.IsEmpty; isInJson = false)
+        for (var errors = 0; !rest.IsEmpty; isInJson = false)
         {
             var end = rest.Span.IndexOf((byte)'\n');
             var line = end < 0 ? rest : rest[..end];
             rest = end < 0 ? default : rest[(end + 1)..];
-            while (line.Span.StartsWith("{"u8) && mistakes < MistakesMax)
+            while (line.Span.StartsWith("{"u8) && errors < MaxErrors)
             {
                 if (!TryTake(ref line, given, out var record))
                 {
-                    mistakes++;
+                    errors++;
                     break;
                 }
 

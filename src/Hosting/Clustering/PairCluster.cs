@@ -66,7 +66,7 @@ public sealed class PairCluster(
                 Cluster.Get(system), ClusterSystem.AddressOf(partner), ClusterSystem.EntranceOf(system, partner), entrance);
             for (var apart = 0; !cancel.IsCancellationRequested && !running.Cluster.IsTerminated && apart < RestartAfterSeconds;)
             {
-                apart = endpoint.Peers[0] is { Hello: not null, Trouble: null } && !IsComplete ? apart + 1 : 0;
+                apart = endpoint.Peers[0] is { Hello: not null, Error: null } && !IsComplete ? apart + 1 : 0;
                 entrance.Tell(onTick, ActorRefs.NoSender);
                 // A partner of release 0.1.0 has no cluster, and sends no greeting.
                 if (endpoint.Peers[0].Hello is not null) running.Remote.Tell(new PartnerInvitation(running.IsJoined), entrance);

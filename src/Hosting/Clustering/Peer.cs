@@ -6,10 +6,10 @@ namespace Massif.Hosting.Clustering;
 /// <param name="listed">Its entry in the configuration.</param>
 internal sealed class Peer(MemberAddress listed)
 {
-    /// <summary>The <see cref="Trouble"/> of a machine that accepts no connection.</summary>
+    /// <summary>The <see cref="Error"/> of a machine that accepts no connection.</summary>
     public const string Silent = "does not answer";
 
-    /// <summary>The <see cref="Trouble"/> of a machine that does not have the key of this one.</summary>
+    /// <summary>The <see cref="Error"/> of a machine that does not have the key of this one.</summary>
     public const string RejectsKey = "rejects the key of this machine";
 
     private readonly TaskCompletionSource _removed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -22,7 +22,7 @@ internal sealed class Peer(MemberAddress listed)
     public Task Removed => _removed.Task;
 
     /// <summary>Gets or sets why the last attempt to connect failed; null if it succeeded.</summary>
-    public string? Trouble { get; set; } = Silent;
+    public string? Error { get; set; } = Silent;
 
     /// <summary>Gets or sets its last greeting; null if it sent none.</summary>
     public Hello? Hello { get; set; }

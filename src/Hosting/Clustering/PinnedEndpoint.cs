@@ -117,7 +117,7 @@ internal sealed class PinnedEndpoint : IAsyncDisposable
         : _role == EndpointRole.Member ? ConnectAsync(_peers[0], to)
         : Task.FromException<Link>(new IOException($"{to} is not in {Rejections.File}"));
 
-    /// <summary>Connects to a peer only to update its <see cref="Peer.Trouble"/> and <see cref="Peer.Hello"/>.</summary>
+    /// <summary>Connects to a peer only to update its <see cref="Peer.Error"/> and <see cref="Peer.Hello"/>.</summary>
     public async Task ProbeAsync(Peer peer)
     {
         try
@@ -145,7 +145,7 @@ internal sealed class PinnedEndpoint : IAsyncDisposable
     private async Task<Link> ConnectAsync(Peer peer, HostPort? other)
     {
         var (socket, stream) = (new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true }, default(SslStream));
-        var (address, trouble) = (peer.Listed.Address, Peer.Silent);
+        var (address, error) = (peer.Listed.Address, Peer.Silent);
         try
         {
             using var timeout = CancellationTokenSource.CreateLinkedTokenSource(_stopping);
@@ -154,18 +154,18 @@ internal sealed class PinnedEndpoint : IAsyncDisposable
             timeout.CancelAfter(HandshakeTimeout);
             stream = new(new NetworkStream(socket, ownsSocket: true));
             await _tls.ConnectAsync(stream, timeout.Token);
-            trouble = await GreetAsync(stream, peer, other, timeout.Token);
+            error = await GreetAsync(stream, peer, other, timeout.Token);
         }
         catch (Exception failure) when (IsConnectionFailure(failure))
         {
             // It counts as silent.
         }
 
-        peer.Trouble = trouble;
-        if (trouble is null) return new(stream!, peer, _role == EndpointRole.Member ? other ?? address : address);
+        peer.Error = error;
+        if (error is null) return new(stream!, peer, _role == EndpointRole.Member ? other ?? address : address);
         if (stream is not null) await stream.DisposeAsync();
         socket.Dispose();
-        throw new IOException($"{peer.Listed.Id} {trouble}");
+        throw new IOException($"{peer.Listed.Id} {error}");
     }
 
     /// <summary>Returns why an outbound connection cannot be used; null if it can.</summary>
@@ -189,9 +189,9 @@ internal sealed class PinnedEndpoint : IAsyncDisposable
         peer.Hello = hello;
         Rejections.OnAccepted(peer.Listed.Id);
         if (_role == EndpointRole.Partner || hello?.Build == _build) return null;
-        var trouble = $"runs a different build ({hello?.Build ?? "0.1.0"} instead of {_build})";
-        Rejections.Add("version", $"{peer.Listed.Id}: it {trouble}");
-        return trouble;
+        var error = $"runs a different build ({hello?.Build ?? "0.1.0"} instead of {_build})";
+        Rejections.Add("version", $"{peer.Listed.Id}: it {error}");
+        return error;
     }
 
     private async Task AcceptAsync()
@@ -221,7 +221,7 @@ internal sealed class PinnedEndpoint : IAsyncDisposable
             if (await AdmitAsync(stream, ((IPEndPoint)socket.RemoteEndPoint!).Address, timeout.Token) is not { } peer) return;
             var hello = PinnedTls.HasHello(stream) ? await Hello.ReadAsync(stream, timeout.Token) : null;
             if (hello is not null) await new Hello(_build, Cluster).WriteAsync(stream, timeout.Token);
-            if ((peer.Trouble = Check(peer, hello)) is not null) return;
+            if ((peer.Error = Check(peer, hello)) is not null) return;
             if (_role == EndpointRole.Node && hello?.Other is { } target)
             {
                 await RelayAsync(stream, peer, target);

@@ -19,7 +19,7 @@ public interface IMemberWorker
 public interface IMemberStore
 {
     /// <summary>Gets why nothing new can be stored, such as a full disk; null if it can. Read once a second.</summary>
-    string? Trouble { get; }
+    string? Error { get; }
 
     /// <summary>Gets whether that reason is a full disk, so that deleting something would help.</summary>
     bool IsFull { get; }

@@ -46,7 +46,7 @@ internal sealed class MemberEntrance : ReceiveActor, IWithTimers
     protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Tick), new Tick(), TimeSpan.Zero, TimeSpan.FromSeconds(1));
 
     private void Report() => _node.Tell(
-        new MemberStatusReport(_prepared.Number, _prepared.Error, _load, _store is not null, _store?.Trouble, _store?.IsFull == true));
+        new MemberStatusReport(_prepared.Number, _prepared.Error, _load, _store is not null, _store?.Error, _store?.IsFull == true));
 
     private void Take(WorkMessage message)
     {

@@ -103,17 +103,17 @@ public sealed partial class MemberNode : INode
         {
             await _endpoint.ProbeAsync(Node);
             cancel.ThrowIfCancellationRequested();
-            var trouble = Node.Trouble;
-            if (trouble is null && Node.Hello is { Cluster: not 0 and var founded }) return founded;
-            if (trouble is not null && trouble != logged && attempt >= 3) // The node may be starting, or about to get a new list.
+            var error = Node.Error;
+            if (error is null && Node.Hello is { Cluster: not 0 and var founded }) return founded;
+            if (error is not null && error != logged && attempt >= 3) // The node may be starting, or about to get a new list.
             {
-                logged = trouble;
-                LogWaiting(_logger, trouble switch
+                logged = error;
+                LogWaiting(_logger, error switch
                 {
                     Peer.Silent => $"{node.Id} does not respond at {node.Address}; {id} starts working as soon as it does",
                     Peer.RejectsKey => $"{node.Id} rejects {id}: its {MemberList.FileName} does not have the key of {id}. If {id} was "
                         + "removed, stop it. Otherwise, one of the two machines has outdated files",
-                    _ => $"{node.Id} {trouble}",
+                    _ => $"{node.Id} {error}",
                 });
             }
 
@@ -137,7 +137,7 @@ public sealed partial class MemberNode : INode
             wasUp |= isUp;
             isolated = IsIsolated(cluster) ? isolated + 1 : 0;
             if (Node.Hello?.Cluster != founded) return "the node has restarted";
-            if (Node.Trouble == Peer.RejectsKey) return "the node rejects its key";
+            if (Node.Error == Peer.RejectsKey) return "the node rejects its key";
             if (isolated > IsolatedTurnsMax) return "the node is unreachable";
             if (!isUp && (wasUp || cluster.IsTerminated)) return "the node could not reach it";
             if (!isUp && turn > JoinTurnsMax) return "joining timed out";

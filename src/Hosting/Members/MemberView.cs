@@ -62,13 +62,13 @@ internal sealed class MemberView(MemberAddress listed, Peer? peer)
     /// <summary>Returns its status for people.</summary>
     /// <param name="setup">The number of the current setup.</param>
     /// <param name="usesSpares">Whether spare members are in use.</param>
-    /// <param name="nodeTrouble">Why the node cannot listen for members; null if it can.</param>
-    public MemberReport ToReport(ulong setup, bool usesSpares, string? nodeTrouble)
+    /// <param name="nodeError">Why the node cannot listen for members; null if it can.</param>
+    public MemberReport ToReport(ulong setup, bool usesSpares, string? nodeError)
     {
         var status = IsAvailable ? Status : null;
-        var trouble = status is not null ? status.Setup == setup ? status.SetupError : Loading
-            : nodeTrouble ?? peer?.Trouble ?? (Incarnation != 0 ? Peer.Silent : "is joining the cluster");
-        return new(Listed.Id, Listed.Address.ToString(), trouble, status?.Load ?? 0, Interlocked.Read(ref _batches))
+        var error = status is not null ? status.Setup == setup ? status.SetupError : Loading
+            : nodeError ?? peer?.Error ?? (Incarnation != 0 ? Peer.Silent : "is joining the cluster");
+        return new(Listed.Id, Listed.Address.ToString(), error, status?.Load ?? 0, Interlocked.Read(ref _batches))
         {
             Mode = Listed.IsDraining ? "draining" : Listed.IsSpare && !usesSpares ? "spare" : "active",
             StoreTrouble = State.IsLeaving ? null : status?.StoreTrouble,

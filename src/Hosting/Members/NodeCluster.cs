@@ -114,7 +114,7 @@ internal sealed class NodeCluster : IAsyncDisposable
             var isLost = _unreachableSeconds.GetValueOrDefault(member.UniqueAddress) > DownAfterSeconds;
             var isCutOff = !isLost && _suspectedSeconds.GetValueOrDefault(member.UniqueAddress) > DownOnHearsayAfterSeconds;
             if (view is null || isLost || isCutOff) _cluster.Down(member.Address);
-            if (isLost && view?.Peer is { Trouble: null } peer) peer.Trouble = Peer.Silent; // Until a connection succeeds.
+            if (isLost && view?.Peer is { Error: null } peer) peer.Error = Peer.Silent; // Until a connection succeeds.
             if (view is not null && isCutOff) cutOff.Add(view);
         }
 

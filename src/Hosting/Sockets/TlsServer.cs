@@ -19,7 +19,7 @@ public sealed partial class TlsServer
     private readonly ILogger _logger;
     private readonly Lock _gate = new();
     private TlsIdentity _identity;
-    private string? _trouble;
+    private string? _error;
 
     /// <summary>Reads the files.</summary>
     /// <exception cref="IOException">A file cannot be used; the message names it.</exception>
@@ -80,13 +80,13 @@ public sealed partial class TlsServer
                 var texts = _files.ReadAll();
                 if (texts == _identity.Texts) return _identity;
                 _identity = _files.Load(texts);
-                _trouble = null;
+                _error = null;
                 LogCertificate();
             }
             catch (TlsFileException failure)
             {
-                if (failure.Message != _trouble) LogCertificateKept(_logger, _name, failure.Message);
-                _trouble = failure.Message;
+                if (failure.Message != _error) LogCertificateKept(_logger, _name, failure.Message);
+                _error = failure.Message;
             }
 
             return _identity;

@@ -104,7 +104,7 @@ internal sealed partial class NodeActor : ReceiveActor
     private sealed class ServiceState(Service service)
     {
         private long _runs;
-        private string? _trouble;
+        private string? _error;
         private TimeSpan? _runsSince;
 
         public void Begin(TimeSpan now) => (_runs, _runsSince) = (_runs + 1, now);
@@ -112,13 +112,13 @@ internal sealed partial class NodeActor : ReceiveActor
         /// <summary>Records a failure. Returns whether it should be logged.</summary>
         public bool Fail(string reason, TimeSpan now)
         {
-            var isNews = reason != _trouble || IsWell(now);
-            (_trouble, _runsSince) = (reason, null);
+            var isNews = reason != _error || IsWell(now);
+            (_error, _runsSince) = (reason, null);
             return isNews;
         }
 
         public ServiceStatus Status(TimeSpan now) =>
-            new(service.Name, Math.Max(0, _runs - 1), IsWell(now) ? null : _trouble, service.ShowsInHealth);
+            new(service.Name, Math.Max(0, _runs - 1), IsWell(now) ? null : _error, service.ShowsInHealth);
 
         private bool IsWell(TimeSpan now) => now - _runsSince >= (service.Restart?.WellAfter ?? TimeSpan.Zero);
     }

@@ -53,6 +53,6 @@ public sealed record Service(string Name, Func<CancellationToken, Task> RunAsync
 /// <summary>The state of a service.</summary>
 /// <param name="Name">Its name.</param>
 /// <param name="Restarts">How often it was restarted.</param>
-/// <param name="Trouble">The reason of the last failure; null if it works.</param>
+/// <param name="Error">The reason of the last failure; null if it works.</param>
 /// <param name="ShowsInHealth">See <see cref="Service.ShowsInHealth"/>.</param>
-public sealed record ServiceStatus(string Name, long Restarts, string? Trouble, bool ShowsInHealth);
+public sealed record ServiceStatus(string Name, long Restarts, string? Error, bool ShowsInHealth);

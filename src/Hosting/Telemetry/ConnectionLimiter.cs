@@ -79,12 +79,12 @@ public sealed class ConnectionLimiter(int max, int perAddressMax, TimeSpan first
 
     private async Task<bool> SpeaksAsync(ConnectionContext connection, UnauthenticatedConnections.Visit visit)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(visit.Evicted, connection.ConnectionClosed);
-        patience.CancelAfter(firstByte);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(visit.Evicted, connection.ConnectionClosed);
+        timeout.CancelAfter(firstByte);
         var input = connection.Transport.Input;
         try
         {
-            var read = await input.ReadAsync(patience.Token);
+            var read = await input.ReadAsync(timeout.Token);
             input.AdvanceTo(read.Buffer.Start); // Not consumed, because the next stage must read it too.
             visit.HasSpoken = !read.Buffer.IsEmpty;
             return visit.HasSpoken;

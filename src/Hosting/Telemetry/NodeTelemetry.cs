@@ -37,7 +37,7 @@ public sealed class NodeTelemetry(
     public async ValueTask<NodeHealth> CheckAsync(CancellationToken cancel)
     {
         await turn(cancel);
-        return ServiceTelemetry.Trouble(await services(cancel)) is { } trouble ? new(false, trouble) : health();
+        return ServiceTelemetry.Error(await services(cancel)) is { } error ? new(false, error) : health();
     }
 
     /// <summary>

@@ -22,10 +22,10 @@ internal static class ServiceTelemetry
     }
 
     /// <summary>Returns the failing services that matter for the node; null if there are none.</summary>
-    public static string? Trouble(IEnumerable<ServiceStatus> services)
+    public static string? Error(IEnumerable<ServiceStatus> services)
     {
-        var failing = services.Where(service => service is { ShowsInHealth: true, Trouble: not null });
-        var text = string.Join("; ", failing.Select(service => $"{service.Name} failed and will be restarted: {service.Trouble}"));
+        var failing = services.Where(service => service is { ShowsInHealth: true, Error: not null });
+        var text = string.Join("; ", failing.Select(service => $"{service.Name} failed and will be restarted: {service.Error}"));
         return text.Length == 0 ? null : text;
     }
 }

@@ -13,10 +13,10 @@ internal static class SlowClient
     /// <summary>Writes bytes, and gives up if the client reads nothing for too long.</summary>
     /// <param name="response">The destination.</param>
     /// <param name="bytes">The data.</param>
-    /// <param name="patience">Time limit for each 64 KiB.</param>
+    /// <param name="timeout">Time limit for each 64 KiB.</param>
     /// <exception cref="ClientTooSlowException">The client does not read.</exception>
     /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
-    public static async Task WriteAsync(HttpResponse response, ReadOnlyMemory<byte> bytes, TimeSpan patience)
+    public static async Task WriteAsync(HttpResponse response, ReadOnlyMemory<byte> bytes, TimeSpan timeout)
     {
         using var late = new CancellationTokenSource();
         using var end = CancellationTokenSource.CreateLinkedTokenSource(response.HttpContext.RequestAborted, late.Token);
@@ -24,7 +24,7 @@ internal static class SlowClient
         {
             for (var at = 0; at < bytes.Length; at += PieceBytes)
             {
-                late.CancelAfter(patience);
+                late.CancelAfter(timeout);
                 await response.Body.WriteAsync(bytes.Slice(at, Math.Min(PieceBytes, bytes.Length - at)), end.Token);
             }
         }

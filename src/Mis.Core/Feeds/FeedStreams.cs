@@ -19,9 +19,9 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Ac
     public async Task AnswerAsync(ApiCall<FollowRequest> call)
     {
         var context = call.Context;
-        if (FeedQuestion.Read(call.Request, call.Scope, out var mistake) is not { } question)
+        if (FeedQuestion.Read(call.Request, call.Scope, out var error) is not { } question)
         {
-            await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, mistake);
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, error);
             return;
         }
 

@@ -88,7 +88,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
     /// <summary>Notes at the end of a turn whether the output moves, and once a second how much waits.</summary>
     public void Look(Instant now)
     {
-        var fails = Report is { Trouble.Length: > 0 };
+        var fails = Report is { Error.Length: > 0 };
         _standstill.Look(Position, !Definition.Paused && Position < _feed.Head, !Definition.Paused && fails, now);
         _seen = now;
         _reportDue ??= now.PlusMilliseconds(ReportMs);
@@ -103,7 +103,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
     public OutputReport Status()
     {
         var (lag, since) = Waiting();
-        return new(Definition.Name, Definition.Gateway, Position, lag, Report?.Records ?? 0, Report?.Refused ?? 0, Trouble())
+        return new(Definition.Name, Definition.Gateway, Position, lag, Report?.Records ?? 0, Report?.Refused ?? 0, Error())
         {
             WaitingSince = since,
             StandsSeconds = _standstill.Nanoseconds / 1_000_000_000,
@@ -153,13 +153,13 @@ internal sealed class OutputSession : IForwardingSenderEffects
         return (_feed.Events - before, DateTimeOffset.UnixEpoch.AddTicks(record[next].Head.Time / TimeSpan.NanosecondsPerTick));
     }
 
-    private string? Trouble()
+    private string? Error()
     {
         var gateway = Definition.Gateway;
         if (_kernel.Parts.Domain[_gateway].Role != NodeRole.Gateway) return $"{gateway} is no longer part of the domain";
         if (!_kernel.Parts.Links.IsUp(_gateway)) return $"{gateway} has no link to the cores";
         if (Report is null) return _seen > _reportDue ? $"{gateway} does not report" : null;
-        return Report.Trouble.Length > 0 ? Report.Trouble : null;
+        return Report.Error.Length > 0 ? Report.Error : null;
     }
 
     private bool Make(ulong position, FeedCursor cursor, bool needsPayload, out OutputItem? item)

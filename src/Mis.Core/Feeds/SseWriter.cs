@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Http;
 namespace Massif.Mis.Core;
 
 /// <summary>Writes server-sent events (WHATWG HTML section 9.2). JSON has no line ends in it, so one data line is enough.</summary>
-internal sealed class SseWriter(HttpResponse response, TimeSpan patience) : IFeedSink, IDisposable
+internal sealed class SseWriter(HttpResponse response, TimeSpan timeout) : IFeedSink, IDisposable
 {
     private readonly ArrayBufferWriter<byte> _waiting = new();
     private readonly Utf8JsonWriter _json = new(Stream.Null, ApiAnswers.Readable);
@@ -62,7 +62,7 @@ internal sealed class SseWriter(HttpResponse response, TimeSpan patience) : IFee
     public async Task FlushAsync()
     {
         if (_waiting.WrittenCount == 0) return;
-        await SlowClient.WriteAsync(response, _waiting.WrittenMemory, patience);
+        await SlowClient.WriteAsync(response, _waiting.WrittenMemory, timeout);
         _waiting.ResetWrittenCount();
         LastWritten = Stopwatch.GetTimestamp();
     }

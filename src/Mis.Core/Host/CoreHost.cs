@@ -109,7 +109,7 @@ public sealed class CoreHost
     public CommandBook Commands => State.Commands;
 
     /// <summary>Gets which edges do not block what they should.</summary>
-    public EdgeTroubles EdgeTroubles => State.EdgeTroubles;
+    public EdgeErrors EdgeErrors => State.EdgeErrors;
 
     /// <summary>Gets which nodes are agreed to be down; null at feature level 1.</summary>
     public OutageAlarms? Outages => State.Outages;
@@ -136,10 +136,10 @@ public sealed class CoreHost
     public bool LacksState => _replica.Order.LacksStart || (_replica.Start.IsHeld && _replica.Order.Core.Agreed.Height == 0);
 
     /// <summary>Gets whether this core has no state, and the cores have no quorum.</summary>
-    internal bool AwaitsRestore => LacksState && _replica.Voters.Health.Trouble is not null;
+    internal bool AwaitsRestore => LacksState && _replica.Voters.Health.Error is not null;
 
     /// <summary>Gets why the cores cannot agree on new events, with the remedy; null if they can.</summary>
-    internal string? AgreementTrouble => AwaitsRestore ? _replica.Voters.Health.Trouble + RestoreHint : _replica.Voters.Health.Trouble;
+    internal string? AgreementTrouble => AwaitsRestore ? _replica.Voters.Health.Error + RestoreHint : _replica.Voters.Health.Error;
 
     /// <summary>Gets the time of the latest input.</summary>
     internal Instant Now { get; private set; }
@@ -199,7 +199,7 @@ public sealed class CoreHost
         if (now > request.Decision.Expires) return "the proposal has expired";
         // No cut has a restart, so nothing ends one that was given up. A faulty core could keep it, and give it to others in an outage.
         if (request.Sender != request.Decision.Operator) return "a restart must be sent by the operator who signed it";
-        if (Replica.Voters.Health.Trouble is null) return "the cores have a quorum, so no restart is needed";
+        if (Replica.Voters.Health.Error is null) return "the cores have a quorum, so no restart is needed";
         if (DomainDescription.Parse(request.Decision.Text).Domain is { } next && StateAttestation.IsRestore(next)
             && _replica.Order.Core.Agreed.Height > 0)
         {
@@ -243,10 +243,10 @@ public sealed class CoreHost
             AlarmsChanging = Correlation.ChangedAlarms,
             EventsDelivered = Correlation.EventsApplied,
             JournalBytes = _replica.Kernel.Journal.TotalBytes,
-            DiskTrouble = _replica.Kernel.Journal.Trouble,
-            OrderTrouble = _replica.Order.Trouble,
+            DiskTrouble = _replica.Kernel.Journal.Error,
+            OrderTrouble = _replica.Order.Error,
             AgreementTrouble = AgreementTrouble,
-            StreamTroubles = _replica.Voters.Health.Trouble is null ? [.. _replica.Broadcast.Missing.Select(TroubleOf)] : [],
+            StreamTroubles = _replica.Voters.Health.Error is null ? [.. _replica.Broadcast.Missing.Select(ErrorOf)] : [],
             Warnings =
             [
                 .. _replica.Voters.Health.Warnings,
@@ -257,7 +257,7 @@ public sealed class CoreHost
                 .. linked.SelectMany(_edges.GeoIpWarningsOf),
                 .. Pacer?.IsLimiting == true ? [ArchivesLag] : Array.Empty<string>(),
             ],
-            EdgeTroubles = [.. EdgeTroubles.All.Select(one => new EdgeTroubleReport(one.Edge, one.Reason))],
+            EdgeTroubles = [.. EdgeErrors.All.Select(one => new EdgeTroubleReport(one.Edge, one.Reason))],
             EdgeMembers = [.. linked.Where(edge => _parts.Links.MissingMachine(edge.Index) != 1).SelectMany(_edges.MembersOf)],
             Streams = [.. tips.Select(tip => StreamOf(tip, points))
                 .OrderBy(s => s.Edge, StringComparer.Ordinal).ThenBy(s => s.Class).ThenBy(s => s.Incarnation)],
@@ -303,7 +303,7 @@ public sealed class CoreHost
             point.Chain.ToString()))],
     };
 
-    private string TroubleOf(Tip missing) => string.Create(
+    private string ErrorOf(Tip missing) => string.Create(
         CultureInfo.InvariantCulture,
         $"events of {_domain.Nodes[missing.Incarnation.Stream.Source].Id} wait: no core has batch {missing.Seq} of incarnation " +
         $"{missing.Incarnation.Number}");

@@ -34,11 +34,11 @@ internal sealed class EdgeStatuses(DomainDescription domain)
     public IEnumerable<EdgeMemberReport> MembersOf(DomainNode edge) => Of(edge).Where(report => report.Index < report.Members)
         .Select(report => new EdgeMemberReport(
             edge.Id,
-            new(report.Id, report.Address, OrNull(report.Trouble), (int)report.Load, report.Batches) { Mode = OrNull(report.Mode) }));
+            new(report.Id, report.Address, OrNull(report.Error), (int)report.Load, report.Batches) { Mode = OrNull(report.Mode) }));
 
     /// <summary>Returns why the machines of an edge do not work together, as each of them reports it.</summary>
-    public IEnumerable<string> PairWarningsOf(DomainNode edge) => Of(edge).Where(report => report is { Index: 0, PairTrouble.Length: > 0 })
-        .Select(report => FormattableString.Invariant($"machine {report.Machine} of {edge.Id} reports: {report.PairTrouble}"));
+    public IEnumerable<string> PairWarningsOf(DomainNode edge) => Of(edge).Where(report => report is { Index: 0, PairError.Length: > 0 })
+        .Select(report => FormattableString.Invariant($"machine {report.Machine} of {edge.Id} reports: {report.PairError}"));
 
     /// <summary>Returns the errors of an edge's GeoIP databases.</summary>
     public IEnumerable<string> GeoIpWarningsOf(DomainNode edge) =>

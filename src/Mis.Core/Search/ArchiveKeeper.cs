@@ -69,7 +69,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     public EventArchive? Archive => _archive;
 
     /// <summary>Gets why it does not work; null if it does.</summary>
-    public string? Trouble { get; private set; }
+    public string? Error { get; private set; }
 
     /// <summary>Adds to the reports of the members how much of the archive depends on each, and lists removed holders.</summary>
     /// <remarks>While the archive is not open, that is unknown. It is then 1, because 0 would allow the removal of the member.</remarks>
@@ -100,8 +100,8 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         }
         catch (Exception failure)
         {
-            if (Trouble != failure.Message) LogTrouble(logger, failure.Message);
-            Trouble = failure.Message;
+            if (Error != failure.Message) LogError(logger, failure.Message);
+            Error = failure.Message;
             throw;
         }
     }
@@ -240,7 +240,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             else if (IsCommitDue(isNew, idle, began))
             {
                 archive.Commit(next);
-                (idle, reading, Trouble) = (time.GetTimestamp(), null, null);
+                (idle, reading, Error) = (time.GetTimestamp(), null, null);
                 Wait(OnProgress(next, last, cancel));
             }
             else if (!isNew)
@@ -257,11 +257,11 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         OnOutOfSpace(isOutOfSpace);
         if (!isOutOfSpace)
         {
-            if (Trouble == OutOfSpace) Trouble = null;
+            if (Error == OutOfSpace) Error = null;
             return false;
         }
 
-        if (Trouble != OutOfSpace) LogTrouble(logger, Trouble = OutOfSpace);
+        if (Error != OutOfSpace) LogError(logger, Error = OutOfSpace);
         Wait(Task.Delay(archive.IsExchanging ? ReadPause : MemberPause, time, cancel));
         return true;
     }
@@ -319,7 +319,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     private static partial void LogLevel1(ILogger logger);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "archive: {Trouble}; new events cannot be searched here until this is resolved")]
-    private static partial void LogTrouble(ILogger logger, string trouble);
+    private static partial void LogError(ILogger logger, string trouble);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

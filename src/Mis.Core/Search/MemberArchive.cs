@@ -25,7 +25,7 @@ public sealed class MemberArchive : IMemberStore
     }
 
     /// <inheritdoc />
-    public string? Trouble => _store.Trouble;
+    public string? Error => _store.Error;
 
     /// <inheritdoc />
     public bool IsFull => _store.IsFull;

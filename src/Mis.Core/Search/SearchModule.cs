@@ -50,7 +50,7 @@ internal sealed partial class SearchModule(LedgerModule ledger) : CoreModule, IH
         Archive = () => keeper.Archive;
         ledger.Ledger?.Archive = Archive;
         model.Archive = Report;
-        model.ArchiveTrouble = () => keeper.Trouble;
+        model.ArchiveTrouble = () => keeper.Error;
         model.Members = () => [.. keeper.WithStoredBytes(members.Reports)];
         // Whether events are agreed on does not depend on it, so it is told in the status of the replica.
         core.Services.Add(new("archive", keeper.RunAsync) { ShowsInHealth = false });

@@ -76,9 +76,9 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
         }
 
         if (await ArchiveAsync(context) is not { } archive) return;
-        if (SearchQuery.Read(call.Request, call.Scope, out var mistake) is not { } parsed)
+        if (SearchQuery.Read(call.Request, call.Scope, out var error) is not { } parsed)
         {
-            await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, mistake);
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, error);
             return;
         }
 

@@ -100,8 +100,8 @@ internal sealed class AgentCommands
             if (news is { Command.IsBlock: true, Outcome: CommandOutcome.Active }) applied.Add(id);
         }
 
-        if (_host.TakeTrouble() is { } trouble)
-            _reports.Enqueue(new(trouble.Length == 0 ? "blocking has resumed" : Reword(trouble), trouble.Length > 0, []));
+        if (_host.TakeError() is { } error)
+            _reports.Enqueue(new(error.Length == 0 ? "blocking has resumed" : Reword(error), error.Length > 0, []));
         if (applied.Count == 0) return;
         // The cores confirm only that a block has not cut off the edge. The agent needs its own proof (K6).
         _host.Post(new FetchedBlocks(applied));

@@ -35,7 +35,7 @@ public sealed partial class AgentNode : INode
         _diskInbox = _handle.AddInbox("disk", DiskAnswers);
         _requests = _handle.AddInbox("requests", Requests);
         var disk = new FileDiskOptions { Durability = options.Durability, FreePercentMin = options.StopAtFreePercent / 2 };
-        _disk = FileDisk.Open(options.DataDirectory, disk, OnSynced, LogTrouble);
+        _disk = FileDisk.Open(options.DataDirectory, disk, OnSynced, LogError);
         try
         {
             AgentCommandStart? start = null;
@@ -133,7 +133,7 @@ public sealed partial class AgentNode : INode
 
     private NodeHealth Health()
     {
-        if (!_host.Accepts) return new(false, $"inputs paused: the queue is full or the disk is not writable. {_disk.Trouble}".TrimEnd());
+        if (!_host.Accepts) return new(false, $"inputs paused: the queue is full or the disk is not writable. {_disk.Error}".TrimEnd());
         return _connection.IsOpen ? new(true, "ok") : new(false, $"not connected to the edge {_options.SendTo}");
     }
 
@@ -155,10 +155,10 @@ public sealed partial class AgentNode : INode
 
     private void OnSynced(long ticket) => _diskInbox.TryPost(new(EdgeInputKind.Bus, HostInput.OfSynced(ticket)));
 
-    private void LogTrouble(string? trouble)
+    private void LogError(string? error)
     {
-        if (trouble is null) LogDiskWell(_logger);
-        else LogDiskTrouble(_logger, trouble);
+        if (error is null) LogDiskWell(_logger);
+        else LogDiskError(_logger, error);
     }
 
     private void AddTo(MemoryBound bound)
@@ -175,7 +175,7 @@ public sealed partial class AgentNode : INode
     private static partial void LogMemory(ILogger logger, string size);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "disk: {Trouble}; inputs are paused until writes succeed")]
-    private static partial void LogDiskTrouble(ILogger logger, string trouble);
+    private static partial void LogDiskError(ILogger logger, string trouble);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "disk: writable again")]
     private static partial void LogDiskWell(ILogger logger);

@@ -29,9 +29,9 @@ public sealed record AgentTls(string? Ca, string Name, TlsFiles? Own)
         {
             tls.Authorities();
         }
-        catch (IOException mistake)
+        catch (IOException error)
         {
-            section.Error("ca", mistake.Message);
+            section.Error("ca", error.Message);
         }
 
         return tls;

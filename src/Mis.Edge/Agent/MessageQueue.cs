@@ -83,7 +83,7 @@ internal sealed class MessageQueue
     /// <summary>Gets whether nothing more should be added.</summary>
     public bool IsFull => _log.TotalBytes >= _bytesMax
         || _unsynced + _block.WrittenCount >= UnsyncedBytesMax
-        || _disk.Trouble is not null
+        || _disk.Error is not null
         || _disk.FreeBytes < Math.Max(Math.Min(FreeBytesMin, _disk.TotalBytes / 8), _disk.TotalBytes / 100 * _stopAtFreePercent);
 
     /// <summary>Adds a message. It is durable after the next sync.</summary>

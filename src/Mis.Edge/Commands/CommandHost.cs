@@ -101,9 +101,9 @@ internal sealed class CommandHost : ICommandEffects
     public CommandSettings Settings { get; }
 
     /// <summary>Gets why this edge does not block what it should, as far as single commands are not the reason; null if it does.</summary>
-    public string? Trouble => _surroundings.IsStopped
+    public string? Error => _surroundings.IsStopped
         ? $"all commands are stopped, so nothing is blocked; delete {_surroundings.StopFile} to resume them"
-        : _result?.Trouble;
+        : _result?.Error;
 
     /// <summary>Opens the commands of an edge, which receives them from the cores.</summary>
     /// <exception cref="Storage.StorageFormatException">They have another format version.</exception>
@@ -125,11 +125,11 @@ internal sealed class CommandHost : ICommandEffects
         return host;
     }
 
-    /// <summary>Takes <see cref="Trouble"/> if it must be reported, empty if there is none any more; null if there is no news.</summary>
-    public string? TakeTrouble()
+    /// <summary>Takes <see cref="Error"/> if it must be reported, empty if there is none any more; null if there is no news.</summary>
+    public string? TakeError()
     {
-        var trouble = Trouble ?? "";
-        return trouble == _told ? null : _told = trouble;
+        var error = Error ?? "";
+        return error == _told ? null : _told = error;
     }
 
     /// <summary>Takes the next thing to report; null if there is none.</summary>
@@ -273,7 +273,7 @@ internal sealed class CommandHost : ICommandEffects
             return EdgeQuestion.Names.Contains(command.Target) ? null : $"this edge does not support the query \"{command.Target}\"";
         if (Restrictions.Includes(command))
             return new RestrictionPlan(_options, _surroundings).RefusalOf(command, _parts.Domain) ?? TooLong(command) ?? TooMany();
-        if (AddressRange.Parse(command.Target, out var mistake) is not { } range) return mistake;
+        if (AddressRange.Parse(command.Target, out var error) is not { } range) return error;
         if (command.Kind == CommandKind.Allow) return null;
         if (_options.IsLarge(range)) return $"{range} is larger than this edge allows";
         if (CommandLimits.RefusalOf(range, _parts.Domain) is { } refusal) return refusal;
@@ -340,7 +340,7 @@ internal sealed class CommandHost : ICommandEffects
                 foreach (var (command, why) in BlockPlan.FailedWith(result.Failures, _blocks, _follower.InForce))
                     failures.TryAdd(command, why);
                 foreach (var (command, why) in _withoutEffect) failures[command] = why;
-                var list = new EnforcedList(result.Number, failures, result.Trouble)
+                var list = new EnforcedList(result.Number, failures, result.Error)
                 {
                     Unfinished = ById(result.Unfinished),
                     LateNumber = result.LateNumber,

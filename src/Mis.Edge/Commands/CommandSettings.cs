@@ -39,8 +39,8 @@ internal sealed class CommandSettings(SourceWatch? sources, Counters counters)
     {
         if (command.Target == EdgeSetting.Parser && sources?.Parsers.Names.Contains(command.Value) != true)
             return $"this edge has no parser \"{command.Value}\"; massif get parsers lists them";
-        Read(command, out var mistake);
-        return mistake;
+        Read(command, out var error);
+        return error;
     }
 
     /// <summary>Lets the settings of these commands hold, and no others.</summary>
@@ -61,8 +61,8 @@ internal sealed class CommandSettings(SourceWatch? sources, Counters counters)
         foreach (var name in Order)
         {
             if (!next.TryGetValue(name, out var command)) continue;
-            if (Read(command, out var mistake) is { } step) steps.Add(step);
-            if (mistake is not null) _failures.Add(command.Id, mistake);
+            if (Read(command, out var error) is { } step) steps.Add(step);
+            if (error is not null) _failures.Add(command.Id, error);
         }
 
         Pipeline = steps.Count == 0 ? null : new(steps, counters);
@@ -72,10 +72,10 @@ internal sealed class CommandSettings(SourceWatch? sources, Counters counters)
     private static string IdOf(EdgeCommand command) => command.Id.ToString("x16", CultureInfo.InvariantCulture);
 
     /// <summary>Returns the step that a command adds; null if it adds none, or if there is a mistake.</summary>
-    private static StepOptions? Read(EdgeCommand command, out string? mistake)
+    private static StepOptions? Read(EdgeCommand command, out string? error)
     {
-        mistake = EdgeSetting.RefusalOf(command.Target, command.Value);
-        if (mistake is not null || command.Target == EdgeSetting.Parser) return null;
+        error = EdgeSetting.RefusalOf(command.Target, command.Value);
+        if (error is not null || command.Target == EdgeSetting.Parser) return null;
         if (command.Target == EdgeSetting.Rate)
         {
             var rate = EdgeSetting.RateOf(command.Value)!.Value;
@@ -85,7 +85,7 @@ internal sealed class CommandSettings(SourceWatch? sources, Counters counters)
         var condition = command.Target == EdgeSetting.Filter
             ? command.Value
             : string.Create(CultureInfo.InvariantCulture, $"log.syslog.severity.code > {EdgeSetting.SeverityOf(command.Value)}");
-        return EventFilter.TryParse(condition, out var filter, out mistake)
+        return EventFilter.TryParse(condition, out var filter, out error)
             ? new("drop", filter, () => new DropStep(Reason)) { Setting = command.Target }
             : null;
     }

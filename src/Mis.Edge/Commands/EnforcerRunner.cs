@@ -124,7 +124,7 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
             var failures = (await enforcer.ApplyAsync(list.Blocks, list.Restrictions, cancel))
                 .DistinctBy(one => one.Command).ToDictionary(one => one.Command, one => $"{runner.Name}: {one.Reason}");
             var unfinished = enforcer.Unfinished;
-            if (runner.Trouble is not null) LogWorks(_logger, runner.Name);
+            if (runner.Error is not null) LogWorks(_logger, runner.Name);
             Tell(runner, new(list.Number, failures, unfinished, null));
             return unfinished.Count == 0 ? Applied.Whole : Applied.Partly;
         }
@@ -139,9 +139,9 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
     private void Fail(Runner runner, Exception failure, BlockList? list = null)
     {
         var reason = failure.Message.TrimEnd('.'); // More text follows.
-        var trouble = $"{runner.Name}: {reason}";
-        if (runner.Trouble != trouble) LogFailed(_logger, runner.Name, reason);
-        Tell(runner, new(list?.Number ?? 0, FailuresOf(list?.Commands ?? [], trouble), [], trouble));
+        var error = $"{runner.Name}: {reason}";
+        if (runner.Error != error) LogFailed(_logger, runner.Name, reason);
+        Tell(runner, new(list?.Number ?? 0, FailuresOf(list?.Commands ?? [], error), [], error));
     }
 
     private void Tell(Runner runner, Progress progress)
@@ -171,14 +171,14 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
         var all = _runners.ConvertAll(one => (one.Name, one.Progress));
         var late = all.Where(one => one.Progress.Number < _late).Select(one => one.Name);
         var unfinished = all.SelectMany(one => one.Progress.Unfinished.Select(id => KeyValuePair.Create(id, one.Name)));
-        var troubles = all.Select(one => one.Progress.Trouble).OfType<string>().ToList();
+        var errors = all.Select(one => one.Progress.Error).OfType<string>().ToList();
         _answer(new(all.Min(one => one.Progress.Number), Join(all.SelectMany(one => one.Progress.Failures).Concat(_unenforced), "; "))
         {
             Unfinished = Join(unfinished, ", ", NotFinished),
             AppliedBy = _appliedBy,
             LateNumber = _late,
             Late = string.Join(", ", late) + NotFinished,
-            Trouble = troubles.Count == 0 ? null : string.Join("; ", troubles),
+            Error = errors.Count == 0 ? null : string.Join("; ", errors),
         });
     }
 
@@ -212,11 +212,11 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
     /// <param name="Number">The number of the last list that it has tried.</param>
     /// <param name="Failures">What did not work, by the ids of the commands.</param>
     /// <param name="Unfinished">The ids of the commands on which it still works.</param>
-    /// <param name="Trouble">Why it can do nothing at all; null if it can.</param>
+    /// <param name="Error">Why it can do nothing at all; null if it can.</param>
     private sealed record Progress(
-        long Number, Dictionary<string, string> Failures, IReadOnlyCollection<string> Unfinished, string? Trouble)
+        long Number, Dictionary<string, string> Failures, IReadOnlyCollection<string> Unfinished, string? Error)
     {
-        public bool IsSameAs(Progress other) => (Number, Trouble) == (other.Number, other.Trouble)
+        public bool IsSameAs(Progress other) => (Number, Error) == (other.Number, other.Error)
             && Failures.Count == other.Failures.Count && !Failures.Except(other.Failures).Any()
             && Unfinished.ToHashSet().SetEquals(other.Unfinished);
     }
@@ -237,7 +237,7 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
         /// <summary>Gets the newest list, the only one that counts; null before the first.</summary>
         public BlockList? Newest => _newest;
 
-        public string? Trouble => Progress.Trouble;
+        public string? Error => Progress.Error;
 
         /// <summary>Gets how long it needs no call after one that has worked.</summary>
         public TimeSpan Rest => _enforcer?.CallAgainAfter ?? Timeout.InfiniteTimeSpan;
@@ -248,7 +248,7 @@ internal sealed partial class EnforcerRunner : IEnforcement, IAsyncDisposable
             set
             {
                 field = value;
-                _stuck.Value = value.Trouble is null ? 0 : 1;
+                _stuck.Value = value.Error is null ? 0 : 1;
             }
         } = new(0, [], [], null);
 

@@ -29,7 +29,7 @@ public sealed record EnforcementResult(long Number, IReadOnlyDictionary<string, 
     public string Late { get; init; } = "";
 
     /// <summary>Gets why enforcers can do nothing at all; null if none has this.</summary>
-    public string? Trouble { get; init; }
+    public string? Error { get; init; }
 
     /// <summary>Gets the names of the enforcers that apply blocks themselves, rather than wait to be polled; null if none does.</summary>
     public string? AppliedBy { get; init; }

@@ -46,8 +46,8 @@ internal static class LimitedRun
             var reading = Task.WhenAll(errors.ReadAsync(process.StandardError), output);
             await WriteAsync(process, input, end.Token);
             await process.WaitForExitAsync(end.Token);
-            var patience = process.ExitCode == 0 && readOutput is null ? LastWords : LastWordsOfFailure;
-            await reading.WaitAsync(patience, end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var timeout = process.ExitCode == 0 && readOutput is null ? LastWords : LastWordsOfFailure;
+            await reading.WaitAsync(timeout, end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return new(process.ExitCode, errors.First, errors.Last) { IsOutputOpen = readOutput is not null && !output.IsCompleted };
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)

@@ -61,14 +61,14 @@ internal sealed class PairHost
         _refused = parts.Counters.Of("massif_pair_refused_total");
         AddStreams();
         foreach (var damage in _paired.SelectMany(stream => stream.Damages))
-            Report($"the local copy of the spool of {Other} is corrupt ({damage}): events stored only there were lost", isTrouble: true);
+            Report($"the local copy of the spool of {Other} is corrupt ({damage}): events stored only there were lost", isError: true);
     }
 
     /// <summary>Gets whether this machine runs the inputs that must run once.</summary>
     public bool HoldsTurn => _watch.HoldsTurn;
 
     /// <summary>Gets why the pair does not work; null if it does. Safe on any thread.</summary>
-    public string? Trouble { get; private set; }
+    public string? Error { get; private set; }
 
     /// <summary>Gets why only this machine has what it acknowledges; null if both have it. Safe on any thread.</summary>
     public string? Warning { get; private set; }
@@ -148,13 +148,13 @@ internal sealed class PairHost
     {
         if (state.Machine == _pair.Machine)
         {
-            Trouble = "both machines of this edge have the same pair.yaml: install the directory generated for each machine";
+            Error = "both machines of this edge have the same pair.yaml: install the directory generated for each machine";
             _refused.Add();
             return;
         }
 
         if (state.Run == _theirRun && number <= _theirNumber) return; // It was overtaken.
-        (_theirRun, _theirNumber, _hasOtherVersion, Trouble) = (state.Run, number, false, null);
+        (_theirRun, _theirNumber, _hasOtherVersion, Error) = (state.Run, number, false, null);
         _watch.OnState(state.HoldsTurn, now.Now);
         foreach (var stream in _paired) stream.OnState(stream.Class == StreamClass.Bulk ? state.Bulk : state.Urgent, now);
     }
@@ -173,7 +173,7 @@ internal sealed class PairHost
         var waiting = _paired.Sum(stream => stream.Waiting);
         (_together.Value, _waiting.Value) = (_watch.IsTogether ? 1 : 0, waiting);
         var standing = Standing();
-        if (standing != _standing) Report(_standing = standing!, isTrouble: !_watch.IsTogether);
+        if (standing != _standing) Report(_standing = standing!, isError: !_watch.IsTogether);
         Warning = !_watch.IsTogether ? standing : _pair.Partner.IsUnreachable ? $"{Other} is unreachable" : null;
         if (_watch.IsTogether != _wasTogether)
         {
@@ -187,13 +187,13 @@ internal sealed class PairHost
             Report(
                 "both machines of this edge started from the same data directory. They now number their batches separately; " +
                 "events in the copied directory may be delivered twice",
-                isTrouble: true);
+                isError: true);
         }
 
         var isPublishing = _watch.IsGone && Publishers.Any();
         if (isPublishing && !_isPublishing)
             Report(string.Create(System.Globalization.CultureInfo.InvariantCulture,
-                $"{Other} is down: this machine is sending the {waiting} batches that it had acknowledged"), isTrouble: true);
+                $"{Other} is down: this machine is sending the {waiting} batches that it had acknowledged"), isError: true);
         _isPublishing = isPublishing;
     }
 
@@ -207,9 +207,9 @@ internal sealed class PairHost
         return _wasTogether ? $"{Other} cannot store more events: {Alone}" : _standing; // Otherwise it catches up.
     }
 
-    private void Report(string news, bool isTrouble)
+    private void Report(string news, bool isError)
     {
         _news.Enqueue(news);
-        _pair.Partner.Log(news, isTrouble);
+        _pair.Partner.Log(news, isError);
     }
 }

@@ -53,7 +53,7 @@ internal sealed partial class PairLink : IPartner, IDisposable
     public void Send(PairMessageKind kind, ulong number, ReadOnlyMemory<byte> body) => _cluster.Send(new((byte)kind, number, body));
 
     /// <inheritdoc />
-    public void Log(string news, bool isTrouble) => LogNews(_logger, isTrouble ? LogLevel.Warning : LogLevel.Information, news);
+    public void Log(string news, bool isError) => LogNews(_logger, isError ? LogLevel.Warning : LogLevel.Information, news);
 
     /// <inheritdoc />
     public void Dispose() => _certificate.Dispose();

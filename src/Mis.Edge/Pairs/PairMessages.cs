@@ -31,7 +31,7 @@ public interface IPartner
     void Send(PairMessageKind kind, ulong number, ReadOnlyMemory<byte> body);
 
     /// <summary>Writes to the log of this machine what is also an event.</summary>
-    void Log(string news, bool isTrouble);
+    void Log(string news, bool isError);
 }
 
 /// <summary>Where a machine stands with one stream.</summary>

@@ -150,7 +150,7 @@ public static class ParserFile
         var values = new FieldValues();
         if (map.Map(key, required: false) is not { } section) return values;
         foreach (var name in section.Entries.Keys)
-            if (values.Add(name, section.Text(name)) is { } mistake) section.Error(name, mistake);
+            if (values.Add(name, section.Text(name)) is { } error) section.Error(name, error);
         return values;
     }
 
@@ -162,7 +162,7 @@ public static class ParserFile
         if (!hasPairs) map.Refuse("fields", "requires pairs");
         else if (map.Map("fields") is { } fields)
             foreach (var name in fields.Entries.Keys)
-                if (targets.Add(name, fields.Text(name), tables) is { } mistake) fields.Error(name, mistake);
+                if (targets.Add(name, fields.Text(name), tables) is { } error) fields.Error(name, error);
         var values = ValuesOf(map, "set");
         var conditions = ConditionsOf(map, hasPairs);
         var bytesMin = (int)map.Integer("min_bytes", 0, EventDraft.RawBytesMax, 0);

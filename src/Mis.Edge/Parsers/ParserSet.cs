@@ -65,10 +65,10 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
         var (right, refused) = (files.Stamps.ToList(), new ConfigErrors());
         while (true)
         {
-            var mistakes = new ConfigErrors();
-            if (Load(right, mistakes, null) is { } set) return set with { Directory = files, Refused = refused.Items };
-            refused.AddRange(mistakes.Items);
-            var wrong = mistakes.Items.Select(mistake => mistake.File).ToHashSet(StringComparer.Ordinal);
+            var failures = new ConfigErrors();
+            if (Load(right, failures, null) is { } set) return set with { Directory = files, Refused = refused.Items };
+            refused.AddRange(failures.Items);
+            var wrong = failures.Items.Select(error => error.File).ToHashSet(StringComparer.Ordinal);
             var left = right.Where(file => !wrong.Contains(file.Path)).ToList();
             right = left.Count < right.Count ? left : []; // So that it ends whatever the mistakes say.
         }

@@ -30,9 +30,9 @@ public static class PluginFile
     public static ParserOfFile? Parse(string path, string text, ConfigErrors errors)
     {
         ArgumentNullException.ThrowIfNull(errors);
-        if (OssimPlugin.Read(Path.GetFileNameWithoutExtension(path), text, out var mistake) is not { } plugin)
+        if (OssimPlugin.Read(Path.GetFileNameWithoutExtension(path), text, out var error) is not { } plugin)
         {
-            errors.Add(path, mistake!.Line, "", mistake.Reason);
+            errors.Add(path, error!.Line, "", error.Reason);
             return null;
         }
 

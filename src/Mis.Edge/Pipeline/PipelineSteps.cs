@@ -70,8 +70,8 @@ public static class PipelineSteps
         var kinds = All.Where(kind => entry.Has(kind.Key)).ToList();
         if (kinds is not [var kind])
         {
-            var mistake = kinds.Count == 0 ? "has no step" : $"has several steps: {string.Join(", ", kinds.Select(one => one.Key))}";
-            entry.Error(entry, mistake, $"one of {string.Join(", ", All.Select(one => one.Key))}");
+            var error = kinds.Count == 0 ? "has no step" : $"has several steps: {string.Join(", ", kinds.Select(one => one.Key))}";
+            entry.Error(entry, error, $"one of {string.Join(", ", All.Select(one => one.Key))}");
             return null;
         }
 
@@ -91,8 +91,8 @@ public static class PipelineSteps
     {
         var text = entry.Text("if");
         if (text.Length == 0) return null;
-        if (EventFilter.TryParse(text, out var condition, out var mistake)) return condition;
-        entry.Error("if", mistake);
+        if (EventFilter.TryParse(text, out var condition, out var error)) return condition;
+        entry.Error("if", error);
         return null;
     }
 }

@@ -81,8 +81,8 @@ public static class ProbeFile
             names.Add(name); // Also if its condition is wrong, so that states do not report it as unknown.
             var text = section.Text(name);
             if (text.Length == 0) continue;
-            if (EventFilter.TryParse(text, out var condition, out var mistake)) conditions.Add(condition);
-            else section.Error(name, mistake);
+            if (EventFilter.TryParse(text, out var condition, out var error)) conditions.Add(condition);
+            else section.Error(name, error);
         }
 
         return (names, conditions);

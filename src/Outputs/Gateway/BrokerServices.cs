@@ -40,7 +40,7 @@ internal sealed class BrokerServices
     public GatewayBroker Broker { get; }
 
     /// <summary>Gets why clients cannot connect or publish; null if they can.</summary>
-    public string? Error => Broker.Host.IsServing ? _edge?.Trouble : "mqtt: waiting for the topic table from the cores";
+    public string? Error => Broker.Host.IsServing ? _edge?.Error : "mqtt: waiting for the topic table from the cores";
 
     /// <exception cref="IOException">An address cannot be used.</exception>
     public async Task StartAsync()

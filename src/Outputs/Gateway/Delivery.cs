@@ -32,7 +32,7 @@ internal sealed class Delivery(
     private int _probes;
     private long _finalRejections; // Records since the last accepted one that were rejected and must not be resent.
     private string _reason = "";
-    private string? _fileTrouble;
+    private string? _fileError;
     private bool _isReplay = true; // Until a block without held records arrives.
     private bool _wasStalled;
 
@@ -101,7 +101,7 @@ internal sealed class Delivery(
     /// <summary>Makes a last attempt to store rejected records that are only in memory.</summary>
     public void End()
     {
-        if (_refused.Store() is { } trouble) WriterLog.Fails(context.Logger, null, context.Output, trouble);
+        if (_refused.Store() is { } error) WriterLog.Fails(context.Logger, null, context.Output, error);
     }
 
     private TimeSpan Backoff(TimeSpan first, TimeSpan longest) =>
@@ -111,7 +111,7 @@ internal sealed class Delivery(
 
     private async Task FinishAsync()
     {
-        _fileTrouble = _refused.Store();
+        _fileError = _refused.Store();
         await ReportAsync(link.Timed is { } timed ? await timed.ContinueAsync(stop) : null);
     }
 
@@ -122,7 +122,7 @@ internal sealed class Delivery(
         if (stall is null && _wasStalled) WriterLog.Works(context.Logger, context.Output);
         _wasStalled = stall is not null;
         _progress = _progress with { Mark = link.Mark };
-        await report(_progress, DestinationLink.Shown(stall ?? _fileTrouble ?? other ?? ""));
+        await report(_progress, DestinationLink.Shown(stall ?? _fileError ?? other ?? ""));
     }
 
     /// <summary>Sends a new block. Returns the records that were rejected and cannot be held.</summary>
@@ -196,8 +196,8 @@ internal sealed class Delivery(
     {
         var (hadWaiting, lost) = (_refused.HasWaiting, _refused.Lost);
         _progress = _progress with { Refused = _progress.Refused + (ulong)count };
-        _fileTrouble = add();
-        if (_fileTrouble is not null && !hadWaiting) WriterLog.Fails(context.Logger, null, context.Output, _fileTrouble);
+        _fileError = add();
+        if (_fileError is not null && !hadWaiting) WriterLog.Fails(context.Logger, null, context.Output, _fileError);
         if (lost == 0 && _refused.Lost > 0) WriterLog.Lost(context.Logger, context.Output);
     }
 

@@ -21,7 +21,7 @@ internal sealed class DestinationLink(
     /// <summary>The longest pause of the backoff.</summary>
     public static readonly TimeSpan PauseLongest = TimeSpan.FromSeconds(10);
 
-    private const int TroubleLengthMax = 300;
+    private const int MaxErrorLength = 300;
 
     private IDestination? _destination;
     private bool _isOpen;
@@ -35,8 +35,8 @@ internal sealed class DestinationLink(
     private IDestination Destination => _destination ??= options.Create(context);
 
     /// <summary>Returns an error message as one short printable line.</summary>
-    public static string Shown(string trouble) =>
-        EventText.Printable((trouble.Length > TroubleLengthMax ? trouble[..TroubleLengthMax] : trouble).TrimEnd('.'));
+    public static string Shown(string error) =>
+        EventText.Printable((error.Length > MaxErrorLength ? error[..MaxErrorLength] : error).TrimEnd('.'));
 
     /// <summary>Opens a destination that has work to do before the first block.</summary>
     public Task StartAsync() => RetryAsync(async () => Destination is not ITimedDestination || await OpenAsync());
@@ -100,9 +100,9 @@ internal sealed class DestinationLink(
             var isKnown = problem is DestinationException;
             if (!isKnown) await CloseAsync();
             _isOpen = false;
-            var trouble = Shown(problem.Message);
-            if (pause == PauseFirst) WriterLog.Fails(context.Logger, isKnown ? null : problem, context.Output, trouble);
-            await report(trouble);
+            var error = Shown(problem.Message);
+            if (pause == PauseFirst) WriterLog.Fails(context.Logger, isKnown ? null : problem, context.Output, error);
+            await report(error);
             await Task.Delay(pause, context.Time, stop);
         }
     }

@@ -72,7 +72,7 @@ public sealed class GatewayHost
     }
 
     /// <summary>Gets which outputs have written nothing for a long time, and why; null if none. Any thread may read it.</summary>
-    public string? Trouble { get; private set; }
+    public string? Error { get; private set; }
 
     /// <summary>Gets the outputs of this gateway, for tests.</summary>
     internal IReadOnlyCollection<GatewayOutput> Outputs => _outputs.Values;
@@ -111,15 +111,15 @@ public sealed class GatewayHost
     /// <summary>Ends a turn, and does what is due.</summary>
     public void EndTurn(in ClockReading now)
     {
-        string? trouble = null;
+        string? error = null;
         foreach (var output in _outputs.Values)
         {
             output.Advance(now.Now);
             output.Look(now);
-            if (output.Trouble is { } one) trouble = trouble is null ? one : $"{trouble}; {one}";
+            if (output.Error is { } one) error = error is null ? one : $"{error}; {one}";
         }
 
-        Trouble = trouble;
+        Error = error;
         if (_broker?.EndTurn(now) is { } report) OnReport(report);
         if (!_mustSync && _broker?.Host.MustSync != true) return;
         _mustSync = false;

@@ -48,7 +48,7 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
         {
             await node._runtime.StartAsync(node);
             if (node._mqtt is { } mqtt) await mqtt.StartAsync();
-            await node._runtime.ServeMetricsAsync(trouble: node.Trouble);
+            await node._runtime.ServeMetricsAsync(error: node.Error);
             return node;
         }
         catch
@@ -66,12 +66,12 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
     }
 
     /// <summary>Returns why this gateway does not write what it should; null if it does.</summary>
-    private string? Trouble()
+    private string? Error()
     {
         var domain = _runtime.Config.Domain;
         var (linked, needed) = (domain.Replicas.Count(core => _runtime.Links.IsUp(core.Index)), domain.Quorums.OneCorrect);
         if (linked < needed) return $"connected to {linked} of {domain.Replicas.Count} cores, {needed} required";
-        return _host.Trouble ?? _mqtt?.Error;
+        return _host.Error ?? _mqtt?.Error;
     }
 
     long? ISynchronousHost<HostInput>.NextDeadlineNanoseconds => _host.NextDeadline?.Nanoseconds;

@@ -20,7 +20,7 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
     private readonly OutputMemory?[] _memories;
     private readonly OutputHealth _health;
     private ForwardingReceiver? _receiver; // Null until it is known where to continue.
-    private string _trouble = "";
+    private string _error = "";
     private Instant _askAt;
     private bool _isStored; // Whether the life and the position with which it began are durable.
     private long _itemBytes;
@@ -49,7 +49,7 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
     public OutputProgress Progress { get; private set; } = OutputProgress.Behind(0);
 
     /// <summary>Gets why nothing was written for a long time although something waits; null if nothing is wrong.</summary>
-    public string? Trouble => _health.Trouble;
+    public string? Error => _health.Error;
 
     /// <summary>Gets when <see cref="Advance"/> is due.</summary>
     public Instant? NextDeadline =>
@@ -58,7 +58,7 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
     /// <summary>Begins behind what was written. The run tells the reports of this writer from those of earlier ones.</summary>
     public void Begin(ulong life, OutputProgress progress, int run)
     {
-        (Life, Progress, Run, _trouble, _isStored) = (life, progress, run, "", false);
+        (Life, Progress, Run, _error, _isStored) = (life, progress, run, "", false);
         ForgetAll();
         _receiver = new(_domain.Quorums, _domain.Epoch, Key.Number, new(), progress.Position);
         for (byte i = 0; i < _memories.Length; i++) _receiver.OnLink(new(i), _links.IsUp(_domain.NodeOf(new(i))));
@@ -75,8 +75,8 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
     /// <summary>Notes how the output stands, for operators.</summary>
     public void Look(in ClockReading now)
     {
-        var fails = !Definition.Paused && _trouble.Length > 0;
-        _health.Look(now, Progress, _receiver?.Forwarder, !Definition.Paused && _receiver?.IsBehind != false, fails, _trouble);
+        var fails = !Definition.Paused && _error.Length > 0;
+        _health.Look(now, Progress, _receiver?.Forwarder, !Definition.Paused && _receiver?.IsBehind != false, fails, _error);
     }
 
     /// <summary>The link to a replica came up or went down.</summary>
@@ -136,8 +136,8 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
     public bool OnReport(WriterReport report)
     {
         if (report.Run != Run) return false;
-        var isNews = report.Trouble.Length > 0 != _trouble.Length > 0;
-        _trouble = report.Trouble;
+        var isNews = report.Error.Length > 0 != _error.Length > 0;
+        _error = report.Error;
         if (isNews && _isStored && _receiver is not null) SendAck(_receiver.Written); // An idle gateway says it seldom.
         if (report.Progress is not { } progress) return false;
         Progress = progress;
@@ -210,7 +210,7 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
 
     /// <inheritdoc />
     public void SendAck(ulong position) =>
-        SendToAll(OutputFrames.Build(new OutputAck(Key, Life, position, Progress.Records, Progress.Refused, _trouble)));
+        SendToAll(OutputFrames.Build(new OutputAck(Key, Life, position, Progress.Records, Progress.Refused, _error)));
 
     private void ForgetAll()
     {

@@ -49,5 +49,5 @@ public interface IOutputWriters
 /// <param name="Output">Number of the output.</param>
 /// <param name="Run">Number of the run.</param>
 /// <param name="Progress">What is written now; null if nothing has changed.</param>
-/// <param name="Trouble">Why nothing can be written at the moment; empty if nothing is wrong.</param>
-public sealed record WriterReport(uint Output, int Run, OutputProgress? Progress, string Trouble);
+/// <param name="Error">Why nothing can be written at the moment; empty if nothing is wrong.</param>
+public sealed record WriterReport(uint Output, int Run, OutputProgress? Progress, string Error);

@@ -30,7 +30,7 @@ internal sealed class OutputHealth
     /// <summary>
     /// Gets why nothing was written for <see cref="OutputDefinition.StuckAfter"/> although something waits; null if nothing is wrong.
     /// </summary>
-    public string? Trouble { get; private set; }
+    public string? Error { get; private set; }
 
     /// <summary>Notes how the output stands at the end of a turn.</summary>
     /// <param name="now">The clocks.</param>
@@ -45,15 +45,15 @@ internal sealed class OutputHealth
         for (var i = 0; i < _forwarders.Length; i++) _forwarders[i].Value = forwarder?.Index == i ? 1 : 0;
         _standstill.Look(progress.Position, waits, fails, now.Now);
         var stands = TimeSpan.FromTicks(_standstill.Nanoseconds / TimeSpan.NanosecondsPerTick);
-        Trouble = stands > OutputDefinition.StuckAfter ? Describe(now, stands, reason) : null;
-        _stuck.Value = Trouble is null ? 0 : 1;
+        Error = stands > OutputDefinition.StuckAfter ? Describe(now, stands, reason) : null;
+        _stuck.Value = Error is null ? 0 : 1;
     }
 
     /// <summary>The output ends here; what it has written stays in the metrics.</summary>
     public void End()
     {
         foreach (var forwarder in _forwarders) forwarder.Value = 0;
-        (_stuck.Value, Trouble) = (0, null);
+        (_stuck.Value, Error) = (0, null);
     }
 
     private string Describe(in ClockReading now, TimeSpan stands, string reason)

@@ -25,8 +25,8 @@ internal sealed class OutputWriters(
         Close(output);
         if (!OutputSettings.Knows(definition))
         {
-            const string Trouble = "this gateway version does not support the destination or its settings; upgrade the gateway";
-            _ = post(HostInput.OfRequest(new Report(new(output, run, null, Trouble)))).AsTask();
+            const string Error = "this gateway version does not support the destination or its settings; upgrade the gateway";
+            _ = post(HostInput.OfRequest(new Report(new(output, run, null, Error)))).AsTask();
             return;
         }
 
@@ -34,7 +34,7 @@ internal sealed class OutputWriters(
         var before = _closing.GetValueOrDefault(output, Task.CompletedTask);
         _writers[output] = new(
             before, domain, definition, OutputSettings.Of(definition), progress, directory, TimeProvider.System, expiry, logger,
-            async (written, trouble) => await post(HostInput.OfRequest(new Report(new(output, run, written, trouble)))));
+            async (written, error) => await post(HostInput.OfRequest(new Report(new(output, run, written, error)))));
     }
 
     /// <inheritdoc />

@@ -19,13 +19,13 @@ internal sealed partial class NotifyingDestination(NotificationOptions options, 
     private readonly string _path = Path.Combine(context.Directory, $"{context.Output}.notified.json");
     private Notifier? _notifier;
     private ITransport? _transport;
-    private string? _trouble; // Why the last message could not be sent; null if it was.
+    private string? _error; // Why the last message could not be sent; null if it was.
     private long _failedAt;
     private TimeSpan _pause = PauseFirst;
     private TimeSpan _retryAfter; // What the other side asked for at the last failure.
 
     /// <inheritdoc />
-    public TimeSpan? Pause => _trouble is null ? _notifier?.PauseAt(Now) : Left;
+    public TimeSpan? Pause => _error is null ? _notifier?.PauseAt(Now) : Left;
 
     private TimeSpan Left =>
         (_retryAfter > _pause ? _retryAfter : _pause) - context.Time.GetElapsedTime(_failedAt) is { Ticks: > 0 } left ? left : default;
@@ -69,7 +69,7 @@ internal sealed partial class NotifyingDestination(NotificationOptions options, 
     /// <inheritdoc />
     public async Task<string?> ContinueAsync(CancellationToken cancel)
     {
-        if (_notifier is null || (_trouble is not null && Left > TimeSpan.Zero)) return _trouble;
+        if (_notifier is null || (_error is not null && Left > TimeSpan.Zero)) return _error;
         try
         {
             while (_notifier.Next(Now) is { } message)
@@ -80,19 +80,19 @@ internal sealed partial class NotifyingDestination(NotificationOptions options, 
                 LogSent(context.Logger, context.Output, message.Subject);
             }
 
-            (_trouble, _pause) = (null, PauseFirst);
+            (_error, _pause) = (null, PauseFirst);
         }
         catch (Exception failure) when (!cancel.IsCancellationRequested)
         {
             var isKnown = failure is DestinationException;
-            if (_trouble is null) LogFails(context.Logger, isKnown ? null : failure, context.Output, EventText.Printable(failure.Message));
+            if (_error is null) LogFails(context.Logger, isKnown ? null : failure, context.Output, EventText.Printable(failure.Message));
             else _pause = _pause * 2 < PauseLongest ? _pause * 2 : PauseLongest;
-            (_trouble, _failedAt) = (failure.Message, context.Time.GetTimestamp());
+            (_error, _failedAt) = (failure.Message, context.Time.GetTimestamp());
             _retryAfter = (failure as DestinationException)?.RetryAfter ?? default;
             await CloseAsync(); // Nobody knows in which state it is, and its files are read again.
         }
 
-        return _trouble;
+        return _error;
     }
 
     /// <inheritdoc />

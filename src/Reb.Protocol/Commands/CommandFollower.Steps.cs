@@ -132,14 +132,14 @@ public sealed partial class CommandFollower
 
     /// <summary>Reports whether a command is in force, if this is news.</summary>
     /// <param name="one">The command.</param>
-    /// <param name="trouble">Why it is not; empty if it is.</param>
+    /// <param name="error">Why it is not; empty if it is.</param>
     /// <param name="effects">Gets the effects.</param>
-    private static void Tell(Progress one, string trouble, ICommandEffects effects)
+    private static void Tell(Progress one, string error, ICommandEffects effects)
     {
-        if (one.Told == trouble) return;
-        one.Told = trouble;
-        one.WasInForce |= trouble.Length == 0;
-        effects.Report(one.Command, trouble.Length == 0 ? CommandOutcome.Active : CommandOutcome.Failed, trouble);
+        if (one.Told == error) return;
+        one.Told = error;
+        one.WasInForce |= error.Length == 0;
+        effects.Report(one.Command, error.Length == 0 ? CommandOutcome.Active : CommandOutcome.Failed, error);
     }
 
     /// <summary>Returns which enforcers still work on a command; null if all have tried it.</summary>

@@ -280,19 +280,19 @@ public sealed partial class CommandFollower
         AddUnknownLiftings(result);
         foreach (var one in _lifting.Where(one => one.List > 0 && WhyUnfinished(one.Command, one.List, result) is null).ToList())
         {
-            var trouble = failures.GetValueOrDefault(one.Command.Id) ?? result.Trouble ?? "";
-            if (trouble.Length == 0) _lifting.Remove(one);
-            if (one.Told == trouble) continue;
-            one.Told = trouble;
-            effects.Report(one.Command, one.Outcome, trouble.Length == 0 ? one.Detail : $"{NotLifted}: {trouble}");
+            var error = failures.GetValueOrDefault(one.Command.Id) ?? result.Error ?? "";
+            if (error.Length == 0) _lifting.Remove(one);
+            if (one.Told == error) continue;
+            one.Told = error;
+            effects.Report(one.Command, one.Outcome, error.Length == 0 ? one.Detail : $"{NotLifted}: {error}");
         }
 
         foreach (var one in _progress.Values.Where(one => one is { IsDue: true, NeedsEnforcers: true, List: > 0 }).ToList())
         {
             var unfinished = WhyUnfinished(one.Command, one.List, result);
             if (unfinished is not null && one.List > result.LateNumber) continue; // It still has time.
-            var trouble = IsStopped ? Stopped : unfinished ?? failures.GetValueOrDefault(one.Command.Id) ?? "";
-            if (one.Told == trouble) continue;
+            var error = IsStopped ? Stopped : unfinished ?? failures.GetValueOrDefault(one.Command.Id) ?? "";
+            if (one.Told == error) continue;
             // What has worked before has had its proof. An enforcer that fails once while the replicas are away must not end it.
             if (one is { Told.Length: > 0, IsOpenBlock: true } && (!one.WasInForce || one.Proof is not null) && !IsStopped)
             {
@@ -301,7 +301,7 @@ public sealed partial class CommandFollower
                 Plan();
             }
 
-            Tell(one, trouble, effects);
+            Tell(one, error, effects);
         }
     }
 

@@ -28,8 +28,8 @@ public enum CommandOutcome : byte
 /// <summary>What became of the lists that the enforcers got.</summary>
 /// <param name="Number">The number of the last list that all of them have tried.</param>
 /// <param name="Failures">Why some commands are not in force everywhere, or not lifted, by their ids.</param>
-/// <param name="Trouble">Why an enforcer could do nothing at all; null if none had this.</param>
-public sealed record EnforcedList(long Number, IReadOnlyDictionary<ulong, string> Failures, string? Trouble = null)
+/// <param name="Error">Why an enforcer could do nothing at all; null if none had this.</param>
+public sealed record EnforcedList(long Number, IReadOnlyDictionary<ulong, string> Failures, string? Error = null)
 {
     /// <summary>Gets which enforcers still work on some commands of these lists, by the ids of the commands.</summary>
     public IReadOnlyDictionary<ulong, string> Unfinished { get; init; } = new Dictionary<ulong, string>();

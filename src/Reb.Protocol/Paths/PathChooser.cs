@@ -56,15 +56,15 @@ public sealed class PathChooser
     /// <param name="attempt">0 for the first transmission. From the second repetition on, a batch takes all paths.</param>
     public ReplicaSet Over(int path, ReplicaSet to, int attempt)
     {
-        var (chosen, troubled) = (default(ReplicaSet), 0);
+        var (chosen, failing) = (default(ReplicaSet), 0);
         for (byte i = 0; i < _destinations.Length; i++)
-            if (_destinations[i].UsesAllPaths || (attempt > 1 && to.Contains(new(i)))) troubled++;
+            if (_destinations[i].UsesAllPaths || (attempt > 1 && to.Contains(new(i)))) failing++;
         foreach (var replica in to)
         {
             var destination = _destinations[replica.Index];
 
             // f replicas can withhold receipts as they like, and the others do not need them (O6).
-            var isWorthIt = troubled > _quorums.Faults || !IsMetered(path, replica) || _destinations.Any(other => other.Path == path);
+            var isWorthIt = failing > _quorums.Faults || !IsMetered(path, replica) || _destinations.Any(other => other.Path == path);
             if (_network.IsUp(path, replica) && (destination.Path == path || ((destination.UsesAllPaths || attempt > 1) && isWorthIt)))
                 chosen = chosen.With(replica);
         }

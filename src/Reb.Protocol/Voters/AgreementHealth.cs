@@ -5,9 +5,9 @@ namespace Massif.Reb.Protocol;
 /// <summary>Whether the replicas can agree on an event that arrives now. Only this type decides it.</summary>
 /// <param name="Voting">How many replicas can vote.</param>
 /// <param name="Needed">How many must: <see cref="Quorums.Intersecting"/>.</param>
-/// <param name="Trouble">Why they cannot agree, and the command that helps; null if they can.</param>
+/// <param name="Error">Why they cannot agree, and the command that helps; null if they can.</param>
 /// <param name="Warnings">What to repair before one more replica fails; empty if there is a trouble.</param>
-public sealed record AgreementHealth(int Voting, int Needed, string? Trouble, IReadOnlyList<string> Warnings)
+public sealed record AgreementHealth(int Voting, int Needed, string? Error, IReadOnlyList<string> Warnings)
 {
     /// <summary>Judges the states of all replicas, in their order.</summary>
     public static AgreementHealth Of(Quorums quorums, IReadOnlyList<(string Id, VoterState State)> replicas)

@@ -103,13 +103,13 @@ public sealed class Journal
     public IReadOnlyList<LogDamage> Damage => _log.Damage;
 
     /// <summary>Gets whether new payloads must wait: the disk does not keep up, cannot write, or is full.</summary>
-    public bool IsBehind => _unsyncedBytes + _turnBytes > UnsyncedBytesMax || _disk.Trouble is not null || IsFull;
+    public bool IsBehind => _unsyncedBytes + _turnBytes > UnsyncedBytesMax || _disk.Error is not null || IsFull;
 
     /// <summary>Gets why the disk accepts no new payloads, as a message for the operator; null if it does.</summary>
-    public string? Trouble => IsShortOfSpace
+    public string? Error => IsShortOfSpace
         ? $"less than {_stopAtFreePercent} % of the file system is free (stop_at_free_percent), so new batches wait. Free up disk space."
         : WaitsForArchive ? "the disk of the archive is full, so new batches wait. Free up disk space."
-        : _disk.Trouble;
+        : _disk.Error;
 
     /// <summary>Gets whether the journal or the archive has less free space than the operator allows.</summary>
     public bool IsFull => IsShortOfSpace || WaitsForArchive;
@@ -213,7 +213,7 @@ public sealed class Journal
     internal void RollIfDue(IReadOnlyList<IProtocol> protocols, Applications applications)
     {
         // Files are deleted only after a snapshot, and a full disk accepts none of the events that would cause one.
-        var isTrim = _mayTrim && TotalBytes > _limitBytes && _disk.Trouble is null && IsShortOfSpace;
+        var isTrim = _mayTrim && TotalBytes > _limitBytes && _disk.Error is null && IsShortOfSpace;
         _wantsSnapshot |= isTrim;
 
         // If a source leaves a whole window undecided, a snapshot alone can fill a segment. It must not cause the next snapshot at

@@ -82,7 +82,7 @@ public sealed record UplinkStatus(NodeIndex Peer, string Uplink, bool Up, bool A
 /// <param name="Dropped">Frames that <see cref="ILinks.TrySend"/> refused because the link was down or the queue full.</param>
 /// <param name="Connects">How often the link came up.</param>
 /// <param name="PingsIn">Pings received, which show that an idle peer is alive.</param>
-/// <param name="LastTrouble">Why the link last went down or could not be established; null if that never happened.</param>
+/// <param name="LastError">Why the link last went down or could not be established; null if that never happened.</param>
 public sealed record LinkStatus(
     NodeIndex Peer,
     bool Up,
@@ -95,7 +95,7 @@ public sealed record LinkStatus(
     long Dropped,
     long Connects,
     long PingsIn,
-    string? LastTrouble)
+    string? LastError)
 {
     /// <summary>Gets how often the traffic moved to another uplink.</summary>
     public long Switches { get; init; }
@@ -113,7 +113,7 @@ public sealed record LinkStatus(
         Dropped + other.Dropped,
         Connects + other.Connects,
         PingsIn + other.PingsIn,
-        Up ? LastTrouble : other.LastTrouble)
+        Up ? LastError : other.LastError)
     {
         Switches = Switches + other.Switches,
     };

@@ -124,7 +124,7 @@ internal sealed class LinkDialer(
 
     private void Refused(LinkRefusal reason, HostPort address, string detail)
     {
-        slot.Trouble($"{Describe(address)}: {reason.Text()}{(detail.Length > 0 ? $" ({detail})" : "")}");
+        slot.Error($"{Describe(address)}: {reason.Text()}{(detail.Length > 0 ? $" ({detail})" : "")}");
         refusals.Add(reason, Describe(address), peer.Index, detail, Uplink?.Name);
     }
 
@@ -132,7 +132,7 @@ internal sealed class LinkDialer(
     private void Unreachable(HostPort address, string detail)
     {
         var text = $"{Describe(address)}: {detail}";
-        slot.Trouble(text);
+        slot.Error(text);
         if (text == _lastUnreachable) return;
         _lastUnreachable = text;
         refusals.Add(LinkRefusal.Unreachable, Describe(address), peer.Index, detail, Uplink?.Name);

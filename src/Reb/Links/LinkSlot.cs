@@ -25,7 +25,7 @@ internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDispos
     private (MultiLink Link, Task Ended)? _multi;
     private IPeerLink? _newest;
     private volatile IPeerLink? _current;
-    private volatile string? _lastTrouble;
+    private volatile string? _lastError;
 
     public LinkCounters Counters { get; } = new();
 
@@ -48,7 +48,7 @@ internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDispos
                 Volatile.Read(ref Counters.Dropped),
                 Volatile.Read(ref Counters.Connects),
                 Volatile.Read(ref Counters.PingsIn),
-                _lastTrouble)
+                _lastError)
             {
                 Switches = Volatile.Read(ref Counters.Switches),
             };
@@ -56,7 +56,7 @@ internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDispos
     }
 
     /// <summary>Records why there is no link.</summary>
-    public void Trouble(string reason) => _lastTrouble = reason;
+    public void Error(string reason) => _lastError = reason;
 
     /// <summary>Replaces the old link with a new one and runs it until it ends.</summary>
     public async Task RunAsync(IPeerLink link)
@@ -71,7 +71,7 @@ internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDispos
             await TellAsync(() => observer.OnUpAsync(peer, link.PeerStartNonce), link);
             var reason = await link.RunAsync(observer.OnFrameAsync);
             _current = null;
-            _lastTrouble = reason;
+            _lastError = reason;
             await TellAsync(() => observer.OnDownAsync(peer, reason), link);
         }
         finally
@@ -136,8 +136,8 @@ internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDispos
         }
         catch (Exception e)
         {
-            _lastTrouble = $"the receiver failed: {e.Message}";
-            link.Abort(_lastTrouble);
+            _lastError = $"the receiver failed: {e.Message}";
+            link.Abort(_lastError);
         }
     }
 }

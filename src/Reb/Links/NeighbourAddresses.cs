@@ -7,7 +7,7 @@ namespace Massif.Reb.Links;
 /// <param name="resolve">Asks the name server.</param>
 internal sealed class NeighbourAddresses(Func<string, CancellationToken, Task<IPAddress[]>> resolve)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<string, (IPAddress[] Addresses, int Attempts)> _known = [];
 
@@ -17,7 +17,7 @@ internal sealed class NeighbourAddresses(Func<string, CancellationToken, Task<IP
         var (addresses, attempts) = _known.GetValueOrDefault(host, ([], 0));
         try
         {
-            var found = await resolve(host, cancel).WaitAsync(addresses.Length > 0 ? Patience : Timeout.InfiniteTimeSpan, cancel);
+            var found = await resolve(host, cancel).WaitAsync(addresses.Length > 0 ? TimeLimit : Timeout.InfiniteTimeSpan, cancel);
             addresses = Array.FindAll(found, one => one.AddressFamily == family);
         }
         catch (Exception e) when (e is SocketException or TimeoutException && addresses.Length > 0)

@@ -142,7 +142,7 @@ public sealed partial class SourceHost
     /// Gets why no batch was released for five seconds, although some wait and replicas can be reached, or why a new one would wait; null
     /// if all is well. Safe on any thread.
     /// </summary>
-    public string? Trouble => _health.Error;
+    public string? Error => _health.Error;
 
     /// <summary>Gets whether batches have recently been waiting because the archives lag (R15). Safe on any thread.</summary>
     public bool IsHoldingBack => _health.IsHoldingBack;

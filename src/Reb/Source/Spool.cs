@@ -211,7 +211,7 @@ internal sealed class Spool
     {
         _bytes.Value = _log.TotalBytes;
         IsDiskBehind = _unsyncedBytes + _turnBytes > UnsyncedBytesMax
-            || _disk.Trouble is not null
+            || _disk.Error is not null
             || _disk.FreeBytes < Math.Max(Math.Min(TurnBytes, _disk.TotalBytes / 8), _disk.TotalBytes / 100 * _limits.StopAtFreePercent);
         IsFull = _log.TotalBytes >= _limits.Bytes || IsDiskBehind;
         if (IsFull) EmptyLastFile();

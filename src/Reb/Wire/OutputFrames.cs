@@ -18,8 +18,8 @@ public readonly record struct OutputKey(uint Number, uint Revision)
 /// <param name="Position">Everything up to here is written.</param>
 /// <param name="Records">Records written since the output began, for people.</param>
 /// <param name="Refused">Records that the destination refused for good, for people.</param>
-/// <param name="Trouble">Why nothing is written at the moment; empty if nothing is wrong.</param>
-public sealed record OutputAck(OutputKey Output, ulong Life, ulong Position, ulong Records, ulong Refused, string Trouble);
+/// <param name="Error">Why nothing is written at the moment; empty if nothing is wrong.</param>
+public sealed record OutputAck(OutputKey Output, ulong Life, ulong Position, ulong Records, ulong Refused, string Error);
 
 /// <summary>What a replica remembers of a gateway (F5).</summary>
 /// <param name="Output">The output.</param>
@@ -46,7 +46,7 @@ public sealed record AgreedOutputs(IReadOnlyList<(OutputKey Key, ulong Start)> K
 public static class OutputFrames
 {
     /// <summary>Longest text about a trouble in bytes of UTF-8.</summary>
-    public const int TroubleBytesMax = 600;
+    public const int MaxErrorBytes = 600;
 
     /// <summary>Most digests in a frame.</summary>
     public const int DigestsMax = 1_024;
@@ -58,15 +58,15 @@ public static class OutputFrames
     public static byte[] Build(OutputAck ack)
     {
         ArgumentNullException.ThrowIfNull(ack);
-        var trouble = Encoding.UTF8.GetBytes(ack.Trouble).AsSpan();
-        if (trouble.Length > TroubleBytesMax) trouble = trouble[..TroubleBytesMax];
-        var frame = ReplicaFrames.New(FrameType.OutputAck, KeyLength + 32 + trouble.Length, out var writer);
+        var error = Encoding.UTF8.GetBytes(ack.Error).AsSpan();
+        if (error.Length > MaxErrorBytes) error = error[..MaxErrorBytes];
+        var frame = ReplicaFrames.New(FrameType.OutputAck, KeyLength + 32 + error.Length, out var writer);
         Write(ref writer, ack.Output);
         writer.UInt64(ack.Life);
         writer.UInt64(ack.Position);
         writer.UInt64(ack.Records);
         writer.UInt64(ack.Refused);
-        writer.Bytes(trouble);
+        writer.Bytes(error);
         return frame;
     }
 
@@ -76,7 +76,7 @@ public static class OutputFrames
         var reader = new WireReader(body);
         var (key, life, position, records, refused) =
             (ReadKey(ref reader), reader.UInt64(), reader.UInt64(), reader.UInt64(), reader.UInt64());
-        if (!reader.Ok || reader.Rest.Length > TroubleBytesMax) return null;
+        if (!reader.Ok || reader.Rest.Length > MaxErrorBytes) return null;
         return new(key, life, position, records, refused, Encoding.UTF8.GetString(reader.Rest));
     }
 

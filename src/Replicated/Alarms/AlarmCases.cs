@@ -143,16 +143,16 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
     /// <summary>Returns why an action cannot be applied in the current state; null if it can.</summary>
     internal string? Validate(AlarmAction action, SignedText decision)
     {
-        return action.Deed switch
+        return action.Verb switch
         {
-            AlarmDeed.Close when action.Verdict is not null && !_hasCodes => AlarmAction.VerdictNeedsUpgrade,
-            AlarmDeed.Close when action.Until is { } until => SpanMistake(until - decision.Time, AlarmAction.ClosedMax),
-            AlarmDeed.Snooze => SpanMistake(action.Until - decision.Time, AlarmAction.SnoozeMax),
-            AlarmDeed.Except when SpanMistake(action.Until - decision.Time, AlarmAction.ExceptionMax) is { } mistake => mistake,
-            AlarmDeed.Except when KeyMistake(action.Key) is { } mistake => mistake,
-            AlarmDeed.Except when _exceptions.Count == ExceptionsMax && _exceptions.TrueForAll(one => one.Exception.HoldsAt(_now)) =>
+            AlarmVerb.Close when action.Verdict is not null && !_hasCodes => AlarmAction.VerdictNeedsUpgrade,
+            AlarmVerb.Close when action.Until is { } until => SpanError(until - decision.Time, AlarmAction.ClosedMax),
+            AlarmVerb.Snooze => SpanError(action.Until - decision.Time, AlarmAction.SnoozeMax),
+            AlarmVerb.Except when SpanError(action.Until - decision.Time, AlarmAction.ExceptionMax) is { } error => error,
+            AlarmVerb.Except when KeyError(action.Key) is { } error => error,
+            AlarmVerb.Except when _exceptions.Count == ExceptionsMax && _exceptions.TrueForAll(one => one.Exception.HoldsAt(_now)) =>
                 string.Create(CultureInfo.InvariantCulture, $"the limit of {ExceptionsMax} exceptions is reached; remove some"),
-            AlarmDeed.Unexcept when _exceptions.Find(one => one.Exception.Number == action.Exception).Exception?.HoldsAt(_now) != true =>
+            AlarmVerb.Unexcept when _exceptions.Find(one => one.Exception.Number == action.Exception).Exception?.HoldsAt(_now) != true =>
                 string.Create(CultureInfo.InvariantCulture, $"there is no active exception {action.Exception}"),
             _ => null,
         };
@@ -163,8 +163,8 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
     {
         _now = TimeOf(time);
         var who = decision.PersonName ?? decision.Operator;
-        if (action.Deed == AlarmDeed.Unexcept) End(action.Exception, who);
-        if (action.Deed == AlarmDeed.Except) Add(action, who);
+        if (action.Verb == AlarmVerb.Unexcept) End(action.Exception, who);
+        if (action.Verb == AlarmVerb.Except) Add(action, who);
         var note = new AlarmNote(_now, who, "", action.Text) { Action = action.Note() };
         foreach (var alarm in action.Alarms) Keep(Next(Find(alarm) ?? new(alarm, 0) { Since = _now }, action, who), note);
     }
@@ -200,14 +200,14 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
             SnoozedUntil = null,
             Verdict = state == AlarmState.Closed ? action.Verdict ?? before.Verdict : null,
         };
-        return action.Deed switch
+        return action.Verb switch
         {
-            AlarmDeed.Acknowledge => To(AlarmState.Acknowledged) with { Assignee = before.Assignee ?? who },
-            AlarmDeed.Close => To(AlarmState.Closed) with { ClosedUntil = action.Until },
-            AlarmDeed.Except => To(AlarmState.Closed),
-            AlarmDeed.Reopen => To(AlarmState.Open),
-            AlarmDeed.Snooze => To(AlarmState.Open) with { SnoozedUntil = action.Until },
-            AlarmDeed.Assign => before with { Assignee = action.To },
+            AlarmVerb.Acknowledge => To(AlarmState.Acknowledged) with { Assignee = before.Assignee ?? who },
+            AlarmVerb.Close => To(AlarmState.Closed) with { ClosedUntil = action.Until },
+            AlarmVerb.Except => To(AlarmState.Closed),
+            AlarmVerb.Reopen => To(AlarmState.Open),
+            AlarmVerb.Snooze => To(AlarmState.Open) with { SnoozedUntil = action.Until },
+            AlarmVerb.Assign => before with { Assignee = action.To },
             _ => before,
         };
     }
@@ -217,12 +217,12 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
         && (!exception.IsExact || exception.Key.Length == alarm.Key.Length)
         && exception.Key.All(one => alarm.Key.Any(has => has.Field == one.Field && KeyNetwork.Covers(one.Field, one.Value, has.Value)));
 
-    private static string? KeyMistake(IEnumerable<ExceptionField> key) =>
-        key.Select(one => KeyNetwork.MistakeIn(one.Field, one.Value)).FirstOrDefault(mistake => mistake is not null) is { } wrong
+    private static string? KeyError(IEnumerable<ExceptionField> key) =>
+        key.Select(one => KeyNetwork.ErrorIn(one.Field, one.Value)).FirstOrDefault(error => error is not null) is { } wrong
             ? $"key: {wrong}"
             : null;
 
-    private static string? SpanMistake(TimeSpan? span, TimeSpan most) => span > TimeSpan.Zero && span <= most
+    private static string? SpanError(TimeSpan? span, TimeSpan most) => span > TimeSpan.Zero && span <= most
         ? null
         : string.Create(CultureInfo.InvariantCulture, $"until: must be in the future, and at most {most.TotalDays} days away");
 

@@ -20,7 +20,7 @@ internal sealed class AutomaticCommands(
         if (RequestOf(order) is not { } request) return;
         var (by, named) = ($"rule {order.Rule}", EdgesOf(domain, order.Edges).ToList());
         var target = TargetsOf(request).Single().Target;
-        var key = TargetOf(order.Deed, target, order.Agent);
+        var key = TargetOf(order.Verb, target, order.Agent);
         var settled = SettledBy(order, by, key);
         var edges = named.FindAll(edge => !settled.Exists(one => one.IsForAll || one.Edges.Any(place => place.Id == edge.Id)));
         if (settled.Count > 0 && edges.Count == 0) return;
@@ -52,7 +52,7 @@ internal sealed class AutomaticCommands(
         if (count == 0) return null;
         if (edges.Count == 0) return Change.Of("cause.no_edge");
         foreach (var request in order.ToRequests())
-            if (checks.RestrictionCause(request.Deed, request.Targets.Single()) is { } cause) return cause;
+            if (checks.RestrictionCause(request.Verb, request.Targets.Single()) is { } cause) return cause;
         var bytes = (long)count * (RestrictionBytesMax + order.Context.Length);
         var fits = table.OpenCount + count <= CommandBook.OpenMax && table.Automatic + count <= CommandBook.AutomaticMax
             && (order.Flows.Count == 0 || table.Flows + order.Flows.Count <= Restrictions.FlowsMax / 2)
@@ -116,7 +116,7 @@ internal sealed class AutomaticCommands(
 
     private CommandRequest? RequestOf(ReactionOrder order)
     {
-        var request = new CommandRequest(order.Deed)
+        var request = new CommandRequest(order.Verb)
         {
             Length = order.Length,
             Reason = order.Cause is null ? StateText.Fit(domain, order.Reason, CommandRequest.TextMax) : order.Reason,
@@ -140,7 +140,7 @@ internal sealed class AutomaticCommands(
     }
 
     private bool IsAllowed(AddressRange range, DomainNode edge) => table.Open.Any(allowed =>
-        allowed is { Action: CommandDeed.Allow, State: not CommandStage.Proposed }
+        allowed is { Action: CommandVerb.Allow, State: not CommandStage.Proposed }
         && allowed.Edges.Any(place => place.Id == edge.Id && IsOpen(place.State))
         && AddressRange.Parse(allowed.Target, out _)?.Contains(range) == true);
 }

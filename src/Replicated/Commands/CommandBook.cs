@@ -134,15 +134,15 @@ public sealed class CommandBook : StoredState, IOrderedApplication
     {
         _table.Time = time;
         var who = decision.PersonName ?? decision.Operator;
-        switch (request.Deed)
+        switch (request.Verb)
         {
-            case CommandDeed.Undo:
+            case CommandVerb.Undo:
                 foreach (var id in request.Commands) _steps.End(Find(id)!, CommandStage.Undone, who, new(request.Reason));
                 break;
-            case CommandDeed.Approve:
+            case CommandVerb.Approve:
                 foreach (var id in request.Commands) _steps.Approve(Find(id)!, who, request.Reason);
                 break;
-            case CommandDeed.Policy:
+            case CommandVerb.Policy:
                 _table.Policy = request.Policy!;
                 _table.Change++;
                 foreach (var known in _table.All.Where(one => one.IsOpen && _checks.IsExempt(one)).ToList())
@@ -247,7 +247,7 @@ public sealed record ReactionOrder(
     bool NeedsApproval)
 {
     /// <summary>Gets what it does: deny, detail or collect.</summary>
-    public CommandDeed Deed { get; init; } = CommandDeed.Deny;
+    public CommandVerb Verb { get; init; } = CommandVerb.Deny;
 
     /// <summary>Gets the agent that a detail or collection is for; null for the edges.</summary>
     public string? Agent { get; init; }

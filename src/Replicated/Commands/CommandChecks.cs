@@ -13,12 +13,12 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
     private const int ProposalsMax = 1_000; // Of one person.
 
     /// <summary>Returns why a request cannot be applied in the current state; null if it can.</summary>
-    public string? Validate(CommandRequest request, SignedText decision) => request.Deed switch
+    public string? Validate(CommandRequest request, SignedText decision) => request.Verb switch
     {
         _ when request.NamesFlowsOrAccounts && !domain.Has(Feature.Restrictions) => Restrictions.NeedsUpgrade,
-        CommandDeed.Undo or CommandDeed.Approve => request.Commands.Select(id => RefusalOn(id, request.Deed, decision))
+        CommandVerb.Undo or CommandVerb.Approve => request.Commands.Select(id => RefusalOn(id, request.Verb, decision))
             .FirstOrDefault(refusal => refusal is not null),
-        CommandDeed.Policy => null,
+        CommandVerb.Policy => null,
         _ => ProposalRefusal(decision, request) ?? PlaceRefusal(request),
     };
 
@@ -34,23 +34,23 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
         return null;
     }
 
-    public Change? RestrictionCause(CommandDeed deed, string target) => Restrictions.CauseOf(deed, target, domain, table.Policy);
+    public Change? RestrictionCause(CommandVerb verb, string target) => Restrictions.CauseOf(verb, target, domain, table.Policy);
 
     public bool IsExempt(AddressRange range) => table.Policy.Never.Any(range.Hits);
 
     public bool IsExempt(CommandRecord command) => RestrictionCause(command.Action, command.Target) is not null
-        || (command.Action == CommandDeed.Deny && AddressRange.Parse(command.Target, out _) is { } range && IsExempt(range));
+        || (command.Action == CommandVerb.Deny && AddressRange.Parse(command.Target, out _) is { } range && IsExempt(range));
 
-    private string? RefusalOn(string id, CommandDeed deed, SignedText decision)
+    private string? RefusalOn(string id, CommandVerb verb, SignedText decision)
     {
         if (table.Find(id) is not { } command) return $"there is no command {id}";
         if (!command.IsOpen) return $"command {id} has already ended: it is {YamlMap.Word(command.State)}";
-        if (deed == CommandDeed.Undo) return null;
+        if (verb == CommandVerb.Undo) return null;
         if (command.State != CommandStage.Proposed) return $"command {id} is not awaiting approval: it is {YamlMap.Word(command.State)}";
         if (command.By == (decision.PersonName ?? decision.Operator)) return "it must be approved by a user other than the proposer";
         // The domain and its policy may be others since it was proposed.
         if (RestrictionCause(command.Action, command.Target) is { } cause) return ChangeWording.Of(cause);
-        return command.Action == CommandDeed.Deny && AddressRange.Parse(command.Target, out _) is { } range ? DenyRefusal(range) : null;
+        return command.Action == CommandVerb.Deny && AddressRange.Parse(command.Target, out _) is { } range ? DenyRefusal(range) : null;
     }
 
     /// <summary>So that nobody can use up the room of all others with what never takes effect.</summary>
@@ -67,7 +67,7 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
     private string? PlaceRefusal(CommandRequest request)
     {
         if (request.IsOnDemand && !domain.Has(Feature.OnDemand))
-            return Feature.OnDemand.UpgradeMessage($"{YamlMap.Word(request.Deed)} requires");
+            return Feature.OnDemand.UpgradeMessage($"{YamlMap.Word(request.Verb)} requires");
         if (request.IsOnDemand && request.Length > OnDemand.LengthMax) return "a detail or collection can be requested for at most a day";
         if (request.Edges.FirstOrDefault(id => domain.Find(id) is not { Role: NodeRole.Edge }) is { } unknown)
             return $"the domain has no edge {unknown}";
@@ -75,19 +75,19 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
         if (table.OpenCount + Math.Max(1, request.Targets.Count()) > CommandBook.OpenMax)
             return string.Create(
                 CultureInfo.InvariantCulture, $"{table.OpenCount} commands are active; the limit is {CommandBook.OpenMax}");
-        if (request.Deed == CommandDeed.Set && request.Length > EdgeSetting.LengthMax) return "a setting can be changed for at most a day";
-        if (request.Deed == CommandDeed.Set && ValueRefusal(request.Setting!, request.Value!) is { } wrong) return wrong;
-        if (request.Deed == CommandDeed.Query && !EdgeQuestion.Names.Contains(request.Setting))
+        if (request.Verb == CommandVerb.Set && request.Length > EdgeSetting.LengthMax) return "a setting can be changed for at most a day";
+        if (request.Verb == CommandVerb.Set && ValueRefusal(request.Setting!, request.Value!) is { } wrong) return wrong;
+        if (request.Verb == CommandVerb.Query && !EdgeQuestion.Names.Contains(request.Setting))
             return $"edges do not support the query {request.Setting}";
         if (table.Flows + request.Flows.Count > Restrictions.FlowsMax)
             return string.Create(CultureInfo.InvariantCulture, $"{table.Flows} flows are restricted; the limit is {Restrictions.FlowsMax}");
-        if (request.Targets.Select(target => RestrictionCause(request.Deed, target)).FirstOrDefault(one => one is not null) is { } cause)
+        if (request.Targets.Select(target => RestrictionCause(request.Verb, target)).FirstOrDefault(one => one is not null) is { } cause)
             return ChangeWording.Of(cause);
-        if (request.Deed != CommandDeed.Deny) return null;
+        if (request.Verb != CommandVerb.Deny) return null;
         return request.Addresses.Select(DenyRefusal).FirstOrDefault(refusal => refusal is not null);
     }
 
     /// <summary>Each edge has parsers of its own, so only the edge knows their names.</summary>
     private static string? ValueRefusal(string setting, string value) => EdgeSetting.RefusalOf(setting, value)
-        ?? (setting == EdgeSetting.Filter && !EventFilter.TryParse(value, out _, out var mistake) ? $"{setting}: {mistake}" : null);
+        ?? (setting == EdgeSetting.Filter && !EventFilter.TryParse(value, out _, out var error) ? $"{setting}: {error}" : null);
 }

@@ -9,7 +9,7 @@ namespace Massif.Replicated.Commands;
 internal static class CommandForms
 {
     public static IEnumerable<(string Target, string? Value)> TargetsOf(CommandRequest request) =>
-        request.Deed is CommandDeed.Set or CommandDeed.Query || request.IsOnDemand
+        request.Verb is CommandVerb.Set or CommandVerb.Query || request.IsOnDemand
             ? [(request.Setting!, request.Value)]
             : request.Targets.Distinct().Select(target => (target, (string?)null));
 
@@ -20,20 +20,20 @@ internal static class CommandForms
 
     public static ulong NumberOf(string id) => ulong.Parse(id, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
 
-    public static string TargetOf(CommandDeed deed, string target, string? agent) =>
-        deed is CommandDeed.Detail or CommandDeed.Collect ? OnDemand.TargetOf(deed, target, agent) : target;
+    public static string TargetOf(CommandVerb verb, string target, string? agent) =>
+        verb is CommandVerb.Detail or CommandVerb.Collect ? OnDemand.TargetOf(verb, target, agent) : target;
 
     public static EdgeCommand ForEdge(CommandRecord command)
     {
         var kind = command.Action switch
         {
-            CommandDeed.Deny => CommandKind.Deny,
-            CommandDeed.Allow => CommandKind.Allow,
-            CommandDeed.Set => CommandKind.Set,
-            CommandDeed.Detail => CommandKind.Detail,
-            CommandDeed.Collect => CommandKind.Collect,
-            CommandDeed.Restrict => CommandKind.Restrict,
-            CommandDeed.Suspend => CommandKind.Suspend,
+            CommandVerb.Deny => CommandKind.Deny,
+            CommandVerb.Allow => CommandKind.Allow,
+            CommandVerb.Set => CommandKind.Set,
+            CommandVerb.Detail => CommandKind.Detail,
+            CommandVerb.Collect => CommandKind.Collect,
+            CommandVerb.Restrict => CommandKind.Restrict,
+            CommandVerb.Suspend => CommandKind.Suspend,
             _ => CommandKind.Query,
         };
         if (kind is CommandKind.Restrict or CommandKind.Suspend)

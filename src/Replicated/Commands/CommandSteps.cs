@@ -30,7 +30,7 @@ internal sealed class CommandSteps(DomainDescription domain, CommandTable table,
         var until = table.Now + (state == CommandStage.Proposed ? ApprovalMax : request.Length);
         if (trigger?.Context is not null && request.Length < ApprovalMax) until = table.Now + request.Length;
         var command = new CommandRecord(
-            id.ToString("x16", CultureInfo.InvariantCulture), 0, request.Deed, target, state, by, table.Now, until)
+            id.ToString("x16", CultureInfo.InvariantCulture), 0, request.Verb, target, state, by, table.Now, until)
         {
             Edges = [.. EdgesOf(domain, request.Edges).Select(edge => Explanation.Of(refusal).Place(edge.Id, state, table.Now))],
             IsForAll = request.Edges.Count == 0,
@@ -141,7 +141,7 @@ internal sealed class CommandSteps(DomainDescription domain, CommandTable table,
         var next = ForEdge(command);
         if (command.Alarm is not null && HoldsUntil(edge, next.Target, command.Until) is { } longer)
         {
-            var cause = command.Action == CommandDeed.Deny ? "cause.longer_block" : "cause.longer_detail";
+            var cause = command.Action == CommandVerb.Deny ? "cause.longer_block" : "cause.longer_detail";
             EndAt(table.Find(command.Id)!, edge.Id, CommandStage.Undone, Explanation.Of(cause, ("command", longer)));
             return;
         }
@@ -154,7 +154,7 @@ internal sealed class CommandSteps(DomainDescription domain, CommandTable table,
         }
 
         var earlier = before is null ? null : table.Find(IdOf(before.Id));
-        if (command.Action == CommandDeed.Deny && earlier is { Action: CommandDeed.Allow })
+        if (command.Action == CommandVerb.Deny && earlier is { Action: CommandVerb.Allow })
         {
             EndAt(table.Find(command.Id)!, edge.Id, CommandStage.Refused, Explanation.Of(CommandForecast.CauseOf(earlier)));
             return;

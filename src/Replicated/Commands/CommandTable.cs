@@ -102,10 +102,10 @@ internal sealed class CommandTable(DomainDescription domain, StateJson json)
 
     private void CountOpen(CommandRecord command, int change)
     {
-        if (command.Action == CommandDeed.Restrict) Flows += change;
+        if (command.Action == CommandVerb.Restrict) Flows += change;
         if (!command.IsAutomatic) return;
         Automatic += change;
-        if (command.Action is CommandDeed.Detail or CommandDeed.Collect) AutomaticOnDemand += change;
+        if (command.Action is CommandVerb.Detail or CommandVerb.Collect) AutomaticOnDemand += change;
     }
 
     private void KeepOrdered(CommandRecord command)

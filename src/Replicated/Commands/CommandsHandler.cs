@@ -11,7 +11,7 @@ internal sealed class CommandsHandler(CommandBook book)
 {
     protected override CommandRequest? Parse(string text, ConfigErrors errors) => CommandRequest.Parse(text, errors);
 
-    protected override Permission? Requires(CommandRequest request, SignedText decision) => Row.For(YamlMap.Word(request.Deed));
+    protected override Permission? Requires(CommandRequest request, SignedText decision) => Row.For(YamlMap.Word(request.Verb));
 
     protected override Rejection? Validate(CommandRequest request, DecisionContext context) =>
         Rejection.Invalid(book.Validate(request, context.Decision));

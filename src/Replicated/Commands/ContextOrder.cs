@@ -41,6 +41,6 @@ public sealed record ContextOrder(string Context, string By, DateTimeOffset Unti
     public TimeSpan? TotalLength { get; init; }
 
     internal IEnumerable<CommandRequest> ToRequests() =>
-        Flows.Select(flow => new CommandRequest(CommandDeed.Restrict) { Flows = [flow], Edges = Edges })
-            .Concat(Accounts.Select(account => new CommandRequest(CommandDeed.Suspend) { Accounts = [account], Edges = Edges }));
+        Flows.Select(flow => new CommandRequest(CommandVerb.Restrict) { Flows = [flow], Edges = Edges })
+            .Concat(Accounts.Select(account => new CommandRequest(CommandVerb.Suspend) { Accounts = [account], Edges = Edges }));
 }

@@ -32,15 +32,15 @@ internal sealed class EdgeReports(
             return;
         var outcome = Array.ConvertAll(Enum.GetValues<CommandOutcome>(), one => (CommandOutcome?)one)
             .FirstOrDefault(one => YamlMap.Word(one!.Value) == report.State);
-        var detail = new Explanation(StateText.Fit(domain, report.Detail, command.Action == CommandDeed.Query ? int.MaxValue : DetailMax));
+        var detail = new Explanation(StateText.Fit(domain, report.Detail, command.Action == CommandVerb.Query ? int.MaxValue : DetailMax));
         if (outcome is CommandOutcome.Withdrawn or CommandOutcome.Expired or CommandOutcome.Reverted
             && (place.Detail == CommandPlace.NeverConfirmed || place.IsNotLifted || (place with { Detail = detail.Text }).IsNotLifted))
             steps.Move(command, edge.Id, place.State, detail);
         if (!IsOpen(place.State) || place.State == CommandStage.Proposed) return; // It ended before the edge knew, or never went there.
         switch (outcome)
         {
-            case CommandOutcome.Active when command.Action == CommandDeed.Query:
-            case CommandOutcome.Completed when command.Action == CommandDeed.Collect:
+            case CommandOutcome.Active when command.Action == CommandVerb.Query:
+            case CommandOutcome.Completed when command.Action == CommandVerb.Collect:
                 steps.EndAt(command, edge.Id, CommandStage.Answered, detail);
                 break;
             case CommandOutcome.Active or CommandOutcome.Failed:
@@ -62,10 +62,10 @@ internal sealed class EdgeReports(
     /// </summary>
     private void OrderAgain(DomainNode edge, CommandRecord earlier)
     {
-        if (earlier.Action != CommandDeed.Deny || earlier.Until <= table.Now || table.OpenCount >= CommandBook.OpenMax) return;
+        if (earlier.Action != CommandVerb.Deny || earlier.Until <= table.Now || table.OpenCount >= CommandBook.OpenMax) return;
         if (AddressRange.Parse(earlier.Target, out _) is not { } range || checks.DenyRefusal(range) is not null) return;
         var request =
-            new CommandRequest(CommandDeed.Deny) { Edges = [edge.Id], Length = earlier.Until - table.Now, Reason = earlier.Reason };
+            new CommandRequest(CommandVerb.Deny) { Edges = [edge.Id], Length = earlier.Until - table.Now, Reason = earlier.Reason };
         steps.Add(request, earlier.Target, null, earlier.By, CommandStage.Sent,
             earlier.Alarm is null ? null : new(earlier.Alarm, earlier.Cause));
         var change = Change.Of("address.denied_again", ("address", range), ("edges", edge.Id), ("command", earlier.Id));
@@ -82,7 +82,7 @@ internal sealed class EdgeReports(
         var known = table.Addresses.Of(domain).ToList();
         foreach (var command in table.All.Where(one => one.IsOpen).ToList())
         {
-            if (command.Action == CommandDeed.Deny && AddressRange.Parse(command.Target, out _) is { } range
+            if (command.Action == CommandVerb.Deny && AddressRange.Parse(command.Target, out _) is { } range
                 && EdgeAddress.CauseOf(range, known) is { } cause)
                 steps.End(command, CommandStage.Undone, edge.Id, Explanation.Of(cause));
         }

@@ -23,7 +23,7 @@ public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
     internal RuleSet Rules { get; } = rules;
 
     /// <summary>Returns why rules cannot hold in a domain: a reaction names an edge that it does not have. Null if they can.</summary>
-    public static string? MistakeIn(RuleSet rules, DomainDescription domain)
+    public static string? ErrorIn(RuleSet rules, DomainDescription domain)
     {
         ArgumentNullException.ThrowIfNull(rules);
         ArgumentNullException.ThrowIfNull(domain);
@@ -88,7 +88,7 @@ public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
             IsSimulated: reaction.Mode == ReactionMode.Simulated || (alarm.Replayed && !takesReplayed),
             reaction.NeedsApproval)
         {
-            Deed = reaction.Deny is not null ? CommandDeed.Deny : reaction.Detail is not null ? CommandDeed.Detail : CommandDeed.Collect,
+            Verb = reaction.Deny is not null ? CommandVerb.Deny : reaction.Detail is not null ? CommandVerb.Detail : CommandVerb.Collect,
             Agent = agent,
             Cause = cause,
         };

@@ -16,7 +16,7 @@ internal static class ReplicatedCommands
         var edges = state.Domain.Edges.Count;
         var entries = (long)(CommandBook.OpenMax + CommandBook.EndedMax) * (1 + edges + CommandRecord.StepsMax);
         return new(
-            null, [book, new EdgeTroubles(state.Domain)], [new CommandsHandler(book)],
+            null, [book, new EdgeErrors(state.Domain)], [new CommandsHandler(book)],
             [
                 // A character takes up to 6 bytes in JSON. The longer answers to queries, which only users issue, count like other details.
                 new("commands with their steps, and their copies", 4 * entries * StepBytes),

@@ -17,7 +17,7 @@ internal sealed record StoredCommands(
             "id change action target state by from until edges is_for_all seconds value agent reason cause alarm context steps")
         .With<CommandPlace>("id state detail since cause replaces")
         .With<CommandStep>("time did by text cause")
-        .With<CommandDeed>("deny allow undo approve set query policy detail collect restrict suspend")
+        .With<CommandVerb>("deny allow undo approve set query policy detail collect restrict suspend")
         .With<CommandStage>("proposed simulated sent active failed refused expired undone answered");
 
     public static StoredCommands None { get; } = new(0, 0, 0, 0, CommandPolicy.Default.ToString(), null, 0, [], null, null, []);

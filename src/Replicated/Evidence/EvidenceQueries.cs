@@ -38,7 +38,7 @@ internal static class EvidenceQueries
         new(table.Head.Version, table.CountDependingOn(cores, table.Head.Needed));
 
     /// <summary>Returns why a core must not be renewed yet, or null (E11). f cores cannot block it by denying their pieces.</summary>
-    public static string? RenewalObstacle(this EvidenceTable table, string core) =>
+    public static string? RenewalBlocker(this EvidenceTable table, string core) =>
         table.CountDependingOn([core], Math.Clamp(table.SafeHolders - 1, table.Head.Needed, (2 * table.Head.Needed) - 1)) > 0
             ? "other cores are still rebuilding their pieces of kept evidence"
             : null;

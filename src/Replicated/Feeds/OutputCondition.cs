@@ -41,12 +41,12 @@ public sealed class OutputCondition
     private bool HasAlarmWork { get; init; }
 
     /// <summary>Returns the mistake in the condition of an output; null if there is none.</summary>
-    public static string? MistakeIn(OutputDefinition output, int featureLevel = FeatureLevels.Newest)
+    public static string? ErrorIn(OutputDefinition output, int featureLevel = FeatureLevels.Newest)
     {
         if (output is { Content: OutputContent.Changes, Where: { } where })
             return RecordFilter.TryParse(where, ChangeFieldsAt(featureLevel), out _, out var error) ? null : error;
-        TryRead(output, out var mistake);
-        return mistake;
+        TryRead(output, out var failure);
+        return failure;
     }
 
     /// <summary>Returns the condition of an output, which was checked when it was decided.</summary>
@@ -61,35 +61,35 @@ public sealed class OutputCondition
     internal bool Accepts(in FeedEntry entry) => (entry.IsFor(_content) && _holds?.Invoke(entry.Data) != false)
         || (HasAlarmWork && entry.Head.Kind == OutputItemKind.Decision && PastDecision.FromJson(entry.Data.Span).Kind == AlarmWork);
 
-    private static OutputCondition? TryRead(OutputDefinition output, out string? mistake)
+    private static OutputCondition? TryRead(OutputDefinition output, out string? error)
     {
         ArgumentNullException.ThrowIfNull(output);
-        mistake = null;
+        error = null;
         var (content, where) = (output.Content, output.Where);
         if (content is OutputContent.Events or OutputContent.Gaps)
         {
             var filter = default(EventFilter);
-            if (where is not null && !EventFilter.TryParse(where, out filter, out mistake)) return null;
+            if (where is not null && !EventFilter.TryParse(where, out filter, out error)) return null;
             return new(content, content == OutputContent.Events ? filter : filter is null ? Losses : Losses.And(filter), null);
         }
 
         if (content is OutputContent.Alarms or OutputContent.Incidents)
-            return OfAlarms(where, isForPeople: content == OutputContent.Incidents, out mistake);
+            return OfAlarms(where, isForPeople: content == OutputContent.Incidents, out error);
         if (where is null) return new(content, null, null);
         Predicate<ReadOnlyMemory<byte>>? holds = content switch
         {
-            OutputContent.Changes => On(where, ChangeFields, data => PastDecision.FromJson(data.Span), out mistake),
-            _ => On(where, FaultFields, data => NodeFault.FromJson(data.Span), out mistake),
+            OutputContent.Changes => On(where, ChangeFields, data => PastDecision.FromJson(data.Span), out error),
+            _ => On(where, FaultFields, data => NodeFault.FromJson(data.Span), out error),
         };
         return holds is null ? null : new(content, null, holds);
     }
 
     /// <summary>An output gets each alarm once, when it is raised. One whose condition names the revision gets the changes too.</summary>
-    private static OutputCondition? OfAlarms(string? where, bool isForPeople, out string? mistake)
+    private static OutputCondition? OfAlarms(string? where, bool isForPeople, out string? error)
     {
-        mistake = null;
+        error = null;
         var holds = new Predicate<Alarm>(_ => true);
-        if (where is not null && !RecordFilter.TryParse(where, AlarmFields.All, out holds, out mistake)) return null;
+        if (where is not null && !RecordFilter.TryParse(where, AlarmFields.All, out holds, out error)) return null;
         var changes = isForPeople || where?.Contains(AlarmFields.Revision, StringComparison.Ordinal) == true;
         return new(OutputContent.Alarms, null, Holds) { HasAlarmWork = isForPeople };
 
@@ -97,8 +97,8 @@ public sealed class OutputCondition
     }
 
     private static Predicate<ReadOnlyMemory<byte>>? On<T>(
-        string where, IReadOnlyList<RecordField<T>> fields, Func<ReadOnlyMemory<byte>, T> read, out string? mistake) =>
-        RecordFilter.TryParse(where, fields, out var holds, out mistake) ? data => holds(read(data)) : null;
+        string where, IReadOnlyList<RecordField<T>> fields, Func<ReadOnlyMemory<byte>, T> read, out string? error) =>
+        RecordFilter.TryParse(where, fields, out var holds, out error) ? data => holds(read(data)) : null;
 
     private static IReadOnlyList<RecordField<PastDecision>> ChangeFieldsAt(int level) =>
     [

@@ -30,6 +30,6 @@ internal sealed class OutputsHandler(DomainDescription domain, AgreedFeed feed)
     {
         if (context.IsStrict && domain.Find(output.Gateway) is not { Role: NodeRole.Gateway })
             return $"{output.Name}: the domain has no gateway {output.Gateway}";
-        return OutputCondition.MistakeIn(output, domain.FeatureLevel) is { } error ? $"{output.Name}: where: {error}" : null;
+        return OutputCondition.ErrorIn(output, domain.FeatureLevel) is { } error ? $"{output.Name}: where: {error}" : null;
     }
 }

@@ -31,7 +31,7 @@ public sealed class AgreedPolicy : StoredState, IOrderedApplication
         .With<Activation>("key since")
         .With<DismissedAlarm>("context alarm")
         .With<RecentStart>("context is_replayed time")
-        .With<CommandDeed>("deny allow undo approve set query policy detail collect restrict suspend")
+        .With<CommandVerb>("deny allow undo approve set query policy detail collect restrict suspend")
         .With<CommandStage>("proposed simulated sent active failed refused expired undone answered");
 
     private readonly DomainDescription _domain;

@@ -28,8 +28,8 @@ internal sealed record ContextPlan(RunningContext Running, ContextState Mode, IR
             var effect = policy.EffectOf(running.Key, permitting, budget);
             List<CommandKey> keys =
             [
-                .. effect.Flows.Select(flow => new CommandKey(CommandDeed.Restrict, flow.ToString(), isSimulated)),
-                .. effect.Accounts.Select(account => new CommandKey(CommandDeed.Suspend, account, isSimulated)),
+                .. effect.Flows.Select(flow => new CommandKey(CommandVerb.Restrict, flow.ToString(), isSimulated)),
+                .. effect.Accounts.Select(account => new CommandKey(CommandVerb.Suspend, account, isSimulated)),
             ];
             var isTooLarge = effect.IsTooLarge || keys.Count > room;
             plans.Add(new(running, mode, isTooLarge ? [] : keys, isTooLarge));

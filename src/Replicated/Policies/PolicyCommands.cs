@@ -172,8 +172,8 @@ internal sealed class PolicyCommands(PolicyState state, ResponsePolicy policy, C
         var by = running.IsScheduled ? ContextLog.Actor : running.By;
         return new(running.Key.Name, by, state.Now + (remaining < policy.Lease ? remaining : policy.Lease), mode)
         {
-            Flows = [.. keys.Where(key => key.Action == CommandDeed.Restrict).Select(key => Flow.Parse(key.Target, out _)!)],
-            Accounts = [.. keys.Where(key => key.Action == CommandDeed.Suspend).Select(key => key.Target)],
+            Flows = [.. keys.Where(key => key.Action == CommandVerb.Restrict).Select(key => Flow.Parse(key.Target, out _)!)],
+            Accounts = [.. keys.Where(key => key.Action == CommandVerb.Suspend).Select(key => key.Target)],
             Edges = policy.Edges,
             Alarm = running.Alarms.FirstOrDefault(),
             Cause = mode == OrderMode.NeedsApproval && remaining > policy.Lease

@@ -102,4 +102,4 @@ internal sealed class IssuedCommand
 }
 
 /// <summary>What a command does. A simulated command never stands in for a real one.</summary>
-internal sealed record CommandKey(CommandDeed Action, string Target, bool IsSimulated);
+internal sealed record CommandKey(CommandVerb Action, string Target, bool IsSimulated);

@@ -43,7 +43,7 @@ public sealed class AgreedRenewals : StoredState, IOrderedApplication, IPostHand
     public RenewalRules Rules { get; private set; } = null!;
 
     /// <summary>Gets the function that says why kept evidence still depends on a core; it returns null if none does.</summary>
-    internal Func<string, string?> StorageObstacle { get; init; } = static _ => null;
+    internal Func<string, string?> StorageBlocker { get; init; } = static _ => null;
 
     /// <inheritdoc />
     public long? Deadline { get; private set; }
@@ -72,8 +72,8 @@ public sealed class AgreedRenewals : StoredState, IOrderedApplication, IPostHand
 
         if (Rules.ReasonFor(core, TimeOf(time)) is null) return Rejection.Invalid($"no renewal of {core.Core} is due");
         var down = _domain.Replicas.Where(node => _outages.PhaseOf(node.Index.Value).IsDown).Select(node => node.Id);
-        var obstacle = Rules.Obstacle(core, TimeOf(time), down) ?? StorageObstacle(core.Core);
-        return obstacle is null ? null : new(RejectionCodes.Conflict, obstacle);
+        var blocker = Rules.Blocker(core, TimeOf(time), down) ?? StorageBlocker(core.Core);
+        return blocker is null ? null : new(RejectionCodes.Conflict, blocker);
     }
 
     /// <inheritdoc />

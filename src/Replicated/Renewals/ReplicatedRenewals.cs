@@ -12,7 +12,7 @@ internal static class ReplicatedRenewals
     {
         var renewals = new AgreedRenewals(state.Domain, state.History, state.Get<OutageAlarms>(), state.Get<Correlation>())
         {
-            StorageObstacle = core => state.Get<AgreedEvidence>().Table.RenewalObstacle(core),
+            StorageBlocker = core => state.Get<AgreedEvidence>().Table.RenewalBlocker(core),
         };
         var cores = state.Domain.Replicas.Count;
         return new(

@@ -38,7 +38,7 @@ internal sealed class RulesHandler(
         var (text, version) = correlation.DecidedRules;
         return context.CheckBase(request.Replaces, RulesDecision.HashOf(text), version)
             ?? Rejection.Invalid(intel.Table.CheckKnown(request.Rules.Lists.Remove(IndicatorList.Any)))
-            ?? (context.IsStrict ? Rejection.Invalid(Reactions.MistakeIn(request.Rules, domain)) : null);
+            ?? (context.IsStrict ? Rejection.Invalid(Reactions.ErrorIn(request.Rules, domain)) : null);
     }
 
     protected override IReadOnlyList<Change> Describe(Request request) => RuleChanges.Between(correlation.Rules, request.Rules).Describe();

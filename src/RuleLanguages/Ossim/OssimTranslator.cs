@@ -23,12 +23,12 @@ public sealed class OssimTranslator(OssimPlugins plugins, IReadOnlyList<string> 
         {
             foreach (var entry in DirectiveReader.Read(file))
             {
-                var mistake = entry.Directive is { } one && !seen.TryAdd(one.Id, file.File)
+                var error = entry.Directive is { } one && !seen.TryAdd(one.Id, file.File)
                     ? $"duplicates the ID of a directive in {seen[one.Id]}"
-                    : entry.Mistake;
-                results.Add(entry.Directive is { } directive && mistake.Length == 0
+                    : entry.Error;
+                results.Add(entry.Directive is { } directive && error.Length == 0
                     ? _translation.Translate(file.File, directive)
-                    : new(file.File, entry.Title, "", RuleState.NotUnderstood, mistake, null));
+                    : new(file.File, entry.Title, "", RuleState.NotUnderstood, error, null));
             }
         }
 

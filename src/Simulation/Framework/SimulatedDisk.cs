@@ -39,7 +39,7 @@ public sealed class SimulatedDisk : IDisk
         [.. _files.Where(file => file.Value.Seen.Length > 0 || file.Value.Exists).Select(file => file.Key)];
 
     /// <inheritdoc />
-    public string? Trouble { get; private set; }
+    public string? Error { get; private set; }
 
     /// <inheritdoc />
     public long FreeBytes => TotalBytes - UsedBytes;
@@ -122,13 +122,13 @@ public sealed class SimulatedDisk : IDisk
 
     /// <summary>
     /// Carries out everything up to the sync with this ticket. False while the disk is full: nothing was done, the caller
-    /// asks again later, and <see cref="Trouble"/> says why. An answer for a sync of an earlier start does nothing and is false.
+    /// asks again later, and <see cref="Error"/> says why. An answer for a sync of an earlier start does nothing and is false.
     /// </summary>
     public bool CompleteSync(long ticket)
     {
         if (!_waiting.Any(operation => operation.Kind == OperationKind.Sync && operation.Ticket == ticket)) return false;
-        Trouble = FreeBytes < 0 ? "No space left on device" : null;
-        if (Trouble is not null) return false;
+        Error = FreeBytes < 0 ? "No space left on device" : null;
+        if (Error is not null) return false;
         while (true)
         {
             var operation = _waiting.Dequeue();
@@ -209,7 +209,7 @@ public sealed class SimulatedDisk : IDisk
         _waiting.Clear();
         _files.Clear();
         UsedBytes = 0;
-        Trouble = null;
+        Error = null;
     }
 
     /// <summary>Returns a copy of what is durable.</summary>

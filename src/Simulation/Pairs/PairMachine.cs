@@ -134,7 +134,7 @@ public sealed class PairMachine : IPartner, ILinks
     void IPartner.Send(PairMessageKind kind, ulong number, ReadOnlyMemory<byte> body) =>
         Said.Enqueue(new(EdgeInputKind.Partner, InputNumber: (int)kind, Bytes: body.ToArray(), Count: (long)number));
 
-    void IPartner.Log(string news, bool isTrouble)
+    void IPartner.Log(string news, bool isError)
     {
         News = news;
         _world.Say(this, news);

@@ -98,7 +98,7 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
             return false;
         }
 
-        var wait = rules.Obstacle(own, Now, []) ?? await FindHoldAsync(epoch, reason, rules.Settings, cancel);
+        var wait = rules.Blocker(own, Now, []) ?? await FindHoldAsync(epoch, reason, rules.Settings, cancel);
         if (wait is not null) log.Info("renewal_waits", $"the renewal of {Id} is postponed: {wait}");
         return wait is null;
     }

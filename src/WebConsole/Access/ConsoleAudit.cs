@@ -37,8 +37,8 @@ internal sealed class ConsoleAudit : BackgroundService
         context.Connection.RemoteIpAddress is { } address ? $"{(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address)}" : null;
 
     /// <summary>Records an action of a visitor. Details without a value are left out.</summary>
-    public void Record(Visitor visitor, string action, params (string Name, string? Value)[] details) =>
-        Record(visitor.Signer.Split('/')[^1], action, details);
+    public void Record(CurrentUser user, string action, params (string Name, string? Value)[] details) =>
+        Record(user.Signer.Split('/')[^1], action, details);
 
     /// <summary>Records an action of a user.</summary>
     public void Record(string? user, string action, params (string Name, string? Value)[] details) =>

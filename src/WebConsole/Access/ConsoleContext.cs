@@ -6,7 +6,7 @@ using NSec.Cryptography;
 namespace Massif.WebConsole.Access;
 
 /// <summary>Runs operations for the user of a page. The key is null in a console that decides nothing.</summary>
-internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Visitor user, DomainDescription? domain = null)
+internal sealed class ConsoleContext(VotingClient client, SigningKey? key, CurrentUser user, DomainDescription? domain = null)
     : OperationContext
 {
     public const string Forbidden = "Your role does not allow this.";

@@ -5,7 +5,7 @@ using Massif.Domain;
 namespace Massif.WebConsole.Access;
 
 /// <summary>The visitor of a console for one person: the operator whose key it has.</summary>
-internal sealed class KeyOwner(SigningKey? key) : Visitor
+internal sealed class KeyOwner(SigningKey? key) : CurrentUser
 {
     /// <inheritdoc />
     public override string Signer => key?.Id ?? "";
@@ -18,8 +18,8 @@ internal sealed class KeyOwner(SigningKey? key) : Visitor
     public override bool MayDecide(string kind) => DecisionKinds.Allows(Role, isConsole: false, kind);
 
     /// <inheritdoc />
-    public override bool MayOrder(CommandDeed deed) =>
-        DecisionKinds.Allows(Role, isConsole: false, DecisionKind.Commands, YamlMap.Word(deed));
+    public override bool MayOrder(CommandVerb verb) =>
+        DecisionKinds.Allows(Role, isConsole: false, DecisionKind.Commands, YamlMap.Word(verb));
 
     private PersonRole? Role => key?.Role is null ? null : DecisionKinds.RoleOf(key.Domain.Operators.First(known => known.Id == key.Id));
 }

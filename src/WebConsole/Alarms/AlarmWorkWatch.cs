@@ -9,7 +9,7 @@ internal sealed class AlarmWorkWatch(VotingClient client, WatchOptions options, 
     private readonly SemaphoreSlim _gate = new(1);
     private volatile AlarmWork _now = AlarmWork.None;
 
-    /// <summary>Gets what is known. Pages get it from <see cref="VisitorWork"/>.</summary>
+    /// <summary>Gets what is known. Pages get it from <see cref="UserWork"/>.</summary>
     public AlarmWork Now => _now;
 
     /// <summary>Asks the replicas now.</summary>

@@ -22,7 +22,7 @@ internal sealed class KnownAlarms
             if (_limited.TryGetValue(name, out var known)) return known.Index;
             if (_limited.Count == LimitsMax) _limited.Clear();
             var index = new AlarmIndex();
-            index.Change(All.Where(alarm => VisitorClient.IsIn(alarm, channels)), []);
+            index.Change(All.Where(alarm => UserClient.IsIn(alarm, channels)), []);
             _limited.Add(name, (channels, index));
             return index;
         }
@@ -36,7 +36,7 @@ internal sealed class KnownAlarms
         {
             All.Change(added, news.Gone);
             foreach (var (channels, index) in _limited.Values)
-                index.Change(added.Where(alarm => VisitorClient.IsIn(alarm, channels)), news.Gone);
+                index.Change(added.Where(alarm => UserClient.IsIn(alarm, channels)), news.Gone);
         }
     }
 }

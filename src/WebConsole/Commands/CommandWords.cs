@@ -13,13 +13,13 @@ internal static class CommandWords
     /// <summary>Returns what a command does and to what, as in "Deny 192.0.2.7".</summary>
     public static string Title(CommandRecord one) => one.Action switch
     {
-        CommandDeed.Deny => $"Deny {one.Target}",
-        CommandDeed.Allow => $"Allow {one.Target}",
-        CommandDeed.Restrict => $"Restrict {one.Target}",
-        CommandDeed.Suspend => $"Suspend {one.Target}",
-        CommandDeed.Set => $"Set {one.Target} to {one.Value}",
-        CommandDeed.Detail => $"Detail {OnDemand.Describe(one.Target, one.Agent)}",
-        CommandDeed.Collect => $"Collect {OnDemand.Describe(one.Target, one.Agent)}",
+        CommandVerb.Deny => $"Deny {one.Target}",
+        CommandVerb.Allow => $"Allow {one.Target}",
+        CommandVerb.Restrict => $"Restrict {one.Target}",
+        CommandVerb.Suspend => $"Suspend {one.Target}",
+        CommandVerb.Set => $"Set {one.Target} to {one.Value}",
+        CommandVerb.Detail => $"Detail {OnDemand.Describe(one.Target, one.Agent)}",
+        CommandVerb.Collect => $"Collect {OnDemand.Describe(one.Target, one.Agent)}",
         _ => $"Query {one.Target}",
     };
 
@@ -72,13 +72,13 @@ internal static class CommandWords
     /// <param name="action">What it does.</param>
     /// <param name="target">The address, the network or the name of the setting.</param>
     /// <param name="value">The value of the setting.</param>
-    public static (string Where, string What)? EventsOf(CommandDeed action, string target, string? value) => action switch
+    public static (string Where, string What)? EventsOf(CommandVerb action, string target, string? value) => action switch
     {
-        CommandDeed.Deny or CommandDeed.Allow => ($"source.ip == {target}", $"from {target}"),
-        CommandDeed.Restrict when Flow.TryParse(target, out var flow) =>
+        CommandVerb.Deny or CommandVerb.Allow => ($"source.ip == {target}", $"from {target}"),
+        CommandVerb.Restrict when Flow.TryParse(target, out var flow) =>
             ($"source.ip == {flow.From} and destination.ip == {flow.To}", $"from {flow.From} to {flow.To} on any port"),
-        CommandDeed.Suspend => (SearchLink.Equal("user.name", target), $"of {target}"),
-        CommandDeed.Set when value is not null => target switch
+        CommandVerb.Suspend => (SearchLink.Equal("user.name", target), $"of {target}"),
+        CommandVerb.Set when value is not null => target switch
         {
             EdgeSetting.Verbosity => (
                 string.Create(CultureInfo.InvariantCulture, $"{NotOwn} and log.syslog.severity.code > {EdgeSetting.SeverityOf(value)}"),

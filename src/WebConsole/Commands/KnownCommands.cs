@@ -11,7 +11,7 @@ internal sealed class KnownCommands(VotingClient client, WatchOptions options, T
     private volatile CommandList? _now;
     private DateTimeOffset _answered;
 
-    /// <summary>Gets what is known; null before the first answer. Pages get it from <see cref="VisitorCommands"/>.</summary>
+    /// <summary>Gets what is known; null before the first answer. Pages get it from <see cref="UserCommands"/>.</summary>
     public CommandList? Now => _now;
 
     /// <summary>Asks the replicas, unless another page has just done so.</summary>

@@ -9,7 +9,7 @@ public abstract class ExposureComponent : ComponentBase, IDisposable
     private CancellationTokenSource? _loading;
 
     [Inject]
-    internal VisitorExposure Exposure { get; set; } = null!;
+    internal UserExposure Exposure { get; set; } = null!;
 
     /// <summary>Gets why the last load failed.</summary>
     protected string? Error { get; private set; }

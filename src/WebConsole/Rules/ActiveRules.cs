@@ -26,9 +26,9 @@ internal sealed class ActiveRules(VotingClient cores, DomainWatch watch, Inciden
     public string? FindInitial(int count) => _local.Select(one => one.Value).FirstOrDefault(one => one?.Set.Rules.Length == count)?.File;
 
     /// <summary>Returns the active rules, or why they are unknown.</summary>
-    public Task<(RuleSnapshot? Rules, string? Error)> GetAsync(VisitorClient client) => Task.Run(() => ReadAsync(client));
+    public Task<(RuleSnapshot? Rules, string? Error)> GetAsync(UserClient client) => Task.Run(() => ReadAsync(client));
 
-    private async Task<(RuleSnapshot? Rules, string? Error)> ReadAsync(VisitorClient client)
+    private async Task<(RuleSnapshot? Rules, string? Error)> ReadAsync(UserClient client)
     {
         const string Disagree = "Fewer than f + 1 cores report the same rules. Check the Topology page.";
         if (await client.QueryAsync(DecisionApi.Rules, Empty.Value, default) is not { Text: var text }) return (null, Disagree);

@@ -13,7 +13,7 @@ public sealed record RuleOutcome(int Alarms, int TruePositives, int FalsePositiv
 }
 
 /// <summary>Counts the verdicts of each rule, over the alarms that the visitor may see.</summary>
-internal sealed class RuleVerdicts(VisitorWatch watch, VisitorWork work)
+internal sealed class RuleVerdicts(UserWatch watch, UserWork work)
 {
     private (AlarmIndex? Alarms, int? Version, object? Work) _counted;
     private Dictionary<(string Rule, AlarmVerdict? Verdict), int> _counts = [];

@@ -14,10 +14,10 @@ public abstract class RulesComponent : WatchingComponent
     internal ActiveRules Source { get; set; } = null!;
 
     [Inject]
-    internal VisitorClient Client { get; set; } = null!;
+    internal UserClient Client { get; set; } = null!;
 
     [Inject]
-    internal Visitor Visitor { get; set; } = null!;
+    internal CurrentUser CurrentUser { get; set; } = null!;
 
     /// <summary>Gets the last known rules; null until they are loaded.</summary>
     internal RuleSnapshot? Active { get; private set; }
@@ -25,7 +25,7 @@ public abstract class RulesComponent : WatchingComponent
     /// <summary>Gets why the last attempt to load them failed.</summary>
     internal string? LoadError { get; private set; }
 
-    internal bool MayEdit => Visitor.MayDecide(DecisionKind.Rules);
+    internal bool MayEdit => CurrentUser.MayDecide(DecisionKind.Rules);
 
     /// <inheritdoc />
     protected override Task OnInitializedAsync() => LoadAsync();

@@ -10,7 +10,7 @@ internal static class Condition
         "To count events by field, use the Fields panel on the Search page.");
 
     /// <summary>Returns the condition to send to the cores, null for all events, and the first error, if any.</summary>
-    public static (string? Where, string? Mistake) Read(string? typed)
+    public static (string? Where, string? Error) Read(string? typed)
     {
         var query = TypedQuery.Parse(typed, Advice);
         return (query.Condition, query.Error);

@@ -16,7 +16,7 @@ internal sealed class KeptAnswers<T>(TimeProvider time) : IDisposable
     /// <param name="client">Asks for a visitor.</param>
     /// <param name="ask">Asks at a time. Null if the replicas do not answer: then the last answer stays.</param>
     /// <param name="cancel">Ends the wait for others who ask.</param>
-    public async Task<T?> GetAsync(VisitorClient client, Func<DateTimeOffset, Task<T?>> ask, CancellationToken cancel)
+    public async Task<T?> GetAsync(UserClient client, Func<DateTimeOffset, Task<T?>> ask, CancellationToken cancel)
     {
         var key = client.Limit ?? "";
         await _gate.WaitAsync(cancel);

@@ -18,13 +18,13 @@ internal sealed class Newcomers(
     /// <param name="name">The name that the first administrator has chosen.</param>
     /// <param name="way">Adds the way to sign in.</param>
     /// <remarks>All earlier ways of the person end: the reason for a new link may be that a stranger knows one of them.</remarks>
-    public async Task<(string? Person, string? Trouble)> JoinAsync(string? secret, string? name, Func<Account, Account> way)
+    public async Task<(string? Person, string? Error)> JoinAsync(string? secret, string? name, Func<Account, Account> way)
     {
         using var link = links.Take(secret);
         if (link is null) return (null, Over);
         var person = link.Person ?? name ?? "";
         if (!Person.IsName(person)) return (null, $"A user name must have {Person.NameForm}.");
-        if (link.Person is null && await MakeFirstAdministratorAsync(person) is { } trouble) return (null, trouble);
+        if (link.Person is null && await MakeFirstAdministratorAsync(person) is { } error) return (null, error);
         await people.AskAsync(default);
         if (people.Find(person) is null) return (null, Over);
         accounts.Change(person, _ => way(new(person, RandomNumberGenerator.GetHexString(32, lowercase: true))));
@@ -42,7 +42,7 @@ internal sealed class Newcomers(
             default));
 
     /// <summary>A user without a role, from whom the cores accept one decision while the domain has no administrator.</summary>
-    private sealed class FirstAdministrator(string signer) : Visitor
+    private sealed class FirstAdministrator(string signer) : CurrentUser
     {
         public override IReadOnlyList<string>? Channels => null;
 

@@ -77,7 +77,7 @@ internal static class SignInRoutes
     {
         if (links.Find(form.Key) is null) return Fail(context, null, "wrong_link", 410, "This link has already been used or has expired.");
         var password = form.Password ?? "";
-        if (Massif.WebConsole.Passwords.MistakeIn(password, NameOf(form.Name)) is { } mistake) return Refuse(400, mistake);
+        if (Massif.WebConsole.Passwords.ErrorIn(password, NameOf(form.Name)) is { } error) return Refuse(400, error);
         string hash;
         using (var turn = await passwords.EnterAsync(context.RequestAborted))
         {
@@ -85,8 +85,8 @@ internal static class SignInRoutes
             hash = Massif.WebConsole.Passwords.Hash(password);
         }
 
-        var (person, trouble) = await newcomers.JoinAsync(form.Key, NameOf(form.Name), account => account with { Password = hash });
-        if (person is null) return Refuse(409, trouble!);
+        var (person, failure) = await newcomers.JoinAsync(form.Key, NameOf(form.Name), account => account with { Password = hash });
+        if (person is null) return Refuse(409, failure!);
         cookie.Begin(context, person);
         return Results.NoContent();
     }
@@ -128,9 +128,9 @@ internal static class SignInRoutes
             return Results.NoContent();
         }
 
-        var (person, trouble) = await newcomers.JoinAsync(
+        var (person, error) = await newcomers.JoinAsync(
             form.Key, NameOf(form.Name), account => account with { Id = accountId, Passkeys = [key] });
-        if (person is null) return Refuse(409, trouble!);
+        if (person is null) return Refuse(409, error!);
         cookie.Begin(context, person);
         return Results.NoContent();
     }

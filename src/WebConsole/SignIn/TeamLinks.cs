@@ -12,7 +12,7 @@ public static class TeamLinks
     /// <summary>Makes a link for a person. Returns it, or why there is none.</summary>
     /// <param name="directory">The directory of a console that was started at least once.</param>
     /// <param name="person">The name of the person.</param>
-    public static (Uri? Link, string? Trouble) Make(string directory, string person)
+    public static (Uri? Link, string? Error) Make(string directory, string person)
     {
         var address = AddressFileIn(directory);
         if (!File.Exists(address) || PeopleWatch.ReadKept(directory) is not { } people)

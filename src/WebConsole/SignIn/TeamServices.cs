@@ -42,7 +42,7 @@ internal static class TeamServices
         services.AddSingleton<Newcomers>();
         services.AddSingleton<IEntrance, AccountEntrance>();
         services.AddScoped<SignedInPerson>();
-        services.AddScoped<Visitor>(provider => provider.GetRequiredService<SignedInPerson>());
+        services.AddScoped<CurrentUser>(provider => provider.GetRequiredService<SignedInPerson>());
 
         services.AddIdentityCore<Account>().AddUserStore<PasskeyUsers>();
         services.TryAddScoped<IPasskeyHandler<Account>, PasskeyHandler<Account>>();

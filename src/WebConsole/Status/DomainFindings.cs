@@ -11,9 +11,9 @@ internal static class DomainFindings
     public static IReadOnlyList<Finding> Of(DomainStatus status, AlarmList? alarms, DateTimeOffset now)
     {
         var found = new List<Finding>();
-        if (!status.Agreed && status.Trouble is { } trouble)
-            found.Add(new("bad", "No consensus on new events", trouble, "Repair the replicas listed below.", "/topology"));
-        else if (status.Trouble is { } stuck)
+        if (!status.Agreed && status.Error is { } error)
+            found.Add(new("bad", "No consensus on new events", error, "Repair the replicas listed below.", "/topology"));
+        else if (status.Error is { } stuck)
             found.Add(Stalled(status, stuck));
         var tolerated = status.Agreed ? "The others outvote it; nothing else is affected." : "Too many replicas are faulty.";
         foreach (var replica in status.Replicas) found.AddRange(Of(replica, alarms, tolerated, now));

@@ -6,7 +6,7 @@ namespace Massif.WebConsole;
 public abstract class WatchingComponent : ComponentBase, IDisposable
 {
     [Inject]
-    internal VisitorWatch Watch { get; set; } = null!;
+    internal UserWatch Watch { get; set; } = null!;
 
     /// <summary>Gets what is known now.</summary>
     internal DomainNow Now => Watch.Now;

@@ -29,7 +29,7 @@ internal sealed class Passwords : IDisposable
         new() { PermitLimit = 2, QueueLimit = WaitingMax, QueueProcessingOrder = QueueProcessingOrder.OldestFirst });
 
     /// <summary>Returns why a text cannot be a new password; null if it can.</summary>
-    public static string? MistakeIn(string password, string name) => password switch
+    public static string? ErrorIn(string password, string name) => password switch
     {
         { Length: < LengthMin } => string.Create(CultureInfo.InvariantCulture, $"The password must have at least {LengthMin} characters."),
         { Length: > LengthMax } => string.Create(CultureInfo.InvariantCulture, $"The password must have at most {LengthMax} characters."),

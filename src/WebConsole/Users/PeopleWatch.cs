@@ -104,9 +104,9 @@ internal sealed class PeopleWatch : BackgroundService
             PrivateFile.Write(
                 _file, JsonSerializer.SerializeToUtf8Bytes(new KeptPeople(list.Version, list.Text), FileJsonContext.Default.KeptPeople));
         }
-        catch (IOException trouble)
+        catch (IOException error)
         {
-            _log?.Invoke($"Cannot write {_file}; a restart while the replicas are unreachable would use stale roles: {trouble.Message}");
+            _log?.Invoke($"Cannot write {_file}; a restart while the replicas are unreachable would use stale roles: {error.Message}");
         }
     }
 

@@ -135,9 +135,9 @@ internal sealed class Sessions : IDisposable
             {
                 Write();
             }
-            catch (IOException trouble)
+            catch (IOException error)
             {
-                _log?.Invoke($"Cannot update {_file}; an ended session would be valid again after a restart: {trouble.Message}");
+                _log?.Invoke($"Cannot update {_file}; an ended session would be valid again after a restart: {error.Message}");
             }
         }
 

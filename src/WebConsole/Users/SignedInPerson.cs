@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Components.Authorization;
 namespace Massif.WebConsole;
 
 /// <summary>The visitor of a console for a team. A role that changes counts at once, also on a page that is open.</summary>
-internal sealed class SignedInPerson(AuthenticationStateProvider state, Sessions sessions, PeopleWatch people, SigningKey key) : Visitor
+internal sealed class SignedInPerson(AuthenticationStateProvider state, Sessions sessions, PeopleWatch people, SigningKey key) : CurrentUser
 {
     private const string SessionClaim = "session";
     private Session? _session;
@@ -42,7 +42,7 @@ internal sealed class SignedInPerson(AuthenticationStateProvider state, Sessions
     public override bool MayDecide(string kind) => Person?.MayDecide(kind) == true;
 
     /// <inheritdoc />
-    public override bool MayOrder(CommandDeed deed) => Person?.MayOrder(deed) == true;
+    public override bool MayOrder(CommandVerb verb) => Person?.MayOrder(verb) == true;
 
     // The server of the pages knows it before a page is made.
     private Session? Find() => state.GetAuthenticationStateAsync() is { IsCompletedSuccessfully: true } known

@@ -13,7 +13,7 @@ public abstract class TeamComponent : ComponentBase, IDisposable
 
     /// <summary>Gets who looks at the page.</summary>
     [Inject]
-    internal Visitor Visitor { get; set; } = null!;
+    internal CurrentUser CurrentUser { get; set; } = null!;
 
     /// <summary>Gets the way to other pages.</summary>
     [Inject]
@@ -34,7 +34,7 @@ public abstract class TeamComponent : ComponentBase, IDisposable
     /// </summary>
     protected bool MustSignInAgain()
     {
-        if (Visitor is SignedInPerson { Session: { } session } && Team!.Sessions.IsFresh(session)) return false;
+        if (CurrentUser is SignedInPerson { Session: { } session } && Team!.Sessions.IsFresh(session)) return false;
         var page = new Uri(Navigation.Uri).AbsolutePath;
         Navigation.NavigateTo($"/sign-in?note=again&next={Uri.EscapeDataString(page)}", forceLoad: true);
         return true;

@@ -9,7 +9,7 @@ namespace Massif.WebConsole;
 /// <param name="FeatureLevel">The feature level of the domain.</param>
 /// <param name="Alarms">Returns the alarms, or null if they are unknown, and how many the cores have evicted.</param>
 internal sealed record PanelSource(
-    VisitorClient Client, int FeatureLevel, Func<Task<(IReadOnlyList<AlarmInfo>? All, long Evicted)>> Alarms);
+    UserClient Client, int FeatureLevel, Func<Task<(IReadOnlyList<AlarmInfo>? All, long Evicted)>> Alarms);
 
 /// <summary>A warning about the part of the archive that was searched.</summary>
 /// <param name="Message">The text.</param>

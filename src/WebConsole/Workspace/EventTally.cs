@@ -8,7 +8,7 @@ using static System.FormattableString;
 namespace Massif.WebConsole;
 
 /// <summary>Counts the events of one panel. All its searches cover the same feed positions.</summary>
-internal sealed class EventTally(VisitorClient client, Panel panel, string? where, SearchSpan span, bool isLevel1, CancellationToken cancel)
+internal sealed class EventTally(UserClient client, Panel panel, string? where, SearchSpan span, bool isLevel1, CancellationToken cancel)
 {
     private const int MaxRows = 10_000;
     private const string Repeated = "massif.count > 1";
@@ -97,7 +97,7 @@ internal sealed class EventTally(VisitorClient client, Panel panel, string? wher
             request with { Where = Conditions.And(where, also), Since = span.Since, Until = span.Until, Scope = scope, IsUrgent = true },
             cancel);
         First ??= answer;
-        var response = answer.Read() ?? throw new IOException(answer.Trouble);
+        var response = answer.Read() ?? throw new IOException(answer.Error);
         if (response.UncountedMax is { } most)
         {
             Estimate = "The number of distinct values is an estimate."

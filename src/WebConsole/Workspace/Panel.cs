@@ -66,7 +66,7 @@ public sealed record Panel(
     /// <summary>Returns the invalid setting and its error; null if the panel can run.</summary>
     internal (string Key, string Message)? Check()
     {
-        if ((Count == PanelCount.Alarms ? AlarmQuery.Parse(Search).Error : Condition.Read(Search).Mistake) is { } error)
+        if ((Count == PanelCount.Alarms ? AlarmQuery.Parse(Search).Error : Condition.Read(Search).Error) is { } error)
             return ("search", error);
         if (Field.Length == 0)
             return IsOverTime || Chart == PanelChart.Number ? null : ("field", $"is required for the chart {YamlMap.Word(Chart)}");

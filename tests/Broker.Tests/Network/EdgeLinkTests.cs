@@ -34,11 +34,11 @@ public sealed class EdgeLinkTests : IDisposable
         var (link, bundle) = (Start(), new ArrayBufferWriter<byte>());
         new PublishedMessage { Address = [127, 0, 0, 1], Client = "dam"u8, Topic = "a"u8, Payload = "hello"u8 }.WriteTo(bundle);
         for (var i = 0; i < 5000; i++) link.Send(bundle.WrittenMemory);
-        await Wait.UntilAsync(() => link.Trouble!.Contains("refused", StringComparison.Ordinal));
+        await Wait.UntilAsync(() => link.Error!.Contains("refused", StringComparison.Ordinal));
         await using var edge = await NodeHost.StartAsync(
             "edge2", (actors, _) => EdgeNode.StartAsync(Load("edge2"), actors, NullLogger.Instance), NullLogger.Instance);
         await _durable.Reader.ReadAllAsync().FirstAsync(count => count == 5000, _stop.Token);
-        Assert.Null(link.Trouble);
+        Assert.Null(link.Error);
     }
 
     [Theory]
@@ -72,7 +72,7 @@ public sealed class EdgeLinkTests : IDisposable
         using var other = new MadeDomain();
         var accepting = AcceptAsync(0, "edge1", other);
         var link = Start();
-        await Wait.UntilAsync(() => link.Trouble?.Contains(LinkRefusal.WrongKey.Text(), StringComparison.Ordinal) == true);
+        await Wait.UntilAsync(() => link.Error?.Contains(LinkRefusal.WrongKey.Text(), StringComparison.Ordinal) == true);
         await Assert.ThrowsAnyAsync<Exception>(() => accepting);
     }
 

@@ -122,7 +122,7 @@ public sealed class PredicateTests
     [InlineData("user.name matches '('", 19, "is not a regular expression")]
     [InlineData("tags like x", 6, "is a set: write 'tags has WORD'")]
     [InlineData("labels. == x", 1, "there is no field 'labels.'")]
-    public void Mistakes_are_told_with_their_column(string text, int column, string message)
+    public void Errors_are_told_with_their_column(string text, int column, string message)
     {
         Assert.False(PredicateParser.TryParse(text, out _, out var error));
         Assert.Equal(column, error.Column);
@@ -149,7 +149,7 @@ public sealed class PredicateTests
     }
 
     [Fact]
-    public void All_mistakes_of_all_rules_are_told_at_once()
+    public void All_errors_of_all_rules_are_told_at_once()
     {
         var bad = TestBatches.Rule() with
         {

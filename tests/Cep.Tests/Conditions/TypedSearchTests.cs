@@ -40,10 +40,10 @@ public sealed class TypedSearchTests
     [InlineData("root \"x", "column 6: the quote is not closed")]
     [InlineData("user.name:", "column 11: a value was expected instead of the end")]
     [InlineData("(root", "column 6: ')' was expected instead of the end")]
-    public void A_mistake_has_the_column_that_was_typed(string typed, string mistake)
+    public void An_error_has_the_column_that_was_typed(string typed, string failure)
     {
         Assert.False(TypedSearch.TryRead(typed, out _, out var error));
-        Assert.StartsWith(mistake, error, StringComparison.Ordinal);
+        Assert.StartsWith(failure, error, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -21,10 +21,10 @@ public sealed class KeyNetworkTests
     [InlineData("2000::/15", "is too wide")]
     [InlineData("10.0.0.0/33", "is not a network")]
     [InlineData("10.0.0.1", null)]
-    public void A_network_has_a_largest_size(string network, string? mistake)
+    public void A_network_has_a_largest_size(string network, string? error)
     {
-        var found = KeyNetwork.MistakeIn("source.ip", network);
-        if (mistake is null) Assert.Null(found);
-        else Assert.Contains(mistake, found, StringComparison.Ordinal);
+        var found = KeyNetwork.ErrorIn("source.ip", network);
+        if (error is null) Assert.Null(found);
+        else Assert.Contains(error, found, StringComparison.Ordinal);
     }
 }

@@ -59,15 +59,15 @@ public sealed class AlarmMemoryTests : IDisposable
         memory.Begin(_options);
         using var page = JsonDocument.Parse(Page(1_001, 0, [.. Enumerable.Range(0, 1_001).Select(i => ($"x{i}", 1))]));
         Assert.Null(memory.Take(0, ApiJson.TryRead<AlarmsResponse>(page.RootElement)!, out _));
-        var trouble = default(string);
-        for (var i = 1; i < 200 && trouble is null; i++)
+        var error = default(string);
+        for (var i = 1; i < 200 && error is null; i++)
         {
             var number = i;
             using var next = JsonDocument.Parse(Page(i, 0, [.. Enumerable.Range(0, 1_001).Select(j => ($"x{number}-{j}", 1))]));
-            trouble = memory.Take(0, ApiJson.TryRead<AlarmsResponse>(next.RootElement)!, out _);
+            error = memory.Take(0, ApiJson.TryRead<AlarmsResponse>(next.RootElement)!, out _);
         }
 
-        Assert.Equal("too many alarms in the response", trouble);
+        Assert.Equal("too many alarms in the response", error);
     }
 
     private AlarmList Ask(AlarmMemory memory, params string?[] pages)

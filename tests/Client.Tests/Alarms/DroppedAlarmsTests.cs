@@ -11,7 +11,7 @@ public sealed class DroppedAlarmsTests : IDisposable
 {
     private readonly TestDomain _domain = new();
     private readonly ClientOptions _options;
-    private readonly string?[] _troubles = new string?[4];
+    private readonly string?[] _errors = new string?[4];
     private AlarmMemory _memory = new();
     private HashSet<string> _shown = [];
 
@@ -60,11 +60,11 @@ public sealed class DroppedAlarmsTests : IDisposable
                     if (random.Next(20) == 0) stores[i] = Restart(stores[i]);
                 }
 
-                _troubles[random.Next(3)] = random.Next(4) == 0 ? "silent" : null;
+                _errors[random.Next(3)] = random.Next(4) == 0 ? "silent" : null;
                 Ask(stores, random);
             }
 
-            Array.Clear(_troubles);
+            Array.Clear(_errors);
             for (var i = 0; i < 4; i++) Ask(stores, random); // Two may be needed to read everything again.
             for (var i = 1; i < 3; i++) Assert.True(Kept(stores[0]).SetEquals(Kept(stores[i])), $"seed {seed}: replica {i} keeps others");
             var (more, less) = (_shown.Except(Kept(stores[0])).Count(), Kept(stores[0]).Except(_shown).Count());
@@ -87,7 +87,7 @@ public sealed class DroppedAlarmsTests : IDisposable
         _memory.Begin(_options);
         for (var i = 0; i < stores.Length; i++)
         {
-            for (var isLast = false; !isLast && _troubles[i] is null;)
+            for (var isLast = false; !isLast && _errors[i] is null;)
             {
                 var request = _memory.RequestFor(i, 7);
                 var page = stores[i].After(request.After, (int)request.Limit, request.Dropped);
@@ -97,7 +97,7 @@ public sealed class DroppedAlarmsTests : IDisposable
             }
         }
 
-        var list = _memory.End(_options, _troubles);
+        var list = _memory.End(_options, _errors);
         if (!list.Answered) return;
         _shown.UnionWith(list.Alarms.Select(alarm => alarm.RevisionId));
         _shown.ExceptWith(list.Gone);

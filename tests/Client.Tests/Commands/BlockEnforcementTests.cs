@@ -45,5 +45,5 @@ public sealed class BlockEnforcementTests
     }
 
     private static CommandRecord Deny(params CommandPlace[] edges) =>
-        new("1", 1, CommandDeed.Deny, "192.0.2.7", edges[0].State, "ann", default, default) { Edges = [.. edges] };
+        new("1", 1, CommandVerb.Deny, "192.0.2.7", edges[0].State, "ann", default, default) { Edges = [.. edges] };
 }

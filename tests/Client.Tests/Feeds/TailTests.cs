@@ -6,7 +6,7 @@ namespace Massif.Client.Tests;
 /// <summary>Tails over real TLS, with replicas that stop and start again. Every step waits for its effect.</summary>
 public sealed class TailTests : IAsyncLifetime, IDisposable
 {
-    private readonly CancellationTokenSource _patience = new(Wait.Hang);
+    private readonly CancellationTokenSource _timeout = new(Wait.Hang);
     private TestReplicas _replicas = null!;
     private VotingClient _client = null!;
 
@@ -21,13 +21,13 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
     public void Dispose()
     {
         _client.Dispose();
-        _patience.Dispose();
+        _timeout.Dispose();
     }
 
     [Fact]
     public async Task Events_come_once_and_in_order_while_a_replica_dies_and_comes_back()
     {
-        await using var tail = _client.TailAsync(TailKind.Events, _patience.Token).GetAsyncEnumerator();
+        await using var tail = _client.TailAsync(TailKind.Events, _timeout.Token).GetAsyncEnumerator();
         var first = tail.MoveNextAsync().AsTask();
         await ListeningAsync(0, 1, 2, 3);
         _replicas.Deliver(1, FakeReplica.Logins(0, 2));
@@ -55,7 +55,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task A_liar_is_named_and_its_lie_is_not_shown()
     {
-        await using var tail = _client.TailAsync(TailKind.Events, _patience.Token).GetAsyncEnumerator();
+        await using var tail = _client.TailAsync(TailKind.Events, _timeout.Token).GetAsyncEnumerator();
         var first = tail.MoveNextAsync().AsTask();
         await ListeningAsync(0, 1, 2, 3);
         _replicas.Deliver(1, FakeReplica.Logins(0, 1, message: "nothing happened"), 3);
@@ -69,7 +69,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Alarms_come_once_when_two_replicas_have_them()
     {
-        await using var tail = _client.TailAsync(TailKind.Alarms, _patience.Token).GetAsyncEnumerator();
+        await using var tail = _client.TailAsync(TailKind.Alarms, _timeout.Token).GetAsyncEnumerator();
         var first = tail.MoveNextAsync().AsTask();
         await ListeningAsync(0, 1, 2, 3);
         _replicas.Deliver(1, FakeReplica.Logins(0, 2), 3); // Sent by only one replica, so never shown.
@@ -87,7 +87,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
     public async Task An_event_that_is_too_long_is_skipped_and_told_and_hides_no_other()
     {
         using var client = new VotingClient(_replicas.Options with { LineBytesMax = 2_000 });
-        await using var tail = client.TailAsync(TailKind.Events, _patience.Token).GetAsyncEnumerator();
+        await using var tail = client.TailAsync(TailKind.Events, _timeout.Token).GetAsyncEnumerator();
         var first = tail.MoveNextAsync().AsTask();
         await ListeningAsync(0, 1, 2, 3);
         _replicas.Deliver(1, FakeReplica.Logins(0, 1, message: new string('x', 100_000)));
@@ -102,7 +102,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
     {
         _replicas.Deliver(1, FakeReplica.Logins(0, 3));
         var tail = _client.OpenTail(new(TailKind.Events) { From = "beginning" });
-        await using (var reading = tail.RunAsync(_patience.Token).GetAsyncEnumerator())
+        await using (var reading = tail.RunAsync(_timeout.Token).GetAsyncEnumerator())
             for (var i = 0; i < 2; i++) Assert.Equal($"edge1/7/1/{i}", await NextAsync(reading));
         Assert.Equal("1.2", tail.Next);
         for (var i = 0; i < 4; i++)
@@ -112,7 +112,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
             await _replicas.RestartAsync(i);
         }
 
-        await using var later = _client.OpenTail(new(TailKind.Events) { From = tail.Next! }).RunAsync(_patience.Token).GetAsyncEnumerator();
+        await using var later = _client.OpenTail(new(TailKind.Events) { From = tail.Next! }).RunAsync(_timeout.Token).GetAsyncEnumerator();
         foreach (var id in new[] { "1/2", "2/0", "3/0", "4/0", "5/0" }) Assert.Equal($"edge1/7/{id}", await NextAsync(later));
     }
 
@@ -121,7 +121,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
     {
         await using var replicas = await TestReplicas.StartAsync(PatientLimits.Value with { ReadTimeout = TimeSpan.FromMilliseconds(200) });
         using var client = new VotingClient(replicas.Options);
-        await using var tail = client.TailAsync(TailKind.Events, _patience.Token).GetAsyncEnumerator();
+        await using var tail = client.TailAsync(TailKind.Events, _timeout.Token).GetAsyncEnumerator();
         var first = tail.MoveNextAsync().AsTask();
         await Wait.UntilAsync(() => replicas.Replicas.All(replica => replica.IsFollowed));
         var batch = FakeReplica.Logins(0, 500, message: new string('x', 200));
@@ -146,7 +146,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
         _replicas.Replicas[0].Forget(3);
         _replicas.Replicas[1].Forget(3);
         var opened = _client.OpenTail(new(TailKind.Events) { From = "beginning" });
-        await using var tail = opened.RunAsync(_patience.Token).GetAsyncEnumerator();
+        await using var tail = opened.RunAsync(_timeout.Token).GetAsyncEnumerator();
         Assert.True(await tail.MoveNextAsync());
         Assert.Equal("gap: 2 events between 1.0 and 3.0 are no longer retained", tail.Current.News);
         Assert.Equal("3.0", opened.Next); // A reader that ends here has not got the next event.
@@ -161,7 +161,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
         _replicas.Replicas[3].Forget(1);
         await _replicas.StopAsync(1);
         using var client = new VotingClient(_replicas.Options with { LongestTimeout = TimeSpan.FromSeconds(2) }); // Then it goes on.
-        await using var tail = client.OpenTail(new(TailKind.Events) { From = "beginning" }).RunAsync(_patience.Token).GetAsyncEnumerator();
+        await using var tail = client.OpenTail(new(TailKind.Events) { From = "beginning" }).RunAsync(_timeout.Token).GetAsyncEnumerator();
         do Assert.True(await tail.MoveNextAsync());
         while (tail.Current.Replica is not null);
         Assert.EndsWith(
@@ -186,7 +186,7 @@ public sealed class TailTests : IAsyncLifetime, IDisposable
         };
         if (how == "says nothing") _replicas.Replicas[3].Silence = new TaskCompletionSource().Task;
         for (ulong seq = 1; seq <= 3; seq++) _replicas.Deliver(seq, FakeReplica.Logins(100 * (long)seq, 1));
-        await using var tail = _client.OpenTail(new(TailKind.Events) { From = "beginning" }).RunAsync(_patience.Token).GetAsyncEnumerator();
+        await using var tail = _client.OpenTail(new(TailKind.Events) { From = "beginning" }).RunAsync(_timeout.Token).GetAsyncEnumerator();
         var (events, news) = (new List<string>(), new List<string>());
         for (ulong seq = 4; events.Count < 3 || (named is not null && news.Count == 0); seq++)
         {

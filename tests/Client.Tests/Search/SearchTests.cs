@@ -33,7 +33,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         _replicas.Deliver(2, FakeReplica.Logins(10, 4), 3); // A liar has other events at the same position.
         for (var i = 0; i < 4; i++) await _replicas.ArchiveAsync(i, last: 2);
         var answer = await _client.SearchAsync(new() { Kind = SearchKind.Count, Where = "event.outcome == failure" }, default);
-        Assert.Equal((5, null), (answer.Json!.Value.GetProperty("count").GetInt32(), answer.Trouble));
+        Assert.Equal((5, null), (answer.Json!.Value.GetProperty("count").GetInt32(), answer.Error));
         Assert.Equal(
             [ReplicaState.Agrees, ReplicaState.Agrees, ReplicaState.Agrees, ReplicaState.Differs],
             answer.Replicas.Select(replica => replica.State));
@@ -132,7 +132,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
             replicas.OwnArchives[3] = whole;
             var failed = await client.SearchAsync(new() { Kind = SearchKind.Count }, default);
             Assert.Null(failed.Json);
-            Assert.Contains("core1: member m1: unreachable", failed.Trouble, StringComparison.Ordinal);
+            Assert.Contains("core1: member m1: unreachable", failed.Error, StringComparison.Ordinal);
             replicas.OwnArchives[2] = whole;
             Assert.Equal("""{"count":2}""", (await client.SearchAsync(new() { Kind = SearchKind.Count }, default)).Json.ToString());
         }
@@ -158,7 +158,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         for (var i = 0; i < 4; i++) await _replicas.ArchiveAsync(i, last: i < 3 ? 2UL : 1);
         var answer = await _client.SearchAsync(new(), default);
         Assert.Equal((null, new(1, 2)), (answer.Json, answer.Scope));
-        Assert.Equal("no 2 cores returned the same result", answer.Trouble);
+        Assert.Equal("no 2 cores returned the same result", answer.Error);
     }
 
     [Fact]
@@ -168,7 +168,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         await _replicas.ArchiveAsync(2, last: 1);
         var alone = await _client.SearchAsync(new() { Kind = SearchKind.Count }, default);
         Assert.Null(alone.Json);
-        Assert.Contains("fewer than 2 cores", alone.Trouble, StringComparison.Ordinal);
+        Assert.Contains("fewer than 2 cores", alone.Error, StringComparison.Ordinal);
         await _replicas.ArchiveAsync(3, last: 1);
         Assert.Equal("""{"count":1}""", (await _client.SearchAsync(new() { Kind = SearchKind.Count }, default)).Json.ToString());
     }
@@ -180,7 +180,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         for (var i = 0; i < 4; i++) await _replicas.ArchiveAsync(i, last: 1);
         var answer = await _client.SearchAsync(new() { Kind = SearchKind.Rows, Sql = "SELECT x FROM events" }, default);
         Assert.Null(answer.Json);
-        Assert.StartsWith("Binder Error", answer.Trouble, StringComparison.Ordinal);
+        Assert.StartsWith("Binder Error", answer.Error, StringComparison.Ordinal);
         Assert.All(answer.Replicas, replica => Assert.Equal(ReplicaState.Agrees, replica.State));
     }
 
@@ -194,7 +194,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         _replicas.Deliver(1, FakeReplica.Logins(0, 1));
         for (var i = 0; i < 4; i++) await _replicas.ArchiveAsync(i, last: 1);
         foreach (var request in new SearchRequest[] { new() { SortBy = field }, new() { Kind = SearchKind.Times, SplitBy = field } })
-            Assert.EndsWith(error, (await _client.SearchAsync(request, default)).Trouble, StringComparison.Ordinal);
+            Assert.EndsWith(error, (await _client.SearchAsync(request, default)).Error, StringComparison.Ordinal);
     }
 
     /// <summary>Each has the positions that it claims, or is one liar.</summary>

@@ -36,7 +36,7 @@ public sealed class TypedQueryTests
     [InlineData("“for root”", "\"for root\"")]
     [InlineData(@"file.path:""C:\a\\b""", @"file.path:""C:\\a\\b""")]
     [InlineData("user.name == ro*", "user.name:ro*")]
-    public void A_likely_mistake_is_searched_as_typed_and_gets_a_correction(string typed, string corrected)
+    public void A_likely_error_is_searched_as_typed_and_gets_a_correction(string typed, string corrected)
     {
         var query = TypedQuery.Parse(typed, Advice);
         Assert.True(TypedSearch.TryRead(typed, out var condition, out _));

@@ -56,8 +56,8 @@ public sealed class AddressRangeTests
     [InlineData("192.0.2.7/24", "use either 192.0.2.7 or 192.0.2.0/24")]
     public void Everything_else_is_refused_with_the_reason(string text, string reason)
     {
-        Assert.Null(AddressRange.Parse(text, out var mistake));
-        Assert.Contains(reason, mistake, StringComparison.Ordinal);
+        Assert.Null(AddressRange.Parse(text, out var error));
+        Assert.Contains(reason, error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -101,5 +101,5 @@ public sealed class AddressRangeTests
     }
 
     private static AddressRange Read(string text) =>
-        AddressRange.Parse(text, out var mistake) ?? throw new FormatException(mistake);
+        AddressRange.Parse(text, out var error) ?? throw new FormatException(error);
 }

@@ -12,27 +12,27 @@ public sealed class CommandRequestTests
     public static TheoryData<CommandRequest, string> Requests => new()
     {
         {
-            new(CommandDeed.Deny) { Addresses = Addresses, Reason = "it said: \"stop\"\n# no comment" },
+            new(CommandVerb.Deny) { Addresses = Addresses, Reason = "it said: \"stop\"\n# no comment" },
             "192.0.2.7 denied at all edges for 1 h: it said: \"stop\"\n# no comment\n"
                 + "2001:db8::/48 denied at all edges for 1 h: it said: \"stop\"\n# no comment"
         },
         {
-            new(CommandDeed.Allow) { Addresses = [Range("10.0.0.0/8")], Edges = ["edge1", "edge2"], Length = TimeSpan.FromDays(30) },
+            new(CommandVerb.Allow) { Addresses = [Range("10.0.0.0/8")], Edges = ["edge1", "edge2"], Length = TimeSpan.FromDays(30) },
             "10.0.0.0/8 allowed at edge1, edge2 for 30 days"
         },
-        { new(CommandDeed.Undo) { Commands = [Id], Reason = "our scanner" }, $"command {Id} undone: our scanner" },
-        { new(CommandDeed.Approve) { Commands = [Id] }, $"command {Id} approved" },
+        { new(CommandVerb.Undo) { Commands = [Id], Reason = "our scanner" }, $"command {Id} undone: our scanner" },
+        { new(CommandVerb.Approve) { Commands = [Id] }, $"command {Id} approved" },
         {
-            new(CommandDeed.Set) { Setting = "batch_ms", Value = "20", Edges = ["edge1"], Length = TimeSpan.FromMinutes(90) },
+            new(CommandVerb.Set) { Setting = "batch_ms", Value = "20", Edges = ["edge1"], Length = TimeSpan.FromMinutes(90) },
             "batch_ms set to \"20\" at edge1 for 90 min"
         },
-        { new(CommandDeed.Query) { Setting = "blocks" }, "blocks queried at all edges" },
+        { new(CommandVerb.Query) { Setting = "blocks" }, "blocks queried at all edges" },
         {
-            new(CommandDeed.Policy) { Policy = new([CommandClass.Network, CommandClass.Lasting], [Range("198.51.100.0/24")]) },
+            new(CommandVerb.Policy) { Policy = new([CommandClass.Network, CommandClass.Lasting], [Range("198.51.100.0/24")]) },
             "these commands need a second person: network, lasting\nnever blocked: 198.51.100.0/24"
         },
         {
-            new(CommandDeed.Policy) { Policy = CommandPolicy.Default },
+            new(CommandVerb.Policy) { Policy = CommandPolicy.Default },
             "no command needs a second person\nthe policy exempts no address"
         },
     };
@@ -64,7 +64,7 @@ public sealed class CommandRequestTests
     [InlineData("do: policy\nsecond_person: [nobody]\nnever: []", "second_person")]
     [InlineData("do: shoot", "do")]
     [InlineData("", "")]
-    public void A_mistake_is_named(string text, string expected)
+    public void An_error_is_named(string text, string expected)
     {
         var errors = new ConfigErrors();
         Assert.Null(CommandRequest.Parse(text, errors));
@@ -74,7 +74,7 @@ public sealed class CommandRequestTests
     [Fact]
     public void A_reason_has_a_limit()
     {
-        var request = new CommandRequest(CommandDeed.Undo) { Commands = [Id], Reason = new('x', CommandRequest.TextMax) };
+        var request = new CommandRequest(CommandVerb.Undo) { Commands = [Id], Reason = new('x', CommandRequest.TextMax) };
         Assert.NotNull(CommandRequest.Parse(request.ToString(), new()));
         Assert.Null(CommandRequest.Parse((request with { Reason = request.Reason + "x" }).ToString(), new()));
     }
@@ -92,7 +92,7 @@ public sealed class CommandRequestTests
     [InlineData(CommandClass.All, "192.0.2.7", 60, true)]
     public void The_policy_says_what_needs_a_second_person(CommandClass kind, string address, int seconds, bool expected)
     {
-        var request = new CommandRequest(CommandDeed.Deny) { Addresses = [Range(address)], Length = TimeSpan.FromSeconds(seconds) };
+        var request = new CommandRequest(CommandVerb.Deny) { Addresses = [Range(address)], Length = TimeSpan.FromSeconds(seconds) };
         Assert.Equal(expected, new CommandPolicy([kind], []).NeedsSecondPerson(request));
         Assert.False(CommandPolicy.Default.NeedsSecondPerson(request));
     }

@@ -14,7 +14,7 @@ public sealed class OptionalPartsTests
     [InlineData("a</optional>b", "needs a")]
     [InlineData("<optional>a<optional>b</optional></optional>", "needs a")]
     [InlineData("@@@@@", "at most 4")]
-    public void A_mistake_is_named(string text, string expected)
+    public void An_error_is_named(string text, string expected)
     {
         Assert.Empty(OptionalParts.Expand(text.Replace("@", "<optional>a</optional>", StringComparison.Ordinal), out var error));
         Assert.Contains(expected, error, StringComparison.Ordinal);

@@ -90,14 +90,14 @@ public sealed class HecEventsTests
     [Theory]
     [InlineData("""{"event":"a"}{"event":"b"} x""", 2)]
     [InlineData("hello", 0)]
-    public void A_mistake_is_told_with_its_place_and_what_came_before_is_kept(string sent, int number)
+    public void An_error_is_told_with_its_place_and_what_came_before_is_kept(string sent, int number)
     {
         var read = 0;
-        var mistake = Assert.ThrowsAny<MalformedRecordException>(() =>
+        var error = Assert.ThrowsAny<MalformedRecordException>(() =>
         {
             foreach (var _ in HecEvents.Read(Encoding.UTF8.GetBytes(sent))) read++;
         });
-        Assert.Equal((number, number), (read, mistake.Number));
+        Assert.Equal((number, number), (read, error.Number));
     }
 
     private static Translated[] Events(string sent) =>

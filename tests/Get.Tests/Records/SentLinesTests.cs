@@ -177,7 +177,7 @@ public sealed class SentLinesTests
         Assert.Equal(messages, SentLines.Read(Encoding.UTF8.GetBytes(sent)).Select(one => Encoding.UTF8.GetString(one.Message.Span)));
 
     [Fact]
-    public void After_many_mistakes_objects_are_texts_too()
+    public void After_many_errors_objects_are_texts_too()
     {
         var sent = string.Concat(Enumerable.Repeat("{\n", 1_000)) + """{"message":"a"}""";
         Assert.Equal("""{"message":"a"}""", Encoding.UTF8.GetString(SentLines.Read(Encoding.UTF8.GetBytes(sent)).Last().Message.Span));

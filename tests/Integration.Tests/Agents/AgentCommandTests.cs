@@ -24,7 +24,7 @@ public sealed class AgentCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Every_mistake_is_told_with_its_line()
+    public async Task Every_error_is_told_with_its_line()
     {
         var file = _directory.Write("agent.yaml", """
             send_to: edge1

@@ -89,7 +89,7 @@ public sealed class OrganizationTests : IAsyncLifetime
         var restart = DomainEdit.Restart(Current, Current.Nodes, Digest.Of(state.Span), "operator");
         var alone = SignAlone(DecisionKind.Domain, DomainText.Of(restart));
         var answer = await client.RestartAsync("core1", alone.ToBytes(), state, Digest.Of(state.Span).ToString(), default);
-        Assert.Contains("needs the signatures of 2 administrators", answer.Trouble, StringComparison.Ordinal);
+        Assert.Contains("needs the signatures of 2 administrators", answer.Error, StringComparison.Ordinal);
 
         Assert.Contains("RECOVERY from the state of core1, core2", await ApproveAsync(output), StringComparison.Ordinal);
         foreach (var id in new[] { "core3", "core4" }) It.StartProcess(id);

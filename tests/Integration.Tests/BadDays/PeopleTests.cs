@@ -99,7 +99,7 @@ public sealed class PeopleTests : IAsyncLifetime
         var time = DateTimeOffset.UtcNow.AddSeconds(1); // Later than the decision before, which may be of this second.
         var decision = SignedText.Sign(It.Description, kind, $"console1/{person}", key, time, text);
         var answers = await client.DecideAsync(decision.ToBytes(), default);
-        return [.. answers.Where(answer => answer.Refused).Select(answer => answer.Trouble!)];
+        return [.. answers.Where(answer => answer.Refused).Select(answer => answer.Error!)];
     }
 
     private async Task<string> RunAsync(params string[] arguments)

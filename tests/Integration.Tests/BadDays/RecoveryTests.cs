@@ -170,7 +170,7 @@ public sealed class RecoveryTests : IAsyncLifetime
                 directory.KeepState(state.Span);
                 var seen = Digest.Of(state.Span).ToString();
                 sent = signed.ToString();
-                return (await client.RestartAsync("core1", signed.ToBytes(), state, seen, CancellationToken.None)).Trouble is null;
+                return (await client.RestartAsync("core1", signed.ToBytes(), state, seen, CancellationToken.None)).Error is null;
             },
             () => "core1 takes no restart");
 

@@ -66,7 +66,7 @@ public sealed class StartTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_configuration_with_five_mistakes_is_told_all_five_with_file_and_line()
+    public async Task A_configuration_with_five_errors_is_told_all_five_with_file_and_line()
     {
         It.Edit("edge1", "durability: process", "durability: perhaps");
         It.Edit("edge1", "batch_delay_ms: 5 ", "batch_delay_ms: 5000");
@@ -76,7 +76,7 @@ public sealed class StartTests : IAsyncLifetime
 
         var (code, error) = await StartAsync("edge1");
         Assert.Equal(2, code);
-        string[] mistakes =
+        string[] errors =
         [
             "node.yaml:10: durability: ",
             ": edge.batch_delay_ms: ",
@@ -84,7 +84,7 @@ public sealed class StartTests : IAsyncLifetime
             ": edge.stop_at_free_procent: ",
             ": colour: ",
         ];
-        foreach (var mistake in mistakes) Assert.Contains(mistake, error, StringComparison.Ordinal);
+        foreach (var failure in errors) Assert.Contains(failure, error, StringComparison.Ordinal);
         Assert.Equal(5, Regex.Count(error, @"(node|domain)\.yaml:[1-9]\d*: "));
         Assert.Contains("5 errors.", error, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(It.DataOf("edge1"))); // Nothing was opened.

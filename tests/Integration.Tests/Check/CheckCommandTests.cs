@@ -168,7 +168,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
     [Theory]
     [InlineData(61, "PROBLEM", 1)]
     [InlineData(60, "warning", 0)]
-    public async Task An_output_in_trouble_and_refused_records_are_named(int stands, string result, int expected)
+    public async Task An_output_in_error_and_refused_records_are_named(int stands, string result, int expected)
     {
         var output = new OutputReport("archive", "gateway1", 7, 3, 12, 2, "no room") { StandsSeconds = stands, GatewayIsLinked = true };
         foreach (var replica in It.Replicas)

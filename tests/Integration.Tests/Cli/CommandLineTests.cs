@@ -76,7 +76,7 @@ public sealed partial class CommandLineTests
     [InlineData("demo --imput x", "--imput")]
     [InlineData("init", "DIR")]
     [InlineData("demo --input /does/not/exist", "/does/not/exist")]
-    public async Task A_mistake_is_named_on_standard_error_with_code_2(string line, string named)
+    public async Task An_error_is_named_on_standard_error_with_code_2(string line, string named)
     {
         var console = Console.Error;
         var (code, output, error) = await Run(line.Split(' '));

@@ -28,7 +28,7 @@ public sealed class ConformanceCommandTests
     }
 
     [Fact]
-    public async Task A_file_that_is_not_there_is_a_usage_mistake()
+    public async Task A_file_that_is_not_there_is_a_usage_error()
     {
         Assert.Equal(2, (await CommandLineTests.Run("conformance", "/does/not/exist.jsonl")).Code);
         var (code, _, error) = await CommandLineTests.Run("conformance", Vectors);
@@ -36,7 +36,7 @@ public sealed class ConformanceCommandTests
     }
 
     [Fact]
-    public async Task A_file_that_cannot_be_read_is_a_usage_mistake()
+    public async Task A_file_that_cannot_be_read_is_a_usage_error()
     {
         // On Linux every process may open its own memory, but its first page cannot be read.
         var (code, output, error) = await CommandLineTests.Run("conformance", "/proc/self/mem");

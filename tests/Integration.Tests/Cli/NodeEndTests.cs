@@ -9,7 +9,7 @@ namespace Massif.Integration.Tests.Cli;
 public sealed class NodeEndTests
 {
     [Fact]
-    public void A_disk_that_fails_is_told_apart_from_a_mistake_of_the_program()
+    public void A_disk_that_fails_is_told_apart_from_an_error_of_the_program()
     {
         var log = new LastLine();
         var cause = new IOException("Input/output error");

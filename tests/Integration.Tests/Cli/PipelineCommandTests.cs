@@ -90,7 +90,7 @@ public sealed class PipelineCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task A_preview_without_steps_or_with_a_mistake_says_so()
+    public async Task A_preview_without_steps_or_with_an_error_says_so()
     {
         File.WriteAllText(_node, File.ReadAllText(_node).Replace("  probes: [all]", "  probes: []", StringComparison.Ordinal));
         Assert.Equal(new(2, "", $"{_node}: edge.pipeline: has no steps, and edge.probes is empty\n"), await Preview());

@@ -128,8 +128,8 @@ public sealed class InputTests : IDisposable
         Assert.Equal(0, (await Shell.RunAsync("/usr/bin/mkfifo", [pipe])).Code);
         using var writer = Shell.Start("/bin/sh", ["-c", "printf 'a\n\nb\n' > \"$0\"", pipe]);
         var request = new DemoRequest { Inputs = [pipe, _directory.Write("file", "c")] };
-        var (input, mistake) = await DemoInput.OpenAsync(request, _directory.Path, CancellationToken.None);
-        Assert.Equal(("", 3), (mistake, input!.Lines));
+        var (input, error) = await DemoInput.OpenAsync(request, _directory.Path, CancellationToken.None);
+        Assert.Equal(("", 3), (error, input!.Lines));
         Assert.Equal(["a", "b", "c"], InputLines.Read(input.Files).Select(line => Encoding.UTF8.GetString(line.Span)));
     }
 
@@ -149,14 +149,14 @@ public sealed class InputTests : IDisposable
     [Fact]
     public async Task What_cannot_be_replayed_is_said_by_its_name()
     {
-        string Mistake(string file) => Assert.Single(DemoInput.MistakesIn(new() { Inputs = [file] }));
-        Assert.Equal("--input: /nowhere.log does not exist.", Mistake("/nowhere.log"));
-        Assert.Equal($"--input: {_directory.Path} is a directory; specify the files in it.", Mistake(_directory.Path));
-        Assert.Equal("--input: --no-fault is not a file or an option of massif demo.", Mistake("--no-fault"));
-        Assert.Empty(DemoInput.MistakesIn(new() { Inputs = ["-"] }));
+        string Error(string file) => Assert.Single(DemoInput.ErrorsIn(new() { Inputs = [file] }));
+        Assert.Equal("--input: /nowhere.log does not exist.", Error("/nowhere.log"));
+        Assert.Equal($"--input: {_directory.Path} is a directory; specify the files in it.", Error(_directory.Path));
+        Assert.Equal("--input: --no-fault is not a file or an option of massif demo.", Error("--no-fault"));
+        Assert.Empty(DemoInput.ErrorsIn(new() { Inputs = ["-"] }));
         var empty = _directory.Write("empty.log", "\n\r\n");
-        var (_, mistake) = await DemoInput.OpenAsync(new() { Inputs = [empty] }, _directory.Path, CancellationToken.None);
-        Assert.Equal($"--input: there is no line in {empty}.", mistake);
+        var (_, error) = await DemoInput.OpenAsync(new() { Inputs = [empty] }, _directory.Path, CancellationToken.None);
+        Assert.Equal($"--input: there is no line in {empty}.", error);
     }
 
     [Fact]

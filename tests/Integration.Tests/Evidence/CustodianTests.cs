@@ -41,7 +41,7 @@ public sealed class CustodianTests : IAsyncLifetime
         var next = DomainText.Of(DomainEdit.Next(It.Description, DomainEdit.Add(It.Description, replaced)));
         await Wait.UntilAsync(
             async () => (await DecideAsync(DecisionKind.Domain, next))
-                .Count(answer => answer.Trouble?.Contains("only 2 shares", StringComparison.Ordinal) == true) == 3,
+                .Count(answer => answer.Error?.Contains("only 2 shares", StringComparison.Ordinal) == true) == 3,
             () => "three cores reject the change");
 
         // On a busy machine, the resharing can take longer than the command waits.

@@ -162,7 +162,7 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
             var renewal = keys.Renew(core);
             Assert.DoesNotContain(await client.DecideAsync(renewal.ToBytes(), default), one => one.Code == RejectionCodes.Forbidden);
             var change = follower.WaitForChangeAsync(renewal.Epoch, default).WaitAsync(Wait.Hang);
-            while (!change.IsCompleted) Assert.Null((await client.SearchAsync(new() { Kind = SearchKind.Count }, default)).Trouble);
+            while (!change.IsCompleted) Assert.Null((await client.SearchAsync(new() { Kind = SearchKind.Count }, default)).Error);
             await change;
             keys.Install(core, renewal);
             await It.StartHereAsync([core, "gateway1"]);

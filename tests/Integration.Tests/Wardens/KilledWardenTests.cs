@@ -80,7 +80,7 @@ public sealed class KilledWardenTests
             {
                 var answer = await warden.SearchAsync(new() { Limit = 1 }, default);
                 Assert.Null(answer.Json);
-                errors = answer.Trouble + string.Concat(answer.Replicas.Select(core => core.Note));
+                errors = answer.Error + string.Concat(answer.Replicas.Select(core => core.Note));
                 return errors.Contains("a warden may read only", StringComparison.Ordinal);
             },
             () => errors);

@@ -36,15 +36,15 @@ public sealed class AlarmCasesTests : IDisposable
     {
         var id = Alarm(10);
         Assert.Null(_cases.Find(id));
-        Do(20, "console1/ann", new(AlarmDeed.Acknowledge) { Alarms = [id] });
+        Do(20, "console1/ann", new(AlarmVerb.Acknowledge) { Alarms = [id] });
         Assert.Equal((AlarmState.Acknowledged, "ann"), (_cases.Find(id)!.State, _cases.Find(id)!.Assignee));
-        Do(21, "console1/ann", new(AlarmDeed.Assign) { Alarms = [id], To = "bob" });
-        Do(22, "console1/bob", new(AlarmDeed.Acknowledge) { Alarms = [id] });
-        Do(23, "operator", new(AlarmDeed.Snooze) { Alarms = [id], Until = At(100) });
+        Do(21, "console1/ann", new(AlarmVerb.Assign) { Alarms = [id], To = "bob" });
+        Do(22, "console1/bob", new(AlarmVerb.Acknowledge) { Alarms = [id] });
+        Do(23, "operator", new(AlarmVerb.Snooze) { Alarms = [id], Until = At(100) });
         Assert.Equal(AlarmState.Snoozed, _cases.Find(id)!.StateAt(At(99)));
         Assert.Equal(AlarmState.Open, _cases.Find(id)!.StateAt(At(100)));
-        Do(24, "operator", new(AlarmDeed.Comment) { Alarms = [id], Text = "asked the owner" });
-        Do(25, "console1/bob", new(AlarmDeed.Close) { Alarms = [id], Text = "a broken script" });
+        Do(24, "operator", new(AlarmVerb.Comment) { Alarms = [id], Text = "asked the owner" });
+        Do(25, "console1/bob", new(AlarmVerb.Close) { Alarms = [id], Text = "a broken script" });
         var end = _cases.Find(id)!;
         Assert.Equal((AlarmState.Closed, At(25), "bob"), (end.StateAt(At(26)), end.Since, end.Assignee));
         Assert.Equal(
@@ -60,7 +60,7 @@ public sealed class AlarmCasesTests : IDisposable
     public void A_closed_alarm_is_open_again_if_the_attack_goes_on_after_the_time_for_which_it_was_closed(int? until, AlarmState after)
     {
         var id = Alarm(10);
-        Do(20, "ann", new(AlarmDeed.Close) { Alarms = [id], Until = until is { } end ? At(end) : null });
+        Do(20, "ann", new(AlarmVerb.Close) { Alarms = [id], Until = until is { } end ? At(end) : null });
         Deliver(30, 12, 8); // It only tells what was before.
         var revision = _taken[^1].Revision;
         Assert.True(revision > 1);
@@ -157,11 +157,11 @@ public sealed class AlarmCasesTests : IDisposable
     {
         var one = Alarm(10);
         var id = _taken[0].Id;
-        Do(20, "ann", new(AlarmDeed.Comment) { Alarms = [one], Text = "x" });
+        Do(20, "ann", new(AlarmVerb.Comment) { Alarms = [one], Text = "x" });
         Assert.True(_cases.IsInWork(id));
-        Do(21, "ann", new(AlarmDeed.Snooze) { Alarms = [one], Until = At(100) });
+        Do(21, "ann", new(AlarmVerb.Snooze) { Alarms = [one], Until = At(100) });
         var state = Snapshot(_cases);
-        Do(22, "ann", new(AlarmDeed.Close) { Alarms = [one] });
+        Do(22, "ann", new(AlarmVerb.Close) { Alarms = [one] });
         Assert.False(_cases.IsInWork(id));
         _cases.Restore(state);
         Assert.True(_cases.IsInWork(id));
@@ -175,7 +175,7 @@ public sealed class AlarmCasesTests : IDisposable
         var cases = new AlarmCases(_counters, alarmsKept: 100);
         var alarms = TestAlarms.Make(300);
         cases.Store.Add(alarms[0]);
-        var comment = new AlarmAction(AlarmDeed.Comment) { Alarms = [alarms[0].Id.ToString()], Text = "x" };
+        var comment = new AlarmAction(AlarmVerb.Comment) { Alarms = [alarms[0].Id.ToString()], Text = "x" };
         cases.Apply(comment, Signed(20, "ann", comment), Time(20));
         foreach (var alarm in alarms.Skip(1)) cases.Store.Add(alarm);
         Assert.Equal((true, false), (cases.Store.Has(alarms[0].Id), cases.Store.Has(alarms[1].Id)));
@@ -186,11 +186,11 @@ public sealed class AlarmCasesTests : IDisposable
     public void An_alarm_that_only_the_attack_has_opened_again_is_not_in_work()
     {
         var id = Alarm(10);
-        Do(20, "ann", new(AlarmDeed.Close) { Alarms = [id] });
+        Do(20, "ann", new(AlarmVerb.Close) { Alarms = [id] });
         Deliver(60, 50, 20);
         Assert.Equal(AlarmState.Open, _cases.Find(id)!.State);
         Assert.False(_cases.IsInWork(_taken[0].Id));
-        Do(70, "ann", new(AlarmDeed.Comment) { Alarms = [id], Text = "again" });
+        Do(70, "ann", new(AlarmVerb.Comment) { Alarms = [id], Text = "again" });
         Assert.True(_cases.IsInWork(_taken[0].Id));
     }
 
@@ -198,26 +198,26 @@ public sealed class AlarmCasesTests : IDisposable
     public void A_person_can_end_an_exception()
     {
         Do(20, "ann", Exception(Alarm(10), until: 1_000));
-        Do(30, "console1/bob", new(AlarmDeed.Unexcept) { Exception = 1 });
+        Do(30, "console1/bob", new(AlarmVerb.Unexcept) { Exception = 1 });
         Deliver(300, 300, 2);
         Assert.Equal(2, _taken.Count);
         var ended = Assert.Single(_cases.After(0).Exceptions).Exception;
         Assert.Equal((At(30), "bob"), (ended.Until, ended.EndedBy));
-        Assert.Equal("there is no active exception 1", Refusal(31, "ann", new(AlarmDeed.Unexcept) { Exception = 1 }));
-        Assert.Equal("there is no active exception 2", Refusal(31, "ann", new(AlarmDeed.Unexcept) { Exception = 2 }));
+        Assert.Equal("there is no active exception 1", Refusal(31, "ann", new(AlarmVerb.Unexcept) { Exception = 1 }));
+        Assert.Equal("there is no active exception 2", Refusal(31, "ann", new(AlarmVerb.Unexcept) { Exception = 2 }));
     }
 
     [Theory]
-    [InlineData(AlarmDeed.Close, 20)]
-    [InlineData(AlarmDeed.Close, 367 * 86_400)]
-    [InlineData(AlarmDeed.Snooze, 20)]
-    [InlineData(AlarmDeed.Snooze, 91 * 86_400)]
-    [InlineData(AlarmDeed.Except, 20)]
-    [InlineData(AlarmDeed.Except, 367 * 86_400)]
-    public void An_end_is_in_the_future_and_not_too_far(AlarmDeed deed, long until)
+    [InlineData(AlarmVerb.Close, 20)]
+    [InlineData(AlarmVerb.Close, 367 * 86_400)]
+    [InlineData(AlarmVerb.Snooze, 20)]
+    [InlineData(AlarmVerb.Snooze, 91 * 86_400)]
+    [InlineData(AlarmVerb.Except, 20)]
+    [InlineData(AlarmVerb.Except, 367 * 86_400)]
+    public void An_end_is_in_the_future_and_not_too_far(AlarmVerb verb, long until)
     {
         var action = Exception(Alarm(10), until);
-        if (deed != AlarmDeed.Except) action = new(deed) { Alarms = action.Alarms, Until = action.Until };
+        if (verb != AlarmVerb.Except) action = new(verb) { Alarms = action.Alarms, Until = action.Until };
         Assert.StartsWith("until: must be in the future", Refusal(20, "ann", action), StringComparison.Ordinal);
     }
 
@@ -228,7 +228,7 @@ public sealed class AlarmCasesTests : IDisposable
         var id = Alarm(10);
         Assert.Empty(Snapshot(_cases));
         Do(20, "ann", Exception(id, until: 1_000));
-        Do(21, "bob", new(AlarmDeed.Comment) { Alarms = [id], Text = "größer \"x\"" });
+        Do(21, "bob", new(AlarmVerb.Comment) { Alarms = [id], Text = "größer \"x\"" });
         Deliver(300, 300, 2);
         var restored = new AlarmCases(new());
         restored.Restore(Snapshot(_cases));
@@ -246,8 +246,8 @@ public sealed class AlarmCasesTests : IDisposable
     public void Notes_are_stored_as_codes_and_served_in_the_released_wording()
     {
         var id = Alarm(10);
-        Do(20, "ann", new(AlarmDeed.Assign) { Alarms = [id], To = "bob", Text = "yours" });
-        Do(21, "bob", new(AlarmDeed.Close) { Alarms = [id] });
+        Do(20, "ann", new(AlarmVerb.Assign) { Alarms = [id], To = "bob", Text = "yours" });
+        Do(21, "bob", new(AlarmVerb.Close) { Alarms = [id] });
         Deliver(30, 30, 2);
         Cut(200);
         var state = System.Text.Encoding.UTF8.GetString(Snapshot(_cases));
@@ -264,18 +264,18 @@ public sealed class AlarmCasesTests : IDisposable
     public void Who_knows_a_change_gets_only_later_ones()
     {
         var ids = Enumerable.Range(0, 3).Select(i => $"{i:x32}").ToArray();
-        Do(20, "ann", new(AlarmDeed.Acknowledge) { Alarms = ids });
+        Do(20, "ann", new(AlarmVerb.Acknowledge) { Alarms = ids });
         var known = _cases.After(0);
         Assert.Equal(3, known.Cases.Length);
         Assert.Empty(_cases.After(known.Change).Cases);
-        Do(21, "ann", new(AlarmDeed.Close) { Alarms = [ids[0]] });
+        Do(21, "ann", new(AlarmVerb.Close) { Alarms = [ids[0]] });
         Assert.Equal(ids[0], AlarmCase.FromJson(Encoding.UTF8.GetString(Assert.Single(_cases.After(known.Change).Cases).Span))!.Alarm);
     }
 
     [Fact]
     public void Long_comments_push_out_the_cases_without_changes_and_are_counted()
     {
-        DoToMany(AlarmDeed.Comment);
+        DoToMany(AlarmVerb.Comment);
         var kept = _cases.After(0).Cases;
         Assert.InRange(kept.Sum(one => (long)one.Length), AlarmCases.BytesMax - 2_000, AlarmCases.BytesMax);
         Assert.Equal(6_000 - kept.Length, _counters.Of("massif_alarm_cases_dropped_total").Value);
@@ -287,8 +287,8 @@ public sealed class AlarmCasesTests : IDisposable
     public void Many_closed_cases_push_out_none_on_which_people_work()
     {
         var mine = $"{9_999:x32}";
-        Do(20, "ann", new(AlarmDeed.Acknowledge) { Alarms = [mine] });
-        DoToMany(AlarmDeed.Close);
+        Do(20, "ann", new(AlarmVerb.Acknowledge) { Alarms = [mine] });
+        DoToMany(AlarmVerb.Close);
         Assert.Null(_cases.Find($"{0:x32}"));
         Assert.Equal("ann", _cases.Find(mine)?.Assignee);
     }
@@ -300,7 +300,7 @@ public sealed class AlarmCasesTests : IDisposable
     public void As_many_alarms_as_can_be_closed_at_once_stay_closed(string letter)
     {
         var text = string.Concat(Enumerable.Repeat(letter, AlarmAction.TextMax));
-        var close = new AlarmAction(AlarmDeed.Close) { Text = text.Length == 0 ? null : text, Until = At(86_400) };
+        var close = new AlarmAction(AlarmVerb.Close) { Text = text.Length == 0 ? null : text, Until = At(86_400) };
         var most = Enumerable.Range(0, AlarmAction.AtOnceMax + 1).Last(number => close.TooMany(number) is null);
         foreach (var some in Enumerable.Range(0, most).Select(number => $"{number:x32}").Chunk(AlarmAction.AlarmsMax))
             Do(Math.Max(20, _signed + 1), "console1/alice@example.org", close with { Alarms = some });
@@ -311,9 +311,9 @@ public sealed class AlarmCasesTests : IDisposable
     [Fact]
     public void An_alarm_can_be_closed_however_many_others_are_in_work()
     {
-        DoToMany(AlarmDeed.Comment);
+        DoToMany(AlarmVerb.Comment);
         var mine = $"{5_000:x32}";
-        Do(100, "ann", new(AlarmDeed.Close) { Alarms = [mine], Text = new('x', AlarmAction.TextMax) });
+        Do(100, "ann", new(AlarmVerb.Close) { Alarms = [mine], Text = new('x', AlarmAction.TextMax) });
         Assert.Equal(AlarmState.Closed, _cases.Find(mine)?.State);
     }
 
@@ -323,7 +323,7 @@ public sealed class AlarmCasesTests : IDisposable
         var id = $"{1:x32}";
         for (var i = 0; i < AlarmCases.ExceptionsMax; i++) Do(20 + i, "ann", Exception(id, until: 10_000));
         Assert.Equal("the limit of 500 exceptions is reached; remove some", Refusal(600, "ann", Exception(id, until: 10_000)));
-        Do(601, "ann", new(AlarmDeed.Unexcept) { Exception = 7 });
+        Do(601, "ann", new(AlarmVerb.Unexcept) { Exception = 7 });
         Do(602, "ann", Exception(id, until: 10_000));
         var numbers = _cases.After(0).Exceptions.Select(one => one.Exception.Number).ToList();
         Assert.Equal((AlarmCases.ExceptionsMax, 501, false), (numbers.Count, numbers[^1], numbers.Contains(7)));
@@ -336,7 +336,7 @@ public sealed class AlarmCasesTests : IDisposable
         return state.WrittenSpan.ToArray();
     }
 
-    private static AlarmAction Exception(string id, long until) => new(AlarmDeed.Except)
+    private static AlarmAction Exception(string id, long until) => new(AlarmVerb.Except)
     {
         Alarms = [id],
         Rule = "logins",
@@ -364,11 +364,11 @@ public sealed class AlarmCasesTests : IDisposable
     }
 
     /// <summary>Does something with 6,000 alarms, with so long texts that there is no room for all.</summary>
-    private void DoToMany(AlarmDeed deed)
+    private void DoToMany(AlarmVerb verb)
     {
         var ids = Enumerable.Range(0, 6_000).Select(number => $"{number:x32}");
         foreach (var some in ids.Chunk(AlarmAction.AlarmsMax))
-            Do(Math.Max(20, _signed + 1), "ann", new(deed) { Alarms = some, Text = new('x', AlarmAction.TextMax) });
+            Do(Math.Max(20, _signed + 1), "ann", new(verb) { Alarms = some, Text = new('x', AlarmAction.TextMax) });
     }
 
     private string Alarm(long second)

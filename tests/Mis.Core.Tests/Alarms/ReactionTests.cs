@@ -91,7 +91,7 @@ public sealed class ReactionTests
         using var core = new ReactingCore(With("mode: on"));
         core.Logins(100, 5, "203.0.113.8");
         var alarm = Assert.Single(core.Commands).Alarm!;
-        core.Decide(200, DecisionKind.Alarms, new AlarmAction(AlarmDeed.Except)
+        core.Decide(200, DecisionKind.Alarms, new AlarmAction(AlarmVerb.Except)
         {
             Alarms = [alarm],
             Rule = "guessing",
@@ -108,7 +108,7 @@ public sealed class ReactionTests
     {
         using var core = new ReactingCore(With("mode: on"));
         core.Logins(100, 5);
-        core.Decide(200, DecisionKind.Alarms, new AlarmAction(AlarmDeed.Close)
+        core.Decide(200, DecisionKind.Alarms, new AlarmAction(AlarmVerb.Close)
         {
             Alarms = [core.Commands[0].Alarm!],
             Until = DateTimeOffset.FromUnixTimeSeconds(90_000),
@@ -126,7 +126,7 @@ public sealed class ReactionTests
         core.Cut(4_000);
         core.Logins(5_000, 9);
         Assert.Equal([CommandStage.Expired, CommandStage.Sent], core.Commands.Select(one => one.State));
-        core.Decide(5_100, DecisionKind.Commands, new CommandRequest(CommandDeed.Undo) { Commands = [core.Commands[1].Id] }.ToString());
+        core.Decide(5_100, DecisionKind.Commands, new CommandRequest(CommandVerb.Undo) { Commands = [core.Commands[1].Id] }.ToString());
         core.Logins(10_000, 40);
         Assert.Equal([CommandStage.Expired, CommandStage.Undone], core.Commands.Select(one => one.State));
     }
@@ -138,7 +138,7 @@ public sealed class ReactionTests
         core.Logins(100, 5);
         var first = core.Commands[0].Id;
         core.Report(110, first, CommandOutcome.Active);
-        core.Decide(120, DecisionKind.Commands, new CommandRequest(CommandDeed.Undo) { Commands = [first] }.ToString());
+        core.Decide(120, DecisionKind.Commands, new CommandRequest(CommandVerb.Undo) { Commands = [first] }.ToString());
         core.Logins(1_000, 5); // Another attack.
         core.Report(1_010, first, CommandOutcome.Withdrawn);
         core.Logins(1_020, 40);
@@ -159,7 +159,7 @@ public sealed class ReactionTests
     public void A_rule_does_not_make_the_block_of_a_person_shorter()
     {
         using var core = new ReactingCore(With("mode: on"));
-        core.Decide(50, DecisionKind.Commands, new CommandRequest(CommandDeed.Deny)
+        core.Decide(50, DecisionKind.Commands, new CommandRequest(CommandVerb.Deny)
         {
             Addresses = [AddressRange.Parse("203.0.113.9", out _)!.Value],
             Length = TimeSpan.FromDays(30),
@@ -204,10 +204,10 @@ public sealed class ReactionTests
     {
         using var core = new ReactingCore(With("edges: [edge1]"));
         var rules = core.Host.Correlation.Rules;
-        Assert.Null(Reactions.MistakeIn(rules, core.Domain));
+        Assert.Null(Reactions.ErrorIn(rules, core.Domain));
         using var wrong = new ReactingCore(With("edges: [edge1, edge7]"));
         Assert.Equal(
-            "guessing: reaction.edges: the domain has no edge edge7", Reactions.MistakeIn(wrong.Host.Correlation.Rules, core.Domain));
+            "guessing: reaction.edges: the domain has no edge edge7", Reactions.ErrorIn(wrong.Host.Correlation.Rules, core.Domain));
     }
 
     [Fact]
@@ -217,7 +217,7 @@ public sealed class ReactionTests
         core.Logins(100, 5, "2001:db8::9");
         for (var i = 1; i < 9; i++) core.Logins(100 + (i * 10), 3);
         var command = Assert.Single(core.Commands);
-        Assert.Equal((CommandDeed.Detail, "debug", "203.0.113.9"), (command.Action, command.Target, command.Agent));
+        Assert.Equal((CommandVerb.Detail, "debug", "203.0.113.9"), (command.Action, command.Target, command.Agent));
         Assert.Equal("detail debug on 203.0.113.9", OnDemand.Describe(core.Host.Commands.StateOf(new(4)).Commands.Values.Single()));
     }
 

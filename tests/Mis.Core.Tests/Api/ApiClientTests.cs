@@ -11,7 +11,7 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
 {
     private readonly TestDomain _domain = new();
     private readonly FakeReplica _replica = new("core1");
-    private readonly CancellationTokenSource _patience = new(Wait.Hang);
+    private readonly CancellationTokenSource _timeout = new(Wait.Hang);
     private readonly List<IDisposable> _open = [];
     private CoreApi _api = null!;
 
@@ -22,7 +22,7 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
     public void Dispose()
     {
         foreach (var one in _open) one.Dispose();
-        _patience.Dispose();
+        _timeout.Dispose();
         _domain.Dispose();
     }
 
@@ -79,7 +79,7 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
         {
             using var client = TestHttp.Client(_api.Endpoint, who);
             using var content = new ByteArrayContent(what);
-            using var answer = await client.PostAsync(new Uri("/v1/restart", UriKind.Relative), content, _patience.Token);
+            using var answer = await client.PostAsync(new Uri("/v1/restart", UriKind.Relative), content, _timeout.Token);
             return answer.StatusCode;
         }
     }
@@ -94,7 +94,7 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
         using var request = new HttpRequestMessage(HttpMethod.Post, new Uri("/v1/restart", UriKind.Relative));
         request.Content = new StreamContent(body);
         request.Headers.ExpectContinue = true; // The client sends the body when the server begins to read it.
-        using var answer = await client.SendAsync(request, _patience.Token);
+        using var answer = await client.SendAsync(request, _timeout.Token);
         Assert.Equal((HttpStatusCode.Conflict, 0), (answer.StatusCode, body.Position));
     }
 
@@ -131,7 +131,7 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
         var limits = PatientLimits.Value;
         await StartAsync(limits);
         _replica.Deliver(1, FakeReplica.Logins(0, 2));
-        var page = await (await AskAsync(_domain.Operator(), "/v1/alarms")).Content.ReadAsStringAsync(_patience.Token);
+        var page = await (await AskAsync(_domain.Operator(), "/v1/alarms")).Content.ReadAsStringAsync(_timeout.Token);
         var id = JsonDocument.Parse(page).RootElement.GetProperty("alarms")[0].GetProperty("alarm").GetProperty("id").GetString();
 
         var disk = new TaskCompletionSource();
@@ -162,7 +162,7 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
 
     private async Task StartAsync(CoreApiLimits limits, DomainTrust? trust = null) =>
         _api = await CoreApi.StartAsync(
-            OwnAddress.AnyPort, _domain.Identity("core1"), trust ?? _domain.Trust, _replica, limits, cancel: _patience.Token);
+            OwnAddress.AnyPort, _domain.Identity("core1"), trust ?? _domain.Trust, _replica, limits, cancel: _timeout.Token);
 
     private X509Certificate2 Core(int number) => _domain.Certificate("core", $"core{number}");
 
@@ -171,12 +171,12 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
     {
         var client = TestHttp.Client(_api.Endpoint, certificate);
         lock (_open) _open.Add(client);
-        return await client.GetAsync(new Uri(path, UriKind.Relative), HttpCompletionOption.ResponseHeadersRead, _patience.Token);
+        return await client.GetAsync(new Uri(path, UriKind.Relative), HttpCompletionOption.ResponseHeadersRead, _timeout.Token);
     }
 
     private async Task<string?> ErrorOfAsync(HttpResponseMessage answer)
     {
         Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.StatusCode);
-        return JsonDocument.Parse(await answer.Content.ReadAsStringAsync(_patience.Token)).RootElement.GetProperty("error").GetString();
+        return JsonDocument.Parse(await answer.Content.ReadAsStringAsync(_timeout.Token)).RootElement.GetProperty("error").GetString();
     }
 }

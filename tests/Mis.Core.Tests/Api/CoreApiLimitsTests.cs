@@ -11,7 +11,7 @@ public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
 {
     private readonly TestDomain _domain = new();
     private readonly FakeReplica _replica = new("core1");
-    private readonly CancellationTokenSource _patience = new(Wait.Hang);
+    private readonly CancellationTokenSource _timeout = new(Wait.Hang);
     private readonly List<IDisposable> _open = [];
     private CoreApi _api = null!;
 
@@ -22,7 +22,7 @@ public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
     public void Dispose()
     {
         foreach (var one in _open) one.Dispose();
-        _patience.Dispose();
+        _timeout.Dispose();
         _domain.Dispose();
     }
 
@@ -40,8 +40,8 @@ public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
             _open.Add(silent);
             try
             {
-                await silent.ConnectAsync(_api.Endpoint, _patience.Token);
-                if (sayHalfAHello) await silent.GetStream().WriteAsync(new byte[] { 0x16, 3, 1, 2, 0, 1 }, _patience.Token);
+                await silent.ConnectAsync(_api.Endpoint, _timeout.Token);
+                if (sayHalfAHello) await silent.GetStream().WriteAsync(new byte[] { 0x16, 3, 1, 2, 0, 1 }, _timeout.Token);
             }
             catch (Exception end) when (end is SocketException or IOException)
             {
@@ -56,8 +56,8 @@ public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
         await StartAsync(PatientLimits.Value with { FirstByteTimeout = TimeSpan.FromMilliseconds(50) });
         var silent = new TcpClient();
         _open.Add(silent);
-        await silent.ConnectAsync(_api.Endpoint, _patience.Token);
-        Assert.Equal(0, await silent.GetStream().ReadAsync(new byte[1], _patience.Token));
+        await silent.ConnectAsync(_api.Endpoint, _timeout.Token);
+        Assert.Equal(0, await silent.GetStream().ReadAsync(new byte[1], _timeout.Token));
         await Wait.UntilAsync(() => _api.Refused["silent"] == 1);
     }
 
@@ -113,7 +113,7 @@ public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
         for (var i = 0; i < 2; i++)
         {
             var stream = await AskAsync("/v1/status");
-            Assert.True(await stream.ReadAsync(new byte[1], _patience.Token) > 0);
+            Assert.True(await stream.ReadAsync(new byte[1], _timeout.Token) > 0);
         }
 
         var third = await AskAsync("/v1/status");
@@ -123,20 +123,20 @@ public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
 
     private async Task StartAsync(CoreApiLimits limits) =>
         _api = await CoreApi.StartAsync(
-            OwnAddress.AnyPort, _domain.Identity("core1"), _domain.Trust, _replica, limits, cancel: _patience.Token);
+            OwnAddress.AnyPort, _domain.Identity("core1"), _domain.Trust, _replica, limits, cancel: _timeout.Token);
 
     /// <summary>Sends a request over a separate TLS connection, and does not read the answer.</summary>
     private async Task<SslStream> AskAsync(string path, int times = 1)
     {
         var client = new TcpClient { ReceiveBufferSize = 4096 };
         _open.Add(client);
-        await client.ConnectAsync(_api.Endpoint, _patience.Token);
+        await client.ConnectAsync(_api.Endpoint, _timeout.Token);
         var tls = new SslStream(client.GetStream(), false, (_, certificate, _, _) => certificate is not null);
         await tls.AuthenticateAsClientAsync(
             new SslClientAuthenticationOptions { TargetHost = "core1", ClientCertificates = [_domain.Operator()] },
-            _patience.Token);
+            _timeout.Token);
         var requests = string.Concat(Enumerable.Repeat($"GET {path} HTTP/1.1\r\nHost: core1\r\n\r\n", times));
-        await tls.WriteAsync(Encoding.ASCII.GetBytes(requests), _patience.Token);
+        await tls.WriteAsync(Encoding.ASCII.GetBytes(requests), _timeout.Token);
         return tls;
     }
 
@@ -145,7 +145,7 @@ public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
         try
         {
             using var answer = await client.GetAsync(
-                new Uri("/v1/stream/feed", UriKind.Relative), HttpCompletionOption.ResponseHeadersRead, _patience.Token);
+                new Uri("/v1/stream/feed", UriKind.Relative), HttpCompletionOption.ResponseHeadersRead, _timeout.Token);
             return answer.IsSuccessStatusCode;
         }
         catch (HttpRequestException)
@@ -158,7 +158,7 @@ public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
     {
         try
         {
-            return await stream.ReadAsync(new byte[1], _patience.Token);
+            return await stream.ReadAsync(new byte[1], _timeout.Token);
         }
         catch (IOException)
         {
@@ -169,6 +169,6 @@ public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
     private async Task<JsonElement> GetAsync(string path)
     {
         using var client = TestHttp.Client(_api.Endpoint, _domain.Operator());
-        return JsonDocument.Parse(await client.GetStringAsync(new Uri(path, UriKind.Relative), _patience.Token)).RootElement;
+        return JsonDocument.Parse(await client.GetStringAsync(new Uri(path, UriKind.Relative), _timeout.Token)).RootElement;
     }
 }

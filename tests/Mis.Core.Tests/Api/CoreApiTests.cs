@@ -11,7 +11,7 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
 {
     private readonly TestDomain _domain = new();
     private readonly FakeReplica _replica = new("core1");
-    private readonly CancellationTokenSource _patience = new(Wait.Hang);
+    private readonly CancellationTokenSource _timeout = new(Wait.Hang);
     private readonly List<HttpClient> _clients = [];
     private CoreApi _api = null!;
 
@@ -27,14 +27,14 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
             NewcomersPerAddressMax = 8,
             AnswersWaitingBytesMax = 1024 * 1024,
         },
-        cancel: _patience.Token);
+        cancel: _timeout.Token);
 
     public async Task DisposeAsync() => await _api.DisposeAsync();
 
     public void Dispose()
     {
         foreach (var client in _clients) client.Dispose();
-        _patience.Dispose();
+        _timeout.Dispose();
         _domain.Dispose();
     }
 
@@ -106,7 +106,7 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
         var limits = PatientLimits.Value with { AnswerTimeout = TimeSpan.FromMilliseconds(50) };
         await _api.DisposeAsync();
         _api = await CoreApi.StartAsync(
-            OwnAddress.AnyPort, _domain.Identity("core1"), _domain.Trust, _replica, limits, cancel: _patience.Token);
+            OwnAddress.AnyPort, _domain.Identity("core1"), _domain.Trust, _replica, limits, cancel: _timeout.Token);
         await RefusedAsync("/v1/status", HttpStatusCode.ServiceUnavailable);
         Assert.Equal(1, _api.Refused["no_answer_in_time"]);
     }
@@ -114,8 +114,8 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task More_live_streams_than_allowed_are_refused()
     {
-        await using var one = await SseLines.OpenAsync(Client(_domain.Operator()), "/v1/stream/feed?what=alarms", _patience.Token);
-        await using var two = await SseLines.OpenAsync(Client(_domain.Operator()), "/v1/stream/feed", _patience.Token);
+        await using var one = await SseLines.OpenAsync(Client(_domain.Operator()), "/v1/stream/feed?what=alarms", _timeout.Token);
+        await using var two = await SseLines.OpenAsync(Client(_domain.Operator()), "/v1/stream/feed", _timeout.Token);
         await RefusedAsync("/v1/stream/feed?what=alarms", HttpStatusCode.ServiceUnavailable);
     }
 
@@ -123,7 +123,7 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
     public async Task Another_core_may_read()
     {
         var client = Client(_domain.Certificate("core", "core2"));
-        using var response = await client.GetAsync(new Uri("/v1/status", UriKind.Relative), _patience.Token);
+        using var response = await client.GetAsync(new Uri("/v1/status", UriKind.Relative), _timeout.Token);
         Assert.True(response.IsSuccessStatusCode);
     }
 
@@ -143,7 +143,7 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
             _ => null,
         };
         await Assert.ThrowsAsync<HttpRequestException>(
-            () => Client(certificate).GetAsync(new Uri("/v1/status", UriKind.Relative), _patience.Token));
+            () => Client(certificate).GetAsync(new Uri("/v1/status", UriKind.Relative), _timeout.Token));
         var reason = certificate is null ? "no_certificate" : who;
         await Wait.UntilAsync(() => Refusals().Length > 0); // The client may get the refusal before the server has counted it.
         Assert.Equal([reason], Refusals()); // An HTTP client tries more than once.
@@ -154,7 +154,7 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
     {
         var identity = _domain.Identity("core1");
         await using var api = await CoreApi.StartAsync(
-            OwnAddress.AnyPort, identity, _domain.Trust, _replica, PatientLimits.Value, cancel: _patience.Token);
+            OwnAddress.AnyPort, identity, _domain.Trust, _replica, PatientLimits.Value, cancel: _timeout.Token);
         var renewed = _domain.Certificate("core", "core1", days: 300);
         Assert.NotEqual(renewed.SerialNumber, await ShownAsync());
         identity.Replace(renewed);
@@ -163,9 +163,9 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
         async Task<string> ShownAsync()
         {
             using var tcp = new TcpClient();
-            await tcp.ConnectAsync(api.Endpoint, _patience.Token);
+            await tcp.ConnectAsync(api.Endpoint, _timeout.Token);
             await using var tls = new SslStream(tcp.GetStream(), false, (_, certificate, _, _) => certificate is not null);
-            await tls.AuthenticateAsClientAsync(new() { TargetHost = "core1", ClientCertificates = [_domain.Operator()] }, _patience.Token);
+            await tls.AuthenticateAsClientAsync(new() { TargetHost = "core1", ClientCertificates = [_domain.Operator()] }, _timeout.Token);
             return ((X509Certificate2)tls.RemoteCertificate!).SerialNumber;
         }
     }
@@ -189,15 +189,15 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
 
     private async Task<JsonElement> GetAsync(string path)
     {
-        var text = await Client(_domain.Operator()).GetStringAsync(new Uri(path, UriKind.Relative), _patience.Token);
+        var text = await Client(_domain.Operator()).GetStringAsync(new Uri(path, UriKind.Relative), _timeout.Token);
         return JsonDocument.Parse(text).RootElement;
     }
 
     private async Task RefusedAsync(string path, HttpStatusCode status)
     {
-        using var answer = await Client(_domain.Operator()).GetAsync(new Uri(path, UriKind.Relative), _patience.Token);
+        using var answer = await Client(_domain.Operator()).GetAsync(new Uri(path, UriKind.Relative), _timeout.Token);
         Assert.Equal(status, answer.StatusCode);
-        var text = await answer.Content.ReadAsStringAsync(_patience.Token);
+        var text = await answer.Content.ReadAsStringAsync(_timeout.Token);
         Assert.NotEmpty(JsonDocument.Parse(text).RootElement.GetProperty("error").GetString()!);
     }
 }

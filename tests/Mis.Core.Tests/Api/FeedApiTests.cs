@@ -7,14 +7,14 @@ public sealed class FeedApiTests : IAsyncLifetime, IDisposable
 {
     private readonly TestDomain _domain = new();
     private readonly FakeReplica _replica = new("core1");
-    private readonly CancellationTokenSource _patience = new(Wait.Hang);
+    private readonly CancellationTokenSource _timeout = new(Wait.Hang);
     private CoreApi _api = null!;
     private HttpClient _client = null!;
 
     public async Task InitializeAsync()
     {
         _api = await CoreApi.StartAsync(
-            OwnAddress.AnyPort, _domain.Identity("core1"), _domain.Trust, _replica, PatientLimits.Value, cancel: _patience.Token);
+            OwnAddress.AnyPort, _domain.Identity("core1"), _domain.Trust, _replica, PatientLimits.Value, cancel: _timeout.Token);
         _client = TestHttp.Client(_api.Endpoint, _domain.Operator());
     }
 
@@ -23,7 +23,7 @@ public sealed class FeedApiTests : IAsyncLifetime, IDisposable
     public void Dispose()
     {
         _client.Dispose();
-        _patience.Dispose();
+        _timeout.Dispose();
         _domain.Dispose();
     }
 
@@ -77,7 +77,7 @@ public sealed class FeedApiTests : IAsyncLifetime, IDisposable
         Assert.Equal("""{"from":"1.2","to":"5.0","events":4}""", GapOf(page));
         Assert.Equal("edge1/7/3/0", page.GetProperty("items")[0].GetProperty("event").GetProperty("event.id").GetString());
 
-        await using var stream = await SseLines.OpenAsync(_client, "/v1/stream/feed?from=1.2", _patience.Token);
+        await using var stream = await SseLines.OpenAsync(_client, "/v1/stream/feed?from=1.2", _timeout.Token);
         Assert.Equal(("", "gap"), await KindAsync(stream));
         for (var i = 0; i < 3; i++) Assert.Equal(("edge1/7/3/" + i, "event"), await KindAsync(stream));
         Assert.Equal(("", "gap"), await KindAsync(stream));
@@ -87,7 +87,7 @@ public sealed class FeedApiTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task A_client_that_reads_slowly_gets_everything_and_nothing_waits_in_memory()
     {
-        await using var stream = await SseLines.OpenAsync(_client, "/v1/stream/feed", _patience.Token);
+        await using var stream = await SseLines.OpenAsync(_client, "/v1/stream/feed", _timeout.Token);
         await Wait.UntilAsync(() => _replica.IsFollowed);
         var batch = FakeReplica.Logins(0, 500, message: new string('x', 200));
         for (ulong seq = 1; seq <= 60; seq++) _replica.Deliver(seq, batch); // About 20 MB of JSON, more than the system's buffers.
@@ -99,9 +99,9 @@ public sealed class FeedApiTests : IAsyncLifetime, IDisposable
     {
         _replica.Deliver(1, FakeReplica.Logins(0, 2)).Deliver(2, FakeReplica.Logins(100, 2));
         string id;
-        await using (var first = await SseLines.OpenAsync(_client, "/v1/stream/feed?what=alarms&from=beginning", _patience.Token))
+        await using (var first = await SseLines.OpenAsync(_client, "/v1/stream/feed?what=alarms&from=beginning", _timeout.Token))
             id = (await first.NextAsync()).Id;
-        await using var stream = await SseLines.OpenAsync(_client, $"/v1/stream/feed?what=alarms&from={id}", _patience.Token);
+        await using var stream = await SseLines.OpenAsync(_client, $"/v1/stream/feed?what=alarms&from={id}", _timeout.Token);
         Assert.Equal(("4.1", "alarm"), await IdAsync());
         _replica.Deliver(3, FakeReplica.Logins(200, 2));
         Assert.Equal(("6.1", "alarm"), await IdAsync());
@@ -119,5 +119,5 @@ public sealed class FeedApiTests : IAsyncLifetime, IDisposable
     }
 
     private async Task<JsonElement> GetAsync(string path) =>
-        JsonDocument.Parse(await _client.GetStringAsync(new Uri(path, UriKind.Relative), _patience.Token)).RootElement;
+        JsonDocument.Parse(await _client.GetStringAsync(new Uri(path, UriKind.Relative), _timeout.Token)).RootElement;
 }

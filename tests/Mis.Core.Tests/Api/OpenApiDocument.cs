@@ -46,9 +46,9 @@ internal sealed class OpenApiDocument
         using var document = JsonDocument.Parse(json);
         var options = new EvaluationOptions { OutputFormat = OutputFormat.List, RequireFormatValidation = true };
         var result = JsonSchema.FromText(text).Evaluate(document.RootElement, options);
-        var mistakes = (result.Details ?? []).Where(detail => detail.Errors is not null)
+        var errors = (result.Details ?? []).Where(detail => detail.Errors is not null)
             .Select(detail => $"{detail.InstanceLocation}: {string.Join("; ", detail.Errors!.Values)}");
-        Assert.True(result.IsValid, $"{what}: {json}\n{string.Join('\n', mistakes)}");
+        Assert.True(result.IsValid, $"{what}: {json}\n{string.Join('\n', errors)}");
     }
 
     /// <summary>Forbids properties that the document does not name, so that it cannot lack one. For clients more may come.</summary>

@@ -12,7 +12,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     private readonly OpenApiDocument _document = new();
     private readonly TestDomain _domain = new();
     private readonly FakeReplica _replica = new("core1") { Lie = WithEverything };
-    private readonly CancellationTokenSource _patience = new(Wait.Hang);
+    private readonly CancellationTokenSource _timeout = new(Wait.Hang);
     private string _digest = "";
     private CoreApi _api = null!;
     private HttpClient _client = null!;
@@ -40,7 +40,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
             _replica,
             PatientLimits.Value,
             archive: () => shared.Kept.Archive,
-            cancel: _patience.Token);
+            cancel: _timeout.Token);
         _client = TestHttp.Client(_api.Endpoint, _domain.Operator());
     }
 
@@ -49,7 +49,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     public void Dispose()
     {
         _client.Dispose();
-        _patience.Dispose();
+        _timeout.Dispose();
         _domain.Dispose();
     }
 
@@ -135,9 +135,9 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
             .Replace("{digest}", _digest, StringComparison.Ordinal)
             .Replace("{epoch}", "1", StringComparison.Ordinal)
             .Replace("{number}", "1", StringComparison.Ordinal);
-        using var answer = await _client.GetAsync(new Uri(asked + more, UriKind.Relative), _patience.Token);
+        using var answer = await _client.GetAsync(new Uri(asked + more, UriKind.Relative), _timeout.Token);
         Assert.Equal(status, (int)answer.StatusCode);
-        _document.Check(path, status, await answer.Content.ReadAsStringAsync(_patience.Token));
+        _document.Check(path, status, await answer.Content.ReadAsStringAsync(_timeout.Token));
     }
 
     [Fact]
@@ -156,7 +156,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
         void Do(long time, AlarmAction action) =>
             cases.Apply(action, new(DecisionKind.Alarms, 1, "ann", DateTimeOffset.UnixEpoch, action.ToString(), default), time);
         var (id, until) = ("1db601c05fddf3397da4a6b9d3dacdb2", DateTimeOffset.UnixEpoch.AddDays(1));
-        Do(1, new(AlarmDeed.Except)
+        Do(1, new(AlarmVerb.Except)
         {
             Alarms = [id],
             Rule = "logins",
@@ -165,13 +165,13 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
             Text = "our scanner",
         });
         new FakeReplica("core2") { Takes = cases.Takes }.Deliver(1, FakeReplica.Logins(0, 2));
-        Do(2, new(AlarmDeed.Snooze) { Alarms = [id], Until = until });
-        Do(3, new(AlarmDeed.Assign) { Alarms = [id], To = "bob" });
-        Do(4, new(AlarmDeed.Unexcept) { Exception = 1 });
-        Do(5, new(AlarmDeed.Close) { Alarms = [new('a', 32)], Until = until });
+        Do(2, new(AlarmVerb.Snooze) { Alarms = [id], Until = until });
+        Do(3, new(AlarmVerb.Assign) { Alarms = [id], To = "bob" });
+        Do(4, new(AlarmVerb.Unexcept) { Exception = 1 });
+        Do(5, new(AlarmVerb.Close) { Alarms = [new('a', 32)], Until = until });
     }
 
-    private Task<string> GetAsync(string path) => _client.GetStringAsync(new Uri(path, UriKind.Relative), _patience.Token);
+    private Task<string> GetAsync(string path) => _client.GetStringAsync(new Uri(path, UriKind.Relative), _timeout.Token);
 
     private static ReplicaReport WithEverything(ReplicaReport status) => status with
     {
@@ -198,7 +198,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
 
     private async Task CheckAsync(string what, params string[] kinds)
     {
-        await using var stream = await SseLines.OpenAsync(_client, $"/v1/stream/feed?from=beginning&what={what}", _patience.Token);
+        await using var stream = await SseLines.OpenAsync(_client, $"/v1/stream/feed?from=beginning&what={what}", _timeout.Token);
         foreach (var expected in kinds)
         {
             var (_, kind, data) = await stream.NextAsync();

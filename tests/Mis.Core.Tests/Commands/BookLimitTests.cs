@@ -22,7 +22,7 @@ public sealed class BookLimitTests
         var commands = _rig.Commands;
         Assert.Equal((10_000, 10_000), (commands.Count(one => one.State == CommandStage.Sent), _rig.StateOf(0).Commands.Count));
 
-        Assert.Null(_rig.Order("bob", new(CommandDeed.Undo) { Commands = [commands[0].Id] }));
+        Assert.Null(_rig.Order("bob", new(CommandVerb.Undo) { Commands = [commands[0].Id] }));
         Assert.Null(_rig.Deny("bob", OneMore));
         Assert.True(_rig.StateOf(0).Commands.ContainsKey(OneMore));
     }
@@ -39,7 +39,7 @@ public sealed class BookLimitTests
         Assert.Equal((5_000, OneMore, CommandStage.Refused), (commands.Count(one => one.IsOpen), commands[^1].Target, commands[^1].State));
         Assert.Contains("too many commands of rules", _rig.Noted[^1], StringComparison.Ordinal);
 
-        Assert.Null(_rig.Order("ann", new(CommandDeed.Undo) { Commands = [commands[0].Id] }));
+        Assert.Null(_rig.Order("ann", new(CommandVerb.Undo) { Commands = [commands[0].Id] }));
         React(["192.0.2.8"], needsApproval: needsApproval); // What has ended does not count.
         Deny(Addresses(CommandBook.AutomaticMax, CommandBook.OpenMax - CommandBook.AutomaticMax));
         var open = _rig.Commands.Where(one => one.IsOpen).ToList();
@@ -65,7 +65,7 @@ public sealed class BookLimitTests
     public void Simulated_commands_do_not_push_out_what_a_person_has_undone()
     {
         React([OneMore]);
-        Assert.Null(_rig.Order("ann", new(CommandDeed.Undo) { Commands = [_rig.Commands[0].Id] }));
+        Assert.Null(_rig.Order("ann", new(CommandVerb.Undo) { Commands = [_rig.Commands[0].Id] }));
         React(Addresses(0, CommandBook.EndedMax + 1), isSimulated: true);
         React([OneMore]);
         Assert.Equal((CommandBook.EndedMax, ""), (_rig.Commands.Count, _rig.At(0)));
@@ -79,7 +79,7 @@ public sealed class BookLimitTests
     {
         foreach (var some in addresses.Select(BookRig.Range).Chunk(CommandRequest.TargetsMax))
         {
-            var request = new CommandRequest(CommandDeed.Deny) { Addresses = some, Length = TimeSpan.FromSeconds(seconds) };
+            var request = new CommandRequest(CommandVerb.Deny) { Addresses = some, Length = TimeSpan.FromSeconds(seconds) };
             var (now, time) = (DateTimeOffset.FromUnixTimeSeconds(_rig.Second), _rig.Second * 1_000_000_000);
             var signed = new SignedText(DecisionKind.Commands, 1, "ann", now, request.ToString(), default);
             Assert.Null(book.Validate(request, signed));

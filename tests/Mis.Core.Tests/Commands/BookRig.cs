@@ -97,7 +97,7 @@ internal sealed class BookRig
         return refusal;
     }
 
-    public string? Deny(string who, string addresses, int seconds = 3_600, params string[] edges) => Order(who, new(CommandDeed.Deny)
+    public string? Deny(string who, string addresses, int seconds = 3_600, params string[] edges) => Order(who, new(CommandVerb.Deny)
     {
         Addresses = [.. addresses.Split(' ').Select(Range)],
         Length = TimeSpan.FromSeconds(seconds),

@@ -25,10 +25,10 @@ public sealed class CommandBookTests
         Assert.Equal((state, who.Split('/')[^1]), (Last.State, Last.By));
         Assert.Equal(state == CommandStage.Sent ? $"{Bad} deny" : "", _rig.At(0));
         if (state == CommandStage.Sent) return;
-        var approve = new CommandRequest(CommandDeed.Approve) { Commands = [Last.Id] };
+        var approve = new CommandRequest(CommandVerb.Approve) { Commands = [Last.Id] };
         Assert.NotNull(_rig.Order(who, approve));
-        Assert.NotNull(_rig.Order(who, new(CommandDeed.Undo) { Commands = [Last.Id] }));
-        Assert.NotNull(_rig.Order(who, new(CommandDeed.Set) { Setting = "x", Value = "1" }));
+        Assert.NotNull(_rig.Order(who, new(CommandVerb.Undo) { Commands = [Last.Id] }));
+        Assert.NotNull(_rig.Order(who, new(CommandVerb.Set) { Setting = "x", Value = "1" }));
         Assert.Null(_rig.Order("console1/olga", approve));
         Assert.Equal($"{Bad} deny", _rig.At(1));
     }
@@ -36,7 +36,7 @@ public sealed class CommandBookTests
     [Fact]
     public void K1_a_request_counts_once_and_only_for_ten_minutes()
     {
-        var request = new CommandRequest(CommandDeed.Deny) { Addresses = [BookRig.Range(Bad)], Length = TimeSpan.FromSeconds(10) };
+        var request = new CommandRequest(CommandVerb.Deny) { Addresses = [BookRig.Range(Bad)], Length = TimeSpan.FromSeconds(10) };
         Assert.Contains("signed at", _rig.Order("ann", request, signedBefore: 602), StringComparison.Ordinal);
         Assert.Contains("signed at", _rig.Order("ann", request, signedBefore: -400), StringComparison.Ordinal);
         var signed = new SignedText(
@@ -56,14 +56,14 @@ public sealed class CommandBookTests
     public void The_policy_asks_for_a_second_person_and_exempts_addresses()
     {
         Assert.Null(_rig.Deny("ann", $"{Bad} {Worse}"));
-        Assert.NotNull(_rig.Order("console1/olga", new(CommandDeed.Policy) { Policy = CommandPolicy.Default }));
-        Assert.Null(_rig.Order("ann", new(CommandDeed.Policy) { Policy = new([CommandClass.Network], [BookRig.Range(Worse)]) }));
+        Assert.NotNull(_rig.Order("console1/olga", new(CommandVerb.Policy) { Policy = CommandPolicy.Default }));
+        Assert.Null(_rig.Order("ann", new(CommandVerb.Policy) { Policy = new([CommandClass.Network], [BookRig.Range(Worse)]) }));
         Assert.Equal($"{Bad} deny", _rig.At(0)); // What was denied before is let through.
         Assert.NotNull(_rig.Deny("ann", Worse));
         Assert.Null(_rig.Deny("ann", "203.0.113.0/24"));
         var network = Last;
         Assert.Equal(CommandStage.Proposed, network.State);
-        var approve = new CommandRequest(CommandDeed.Approve) { Commands = [network.Id, network.Id] };
+        var approve = new CommandRequest(CommandVerb.Approve) { Commands = [network.Id, network.Id] };
         Assert.Contains("other than the proposer", _rig.Order("ann", approve), StringComparison.Ordinal);
         Assert.Null(_rig.Order("bob", approve));
         Assert.Equal((CommandStage.Sent, $"{Bad} deny, 203.0.113.0/24 deny"), (Last.State, _rig.At(0)));
@@ -73,8 +73,8 @@ public sealed class CommandBookTests
     public void What_is_exempt_by_now_is_not_approved()
     {
         Assert.Null(_rig.Deny("guest", "203.0.113.0/24"));
-        var approve = new CommandRequest(CommandDeed.Approve) { Commands = [Last.Id] };
-        Assert.Null(_rig.Order("ann", new(CommandDeed.Policy) { Policy = new([], [BookRig.Range("203.0.113.9")]) }));
+        var approve = new CommandRequest(CommandVerb.Approve) { Commands = [Last.Id] };
+        Assert.Null(_rig.Order("ann", new(CommandVerb.Policy) { Policy = new([], [BookRig.Range("203.0.113.9")]) }));
         Assert.NotNull(_rig.Order("ann", approve));
         Assert.Equal("", _rig.At(0));
     }
@@ -96,7 +96,7 @@ public sealed class CommandBookTests
     {
         _rig.Deny("ann", Bad);
         var first = Last.Id;
-        Assert.Null(_rig.Order("ann", new(CommandDeed.Allow) { Addresses = [BookRig.Range(Bad)], Edges = ["edge1"] }));
+        Assert.Null(_rig.Order("ann", new(CommandVerb.Allow) { Addresses = [BookRig.Range(Bad)], Edges = ["edge1"] }));
         Assert.Equal(($"{Bad} allow", $"{Bad} deny"), (_rig.At(0), _rig.At(1)));
         var before = _rig.Commands.Single(command => command.Id == first);
         Assert.Equal([CommandStage.Undone, CommandStage.Sent], before.Edges.Select(place => place.State));
@@ -107,7 +107,7 @@ public sealed class CommandBookTests
     [Fact]
     public void An_allow_wins_over_a_later_deny_of_the_same_address()
     {
-        Assert.Null(_rig.Order("ann", new(CommandDeed.Allow) { Addresses = [BookRig.Range(Bad)], Edges = ["edge1"] }));
+        Assert.Null(_rig.Order("ann", new(CommandVerb.Allow) { Addresses = [BookRig.Range(Bad)], Edges = ["edge1"] }));
         var allow = Last;
         Assert.Null(_rig.Deny("bob", Bad, 300));
         Assert.Equal(($"{Bad} allow", $"{Bad} deny"), (_rig.At(0), _rig.At(1)));
@@ -116,7 +116,7 @@ public sealed class CommandBookTests
         Assert.Equal(
             $"ann allowed {Bad} until {allow.Until.UtcDateTime:yyyy-MM-dd HH:mm:ss'Z'}, and \"massif command undo {allow.Id}\" ends that",
             refused.Detail);
-        Assert.Null(_rig.Order("bob", new(CommandDeed.Undo) { Commands = [allow.Id] }));
+        Assert.Null(_rig.Order("bob", new(CommandVerb.Undo) { Commands = [allow.Id] }));
         Assert.Null(_rig.Deny("bob", Bad, 300));
         Assert.Equal($"{Bad} deny", _rig.At(0));
     }
@@ -156,7 +156,7 @@ public sealed class CommandBookTests
         _rig.Deny("guest", Bad);
         _rig.Report(0, Last.Id, lie);
         Assert.Equal(CommandStage.Proposed, Last.State);
-        Assert.Null(_rig.Order("ann", new(CommandDeed.Approve) { Commands = [Last.Id] }));
+        Assert.Null(_rig.Order("ann", new(CommandVerb.Approve) { Commands = [Last.Id] }));
         _rig.Report(0, Last.Id, lie);
         Assert.Equal($"{Bad} deny", _rig.At(1));
     }
@@ -172,13 +172,13 @@ public sealed class CommandBookTests
         Assert.Equal(("", CommandStage.Expired), (_rig.At(0), Last.State));
         _rig.Deny("ann", Worse);
         _rig.Report(0, Last.Id, "active");
-        Assert.Null(_rig.Order("bob", new(CommandDeed.Undo) { Commands = [Last.Id], Reason = "our scanner" }));
+        Assert.Null(_rig.Order("bob", new(CommandVerb.Undo) { Commands = [Last.Id], Reason = "our scanner" }));
         Assert.Equal(("", CommandStage.Undone), (_rig.At(0), Last.State));
         Assert.NotNull(Last.Edges[0].Detail); // Until the edge says that it has ended there.
         Assert.Null(Last.Edges[1].Detail);
         _rig.Report(0, Last.Id, "withdrawn");
         Assert.Null(Last.Edges[0].Detail);
-        Assert.NotNull(_rig.Order("bob", new(CommandDeed.Undo) { Commands = [Last.Id] }));
+        Assert.NotNull(_rig.Order("bob", new(CommandVerb.Undo) { Commands = [Last.Id] }));
     }
 
     /// <summary>One edge had refused it. That does not make it a refused command, once others have lifted it.</summary>
@@ -188,7 +188,7 @@ public sealed class CommandBookTests
         _rig.Deny("ann", Bad);
         _rig.Report(0, Last.Id, "refused", "a limit of its own");
         _rig.Report(1, Last.Id, "active");
-        Assert.Null(_rig.Order("ann", new(CommandDeed.Undo) { Commands = [Last.Id] }));
+        Assert.Null(_rig.Order("ann", new(CommandVerb.Undo) { Commands = [Last.Id] }));
         _rig.Report(1, Last.Id, "withdrawn");
         Assert.Equal(CommandStage.Undone, Last.State);
     }
@@ -213,7 +213,7 @@ public sealed class CommandBookTests
     {
         React("a1", Bad, needsApproval: true);
         Assert.Contains($"rule scan: proposed: {Bad} denied at all edges for 10 min: it scans (alarm a1)", _rig.Noted);
-        Assert.Null(_rig.Order("ann", new(CommandDeed.Approve) { Commands = [Last.Id] }));
+        Assert.Null(_rig.Order("ann", new(CommandVerb.Approve) { Commands = [Last.Id] }));
         _rig.Report(0, Last.Id, "active");
         _rig.Report(1, Last.Id, "refused", "a limit of its own");
         _rig.Cut(600);
@@ -240,15 +240,15 @@ public sealed class CommandBookTests
         React("a2", Bad); // The attack goes on.
         Assert.Equal((1, $"{Bad} deny"), (_rig.Commands.Count, _rig.At(0)));
         Assert.Equal(("rule scan", "a1"), (Last.By, Last.Alarm));
-        _rig.Order("ann", new(CommandDeed.Undo) { Commands = [Last.Id] });
+        _rig.Order("ann", new(CommandVerb.Undo) { Commands = [Last.Id] });
         React("a1", Bad); // A new revision of the alarm that people have seen.
         Assert.Equal("", _rig.At(0));
         React("a3", Bad);
         Assert.Equal($"{Bad} deny", _rig.At(0));
-        Assert.Null(_rig.Order("ann", new(CommandDeed.Allow) { Addresses = [BookRig.Range("192.0.2.0/24")] }));
+        Assert.Null(_rig.Order("ann", new(CommandVerb.Allow) { Addresses = [BookRig.Range("192.0.2.0/24")] }));
         React("a4", Worse);
         Assert.Contains("somebody allowed it", _rig.Noted[^1], StringComparison.Ordinal);
-        Assert.Single(_rig.Commands, command => command is { IsOpen: true, Action: CommandDeed.Deny });
+        Assert.Single(_rig.Commands, command => command is { IsOpen: true, Action: CommandVerb.Deny });
     }
 
     [Fact]
@@ -267,7 +267,7 @@ public sealed class CommandBookTests
     {
         React("a1", Bad, needsApproval: true);
         Assert.Equal((CommandStage.Proposed, ""), (Last.State, _rig.At(0)));
-        Assert.Null(_rig.Order("ann", new(CommandDeed.Approve) { Commands = [Last.Id] }));
+        Assert.Null(_rig.Order("ann", new(CommandVerb.Approve) { Commands = [Last.Id] }));
         Assert.Equal($"{Bad} deny", _rig.At(0));
         React("a2", Worse, isSimulated: true);
         React("a3", Worse, isSimulated: true);
@@ -314,9 +314,9 @@ public sealed class CommandBookTests
         switch (random.Next(9))
         {
             case 0 or 1: rig.Deny(who, $"{address} 192.0.2.{random.Next(6)}", random.Next(10, 100), places); break;
-            case 2: rig.Order(who, new(CommandDeed.Allow) { Addresses = [BookRig.Range(address)], Edges = places, Length = length }); break;
+            case 2: rig.Order(who, new(CommandVerb.Allow) { Addresses = [BookRig.Range(address)], Edges = places, Length = length }); break;
             case 3 when ids.Count > 0:
-                rig.Order(who, new(random.Next(2) == 0 ? CommandDeed.Undo : CommandDeed.Approve) { Commands = ids });
+                rig.Order(who, new(random.Next(2) == 0 ? CommandVerb.Undo : CommandVerb.Approve) { Commands = ids });
                 break;
             case 4 or 5 when ids.Count > 0: rig.Report(random.Next(2), ids[0], reports[random.Next(reports.Length)], "x"); break;
             case 6:

@@ -43,7 +43,7 @@ public sealed class EdgeAddressTests
         Assert.Equal(3, ended.Count);
         Assert.All(ended, one => Assert.Equal((CommandStage.Undone, "edge1"), (one.State, one.Steps[^1].By)));
         Assert.Equal("10.14.0.0/24 has 10.14.0.2, an address of edge1", ended.Single(one => one.Target == "10.14.0.0/24").Steps[^1].Text);
-        Assert.NotNull(_rig.Order("ann", new(CommandDeed.Approve) { Commands = [proposed] }));
+        Assert.NotNull(_rig.Order("ann", new(CommandVerb.Approve) { Commands = [proposed] }));
     }
 
     [Fact]

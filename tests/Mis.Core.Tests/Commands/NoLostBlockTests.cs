@@ -21,7 +21,7 @@ public sealed class NoLostBlockTests
     {
         _rig.Deny("ann", Bad, 600, "edge1");
         _rig.Report(0, Last.Id, "active");
-        _rig.Order("ann", new(CommandDeed.Undo) { Commands = [Last.Id] });
+        _rig.Order("ann", new(CommandVerb.Undo) { Commands = [Last.Id] });
         _rig.Cut(500);
         Assert.True(IsShown);
         if (isBack) _rig.Report(0, Last.Id, "withdrawn");
@@ -59,7 +59,7 @@ public sealed class NoLostBlockTests
     {
         React();
         _rig.Report(0, Last.Id, "active");
-        _rig.Order("ann", new(CommandDeed.Undo) { Commands = [Last.Id] });
+        _rig.Order("ann", new(CommandVerb.Undo) { Commands = [Last.Id] });
         for (var i = 0; i < CommandRecord.StepsMax; i++) _rig.Report(0, Last.Id, "withdrawn", $"not lifted yet: {i}");
         Assert.Equal(CommandRecord.StepsMax, Last.Steps.Length);
         Assert.Contains(Last.Steps, step => step is { Did: "undone", By: "ann" });
@@ -85,7 +85,7 @@ public sealed class NoLostBlockTests
         React("edge1", "edge2");
         React("edge1");
         Assert.Equal(["edge1", "edge2"], _rig.Commands.Select(command => Assert.Single(command.Edges).Id));
-        _rig.Order("ann", new(CommandDeed.Undo) { Commands = [_rig.Commands[0].Id] });
+        _rig.Order("ann", new(CommandVerb.Undo) { Commands = [_rig.Commands[0].Id] });
         React("edge1", "edge2");
         Assert.Equal(("", $"{Bad} deny"), (_rig.At(0), _rig.At(1)));
     }
@@ -93,7 +93,7 @@ public sealed class NoLostBlockTests
     [Fact]
     public void An_allow_at_one_edge_does_not_stop_a_rule_at_the_others()
     {
-        _rig.Order("ann", new(CommandDeed.Allow) { Addresses = [BookRig.Range(Bad)], Edges = ["edge1"] });
+        _rig.Order("ann", new(CommandVerb.Allow) { Addresses = [BookRig.Range(Bad)], Edges = ["edge1"] });
         React();
         Assert.Equal(($"{Bad} allow", $"{Bad} deny"), (_rig.At(0), _rig.At(1)));
     }

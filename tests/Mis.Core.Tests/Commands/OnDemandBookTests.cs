@@ -15,7 +15,7 @@ public sealed class OnDemandBookTests
     public void Level_1_rejects_them_and_keeps_its_state()
     {
         var old = new BookRig();
-        Assert.Contains("requires feature level 2", old.Order("ann", Request(CommandDeed.Detail)), StringComparison.Ordinal);
+        Assert.Contains("requires feature level 2", old.Order("ann", Request(CommandVerb.Detail)), StringComparison.Ordinal);
         Assert.Empty(old.Commands);
     }
 
@@ -24,7 +24,7 @@ public sealed class OnDemandBookTests
     {
         var longest = new string('a', 253);
         foreach (var agent in (string?[])[null, "web1", "*", longest, "WEB1"])
-            Assert.Null(_rig.Order("ann", Request(CommandDeed.Collect, agent) with { Setting = new('n', 40) }));
+            Assert.Null(_rig.Order("ann", Request(CommandVerb.Collect, agent) with { Setting = new('n', 40) }));
         var commands = _rig.StateOf(0).Commands.Values.ToList();
         Assert.Equal(["", "*", longest, "web1"], commands.Select(one => one.Value).Order(StringComparer.Ordinal));
         Assert.All(commands, one => Assert.Equal(new('n', 40), OnDemand.NameOf(one)));
@@ -45,8 +45,8 @@ public sealed class OnDemandBookTests
     [Fact]
     public void Only_an_operator_can_request_them_and_for_at_most_a_day()
     {
-        Assert.NotNull(_rig.Order("console1/al", Request(CommandDeed.Collect)));
-        var tooLong = Request(CommandDeed.Detail) with { Length = TimeSpan.FromHours(25) };
+        Assert.NotNull(_rig.Order("console1/al", Request(CommandVerb.Collect)));
+        var tooLong = Request(CommandVerb.Detail) with { Length = TimeSpan.FromHours(25) };
         Assert.Contains("at most a day", _rig.Order("ann", tooLong), StringComparison.Ordinal);
         Assert.Empty(_rig.Commands);
     }
@@ -54,7 +54,7 @@ public sealed class OnDemandBookTests
     [Fact]
     public void A_collection_ends_at_each_edge_with_its_report()
     {
-        _rig.Order("ann", Request(CommandDeed.Collect));
+        _rig.Order("ann", Request(CommandVerb.Collect));
         _rig.Report(0, _rig.Commands[0].Id, "completed", "2 lines collected");
         Assert.Equal(("", "collect:debug collect"), (_rig.At(0), _rig.At(1)));
         Assert.Equal((CommandStage.Answered, "2 lines collected"), (_rig.Commands[0].Edges[0].State, _rig.Commands[0].Edges[0].Detail));
@@ -63,32 +63,32 @@ public sealed class OnDemandBookTests
     [Fact]
     public void A_rule_does_not_shorten_a_detail_and_collects_once_for_an_alarm()
     {
-        _rig.Order("ann", Request(CommandDeed.Detail, "web1"));
-        React(CommandDeed.Detail, "web1");
-        React(CommandDeed.Detail, "web2");
+        _rig.Order("ann", Request(CommandVerb.Detail, "web1"));
+        React(CommandVerb.Detail, "web1");
+        React(CommandVerb.Detail, "web2");
         Assert.Equal([("ann", "web1"), ("rule r", "web2")], _rig.Commands.Select(one => (one.By, one.Agent!)));
 
-        React(CommandDeed.Collect, null);
+        React(CommandVerb.Collect, null);
         var id = _rig.Commands[^1].Id;
         _rig.Report(0, id, "completed");
         _rig.Report(1, id, "completed");
-        React(CommandDeed.Collect, null);
+        React(CommandVerb.Collect, null);
         Assert.Equal(3, _rig.Commands.Count);
     }
 
     [Fact]
     public void Agent_names_from_log_lines_cannot_use_up_the_room_for_blocks()
     {
-        for (var i = 0; i <= CommandBook.AutomaticOnDemandMax; i++) React(CommandDeed.Collect, $"web{i}");
+        for (var i = 0; i <= CommandBook.AutomaticOnDemandMax; i++) React(CommandVerb.Collect, $"web{i}");
         _rig.Cut(1, book => book.Automatic.React(
             new ReactionOrder("r", "alarm", "203.0.113.9", TimeSpan.FromMinutes(10), [], "why", false, false)));
         var refused = Assert.Single(_rig.Commands, one => one.State == CommandStage.Refused);
         Assert.Equal($"web{CommandBook.AutomaticOnDemandMax}", refused.Agent);
-        Assert.Contains(_rig.Commands, one => one is { Action: CommandDeed.Deny, State: CommandStage.Sent });
+        Assert.Contains(_rig.Commands, one => one is { Action: CommandVerb.Deny, State: CommandStage.Sent });
     }
 
-    private static CommandRequest Request(CommandDeed deed, string? agent = null) => new(deed) { Setting = "debug", Agent = agent };
+    private static CommandRequest Request(CommandVerb verb, string? agent = null) => new(verb) { Setting = "debug", Agent = agent };
 
-    private void React(CommandDeed deed, string? agent) => _rig.Cut(1, book => book.Automatic.React(
-        new ReactionOrder("r", "alarm", "debug", TimeSpan.FromMinutes(10), [], "why", false, false) { Deed = deed, Agent = agent }));
+    private void React(CommandVerb verb, string? agent) => _rig.Cut(1, book => book.Automatic.React(
+        new ReactionOrder("r", "alarm", "debug", TimeSpan.FromMinutes(10), [], "why", false, false) { Verb = verb, Agent = agent }));
 }

@@ -97,11 +97,11 @@ public sealed class RestrictionBookTests
         Assert.Single(_rig.Commands, one => one.IsPresentAt(DateTimeOffset.FromUnixTimeSeconds(_rig.Second)));
     }
 
-    private static CommandRequest Restrict(string flow) => new(CommandDeed.Restrict) { Flows = [Flow.Parse(flow, out _)!] };
+    private static CommandRequest Restrict(string flow) => new(CommandVerb.Restrict) { Flows = [Flow.Parse(flow, out _)!] };
 
-    private static CommandRequest Suspend(string account) => new(CommandDeed.Suspend) { Accounts = [account] };
+    private static CommandRequest Suspend(string account) => new(CommandVerb.Suspend) { Accounts = [account] };
 
-    private static CommandRequest Policy(CommandPolicy policy) => new(CommandDeed.Policy) { Policy = policy };
+    private static CommandRequest Policy(CommandPolicy policy) => new(CommandVerb.Policy) { Policy = policy };
 
     private ContextOrder Order() =>
         new("taken", "context taken", DateTimeOffset.FromUnixTimeSeconds(_rig.Second + 600), OrderMode.Enforced)
@@ -112,5 +112,5 @@ public sealed class RestrictionBookTests
     private void Open(ContextOrder order) => _rig.Cut(1, book => book.Automatic.Open(order));
 
     private void ApproveAll() =>
-        Assert.Null(_rig.Order("bob", new(CommandDeed.Approve) { Commands = _rig.Commands.ConvertAll(one => one.Id) }));
+        Assert.Null(_rig.Order("bob", new(CommandVerb.Approve) { Commands = _rig.Commands.ConvertAll(one => one.Id) }));
 }

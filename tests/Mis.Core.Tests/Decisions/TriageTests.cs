@@ -27,8 +27,8 @@ public sealed class TriageTests
     [Theory]
     [InlineData("close", "maybe")]
     [InlineData("acknowledge", "benign")]
-    public void Only_closing_takes_a_verdict_and_only_a_known_one(string deed, string verdict) =>
-        Assert.Equal("invalid", Act(new(2), DecisionRig.Alarm, deed, verdict));
+    public void Only_closing_takes_a_verdict_and_only_a_known_one(string verb, string verdict) =>
+        Assert.Equal("invalid", Act(new(2), DecisionRig.Alarm, verb, verdict));
 
     [Fact]
     public void A_verdict_lasts_until_the_alarm_reopens()
@@ -85,8 +85,8 @@ public sealed class TriageTests
         }
     }
 
-    private static string? Act(DecisionRig rig, string id, string deed, string? verdict = null) => rig.Order(
-        DecisionKind.Alarms, "operator", $"do: {deed}\nalarms: [\"{id}\"]\n{(verdict is null ? "" : $"verdict: {verdict}\n")}");
+    private static string? Act(DecisionRig rig, string id, string verb, string? verdict = null) => rig.Order(
+        DecisionKind.Alarms, "operator", $"do: {verb}\nalarms: [\"{id}\"]\n{(verdict is null ? "" : $"verdict: {verdict}\n")}");
 
     private static DecisionRig WithRule(int level)
     {

@@ -161,8 +161,8 @@ public sealed class ItemMakerTests
     [InlineData("send: alarms\n    where: massif.alarm.edges == edge1", "write 'massif.alarm.edges has edge1'")]
     [InlineData("send: evidence\n    where: massif.fault.node > 4", "'massif.fault.node' is not a number")]
     [InlineData("send: gaps\n    where: user.nam == x", "column 1: there is no field 'user.nam'")]
-    public void A_mistake_in_a_condition_is_told(string setting, string mistake) =>
-        Assert.Contains(mistake, OutputCondition.MistakeIn(Definition(setting)), StringComparison.Ordinal);
+    public void An_error_in_a_condition_is_told(string setting, string error) =>
+        Assert.Contains(error, OutputCondition.ErrorIn(Definition(setting)), StringComparison.Ordinal);
 
     private static byte[] BatchOf(params (string Address, int Second)[] logins)
     {

@@ -75,8 +75,8 @@ internal sealed class PolicyRig
 
     public Rejection? Switch(ContextSwitch request, string who = "ann") => Decide(DecisionKind.Contexts, request, who);
 
-    public Rejection? Order(CommandDeed deed, string id, string who = "ann") =>
-        Decide(DecisionKind.Commands, new CommandRequest(deed) { Commands = [id] }, who);
+    public Rejection? Order(CommandVerb verb, string id, string who = "ann") =>
+        Decide(DecisionKind.Commands, new CommandRequest(verb) { Commands = [id] }, who);
 
     /// <summary>Orders an event, and waits for its alarm.</summary>
     public void Send(string action, string source, string name = "alice", bool isReplayed = false)

@@ -37,9 +37,9 @@ public sealed class PolicyTests
         _rig.Send("taken", Web);
         _rig.Send("taken", Web, "bob");
         var (alarms, until) = (_rig.Context.Alarms, _rig.Now.AddHours(1));
-        Assert.Null(_rig.Decide(DecisionKind.Alarms, new AlarmAction(AlarmDeed.Close) { Alarms = [alarms[0]], Until = until }));
+        Assert.Null(_rig.Decide(DecisionKind.Alarms, new AlarmAction(AlarmVerb.Close) { Alarms = [alarms[0]], Until = until }));
         Assert.Equal([Sql], _rig.Blocked());
-        var except = new AlarmAction(AlarmDeed.Except) { Rule = "taken", Key = [new("user.name", "bob")], Until = until, Text = "known" };
+        var except = new AlarmAction(AlarmVerb.Except) { Rule = "taken", Key = [new("user.name", "bob")], Until = until, Text = "known" };
         Assert.Null(_rig.Decide(DecisionKind.Alarms, except with { Alarms = [alarms[1]] }));
         AssertNothing();
         _rig.Send("taken", Web);
@@ -71,7 +71,7 @@ public sealed class PolicyTests
         Apply(Taken + ", approval: true", settings: "mode: enforced\nlease: 4m");
         _rig.Send("taken", Web);
         Assert.Equal((ContextState.Proposed, 0), (_rig.Context.State, _rig.Blocked().Count));
-        Assert.Null(_rig.Order(CommandDeed.Approve, _rig.Command));
+        Assert.Null(_rig.Order(CommandVerb.Approve, _rig.Command));
         _rig.Wait(300);
         _rig.Send("taken", Web, "bob");
         Assert.Equal([Sql], _rig.Blocked());
@@ -134,7 +134,7 @@ public sealed class PolicyTests
     {
         Apply(Taken, settings: "mode: enforced\nlease: 2m");
         _rig.Send("taken", Web);
-        Assert.Null(_rig.Order(CommandDeed.Undo, _rig.Command));
+        Assert.Null(_rig.Order(CommandVerb.Undo, _rig.Command));
         _rig.Wait(200);
         AssertProblem("undone by ann");
         Assert.Null(_rig.Switch(new("a", true, Web)));
@@ -179,9 +179,9 @@ public sealed class PolicyTests
         Apply(Taken);
         SetCommandPolicy(new([CommandClass.Lasting], []));
         Assert.Null(_rig.Switch(new("a", true, Web, 200_000)));
-        Assert.NotNull(_rig.Order(CommandDeed.Approve, _rig.Command));
+        Assert.NotNull(_rig.Order(CommandVerb.Approve, _rig.Command));
         Assert.Empty(_rig.Blocked());
-        Assert.Null(_rig.Order(CommandDeed.Approve, _rig.Command, "bob"));
+        Assert.Null(_rig.Order(CommandVerb.Approve, _rig.Command, "bob"));
         Assert.Equal([Sql], _rig.Blocked());
     }
 
@@ -310,12 +310,12 @@ public sealed class PolicyTests
     {
         Apply(Taken, "about: web", Prohibit + ", {prohibit: staff, activity: login, context: a}");
         Assert.Null(_rig.Switch(new("a", true, Web), "gus"));
-        Assert.Null(_rig.Order(CommandDeed.Approve, _rig.Context.Commands[0].Id));
+        Assert.Null(_rig.Order(CommandVerb.Approve, _rig.Context.Commands[0].Id));
         Assert.Null(_rig.Switch(new("b", true, Web), "gus"));
         Assert.All(_rig.Contexts, context => Assert.Equal(ContextState.Proposed, context.State));
         Assert.Null(_rig.Switch(new("a", false)));
         Assert.Empty(_rig.Blocked());
-        Assert.Null(_rig.Order(CommandDeed.Approve, _rig.Command));
+        Assert.Null(_rig.Order(CommandVerb.Approve, _rig.Command));
         Assert.Equal(ContextState.Sent, _rig.Context.State);
     }
 
@@ -335,7 +335,7 @@ public sealed class PolicyTests
         var rules = new ApprovalRules(new Dictionary<string, ApprovalRule> { ["contexts"] = new(2, 0) });
         _rig.Require(rules);
         _rig.Send("taken", Web);
-        Assert.Null(_rig.Order(CommandDeed.Approve, _rig.Command));
+        Assert.Null(_rig.Order(CommandVerb.Approve, _rig.Command));
         Assert.Equal(ContextState.Proposed, _rig.Context.State);
         Assert.All(["rules", "intel", "policy", "assets"], kind => Assert.Equal(2, rules.For(kind)?.Admins));
     }
@@ -350,7 +350,7 @@ public sealed class PolicyTests
         Assert.Null(_rig.Switch(new("b", true, Web)));
         Assert.Equal(["10.0.1.0/24 to 10.0.0.5 tcp/5432"], _rig.Blocked());
         Assert.Equal(whole, _rig.Contexts[0].Commands[^1].Id);
-        foreach (var part in _rig.Contexts[0].Commands.SkipLast(1)) Assert.Null(_rig.Order(CommandDeed.Approve, part.Id, "bob"));
+        foreach (var part in _rig.Contexts[0].Commands.SkipLast(1)) Assert.Null(_rig.Order(CommandVerb.Approve, part.Id, "bob"));
         Assert.False(_rig.State.Commands.Find(whole)!.IsOpen);
         Assert.Null(_rig.Switch(new("b", false)));
         Assert.Equal(8, _rig.Blocked().Count);
@@ -416,7 +416,7 @@ public sealed class PolicyTests
         $"assets: [{{name: {name}, worth: 5, addresses: [{addresses}]}}]\n", RulesDecision.HashOf(_rig.State.Assets.Source.Text)));
 
     private void SetCommandPolicy(CommandPolicy policy) =>
-        Assert.Null(_rig.Decide(DecisionKind.Commands, new CommandRequest(CommandDeed.Policy) { Policy = policy }));
+        Assert.Null(_rig.Decide(DecisionKind.Commands, new CommandRequest(CommandVerb.Policy) { Policy = policy }));
 
     private void AssertNothing() => Assert.Equal((0, 0), (_rig.Contexts.Count, _rig.Blocked().Count));
 

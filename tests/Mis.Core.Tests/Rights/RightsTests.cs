@@ -69,7 +69,7 @@ public sealed class RightsTests
         string? Lowest(Func<string, bool> may) => rising.SkipWhile(who => !may(who)).ToList() is [var first, ..] rest && rest.All(may)
             ? first
             : null;
-        foreach (var action in Enum.GetValues<CommandDeed>().Select(YamlMap.Word))
+        foreach (var action in Enum.GetValues<CommandVerb>().Select(YamlMap.Word))
         {
             var expected = action is "deny" or "allow" or "query" or "restrict" or "suspend" ? "analyst"
                 : action == "policy" ? "console/administrator" : "console/operator";

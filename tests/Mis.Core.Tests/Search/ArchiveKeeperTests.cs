@@ -53,7 +53,7 @@ public sealed class ArchiveKeeperTests
         var keeper = new ArchiveKeeper(
             new FakeReplica("core1"), new(Path.Combine(file, "archive"), 30, long.MaxValue), TimeProvider.System, NullLogger.Instance);
         await Assert.ThrowsAnyAsync<IOException>(() => keeper.RunAsync(default));
-        Assert.Contains(file, keeper.Trouble, StringComparison.Ordinal);
+        Assert.Contains(file, keeper.Error, StringComparison.Ordinal);
         File.Delete(file);
     }
 }

@@ -38,9 +38,9 @@ internal sealed class AgentAndEdge : IDisposable
         string agent = "", string edge = "", string inputs = "files: [{name: logs, paths: [a]}]", int featureLevel = FeatureLevels.Level1)
     {
         using var directory = new TemporaryDirectory();
-        var (own, mistakes) = AgentOptions.Load(
+        var (own, failures) = AgentOptions.Load(
             directory.Write("agent.yaml", $"send_to: edge1:2514\ninputs: {{{inputs}}}\n{agent}"));
-        Assert.Empty(mistakes);
+        Assert.Empty(failures);
         Agent = new(own!, Queue, new());
 
         var (domain, self, errors) = (_test.Describe(featureLevel: featureLevel), TestDomain.Index("edge1"), new ConfigErrors());

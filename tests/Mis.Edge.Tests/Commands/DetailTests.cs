@@ -18,7 +18,7 @@ public sealed class DetailTests : IDisposable
     public void A_detail_suspends_its_steps_and_no_others_until_it_expires()
     {
         Assert.Empty(Kept());
-        _edge.Order(CommandKind.Detail, OnDemand.TargetOf(CommandDeed.Detail, "debug", null), seconds: 60);
+        _edge.Order(CommandKind.Detail, OnDemand.TargetOf(CommandVerb.Detail, "debug", null), seconds: 60);
         Assert.Equal(["of cron"], Kept());
         _edge.Stop(true);
         Assert.Empty(Kept());
@@ -39,7 +39,7 @@ public sealed class DetailTests : IDisposable
     [InlineData("debug", "web1", "no RELP listener of this edge has commands: true")]
     public void What_the_edge_cannot_do_is_refused_with_the_reason(string name, string? agent, string reason)
     {
-        var id = _edge.Order(CommandKind.Detail, OnDemand.TargetOf(CommandDeed.Detail, name, agent), agent ?? "");
+        var id = _edge.Order(CommandKind.Detail, OnDemand.TargetOf(CommandVerb.Detail, name, agent), agent ?? "");
         Assert.Equal([("refused", reason)], _edge.ReportsOn(id));
         Assert.Empty(Kept());
     }

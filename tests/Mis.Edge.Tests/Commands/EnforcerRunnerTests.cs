@@ -60,12 +60,12 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
         await StartAsync(new DecisionsOptions(address, Path.Combine(_directory, "keys")), _fast);
         _runner!.Enforce(1, [Bad], RestrictionList.None);
         await Wait.UntilAsync(() => _fast.Calls == 1 && Last.Number == 1);
-        Assert.Contains($"decisions: ", Last.Trouble, StringComparison.Ordinal);
-        Assert.Contains("in use", Last.Trouble, StringComparison.Ordinal);
+        Assert.Contains($"decisions: ", Last.Error, StringComparison.Ordinal);
+        Assert.Contains("in use", Last.Error, StringComparison.Ordinal);
         Assert.Contains("in use", Last.Failures[Bad.Command], StringComparison.Ordinal);
         Assert.Equal(1, _counters.Of("massif_enforcer_stuck{enforcer=\"decisions\"}").Value);
         taken.Stop();
-        await Wait.UntilAsync(() => Last.Trouble is null);
+        await Wait.UntilAsync(() => Last.Error is null);
         Assert.Empty(Last.Failures);
         Assert.Equal(0, _counters.Of("massif_enforcer_stuck{enforcer=\"decisions\"}").Value);
         using var client = new TcpClient();

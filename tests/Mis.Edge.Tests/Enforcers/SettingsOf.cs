@@ -7,7 +7,7 @@ namespace Massif.Mis.Edge.Tests.Enforcers;
 internal static class SettingsOf
 {
     /// <summary>Returns the settings and the mistakes in them, each with its line.</summary>
-    public static (EnforcerOptions Options, IReadOnlyList<string> Mistakes) Kind(string section, string yaml)
+    public static (EnforcerOptions Options, IReadOnlyList<string> Errors) Kind(string section, string yaml)
     {
         var errors = new ConfigErrors();
         var map = YamlDocument.Parse("node.yaml", yaml, errors)!;

@@ -33,6 +33,6 @@ public sealed class AllowedSendersTests
     [InlineData("10.0.0.0/-1", "'10.0.0.0/-1': the prefix length must be a number from 0 to 32.")]
     [InlineData("::/x", "'::/x': the prefix length must be a number from 0 to 128.")]
     [InlineData("10.0.0.1/8", "'10.0.0.1/8' has host bits set after the first 8 bits. Did you mean a longer prefix?")]
-    public void A_mistake_is_named(string text, string message) =>
+    public void An_error_is_named(string text, string message) =>
         Assert.Equal(message, Assert.Throws<FormatException>(() => AllowedSenders.Parse(["10.0.0.0/8", text])).Message);
 }

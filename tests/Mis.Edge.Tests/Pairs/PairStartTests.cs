@@ -33,7 +33,7 @@ public sealed class PairStartTests : IDisposable
     }
 
     [Fact]
-    public void A_key_that_does_not_belong_to_the_certificate_is_a_mistake_of_the_configuration()
+    public void A_key_that_does_not_belong_to_the_certificate_is_an_error_of_the_configuration()
     {
         Write("127.0.0.1", KeyOf(2));
         var error = Assert.Single(NodeConfig.Check(_made.Node("edge1"), EdgeOptions.Read));

@@ -74,11 +74,11 @@ public sealed class BuiltinParserTests : IDisposable
     [InlineData(Own + "  - {line: '" + Login + "', fields: {tags: same_attempt} }\nbuiltin: sshd", "8: examples: tags is missing")]
     [InlineData("parser: ssh\nwithdrawn: true", "there is no built-in parser file 'ssh' to withdraw")]
     [InlineData("parser: sshd\nwithdrawn: true\nversion: 1", "3: version: has no effect with withdrawn")]
-    public void A_mistake_refuses_the_file(string text, string mistake)
+    public void An_error_refuses_the_file(string text, string error)
     {
         var errors = new ConfigErrors();
         Assert.Null(Load(text, errors));
-        Assert.Contains(mistake, Assert.Single(errors.Items).ToString(), StringComparison.Ordinal);
+        Assert.Contains(error, Assert.Single(errors.Items).ToString(), StringComparison.Ordinal);
     }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);

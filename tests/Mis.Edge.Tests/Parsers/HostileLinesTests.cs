@@ -11,7 +11,7 @@ namespace Massif.Mis.Edge.Tests.Parsers;
 public sealed class HostileLinesTests
 {
     private const int LongLine = 64 * 1024;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
     private const string Suricata =
         """{"timestamp":"2026-12-01T10:00:00.000000+0000","flow_id":1,"event_type":"dns","src_ip":"192.0.2.7","dns":{"rrname":"VALUE"}}""";
@@ -98,7 +98,7 @@ public sealed class HostileLinesTests
             var took = Stopwatch.GetElapsedTime(began);
             if (took < limit) break;
             Assert.True(
-                Stopwatch.GetElapsedTime(first) < Patience,
+                Stopwatch.GetElapsedTime(first) < Timeout,
                 $"{took.TotalMilliseconds} ms for {line.Length} bytes: {Encoding.Latin1.GetString(line)}");
         }
 

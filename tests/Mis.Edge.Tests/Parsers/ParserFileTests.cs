@@ -110,7 +110,7 @@ public sealed class ParserFileTests
     }
 
     [Fact]
-    public void All_mistakes_of_a_file_are_reported_together()
+    public void All_errors_of_a_file_are_reported_together()
     {
         const string Bad = """
             parser: Door

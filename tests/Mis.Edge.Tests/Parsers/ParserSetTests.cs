@@ -37,7 +37,7 @@ public sealed class ParserSetTests : IDisposable
     }
 
     [Fact]
-    public void A_start_leaves_out_only_the_files_with_mistakes()
+    public void A_start_leaves_out_only_the_files_with_errors()
     {
         Write("Gate.cfg", Plugin + "what\n");
         Write("door.cfg", Plugin);
@@ -47,7 +47,7 @@ public sealed class ParserSetTests : IDisposable
         var set = ParserSet.LoadRight(_directory, errors)!;
         Assert.Empty(errors.Items);
         Assert.Equal($"{_directory}/Door.cfg", Assert.Single(set.Files, one => one.Plugin is not null).File);
-        Assert.Equal(["Gate.cfg", "bad.yaml", "door.cfg"], set.Refused.Select(mistake => Path.GetFileName(mistake.File)));
+        Assert.Equal(["Gate.cfg", "bad.yaml", "door.cfg"], set.Refused.Select(error => Path.GetFileName(error.File)));
         Assert.Equal(ParserSet.Standard.Files.Count + 1, set.Files.Count);
     }
 

@@ -219,7 +219,7 @@ public sealed class AnonymiseTests : IDisposable
     }
 
     [Fact]
-    public void Mistakes_with_the_key_are_told_and_never_show_it()
+    public void Errors_with_the_key_are_told_and_never_show_it()
     {
         var (secret, missing) = (new string('7', 63), Path.Combine(_directory, "none.key"));
         File.WriteAllText(KeyFile, secret);

@@ -100,7 +100,7 @@ public sealed class PipelineTests
     }
 
     [Fact]
-    public void Each_mistake_is_told_with_its_line_and_what_is_allowed()
+    public void Each_error_is_told_with_its_line_and_what_is_allowed()
     {
         var errors = new ConfigErrors();
         TestPipeline.Read(

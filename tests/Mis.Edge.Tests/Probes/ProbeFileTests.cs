@@ -40,16 +40,16 @@ public sealed class ProbeFileTests
     }
 
     [Fact]
-    public void A_file_describes_a_probe() => Assert.Empty(MistakesIn(Good));
+    public void A_file_describes_a_probe() => Assert.Empty(ErrorsIn(Good));
 
     [Theory]
     [InlineData("name: gate}", "name: yard}", "door.yaml:16: examples: alert 1: host.name is \"gate\", expected \"yard\"")]
     [InlineData("alerts: []", "alerts: [{log.level: warning}]", "door.yaml:14: examples: expected 1 alerts, got 0")]
-    public void An_example_that_fails_is_reported_with_its_line_and_the_difference(string right, string wrong, string mistake) =>
-        Assert.Equal([mistake], MistakesIn(Good.Replace(right, wrong, StringComparison.Ordinal)));
+    public void An_example_that_fails_is_reported_with_its_line_and_the_difference(string right, string wrong, string error) =>
+        Assert.Equal([error], ErrorsIn(Good.Replace(right, wrong, StringComparison.Ordinal)));
 
     [Fact]
-    public void All_mistakes_of_a_file_are_reported_together()
+    public void All_errors_of_a_file_are_reported_together()
     {
         const string Bad = """
             probe: Door
@@ -78,7 +78,7 @@ public sealed class ProbeFileTests
         Assert.Equal([1, 4, 5, 6, 8, 12, 15, 15, 16, 16, 17, 20], errors.Items.Select(error => error.Line));
     }
 
-    private static IEnumerable<string> MistakesIn(string text)
+    private static IEnumerable<string> ErrorsIn(string text)
     {
         var errors = new ConfigErrors();
         if (ProbeFile.Parse("door.yaml", text, errors) is { } probe) ProbeSet.Check(probe, ParserSet.Standard.Translator, errors);

@@ -13,30 +13,30 @@ public sealed class ProbeSetTests : IDisposable
     public void Names_and_directories_can_be_mixed()
     {
         Write("door.yaml", "probe: door");
-        var (names, mistakes) = Read("[ssh-session, ./own]");
+        var (names, errors) = Read("[ssh-session, ./own]");
         Assert.Equal(["ssh-session", "door"], names);
-        Assert.Empty(mistakes);
+        Assert.Empty(errors);
         Assert.Equal(ProbeSet.Standard.Count, Read("[all]").Names.Count);
         Assert.Empty(Read("[]").Names);
     }
 
     [Fact]
-    public void A_probe_that_needs_a_withdrawn_parser_is_a_warning_and_no_mistake()
+    public void A_probe_that_needs_a_withdrawn_parser_is_a_warning_and_no_error()
     {
         File.WriteAllText(Path.Combine(_directory, "pam.yaml"), "parser: pam\nwithdrawn: true\n");
         var parsers = ParserSet.LoadRight(_directory, new())!;
-        Assert.Empty(Read("[all]", parsers).Mistakes);
+        Assert.Empty(Read("[all]", parsers).Errors);
         Assert.EndsWith(": ssh-session", ProbeSet.WarningOf(ProbeSet.Standard, parsers), StringComparison.Ordinal);
         Assert.Null(ProbeSet.WarningOf(ProbeSet.Standard, ParserSet.Standard));
     }
 
     [Fact]
-    public void A_mistake_in_a_file_has_the_line_of_the_file()
+    public void An_error_in_a_file_has_the_line_of_the_file()
     {
         Write("door.yaml", "probe: Door");
-        var mistake = Assert.Single(Read("[own/]").Mistakes);
-        Assert.Contains("node.yaml:1: probes: ", mistake, StringComparison.Ordinal);
-        Assert.Contains("door.yaml:1: probe: is \"Door\" (allowed: 1 to 32 characters", mistake, StringComparison.Ordinal);
+        var error = Assert.Single(Read("[own/]").Errors);
+        Assert.Contains("node.yaml:1: probes: ", error, StringComparison.Ordinal);
+        Assert.Contains("door.yaml:1: probe: is \"Door\" (allowed: 1 to 32 characters", error, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -45,10 +45,10 @@ public sealed class ProbeSetTests : IDisposable
     [InlineData("[./nowhere]", "cannot be read")]
     [InlineData("[./empty]", "contains no *.yaml files")]
     [InlineData("[[a]]", "is a list")]
-    public void A_probe_that_is_not_there_is_a_mistake(string list, string mistake)
+    public void A_probe_that_is_not_there_is_an_error(string list, string error)
     {
         Directory.CreateDirectory(Path.Combine(_directory, "empty"));
-        Assert.Contains(mistake, Assert.Single(Read(list).Mistakes), StringComparison.Ordinal);
+        Assert.Contains(error, Assert.Single(Read(list).Errors), StringComparison.Ordinal);
     }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
@@ -67,7 +67,7 @@ public sealed class ProbeSetTests : IDisposable
             """);
     }
 
-    private (List<string> Names, List<string> Mistakes) Read(string list, ParserSet? parsers = null)
+    private (List<string> Names, List<string> Errors) Read(string list, ParserSet? parsers = null)
     {
         var errors = new ConfigErrors();
         var section = YamlDocument.Parse(Path.Combine(_directory, "node.yaml"), $"probes: {list}", errors)!;

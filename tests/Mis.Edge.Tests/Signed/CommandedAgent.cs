@@ -60,10 +60,10 @@ internal sealed class CommandedAgent : IEnforcement, IDisposable
     public static CommandState State(long index, params EdgeCommand[] commands) =>
         CommandState.Empty.With(1, index, new(true, commands, []));
 
-    public EdgeCommand Command(CommandDeed deed, string name, string? agent = "web1") => new(
+    public EdgeCommand Command(CommandVerb verb, string name, string? agent = "web1") => new(
         ++_id,
-        deed == CommandDeed.Detail ? CommandKind.Detail : CommandKind.Collect,
-        OnDemand.TargetOf(deed, name, agent),
+        verb == CommandVerb.Detail ? CommandKind.Detail : CommandKind.Collect,
+        OnDemand.TargetOf(verb, name, agent),
         agent ?? "",
         _now.WallNanoseconds + (600 * Second),
         IsConfirmed: true);

@@ -21,7 +21,7 @@ public sealed class SignedCommandTests : IDisposable
     [InlineData("", false)]
     public void K10_a_detail_is_on_only_at_the_agents_that_it_names_and_until_it_expires(string agent, bool isOn)
     {
-        _agent.Respond(_agent.Sign(State(1, _agent.Command(CommandDeed.Detail, "debug", agent.Length == 0 ? null : agent))));
+        _agent.Respond(_agent.Sign(State(1, _agent.Command(CommandVerb.Detail, "debug", agent.Length == 0 ? null : agent))));
         _agent.Restart();
         _agent.Pass(599);
         Assert.Equal(isOn, IsOn);
@@ -33,7 +33,7 @@ public sealed class SignedCommandTests : IDisposable
     [Fact]
     public void K10_a_name_that_the_configuration_lacks_is_refused()
     {
-        _agent.Respond(_agent.Sign(State(1, _agent.Command(CommandDeed.Collect, "shell"))));
+        _agent.Respond(_agent.Sign(State(1, _agent.Command(CommandVerb.Collect, "shell"))));
         Assert.Equal(
             ["(collect shell on web1) refused: this agent has no collection \"shell\"; its agent.yaml defines ports"], _agent.Reports);
     }
@@ -42,7 +42,7 @@ public sealed class SignedCommandTests : IDisposable
     public void K11_each_command_runs_a_collection_once_and_runs_do_not_overlap()
     {
         var requests = _agent.Demands.Inputs.RequestsFor("ports").Reader;
-        var state = State(1, _agent.Command(CommandDeed.Collect, "ports"), _agent.Command(CommandDeed.Collect, "ports", "*"));
+        var state = State(1, _agent.Command(CommandVerb.Collect, "ports"), _agent.Command(CommandVerb.Collect, "ports", "*"));
         _agent.Respond(_agent.Sign(state));
         var runs = new List<ulong>();
         while (runs.Count < 3 && requests.TryRead(out var command))
@@ -66,7 +66,7 @@ public sealed class SignedCommandTests : IDisposable
     [InlineData("other_edge")]
     public void K12_the_edge_cannot_order_anything(string how)
     {
-        var state = State(1, _agent.Command(CommandDeed.Detail, "debug"));
+        var state = State(1, _agent.Command(CommandVerb.Detail, "debug"));
         var real = _agent.Sign(state);
         var (first, second) = (real.Signatures[0], real.Signatures[1]);
         var empty = _agent.Sign(State(1));
@@ -87,7 +87,7 @@ public sealed class SignedCommandTests : IDisposable
     [Fact]
     public void K12_the_edge_cannot_replay_a_command_that_was_undone()
     {
-        var earlier = _agent.Sign(State(1, _agent.Command(CommandDeed.Detail, "debug")));
+        var earlier = _agent.Sign(State(1, _agent.Command(CommandVerb.Detail, "debug")));
         _agent.Respond(earlier);
         _agent.Respond(_agent.Sign(State(2)));
         _agent.Restart();
@@ -108,7 +108,7 @@ public sealed class SignedCommandTests : IDisposable
     [Fact]
     public void K13_only_signatures_of_the_newest_epoch_count_also_after_a_restart()
     {
-        var state = State(1, _agent.Command(CommandDeed.Detail, "debug"));
+        var state = State(1, _agent.Command(CommandVerb.Detail, "debug"));
         var earlier = _agent.Sign(state);
         _agent.Domain.Advance(_agent.NextEpoch(cores: 3).ToFile());
         _agent.Respond(earlier);
@@ -140,7 +140,7 @@ public sealed class SignedCommandTests : IDisposable
     {
         var (relay, quorums) = (new CommandRelay(), _agent.Domain.Current.Quorums);
         _agent.Domain.Advance(_agent.NextEpoch(cores: 3).ToFile());
-        var state = State(5, _agent.Command(CommandDeed.Detail, "debug")) with { Epoch = 2 };
+        var state = State(5, _agent.Command(CommandVerb.Detail, "debug")) with { Epoch = 2 };
         var signed = _agent.Sign(state);
         string Respond(string poll) => Encoding.Latin1.GetString(relay.Respond(Encoding.ASCII.GetBytes(poll), _agent.Descriptions).Span);
         foreach (var (core, signature) in signed.Signatures)

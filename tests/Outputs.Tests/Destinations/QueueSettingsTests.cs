@@ -38,7 +38,7 @@ public sealed class QueueSettingsTests
     [InlineData("rabbitmq", "server: rabbit:5671\nrouting_key: 'massif.{host}'\n" + User, "routing_key")]
     [InlineData("rabbitmq", RabbitMq, "user")]
     [InlineData("rabbitmq", RabbitMq + User + "tls: false", "tls")]
-    public void A_mistake_is_reported_with_its_key(string kind, string text, string key) =>
+    public void An_error_is_reported_with_its_key(string kind, string text, string key) =>
         Assert.Equal(key, Assert.Single(Read(kind, text).Errors.Items).Key.Split('[')[0]);
 
     private static (DestinationOptions Options, ConfigErrors Errors) Read(string kind, string text)

@@ -14,7 +14,7 @@ public sealed class DeliveryTests : IDisposable
     private readonly FakeTimeProvider _time = new();
     private readonly ConcurrentQueue<string> _taken = new();
     private OutputProgress _progress = OutputProgress.Behind(0);
-    private string _trouble = "";
+    private string _error = "";
     private volatile bool _isBroken;
     private int _attempts;
 
@@ -37,12 +37,12 @@ public sealed class DeliveryTests : IDisposable
         var delivery = await StartAsync();
         await delivery.WriteAsync(Block(1, "bad"), 1).WaitAsync(Wait.Hang); // The clock stands still, so a pause would never end.
         await delivery.ContinueAsync();
-        Assert.Equal((1UL, 1UL, ""), (_progress.Position, _progress.Refused, _trouble));
+        Assert.Equal((1UL, 1UL, ""), (_progress.Position, _progress.Refused, _error));
         Assert.Equal(["bad"], Rejected);
 
         delivery = await StartAsync();
         await delivery.WriteAsync(Block(2, "good"), 2).WaitAsync(Wait.Hang);
-        Assert.Equal((2UL, 1UL, 1UL, ""), (_progress.Position, _progress.Records, _progress.Refused, _trouble));
+        Assert.Equal((2UL, 1UL, 1UL, ""), (_progress.Position, _progress.Records, _progress.Refused, _error));
         Assert.Equal(["bad"], Rejected);
         Assert.Null(delivery.Pause);
     }
@@ -53,7 +53,7 @@ public sealed class DeliveryTests : IDisposable
         _isBroken = true;
         var delivery = await StartAsync();
         for (var seq = 1UL; seq <= 3; seq++) await PassAsync(delivery.WriteAsync(Block(seq, $"{seq}"), seq));
-        Assert.EndsWith("wrong setting", _trouble, StringComparison.Ordinal);
+        Assert.EndsWith("wrong setting", _error, StringComparison.Ordinal);
         Assert.Equal(0UL, _progress.Refused);
         Assert.Empty(Rejected);
         for (var i = 0; i < 10; i++) await delivery.ContinueAsync();
@@ -63,7 +63,7 @@ public sealed class DeliveryTests : IDisposable
         _isBroken = false;
         await PassAsync(delivery.WriteAsync([.. Block(3, "3"), .. Block(4, "4")], 4)); // The last position was not saved.
         Assert.Equal(["1", "2", "3", "4"], _taken);
-        Assert.Equal((4UL, 0UL, ""), (_progress.Records, _progress.Refused, _trouble));
+        Assert.Equal((4UL, 0UL, ""), (_progress.Records, _progress.Refused, _error));
         Assert.Empty(Directory.GetFiles(_folder));
     }
 
@@ -77,7 +77,7 @@ public sealed class DeliveryTests : IDisposable
         for (var i = 0; i < 2; i++) await delivery.ContinueAsync();
         Assert.Equal(["a", "b"], _taken.Order());
         Assert.Equal(["bad"], Rejected);
-        Assert.Equal((2UL, 1UL, ""), (_progress.Records, _progress.Refused, _trouble));
+        Assert.Equal((2UL, 1UL, ""), (_progress.Records, _progress.Refused, _error));
     }
 
     [Fact]
@@ -88,7 +88,7 @@ public sealed class DeliveryTests : IDisposable
         await PassAsync(delivery.WriteAsync(Block(2, "good"), 2));
         Assert.Equal(["good"], _taken);
         Assert.Equal(["bad1", "bad2"], Rejected);
-        Assert.Equal((2UL, ""), (_progress.Refused, _trouble));
+        Assert.Equal((2UL, ""), (_progress.Refused, _error));
     }
 
     [Fact]
@@ -114,10 +114,10 @@ public sealed class DeliveryTests : IDisposable
     public async Task A_retry_by_an_operator_ends_a_stall()
     {
         await (await StartAsync()).WriteAsync(Block(1, "bad1", "bad2"), 1);
-        Assert.NotEqual("", _trouble);
+        Assert.NotEqual("", _error);
         var delivery = await StartAsync(retries: 1);
         Assert.Equal(["bad1", "bad2"], Rejected);
-        Assert.Equal((2UL, "", null), (_progress.Refused, _trouble, delivery.Pause));
+        Assert.Equal((2UL, "", null), (_progress.Refused, _error, delivery.Pause));
     }
 
     [Fact]
@@ -135,7 +135,7 @@ public sealed class DeliveryTests : IDisposable
         var delivery = await StartAsync(retries: 1);
         Assert.Equal(["good"], _taken);
         Assert.Equal(["bad"], Rejected);
-        Assert.Equal((1UL, "", null), (_progress.Refused, _trouble, delivery.Pause));
+        Assert.Equal((1UL, "", null), (_progress.Refused, _error, delivery.Pause));
     }
 
     [Fact]
@@ -163,15 +163,15 @@ public sealed class DeliveryTests : IDisposable
     private async Task<Delivery> StartAsync(int retries = 0)
     {
         var context = new DestinationContext("siem", _folder, _time, NullLogger.Instance);
-        var link = new DestinationLink(new ScriptedDestination(Judge), context, default, trouble => Report(null, trouble), default);
+        var link = new DestinationLink(new ScriptedDestination(Judge), context, default, error => Report(null, error), default);
         var delivery = new Delivery(link, context, _progress, Report, default);
         await delivery.StartAsync(retries);
         return delivery;
     }
 
-    private ValueTask Report(OutputProgress? progress, string trouble)
+    private ValueTask Report(OutputProgress? progress, string error)
     {
-        (_progress, _trouble) = (progress ?? _progress, trouble);
+        (_progress, _error) = (progress ?? _progress, error);
         return default;
     }
 

@@ -22,16 +22,16 @@ public sealed class OutputHealthTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public void An_output_that_writes_nothing_for_a_minute_although_something_waits_is_in_trouble_until_it_moves()
+    public void An_output_that_writes_nothing_for_a_minute_although_something_waits_is_in_error_until_it_moves()
     {
         Look(0, position: 5, waits: true);
         Look(60, position: 5, waits: true);
-        Assert.Null(_health.Trouble);
+        Assert.Null(_health.Error);
         Look(61, position: 5, waits: true);
-        Assert.Equal("output archive has written nothing since 1970-01-02 00:00:00 UTC: no room", _health.Trouble);
+        Assert.Equal("output archive has written nothing since 1970-01-02 00:00:00 UTC: no room", _health.Error);
         Assert.Equal(1, Value("massif_output_stuck{output=\"archive\"}"));
         Look(62, position: 6, waits: true);
-        Assert.Null(_health.Trouble);
+        Assert.Null(_health.Error);
         Assert.Equal(0, Value("massif_output_stuck{output=\"archive\"}"));
     }
 
@@ -42,19 +42,19 @@ public sealed class OutputHealthTests : IDisposable
         Look(50, position: 5, waits: false);
         Look(100, position: 5, waits: true); // The minute begins here.
         Look(159, position: 5, waits: true);
-        Assert.Null(_health.Trouble);
+        Assert.Null(_health.Error);
     }
 
     [Fact]
-    public void Messages_that_cannot_be_sent_are_a_trouble_although_their_alarms_are_written()
+    public void Messages_that_cannot_be_sent_are_an_error_although_their_alarms_are_written()
     {
         Look(0, position: 5, waits: false, fails: true);
         Look(30, position: 9, waits: true, fails: true); // Further alarms come meanwhile.
-        Assert.Null(_health.Trouble);
+        Assert.Null(_health.Error);
         Look(61, position: 9, waits: false, fails: true);
-        Assert.Equal("output archive has written nothing since 1970-01-02 00:00:00 UTC: no room", _health.Trouble);
+        Assert.Equal("output archive has written nothing since 1970-01-02 00:00:00 UTC: no room", _health.Error);
         Look(62, position: 9, waits: false);
-        Assert.Null(_health.Trouble);
+        Assert.Null(_health.Error);
     }
 
     [Fact]

@@ -13,7 +13,7 @@ public sealed class OutputWriterFaultTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("massif-faults-").FullName;
     private readonly FakeTimeProvider _time = new(DateTimeOffset.UtcNow);
-    private readonly BlockingCollection<(OutputProgress? Progress, string Trouble)> _reports = [];
+    private readonly BlockingCollection<(OutputProgress? Progress, string Error)> _reports = [];
     private readonly ConcurrentQueue<string> _taken = new();
 
     private string RefusedFile => Path.Combine(_folder, "siem.refused.jsonl");
@@ -76,9 +76,9 @@ public sealed class OutputWriterFaultTests : IDisposable
             return RefuseAll([texts[0]], cancel);
         }));
         writer.Write(Event(1, "bad", "good"));
-        var (progress, trouble) = _reports.Take();
+        var (progress, error) = _reports.Take();
         Assert.Equal((1UL, 1UL), (progress?.Position, progress?.Refused));
-        Assert.Contains("rejected records", trouble, StringComparison.Ordinal);
+        Assert.Contains("rejected records", error, StringComparison.Ordinal);
 
         Directory.Delete(RefusedFile);
         await Wait.UntilAsync(() =>
@@ -87,7 +87,7 @@ public sealed class OutputWriterFaultTests : IDisposable
             return File.Exists(RefusedFile) && File.ReadAllText(RefusedFile).EndsWith('\n');
         });
         Assert.Contains("bad", await File.ReadAllTextAsync(RefusedFile), StringComparison.Ordinal);
-        while (_reports.Take().Trouble.Length > 0)
+        while (_reports.Take().Error.Length > 0)
         {
             // The trouble ends without another block.
         }
@@ -148,8 +148,8 @@ public sealed class OutputWriterFaultTests : IDisposable
         Directory.CreateDirectory(RefusedFile);
         var refused = new RefusedRecords(_folder, "siem");
         var large = new OutputRecord(new("a"), 1, new byte[RefusedRecords.WaitingBytesMax / 20]); // Six bytes for each in JSON.
-        var trouble = refused.Add([large], [.. Enumerable.Repeat(new RefusedRecord(0, ""), 5)], default);
-        Assert.Contains("2 rejected records were lost", trouble, StringComparison.Ordinal);
+        var error = refused.Add([large], [.. Enumerable.Repeat(new RefusedRecord(0, ""), 5)], default);
+        Assert.Contains("2 rejected records were lost", error, StringComparison.Ordinal);
         Directory.Delete(RefusedFile);
         Assert.Null(refused.Store());
         Assert.Equal(3, File.ReadLines(RefusedFile).Count());
@@ -176,9 +176,9 @@ public sealed class OutputWriterFaultTests : IDisposable
         var definition = OutputList.Parse("outputs", text, new())!.Outputs[0];
         return new(
             Task.CompletedTask, TestNodes.Domain(), definition, (options, new RawFormat()), progress ?? OutputProgress.Behind(0), _folder,
-            _time, new(_folder + ".none/clock", _time), NullLogger.Instance, (written, trouble) =>
+            _time, new(_folder + ".none/clock", _time), NullLogger.Instance, (written, error) =>
             {
-                _reports.Add((written, trouble));
+                _reports.Add((written, error));
                 return ValueTask.CompletedTask;
             });
     }

@@ -11,7 +11,7 @@ namespace Massif.Outputs.Tests.Gateway;
 public sealed class OutputWriterTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("massif-writer-").FullName;
-    private readonly BlockingCollection<(OutputProgress? Progress, string Trouble)> _reports = [];
+    private readonly BlockingCollection<(OutputProgress? Progress, string Error)> _reports = [];
 
     private string Path => System.IO.Path.Combine(_folder, "out", "events.jsonl");
 
@@ -27,7 +27,7 @@ public sealed class OutputWriterTests : IDisposable
         await File.WriteAllTextAsync(System.IO.Path.Combine(_folder, "out"), "a file in place of the folder");
         await using var writer = Start("");
         writer.Write(Events(3, "a"));
-        Assert.NotEqual("", _reports.Take().Trouble);
+        Assert.NotEqual("", _reports.Take().Error);
         File.Delete(System.IO.Path.Combine(_folder, "out"));
         var progress = Written();
         Assert.Equal((3UL, 1UL, 0UL), (progress.Position, progress.Records, progress.Refused));
@@ -109,9 +109,9 @@ public sealed class OutputWriterTests : IDisposable
         var definition = outputs!.Outputs[0];
         return new(
             after ?? Task.CompletedTask, TestNodes.Domain(), definition, OutputSettings.Of(definition), OutputProgress.Behind(0), _folder,
-            time ?? TimeProvider.System, new(_folder + "/clock", TimeProvider.System), NullLogger.Instance, (progress, trouble) =>
+            time ?? TimeProvider.System, new(_folder + "/clock", TimeProvider.System), NullLogger.Instance, (progress, error) =>
             {
-                _reports.Add((progress, trouble));
+                _reports.Add((progress, error));
                 return ValueTask.CompletedTask;
             });
     }

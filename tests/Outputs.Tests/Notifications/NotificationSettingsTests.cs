@@ -32,17 +32,17 @@ public sealed partial class NotificationSettingsTests
     [InlineData("{ kind: program, path: page, sha256: x }", "absolute")]
     [InlineData("{ kind: kafka }", "mail, slack, matrix, webhook, program")]
     [InlineData("{ kind: mail, address: a@b.org, per_hour: 0 }", "per_hour")]
-    public void Mistakes_are_named(string to, string expected) => Assert.Contains(expected, Mistakes(to), StringComparison.Ordinal);
+    public void Errors_are_named(string to, string expected) => Assert.Contains(expected, Failures(to), StringComparison.Ordinal);
 
     [Fact]
     public void An_unknown_kind_is_answered_with_all_kinds() =>
-        Assert.Contains("rabbitmq, mail, slack, matrix, program", Mistakes("{ kind: teams }", "events"), StringComparison.Ordinal);
+        Assert.Contains("rabbitmq, mail, slack, matrix, program", Failures("{ kind: teams }", "events"), StringComparison.Ordinal);
 
     [Fact]
     public void A_mail_about_every_event_is_refused_and_so_is_another_format()
     {
-        Assert.Contains("incidents", Mistakes("{ kind: mail, address: a@b.org }", "events"), StringComparison.Ordinal);
-        Assert.Contains("format", Mistakes("{ kind: mail, address: a@b.org }", "incidents\n    format: cef"), StringComparison.Ordinal);
+        Assert.Contains("incidents", Failures("{ kind: mail, address: a@b.org }", "events"), StringComparison.Ordinal);
+        Assert.Contains("format", Failures("{ kind: mail, address: a@b.org }", "incidents\n    format: cef"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public sealed partial class NotificationSettingsTests
         foreach (var words in commands)
         {
             var settings = words.Skip(1).Select(word => word.Split('=', 2)).Select(pair => $"{pair[0]}: '{pair[1]}'");
-            Assert.Equal("", Mistakes($"{{ kind: {words[0]}, {string.Join(", ", settings)} }}"));
+            Assert.Equal("", Failures($"{{ kind: {words[0]}, {string.Join(", ", settings)} }}"));
         }
 
         var errors = new ConfigErrors();
@@ -65,7 +65,7 @@ public sealed partial class NotificationSettingsTests
         Assert.Empty(errors.Items);
     }
 
-    private static string Mistakes(string to, string send = "incidents") => string.Join('\n', Read(to, send).Errors.Items);
+    private static string Failures(string to, string send = "incidents") => string.Join('\n', Read(to, send).Errors.Items);
 
     private static (OutputDefinition? Output, ConfigErrors Errors) Read(string to, string send = "incidents")
     {

@@ -17,7 +17,7 @@ public sealed class NotificationWriterTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("massif-night-").FullName;
     private readonly FakeTimeProvider _time = new(DateTimeOffset.UtcNow);
-    private readonly ConcurrentQueue<string> _troubles = new();
+    private readonly ConcurrentQueue<string> _errors = new();
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
@@ -29,7 +29,7 @@ public sealed class NotificationWriterTests : IDisposable
         await using (var writer = Start(tool.Url))
         {
             writer.Write(Alarm(1));
-            await PassUntilAsync(() => _troubles.Any(trouble => trouble.Contains("is overloaded", StringComparison.Ordinal)));
+            await PassUntilAsync(() => _errors.Any(error => error.Contains("is overloaded", StringComparison.Ordinal)));
         }
 
         Volatile.Write(ref answer, 200);
@@ -37,7 +37,7 @@ public sealed class NotificationWriterTests : IDisposable
         await using (Start(tool.Url))
         {
             await PassUntilAsync(() => tool.Requests.Count > failed);
-            await PassUntilAsync(() => _troubles.LastOrDefault() is "");
+            await PassUntilAsync(() => _errors.LastOrDefault() is "");
         }
 
         var message = JsonElement.Parse(tool.Requests.Last().Body);
@@ -69,9 +69,9 @@ public sealed class NotificationWriterTests : IDisposable
         var definition = outputs!.Outputs[0];
         return new(
             Task.CompletedTask, TestNodes.Domain(), definition, OutputSettings.Of(definition), OutputProgress.Behind(0), _folder,
-            _time, new(_folder + ".none/clock", _time), NullLogger.Instance, (_, trouble) =>
+            _time, new(_folder + ".none/clock", _time), NullLogger.Instance, (_, error) =>
             {
-                _troubles.Enqueue(trouble);
+                _errors.Enqueue(error);
                 return ValueTask.CompletedTask;
             });
     }

@@ -56,7 +56,7 @@ public sealed class NotifierTests
         Pass(5 * Second);
         var first = Sent();
         Pass(Second);
-        var close = Do(new(AlarmDeed.Close) { Alarms = [Id], Text = "blocked" });
+        var close = Do(new(AlarmVerb.Close) { Alarms = [Id], Text = "blocked" });
         Add(Id, "10.0.0.1", AlarmSeverity.Critical, count: 8, at: _now - (3 * Second)); // It happened before, and arrives later.
         Pass(10 * Second);
         Assert.Null(Next());
@@ -81,7 +81,7 @@ public sealed class NotifierTests
         Pass(5 * Second);
         Sent();
         var until = DateTimeOffset.UnixEpoch.AddTicks((_now + Hour) / 100);
-        Do(new(AlarmDeed.Except) { Alarms = [Id], Rule = "rule-High", Key = [new("source.ip", "10.0.0.1")], Until = until, Text = "x" });
+        Do(new(AlarmVerb.Except) { Alarms = [Id], Rule = "rule-High", Key = [new("source.ip", "10.0.0.1")], Until = until, Text = "x" });
         Pass(2 * Hour);
         Add(Id, "10.0.0.1", AlarmSeverity.High, count: 9); // Cores hold back what comes before the end of the exception.
         Pass(5 * Second);
@@ -95,7 +95,7 @@ public sealed class NotifierTests
         Add(Id, "10.0.0.1", AlarmSeverity.Critical);
         Pass(5 * Second);
         var told = new List<Notification> { Sent() };
-        Do(new(AlarmDeed.Close) { Alarms = [Id] });
+        Do(new(AlarmVerb.Close) { Alarms = [Id] });
         foreach (var severity in new[] { AlarmSeverity.Medium, AlarmSeverity.Critical })
         {
             Add($"then {severity}", "10.0.0.1", severity);
@@ -117,7 +117,7 @@ public sealed class NotifierTests
         Add(Id, "10.0.0.1", AlarmSeverity.High);
         Pass(5 * Second);
         Sent();
-        Do(new(AlarmDeed.Close) { Alarms = [Id], Until = DateTimeOffset.UnixEpoch.AddTicks((_now + (2 * Hour)) / 100) }, hasCodes);
+        Do(new(AlarmVerb.Close) { Alarms = [Id], Until = DateTimeOffset.UnixEpoch.AddTicks((_now + (2 * Hour)) / 100) }, hasCodes);
         Pass(Hour);
         Add(Id, "10.0.0.1", AlarmSeverity.High, count: 8);
         Pass(5 * Second);

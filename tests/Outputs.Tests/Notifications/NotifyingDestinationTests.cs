@@ -108,7 +108,7 @@ public sealed class NotifyingDestinationTests : IDisposable
         _time.Advance(TimeSpan.FromSeconds(5));
         Assert.Null(await destination.ContinueAsync(default));
         var before = DateTimeOffset.UnixEpoch.AddTicks((alarm.Last / 100) - 1);
-        var close = new AlarmAction(AlarmDeed.Close) { Alarms = [alarm.Id.ToString()] };
+        var close = new AlarmAction(AlarmVerb.Close) { Alarms = [alarm.Id.ToString()] };
         var decision = new PastDecision(1, before, before, "alice", "alarms", 1, [.. close.Changes()]);
         await destination.WriteAsync(Block((format, to) => format.Write(to, decision)), default);
         await destination.WriteAsync(Block(Samples.Alarm(logins: 50)), default);
@@ -191,7 +191,7 @@ public sealed class NotifyingDestinationTests : IDisposable
         public Task<string?> SendAsync(Notification message, CancellationToken cancel)
         {
             Attempts++;
-            if (Fails is { } trouble) throw new DestinationException(trouble);
+            if (Fails is { } error) throw new DestinationException(error);
             var reason = Refuses(message);
             if (reason is null) Taken.Add(message);
             return Task.FromResult(reason);

@@ -145,7 +145,7 @@ internal sealed class FollowerRig : ICommandEffects
     public void TellResult()
     {
         var failures = Failure is null ? [] : Follower.InForce.ToDictionary(command => command.Id, _ => Failure);
-        Follower.OnEnforced(new(_lists, failures, Trouble: Failure), Now, this);
+        Follower.OnEnforced(new(_lists, failures, Error: Failure), Now, this);
     }
 
     void ICommandEffects.Report(EdgeCommand command, CommandOutcome outcome, string detail) =>

@@ -12,7 +12,7 @@ public sealed class AgreementHealthTests
     [InlineData("vvvs")] // An ordinary restart of one replica.
     [InlineData("vvvvv.")]
     [InlineData("vvvvvll")]
-    public void While_a_quorum_can_vote_all_is_well(string states) => Assert.Null(Of(states).Trouble);
+    public void While_a_quorum_can_vote_all_is_well(string states) => Assert.Null(Of(states).Error);
 
     [Theory]
     [InlineData("vvll", "2 of 4 replicas can vote, 3 are needed. r3 and r4 lost their votes. "
@@ -29,7 +29,7 @@ public sealed class AgreementHealthTests
     public void When_too_few_can_the_reason_names_them_and_the_command_that_helps(string states, string reason)
     {
         var health = Of(states);
-        Assert.Equal("new events cannot be agreed on: " + reason, health.Trouble);
+        Assert.Equal("new events cannot be agreed on: " + reason, health.Error);
         Assert.Empty(health.Warnings);
     }
 

@@ -181,7 +181,7 @@ public sealed class MigrationTests : IDisposable
 
     private void Deny(string address) => Decide(
         DecisionKind.Commands,
-        new CommandRequest(CommandDeed.Deny) { Addresses = [AddressRange.Parse(address, out _)!.Value], Length = TimeSpan.FromHours(1) }
+        new CommandRequest(CommandVerb.Deny) { Addresses = [AddressRange.Parse(address, out _)!.Value], Length = TimeSpan.FromHours(1) }
             .ToString());
 
     private void Decide(string kind, string text)

@@ -22,7 +22,7 @@ internal sealed class HostDisk(MemoryDisk medium) : IDisk
 
     public IReadOnlyList<string> Files => medium.Files;
 
-    public string? Trouble => medium.Trouble;
+    public string? Error => medium.Error;
 
     public long FreeBytes => medium.FreeBytes;
 

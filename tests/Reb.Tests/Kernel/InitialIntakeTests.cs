@@ -207,12 +207,12 @@ public sealed class InitialIntakeTests : IDisposable
     }
 
     [Fact]
-    public void A_disk_in_trouble_or_full_makes_new_payloads_wait()
+    public void A_disk_in_error_or_full_makes_new_payloads_wait()
     {
         var replica = Settled();
-        replica.Disk.Medium.Trouble = "broken";
+        replica.Disk.Medium.Error = "broken";
         replica.Take(HostWorld.Edge, _world.InitialFor(0, 1, Payload));
-        replica.Disk.Medium.Trouble = null;
+        replica.Disk.Medium.Error = null;
         (replica.Disk.Medium.TotalBytes, replica.Disk.Medium.FreeBytes) = (1000, 49);
         replica.Take(HostWorld.Edge, _world.InitialFor(0, 1, Payload));
         Assert.Equal(2, replica.Count("massif_initial_refused_total{reason=\"journal_behind\"}"));
@@ -222,7 +222,7 @@ public sealed class InitialIntakeTests : IDisposable
     }
 
     [Fact]
-    public void A_disk_in_trouble_makes_fetched_payloads_wait_too()
+    public void A_disk_in_error_makes_fetched_payloads_wait_too()
     {
         var replica = Settled();
         var header = HeaderOf(Payload);
@@ -230,11 +230,11 @@ public sealed class InitialIntakeTests : IDisposable
         header.Write(bytes);
         var done = VotesFrame.Build([new(VoteKind.Done, header.Instance, Digest.Of(bytes))]);
         for (var i = 1; i < 5; i++) replica.Take(HostWorld.Core(1 + (i % 2)), done); // The first one only names the incarnation.
-        replica.Disk.Medium.Trouble = "broken";
+        replica.Disk.Medium.Error = "broken";
         replica.Take(HostWorld.Core(1), ReplicaFrames.BuildPayload(bytes, Payload));
         Assert.Equal(1, replica.Count("massif_payloads_refused_total{reason=\"journal_behind\"}"));
         Assert.Equal(0, replica.Count("massif_batches_delivered_total"));
-        replica.Disk.Medium.Trouble = null;
+        replica.Disk.Medium.Error = null;
         replica.Take(HostWorld.Core(1), ReplicaFrames.BuildPayload(bytes, Payload));
         Assert.Equal(1, replica.Count("massif_batches_delivered_total"));
     }

@@ -29,7 +29,7 @@ public sealed class OrderProtocolTests : IDisposable
         _world.Start(0, disk);
         _world.Pass(3_000);
         Assert.All(_sequences.Values, sequence => Assert.Equal(Enumerable.Range(1, 80).Select(seq => (ulong)seq), sequence.Seqs));
-        Assert.All(_world.Replicas, replica => Assert.Null(replica!.Host.Order!.Trouble));
+        Assert.All(_world.Replicas, replica => Assert.Null(replica!.Host.Order!.Error));
     }
 
     [Fact]
@@ -56,10 +56,10 @@ public sealed class OrderProtocolTests : IDisposable
         _world.HasOrder = static index => index == 0; // The others deliver, and take no part in the order.
         _world.StartAll();
         Publish(1);
-        Assert.Null(_world.Replicas[0]!.Host.Order!.Trouble);
+        Assert.Null(_world.Replicas[0]!.Host.Order!.Error);
         _world.Pass(6_000);
         Assert.Equal(
-            "correlation is stalled: the replicas do not agree on the order of the batches", _world.Replicas[0]!.Host.Order!.Trouble);
+            "correlation is stalled: the replicas do not agree on the order of the batches", _world.Replicas[0]!.Host.Order!.Error);
     }
 
     [Fact]

@@ -17,10 +17,10 @@ public sealed class VoterProtocolTests : IDisposable
     {
         _world.StartAll();
         Publish();
-        AllSay(trouble: null);
+        AllSay(error: null);
 
         Wipe(3);
-        AllSay(trouble: null, "core4 lost its votes: run massif domain replace core4");
+        AllSay(error: null, "core4 lost its votes: run massif domain replace core4");
         Publish();
         Assert.All(_world.Replicas, replica => Assert.Equal(2UL, replica!.Tip().Durable));
 
@@ -32,7 +32,7 @@ public sealed class VoterProtocolTests : IDisposable
         Assert.Equal(2UL, _world.Source.Host.Released); // What they say is true.
         Assert.Equal(
             "events stalled for over 5 s: 0 of 4 replicas have stored the oldest batch, 3 required. Run massif status for details",
-            _world.Source.Host.Trouble);
+            _world.Source.Host.Error);
     }
 
     [Fact]
@@ -41,13 +41,13 @@ public sealed class VoterProtocolTests : IDisposable
         _world.StartAll();
         Publish();
         _world.Pass(10_000);
-        Assert.Null(_world.Source!.Host.Trouble);
+        Assert.Null(_world.Source!.Host.Error);
 
         Wipe(3);
         Wipe(2); // Both run, and neither has a vote.
         Assert.Equal(
             "new events cannot be agreed on: 0 of 4 replicas report a quorum, 2 required. Run massif status for details",
-            _world.Source.Host.Trouble);
+            _world.Source.Host.Error);
     }
 
     [Fact]
@@ -57,13 +57,13 @@ public sealed class VoterProtocolTests : IDisposable
         Publish();
         _world.Loses = (from, _, _) => from.Value < 3; // The links stay up, as if three machines were frozen.
         _world.Pass(2_000);
-        Assert.Null(_world.Source!.Host.Trouble);
+        Assert.Null(_world.Source!.Host.Error);
         _world.Pass(2_900);
-        Assert.NotNull(_world.Source.Host.Trouble);
+        Assert.NotNull(_world.Source.Host.Error);
 
         _world.Loses = null;
         _world.Pass(2_000);
-        Assert.Null(_world.Source.Host.Trouble);
+        Assert.Null(_world.Source.Host.Error);
     }
 
     [Fact]
@@ -99,10 +99,10 @@ public sealed class VoterProtocolTests : IDisposable
             _world.Pass(100);
             _world.Start(i, disk);
             _world.Pass(1_500);
-            AllSay(trouble: null);
+            AllSay(error: null);
         }
 
-        Assert.Null(_world.Source!.Host.Trouble);
+        Assert.Null(_world.Source!.Host.Error);
     }
 
     [Fact]
@@ -113,7 +113,7 @@ public sealed class VoterProtocolTests : IDisposable
         disk.IsStuck = true;
         _world.Source!.Publish("batch");
         _world.Pass(100); // Its other messages wait for this batch from now on.
-        disk.Medium.Trouble = "I/O error";
+        disk.Medium.Error = "I/O error";
         _world.Pass(1_500);
         Assert.All([0, 2, 3], i => Assert.Equal(["the disk of core2 is faulty; its log says why"], HealthOf(i).Warnings));
     }
@@ -125,10 +125,10 @@ public sealed class VoterProtocolTests : IDisposable
         var disk = _world.Replicas[1]!.Disk.Medium; // The replicas of this test stop at 5 percent.
         disk.FreeBytes = disk.TotalBytes / 100 * 5;
         _world.Pass(1_500);
-        AllSay(trouble: null);
+        AllSay(error: null);
         disk.FreeBytes--;
         _world.Pass(1_500);
-        AllSay(trouble: null, "the disk of core2 is full; make room");
+        AllSay(error: null, "the disk of core2 is full; make room");
     }
 
     [Fact]
@@ -139,16 +139,16 @@ public sealed class VoterProtocolTests : IDisposable
         _world.Pass(4_500);
         Assert.Equal(
             "new events cannot be agreed on: 2 of 4 replicas can vote, 3 are needed. core3 and core4 do not answer; start them",
-            HealthOf(0).Trouble);
+            HealthOf(0).Error);
     }
 
     private AgreementHealth HealthOf(int replica) => _world.Replicas[replica]!.Host.Voters!.Health;
 
-    private void AllSay(string? trouble, params string[] warnings)
+    private void AllSay(string? error, params string[] warnings)
     {
         for (var i = 0; i < 4; i++)
         {
-            Assert.Equal(trouble, HealthOf(i).Trouble);
+            Assert.Equal(error, HealthOf(i).Error);
             Assert.Equal(warnings, HealthOf(i).Warnings);
         }
     }

@@ -235,7 +235,7 @@ public sealed class LinkTests
     }
 
     [Fact]
-    public async Task A_frame_that_the_peer_must_refuse_is_our_own_mistake()
+    public async Task A_frame_that_the_peer_must_refuse_is_our_own_error()
     {
         await using var world = new LinkWorld();
         Assert.Throws<InvariantViolationException>(() => world.Core.TrySend(LinkWorld.Edge1, new byte[10]));

@@ -162,14 +162,14 @@ public sealed class SpoolTests
     }
 
     [Fact]
-    public void It_is_full_by_bytes_by_trouble_by_free_space_and_by_a_disk_that_does_not_keep_up()
+    public void It_is_full_by_bytes_by_error_by_free_space_and_by_a_disk_that_does_not_keep_up()
     {
         var disk = new HostDisk();
         var spool = Open(disk, limit: 1024 * 1024);
         Assert.False(EndTurn(spool));
-        disk.Medium.Trouble = "no space";
+        disk.Medium.Error = "no space";
         Assert.True(EndTurn(spool));
-        disk.Medium.Trouble = null;
+        disk.Medium.Error = null;
         (disk.Medium.TotalBytes, disk.Medium.FreeBytes) = (1_000_000_000, 49_999_999);
         Assert.True(EndTurn(spool));
         disk.Medium.FreeBytes = 50_000_000;

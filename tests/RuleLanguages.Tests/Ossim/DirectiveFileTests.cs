@@ -36,7 +36,7 @@ public class DirectiveFileTests
     [InlineData(First, "duplicates the ID of a directive in user.xml")]
     [InlineData("<directive id='2'", "is not valid XML")]
     [InlineData("<directive id='2' name='&user;'/>", "is not valid XML: Reference to undeclared entity 'user'")]
-    public void A_mistake_concerns_only_its_directive(string second, string reason)
+    public void An_error_concerns_only_its_directive(string second, string reason)
     {
         var rules = TranslateAll($"{First}\n{second}");
         Assert.Equal([RuleState.Active, RuleState.NotUnderstood], rules.Select(rule => rule.State));

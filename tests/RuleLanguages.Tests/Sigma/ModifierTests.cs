@@ -101,7 +101,7 @@ public class ModifierTests
     }
 
     [Fact]
-    public void Half_a_character_is_a_mistake_and_not_the_end()
+    public void Half_a_character_is_an_error_and_not_the_end()
     {
         var text = SigmaEvents.OnCommands("selection: {CommandLine: x}").Replace("A rule", "A \uD83D", StringComparison.Ordinal);
         Assert.Contains("unpaired surrogate", SigmaEvents.Translate(text).Reason, StringComparison.Ordinal);

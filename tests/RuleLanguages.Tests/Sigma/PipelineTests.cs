@@ -61,7 +61,7 @@ public class PipelineTests
     [InlineData("{type: unheard_of}", "'unheard_of' is not a supported transformation")]
     [InlineData("{type: replace_string, regex: '(?=a)'}", "regular expression")]
     [InlineData("{type: rule_failure, message: x, rule_conditions: [{type: moon}]}", "'moon' is not a supported rule condition")]
-    public void A_mistake_in_a_pipeline_is_reported_with_its_line(string step, string message)
+    public void An_error_in_a_pipeline_is_reported_with_its_line(string step, string message)
     {
         var errors = new ConfigErrors();
         Assert.Null(SigmaPipeline.Parse("own.yaml", $"transformations:\n  - {step}\n", errors));

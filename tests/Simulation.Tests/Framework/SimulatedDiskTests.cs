@@ -48,7 +48,7 @@ public sealed class SimulatedDiskTests
     }
 
     [Fact]
-    public void Reading_what_no_sync_answered_for_is_the_owners_mistake()
+    public void Reading_what_no_sync_answered_for_is_the_owners_error()
     {
         var disk = Disk(1);
         disk.Append("a", new byte[] { 1 });
@@ -67,10 +67,10 @@ public sealed class SimulatedDiskTests
         disk.Append("a", new byte[] { 1, 2, 3 });
         disk.Sync(1);
         Assert.False(disk.CompleteSync(1));
-        Assert.NotNull(disk.Trouble);
+        Assert.NotNull(disk.Error);
         disk.TotalBytes = 100;
         Assert.True(disk.CompleteSync(1));
-        Assert.Null(disk.Trouble);
+        Assert.Null(disk.Error);
         Assert.Equal([1, 2, 3], Content(disk, "a"));
     }
 

@@ -173,7 +173,7 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
         if (expected is not null) await page.GetByText(expected).First.WaitForAsync();
     }
 
-    private sealed class Limited(params string[] channels) : Visitor
+    private sealed class Limited(params string[] channels) : CurrentUser
     {
         public override IReadOnlyList<string>? Channels => channels;
 

@@ -31,7 +31,7 @@ public sealed class AccountTests : IDisposable
     [InlineData("Alice-and-friends", true)]
     [InlineData("four words are good", false)]
     public void Weak_passwords_are_refused(string password, bool isWeak) =>
-        Assert.Equal(isWeak, Passwords.MistakeIn(password, "alice") is not null);
+        Assert.Equal(isWeak, Passwords.ErrorIn(password, "alice") is not null);
 
     [Fact]
     public void Wrong_passwords_are_forgotten_after_a_quarter_of_an_hour()

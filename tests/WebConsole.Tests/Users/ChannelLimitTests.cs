@@ -55,7 +55,7 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task A_condition_cannot_end_the_limit()
     {
-        var client = new VisitorClient(_client, new LimitedVisitor("payments"));
+        var client = new UserClient(_client, new LimitedUser("payments"));
         Assert.Throws<ArgumentException>(() => client.Narrow(Escape));
         await Assert.ThrowsAsync<ArgumentException>(() => client.SearchAsync(new() { Where = Escape }, default));
         Assert.Equal("massif.channel in (\"payments\") and (exists tags or exists labels)", client.Narrow("exists tags or exists labels"));
@@ -65,10 +65,10 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
     public async Task Numbers_and_hosts_are_those_of_the_channels_and_who_is_gone_sees_nothing()
     {
         using var sources = new RecentHosts(TimeProvider.System);
-        Assert.Equal(["host1", "host2"], await HostsOfAsync(sources, new LimitedVisitor("payments", "events")));
-        Assert.Equal(["host2"], await HostsOfAsync(sources, new LimitedVisitor("payments")));
-        Assert.Empty(await HostsOfAsync(sources, new LimitedVisitor()));
-        var source = new PanelSource(new(_client, new LimitedVisitor("payments")), 2, null!);
+        Assert.Equal(["host1", "host2"], await HostsOfAsync(sources, new LimitedUser("payments", "events")));
+        Assert.Equal(["host2"], await HostsOfAsync(sources, new LimitedUser("payments")));
+        Assert.Empty(await HostsOfAsync(sources, new LimitedUser()));
+        var source = new PanelSource(new(_client, new LimitedUser("payments")), 2, null!);
         var run = new DashboardRun(source, SearchSpan.Read(null, null, "24h", DateTimeOffset.UtcNow), null, default);
         Assert.Equal(6, (await run.ResultAsync(new("Events", PanelChart.Columns))).Total);
     }
@@ -79,11 +79,11 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
         var all = (await _client.GetAlarmsAsync(default)).Alarms;
         Assert.Equal(2, all.Count);
         var payments = all.Single(alarm => alarm.Key[0].Value == "198.51.100.7");
-        var client = new VisitorClient(_client, new LimitedVisitor("payments"));
+        var client = new UserClient(_client, new LimitedUser("payments"));
         Assert.NotNull((await client.GetAlarmAsync(payments.Id, default)).Alarm);
         var other = await client.GetAlarmAsync(all.Single(alarm => alarm != payments).Id, default);
-        Assert.Equal((null, 0, "you do not have permission to view all of its events"), (other.Alarm, other.Events.Count, other.Trouble));
-        Assert.True(VisitorClient.IsIn(payments, ["events", "payments"]));
+        Assert.Equal((null, 0, "you do not have permission to view all of its events"), (other.Alarm, other.Events.Count, other.Error));
+        Assert.True(UserClient.IsIn(payments, ["events", "payments"]));
     }
 
     /// <summary>An output may carry other channels, and a number of all events cannot be divided by channel.</summary>
@@ -96,8 +96,8 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
             replica.Lie = status => status with { Time = now, VoteLog = "ok", EventsDelivered = 8_675_309, Outputs = [stuck] };
         using var watch = new DomainWatch(_client, new(1, TimeSpan.FromMilliseconds(20), Wait.Hang), TimeProvider.System);
         await watch.StartAsync(default);
-        using var whole = new VisitorWatch(watch, new KeyOwner(null));
-        using var limited = new VisitorWatch(watch, new LimitedVisitor("payments"));
+        using var whole = new UserWatch(watch, new KeyOwner(null));
+        using var limited = new UserWatch(watch, new LimitedUser("payments"));
         await Wait.UntilAsync(() => whole.Now.Rates.Count > 0);
         await watch.StopAsync(default);
 
@@ -118,15 +118,15 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
         _team.Decide(DecisionKind.Alarms, $"do: comment\nalarms: [{new string('a', 32)}]\ntext: it is 203.0.113.9");
         _team.Decide(DecisionKind.Commands, "do: deny\naddresses: [203.0.113.9]");
         _team.Decide(DecisionKind.Outputs, "outputs: []");
-        Assert.Equal(4, (await new VisitorClient(_client, new KeyOwner(null)).GetHistoryAsync(default))!.Count);
-        var seen = Assert.Single((await new VisitorClient(_client, new LimitedVisitor("payments")).GetHistoryAsync(default))!);
+        Assert.Equal(4, (await new UserClient(_client, new KeyOwner(null)).GetHistoryAsync(default))!.Count);
+        var seen = Assert.Single((await new UserClient(_client, new LimitedUser("payments")).GetHistoryAsync(default))!);
         Assert.Equal("people", seen.Kind);
     }
 
     [Fact]
     public async Task An_operation_of_a_user_who_was_signed_out_reads_nothing()
     {
-        var context = new ConsoleContext(_client, null, new LimitedVisitor());
+        var context = new ConsoleContext(_client, null, new LimitedUser());
         await Assert.ThrowsAsync<Admin.OperationException>(() => Admin.UserOperations.ReadAsync(context, default));
     }
 
@@ -149,8 +149,8 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
     [GeneratedRegex(@"\b(VotingClient|DomainWatch|[cC]ontext\.Cores)\b")]
     private static partial Regex Unlimited();
 
-    private async Task<IEnumerable<string>> HostsOfAsync(RecentHosts sources, Visitor visitor) =>
-        (await sources.GetAsync(new(_client, visitor), default)).Select(source => source.Host).Order();
+    private async Task<IEnumerable<string>> HostsOfAsync(RecentHosts sources, CurrentUser user) =>
+        (await sources.GetAsync(new(_client, user), default)).Select(source => source.Host).Order();
 
     /// <summary>Limits bob, who is signed out by it, and signs in again.</summary>
     private async Task LimitAsync(HttpClient browser, string channel)
@@ -193,7 +193,7 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
         _team.Replicas.Deliver(_archive.Open.Range.Last, payload);
     }
 
-    private sealed class LimitedVisitor(params string[] channels) : Visitor
+    private sealed class LimitedUser(params string[] channels) : CurrentUser
     {
         public override IReadOnlyList<string>? Channels => channels;
 

@@ -54,7 +54,7 @@ public sealed class HttpsTests : IDisposable
     }
 
     [Fact]
-    public void Settings_without_a_certificate_get_their_own_once_and_mistakes_have_lines()
+    public void Settings_without_a_certificate_get_their_own_once_and_errors_have_lines()
     {
         File.WriteAllText(In("console.yaml"), "id: console1\nlisten: \"0.0.0.0:7700\"\nhost_name: soc.example.org\n");
         var (settings, errors) = TeamSettings.Load(In("console.yaml"));

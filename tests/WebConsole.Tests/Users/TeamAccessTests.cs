@@ -145,7 +145,7 @@ public sealed class TeamAccessTests : IAsyncLifetime
     {
         await _team.AddAsync("ann", PersonRole.Analyst);
         using var client = new VotingClient(_team.Replicas.Options);
-        var context = new ConsoleContext(client, _team.Key, new TestVisitor("ann", isLetThrough: true));
+        var context = new ConsoleContext(client, _team.Key, new TestUser("ann", isLetThrough: true));
         var set = IndicatorFile.Read("198.51.100.7\n"u8.ToArray(), DateTimeOffset.UtcNow).Set;
         var withoutLists = RuleFiles.RuleFile.Parse("rules", ShippedRules.FirstRelease, new());
         Task<IntelUpdate> ReplaceAsync(DateTimeOffset? expires, Cep.RuleSet? rules) =>
@@ -164,16 +164,16 @@ public sealed class TeamAccessTests : IAsyncLifetime
         await _team.AddAsync("victor", PersonRole.Viewer);
         await _team.AddAsync("olga", PersonRole.Operator);
         using var client = new VotingClient(_team.Replicas.Options);
-        Task<string?> PauseAsync(Visitor user) => new ConsoleContext(client, _team.Key, user).TryAsync(context =>
+        Task<string?> PauseAsync(CurrentUser user) => new ConsoleContext(client, _team.Key, user).TryAsync(context =>
             OutputOperations.ChangeAsync(context, list => OutputOperations.Pause(list, list.Outputs[0]), default));
 
-        var refusal = await PauseAsync(new TestVisitor("victor", isLetThrough: false));
+        var refusal = await PauseAsync(new TestUser("victor", isLetThrough: false));
         Assert.Equal("Your role does not allow this.", refusal);
-        var trouble = await PauseAsync(new TestVisitor("victor", isLetThrough: true));
-        Assert.Equal("core1, core2, core3, core4: \"victor\" has viewer permissions: this requires the role operator", trouble);
+        var error = await PauseAsync(new TestUser("victor", isLetThrough: true));
+        Assert.Equal("core1, core2, core3, core4: \"victor\" has viewer permissions: this requires the role operator", error);
         Assert.Equal(outputs, _team.Order.Outputs);
 
-        Assert.Null(await PauseAsync(new TestVisitor("olga", isLetThrough: true)));
+        Assert.Null(await PauseAsync(new TestUser("olga", isLetThrough: true)));
         Assert.Contains("paused: true", _team.Order.Outputs, StringComparison.Ordinal);
         Assert.Equal("console1/olga", _team.Order.History[^1].Operator);
     }
@@ -211,7 +211,7 @@ public sealed class TeamAccessTests : IAsyncLifetime
         Assert.Equal((HttpStatusCode.Unauthorized, "Please sign in.\n"), (answer.StatusCode, await answer.Content.ReadAsStringAsync()));
     }
 
-    private sealed class TestVisitor(string name, bool isLetThrough) : Visitor
+    private sealed class TestUser(string name, bool isLetThrough) : CurrentUser
     {
         public override string Signer => $"console1/{name}";
 

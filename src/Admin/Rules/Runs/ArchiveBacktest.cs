@@ -31,7 +31,7 @@ internal sealed class ArchiveBacktest(Func<SearchRequest, CancellationToken, Tas
         {
             var answer = await search(page, cancel);
             cancel.ThrowIfCancellationRequested();
-            var json = answer.Json ?? throw new IOException(answer.Trouble);
+            var json = answer.Json ?? throw new IOException(answer.Error);
             foreach (var one in json.GetProperty("events").EnumerateArray())
             {
                 EventJsonReader.Read(one, draft);

@@ -14,12 +14,12 @@ namespace Massif.Admin;
 /// <param name="Rule">The id of the rule.</param>
 /// <param name="Example">The example.</param>
 /// <param name="Alarms">The keys of the alarms that the rule made.</param>
-/// <param name="Mistake">Why the example could not be run; null if it could.</param>
-internal sealed record ExampleResult(string Rule, RuleExample Example, IReadOnlyList<string> Alarms, string? Mistake)
+/// <param name="Error">Why the example could not be run; null if it could.</param>
+internal sealed record ExampleResult(string Rule, RuleExample Example, IReadOnlyList<string> Alarms, string? Error)
 {
     /// <summary>Gets the difference in words; null if the rule does what the example says.</summary>
     public string? Difference =>
-        Mistake ?? (Alarms.Order(StringComparer.Ordinal).SequenceEqual(Example.Alarms.Order(StringComparer.Ordinal))
+        Error ?? (Alarms.Order(StringComparer.Ordinal).SequenceEqual(Example.Alarms.Order(StringComparer.Ordinal))
             ? null
             : $"the rule raises {Shown(Alarms)}, and should raise {Shown(Example.Alarms)}");
 
@@ -79,7 +79,7 @@ internal static class ExampleTest
         var draft = new EventDraft();
         foreach (var line in example.Lines)
         {
-            if (FieldsOf(line, out var mistake) is not { } fields) return new(rule.Id, example, [], mistake);
+            if (FieldsOf(line, out var error) is not { } fields) return new(rule.Id, example, [], error);
             for (var n = 0; n < line.Repeat; n++)
             {
                 Translate(line, n, draft);
@@ -120,10 +120,10 @@ internal static class ExampleTest
         ParserSet.Standard.Translator.Translate(Encoding.UTF8.GetBytes(text), context, draft);
     }
 
-    private static FieldValues? FieldsOf(ExampleLine line, out string? mistake)
+    private static FieldValues? FieldsOf(ExampleLine line, out string? error)
     {
         var fields = new FieldValues { HasAnyTags = true };
-        mistake = line.Fields.Select(field => fields.Add(field.Key, field.Value)).FirstOrDefault(wrong => wrong is not null);
-        return mistake is null ? fields : null;
+        error = line.Fields.Select(field => fields.Add(field.Key, field.Value)).FirstOrDefault(wrong => wrong is not null);
+        return error is null ? fields : null;
     }
 }

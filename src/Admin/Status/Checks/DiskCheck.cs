@@ -36,8 +36,8 @@ internal sealed class DiskCheck : IDomainCheck
 
     private static Finding? Judge(string id, ReplicaReport report)
     {
-        if (report.DiskTrouble is { } trouble)
-            return Finding.Problem($"{id} cannot store new data: {trouble}", $"{Remedy(id)}; or repair the disk");
+        if (report.DiskTrouble is { } error)
+            return Finding.Problem($"{id} cannot store new data: {error}", $"{Remedy(id)}; or repair the disk");
         if (report.DiskBytes == 0 || FreeOf(report) >= FreeFractionMin) return null;
         var detail = string.Create(
             CultureInfo.InvariantCulture,

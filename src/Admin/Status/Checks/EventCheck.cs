@@ -31,17 +31,17 @@ internal sealed class EventCheck : IDomainCheck
     private static async Task<IEnumerable<Finding>> RunAsync(CheckedDomain domain, TestEvent[] tests, CancellationToken cancel)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var trouble = new ConcurrentDictionary<string, string>();
+        var error = new ConcurrentDictionary<string, string>();
         var connected = new ConcurrentDictionary<string, bool>();
         var all = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var tail = FollowAsync(domain, tests, trouble, OnConnected, stop.Token);
+        var tail = FollowAsync(domain, tests, error, OnConnected, stop.Token);
         try
         {
             // An event that is sent before a replica streams is not shown by it.
             await Task.WhenAny(all.Task, Task.Delay(domain.Timeout, stop.Token));
             if (connected.Count <= domain.Status.Faults)
             {
-                var why = string.Join("; ", trouble.Select(one => $"{one.Key} {one.Value}").Order(StringComparer.Ordinal));
+                var why = string.Join("; ", error.Select(one => $"{one.Key} {one.Value}").Order(StringComparer.Ordinal));
                 return [Finding.NotDone($"fewer than {domain.Status.Faults + 1} replicas show new events: {why}")];
             }
 
@@ -69,7 +69,7 @@ internal sealed class EventCheck : IDomainCheck
     private static async Task FollowAsync(
         CheckedDomain domain,
         TestEvent[] tests,
-        ConcurrentDictionary<string, string> trouble,
+        ConcurrentDictionary<string, string> error,
         Action<string> connected,
         CancellationToken cancel)
     {
@@ -77,7 +77,7 @@ internal sealed class EventCheck : IDomainCheck
         {
             await foreach (var entry in domain.Client.TailAsync(TailKind.Events, cancel, connected))
             {
-                if (entry.Replica is not null) trouble[entry.Replica] = entry.News!;
+                if (entry.Replica is not null) error[entry.Replica] = entry.News!;
                 else if (entry.Json is not null) foreach (var test in tests) test.Offer(entry.Json);
             }
         }

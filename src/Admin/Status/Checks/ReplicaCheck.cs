@@ -24,7 +24,7 @@ internal sealed class ReplicaCheck : StateCheck
         }
 
         if (wrong.Length == 0 && status.Agreed) yield return Finding.Ok($"all {status.Replicas.Count} respond and agree");
-        else if (status.Trouble is { } trouble) yield return Finding.Problem(trouble, "massif status shows what is missing");
+        else if (status.Error is { } error) yield return Finding.Problem(error, "massif status shows what is missing");
     }
 
     private static string NextFor(ReplicaStatus replica) => replica.Note?.Contains("certificate", StringComparison.Ordinal) == true

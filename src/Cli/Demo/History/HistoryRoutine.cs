@@ -48,8 +48,8 @@ internal static class HistoryRoutine
 
     private static void Visit(HistoryLog log)
     {
-        var visitor = log.Rank(190);
-        var address = visitor % 7 == 3 ? Invariant($"2001:db8:{visitor:x}::1") : Invariant($"203.0.113.{10 + visitor}");
+        var user = log.Rank(190);
+        var address = user % 7 == 3 ? Invariant($"2001:db8:{user:x}::1") : Invariant($"203.0.113.{10 + user}");
         var host = log.Pick("web-1", "web-2");
         for (var left = log.Number(1, 5); left > 0; left--, log.Wait(1.5))
         {
@@ -57,7 +57,7 @@ internal static class HistoryRoutine
                 ("GET /", 200), ("GET /products", 200), (Invariant($"GET /products/{100 + log.Rank(12)}"), 200), ("GET /api/cart", 200),
                 ("GET /static/shop.css", 304), ("GET /search?q=boots", 200), ("POST /api/cart", 201), ("POST /checkout", 302),
                 ("GET /favicon.ico", 404), ("GET /account", 401));
-            log.Request(host, address, request, log.Chance(0.008) ? log.Pick(502, 500) : status, Browsers[visitor % Browsers.Length]);
+            log.Request(host, address, request, log.Chance(0.008) ? log.Pick(502, 500) : status, Browsers[user % Browsers.Length]);
         }
     }
 

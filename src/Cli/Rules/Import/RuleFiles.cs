@@ -36,14 +36,14 @@ internal sealed record RuleFiles(IReadOnlyList<RuleText> Files, IReadOnlyList<Tr
 
         void Add(string file, string name)
         {
-            if (Trouble(file, out var text) is { } reason)
+            if (Error(file, out var text) is { } reason)
                 broken.Add(new(name, Path.GetFileName(name), "", RuleState.NotUnderstood, reason, null));
             else
                 files.Add(new(name, text));
         }
     }
 
-    private static string? Trouble(string file, out string text)
+    private static string? Error(string file, out string text)
     {
         text = "";
         try

@@ -12,7 +12,7 @@ internal sealed partial class ComponentKeys
     private readonly Lock _gate = new();
     private IReadOnlyList<ComponentKey> _keys;
     private (DateTime At, long Length) _changed;
-    private string? _mistake; // While there is one, each request reads the file: chmod and chown repair it without a new time.
+    private string? _error; // While there is one, each request reads the file: chmod and chown repair it without a new time.
 
     /// <summary>Reads the file, and makes it if it is missing.</summary>
     /// <exception cref="IOException">It cannot be read or made, or has a mistake.</exception>
@@ -44,18 +44,18 @@ internal sealed partial class ComponentKeys
         var changed = Look();
         lock (_gate)
         {
-            if (changed == _changed && _mistake is null) return _keys;
+            if (changed == _changed && _error is null) return _keys;
             _changed = changed;
             try
             {
                 _keys = ComponentKeyFile.Load(_path);
-                _mistake = null;
+                _error = null;
                 LogChanged(_logger, _path, _keys.Count);
             }
-            catch (IOException mistake)
+            catch (IOException error)
             {
-                if (_mistake != mistake.Message) LogKept(_logger, mistake.Message);
-                _mistake = mistake.Message;
+                if (_error != error.Message) LogKept(_logger, error.Message);
+                _error = error.Message;
             }
 
             return _keys;

@@ -28,20 +28,20 @@ internal sealed class DecisionFilter
     }
 
     /// <summary>Reads a query. If it has a mistake, returns null and says which.</summary>
-    public static DecisionFilter? Read(IQueryCollection query, out string mistake)
+    public static DecisionFilter? Read(IQueryCollection query, out string error)
     {
-        mistake = "";
+        error = "";
         var mustContain = First(query, "contains") switch
         {
             null or "1" or "t" or "T" or "true" or "TRUE" or "True" => true,
             "0" or "f" or "F" or "false" or "FALSE" or "False" => false,
             _ => (bool?)null,
         };
-        if (mustContain is null) mistake = "contains is not true or false";
+        if (mustContain is null) error = "contains is not true or false";
         var text = First(query, "ip") ?? First(query, "range");
         var range = text is null ? null : RangeOf(text);
-        if (text is not null && range is null) mistake = "ip or range is not an address or network";
-        return mistake.Length > 0 ? null : new(query, range, mustContain == true);
+        if (text is not null && range is null) error = "ip or range is not an address or network";
+        return error.Length > 0 ? null : new(query, range, mustContain == true);
     }
 
     /// <summary>Returns whether a block fulfils the conditions for its addresses, its cause and its kind.</summary>

@@ -77,10 +77,10 @@ internal sealed partial class DecisionsApi(
         }
 
         ConnectionLimiter.Pass(http);
-        if (DecisionFilter.Read(request.Query, out var mistake) is not { } filter)
+        if (DecisionFilter.Read(request.Query, out var error) is not { } filter)
         {
             counters.Refused(ComponentRefusal.WrongQuery);
-            await RefuseAsync(http, StatusCodes.Status500InternalServerError, mistake); // As CrowdSec does.
+            await RefuseAsync(http, StatusCodes.Status500InternalServerError, error); // As CrowdSec does.
             return;
         }
 

@@ -32,9 +32,9 @@ public sealed record DecisionsOptions(IPEndPoint Address, string KeyFile) : Enfo
         {
             if (File.Exists(keys)) ComponentKeyFile.Load(keys);
         }
-        catch (IOException mistake)
+        catch (IOException error)
         {
-            map.Error("api_keys", mistake.Message);
+            map.Error("api_keys", error.Message);
         }
 
         return new(address, keys) { Tls = TlsFiles.Read(map, required: false) };

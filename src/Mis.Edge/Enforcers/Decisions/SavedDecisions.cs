@@ -17,7 +17,7 @@ internal static class SavedDecisions
         var (inForce, ended) = (new Dictionary<AddressRange, Decision>(), new List<EndedDecision>());
         foreach (var one in JsonSerializer.Deserialize<Saved[]>(bytes) ?? [])
         {
-            var range = AddressRange.Parse(one.Range, out var mistake) ?? throw new JsonException(mistake);
+            var range = AddressRange.Parse(one.Range, out var error) ?? throw new JsonException(error);
             var decision = new Decision(one.Id, new(range, one.Until, one.Command, one.Reason), Since: 0);
             if (one.EndedAt is { } at) ended.Add(new(decision, at, Version: 0));
             else inForce[range] = decision;

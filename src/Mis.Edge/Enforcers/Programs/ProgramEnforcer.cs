@@ -20,7 +20,7 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
     internal const string SearchPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     // How long a call waits for runs. A newer list waits for no more than that.
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(200);
 
     private static readonly TimeSpan RepeatMin = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan RepeatMax = TimeSpan.FromHours(1);
@@ -55,12 +55,12 @@ internal sealed partial class ProgramEnforcer(ProgramOptions options, EnforcerCo
         try
         {
             _runs ??= Read();
-            for (var patience = Task.Delay(Patience, cancel); ;)
+            for (var timeout = Task.Delay(Timeout, cancel); ;)
             {
                 Settle(_runs);
                 Unfinished = [.. Begin(_runs, wanted).SelectMany(Sharing)];
-                if (_going.Count == 0 || patience.IsCompleted) break;
-                await Task.WhenAny([patience, .. _going.Values.Select(one => one.Problem)]);
+                if (_going.Count == 0 || timeout.IsCompleted) break;
+                await Task.WhenAny([timeout, .. _going.Values.Select(one => one.Problem)]);
             }
 
             cancel.ThrowIfCancellationRequested();

@@ -228,7 +228,7 @@ internal sealed partial class ContainersInput : IInput
             var known = _containers.GetValueOrDefault(id);
             var found = listed.Contains(id) ? await _engine.InspectAsync(id, cancel) : null;
             if (known is null && (found is null || !_options.Reads(found.Value.Container.Name))) continue;
-            if (known is not null) known.Trouble = null; // It is tried again.
+            if (known is not null) known.Error = null; // It is tried again.
             var state = found?.Container;
             if (IsSame(known?.Container, state)) continue;
             if (!_unexplained.Remove(id, out var before) || !IsSame(before, state))
@@ -256,7 +256,7 @@ internal sealed partial class ContainersInput : IInput
             return;
         }
 
-        if (known.Container.Started != found.Container.Started) (known.IsDone, known.Trouble) = (false, null);
+        if (known.Container.Started != found.Container.Started) (known.IsDone, known.Error) = (false, null);
         known.Container = found.Container;
     }
 
@@ -286,7 +286,7 @@ internal sealed partial class ContainersInput : IInput
             followed.IsDone = !followed.Container.IsRunning && followed.HasReadRun == followed.Container.Started;
         }
 
-        if (followed.IsDone || followed.Trouble is not null || followed.Container.Status == "created") return;
+        if (followed.IsDone || followed.Error is not null || followed.Container.Status == "created") return;
         if (_containers.Values.Count(one => one.Reading is not null) >= ContainersOptions.LogsMax)
         {
             if (!_isFull) LogFull(_context.Logger, _options.Name, ContainersOptions.LogsMax, followed.Container.Name);
@@ -297,12 +297,12 @@ internal sealed partial class ContainersInput : IInput
         (followed.ReadsRun, followed.Reading) = (followed.Container.Started, _log.ReadAsync(followed, cancel));
     }
 
-    private void Note(FollowedContainer followed, string trouble)
+    private void Note(FollowedContainer followed, string error)
     {
-        followed.Trouble = trouble;
+        followed.Error = error;
         Interlocked.Increment(ref _failures);
-        if (followed.Told != trouble) LogFailure(_context.Logger, _options.Name, followed.Container.Name, trouble);
-        followed.Told = trouble;
+        if (followed.Told != error) LogFailure(_context.Logger, _options.Name, followed.Container.Name, error);
+        followed.Told = error;
     }
 
     private ValueTask TellAsync(ContainerEvent one)

@@ -27,7 +27,7 @@ internal sealed class FollowedContainer(Container container, bool hasTerminal)
     public bool IsDone { get; set; }
 
     /// <summary>Gets or sets why its log cannot be read; null if it can.</summary>
-    public string? Trouble { get; set; }
+    public string? Error { get; set; }
 
     /// <summary>Gets or sets the reader of its log; null if there is none.</summary>
     public Task<bool>? Reading { get; set; }

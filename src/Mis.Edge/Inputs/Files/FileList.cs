@@ -72,7 +72,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         var added = AddNew(found, isFirst);
         foreach (var file in _files.Values.ToArray())
         {
-            file.Trouble = null; // It is tried again.
+            file.Error = null; // It is tried again.
             file.IsListed = found.TryGetValue(file.Identity, out var now);
             if (file.IsListed) Update(file, now.Path, now.Status);
             else if (file.Handle is null) Find(file);
@@ -118,7 +118,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     /// </summary>
     private bool IsAllowed(string path, FileIdentity identity)
     {
-        if (_files.TryGetValue(identity, out var file) && file is { Trouble: null, Missing: null } && file.Path == path) return true;
+        if (_files.TryGetValue(identity, out var file) && file is { Error: null, Missing: null } && file.Path == path) return true;
         try
         {
             using var opened = FileOpener.Open(path);

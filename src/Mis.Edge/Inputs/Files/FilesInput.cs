@@ -100,7 +100,7 @@ internal sealed partial class FilesInput : IInput
     /// <summary>Lets one file have its turn. Returns whether it has more to read now.</summary>
     private async Task<bool> TurnAsync(FollowedFile file, CancellationToken cancel)
     {
-        if (file.Missing is not null || file.Trouble is not null || Waits(file)) return false;
+        if (file.Missing is not null || file.Error is not null || Waits(file)) return false;
         (file.Previous, file.Waited) = (null, default);
         try
         {
@@ -109,7 +109,7 @@ internal sealed partial class FilesInput : IInput
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             file.Dispose();
-            file.Trouble = failure.Message;
+            file.Error = failure.Message;
             Interlocked.Increment(ref _failures);
             if (!file.IsReported) LogFailure(_context.Logger, _options.Name, file.Path, failure.Message);
             file.IsReported = true;

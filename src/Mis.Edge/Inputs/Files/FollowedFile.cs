@@ -83,7 +83,7 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     public long ExhaustedAt { get; set; }
 
     /// <summary>Gets or sets why it cannot be read; null if it can.</summary>
-    public string? Trouble { get; set; }
+    public string? Error { get; set; }
 
     /// <summary>Gets or sets whether the log has said that it cannot be read.</summary>
     public bool IsReported { get; set; }
@@ -92,7 +92,7 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     public MessageFacts? Facts { get; set; }
 
     /// <summary>Gets whether everything in it was read, or it cannot be read.</summary>
-    public bool IsAtEnd => Exhausted is not null || Missing is not null || Trouble is not null || IsRemoved;
+    public bool IsAtEnd => Exhausted is not null || Missing is not null || Error is not null || IsRemoved;
 
     /// <summary>Notes the length and the change time that it has now.</summary>
     /// <param name="status">Its status.</param>

@@ -71,9 +71,9 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, B
         {
             await RefuseAsync(http, protocol, refused.Refusal, null);
         }
-        catch (MalformedRecordException mistake)
+        catch (MalformedRecordException error)
         {
-            await RefuseAsync(http, protocol, Refusal.Malformed(mistake.Message), mistake.Number);
+            await RefuseAsync(http, protocol, Refusal.Malformed(error.Message), error.Number);
         }
         catch (InvalidOperationException) when (!Failure.IsFaulted)
         {
@@ -114,7 +114,7 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, B
                 count++;
             }
         }
-        catch (Exception mistake) when (mistake is MalformedRecordException or InvalidOperationException && !Failure.IsFaulted)
+        catch (Exception error) when (error is MalformedRecordException or InvalidOperationException && !Failure.IsFaulted)
         {
             await KeepAsync(count); // The answer says that the messages before the mistake were kept.
             throw;

@@ -131,8 +131,8 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
         using var sent = request;
         if (_client is not { } client) throw new DestinationException($"{Name} is not open.");
         if (_notBefore - time.GetUtcNow() is { Ticks: > 0 } pause) await Task.Delay(pause, time, cancel);
-        using var patience = new CancellationTokenSource(settings.Timeout, time);
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, patience.Token);
+        using var timeout = new CancellationTokenSource(settings.Timeout, time);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
         try
         {
             using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, end.Token);
@@ -146,7 +146,7 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
         }
         catch (Exception failure) when (failure is HttpRequestException or IOException)
         {
-            throw new DestinationException($"{Name} {_server!.Refusal ?? TroubleOf(failure)}.", failure)
+            throw new DestinationException($"{Name} {_server!.Refusal ?? ErrorOf(failure)}.", failure)
             {
                 IsUnavailable = failure is HttpRequestException
                 {
@@ -180,7 +180,7 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
         return pause < PauseMax ? pause : PauseMax;
     }
 
-    private static string TroubleOf(Exception failure)
+    private static string ErrorOf(Exception failure)
     {
         var innermost = failure;
         while (innermost.InnerException is { } inner) innermost = inner;

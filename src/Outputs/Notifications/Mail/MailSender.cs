@@ -47,9 +47,9 @@ internal sealed class MailSender(MailOptions options, TimeProvider time)
         {
             throw new DestinationException($"{Server} did not respond within {options.Timeout.TotalSeconds:0} s.");
         }
-        catch (Exception failure) when (TroubleOf(failure, server) is { } trouble)
+        catch (Exception failure) when (ErrorOf(failure, server) is { } error)
         {
-            throw new DestinationException($"{Server} {trouble}", failure);
+            throw new DestinationException($"{Server} {error}", failure);
         }
 
         await CloseAsync(client, end.Token);
@@ -85,7 +85,7 @@ internal sealed class MailSender(MailOptions options, TimeProvider time)
         _ => SecureSocketOptions.None,
     };
 
-    private static string? TroubleOf(Exception failure, ServerCheck server) => failure switch
+    private static string? ErrorOf(Exception failure, ServerCheck server) => failure switch
     {
         SslHandshakeException =>
             server.Refusal ?? $"failed the TLS handshake: {HttpAnswer.Shown(failure.GetBaseException().Message)}",

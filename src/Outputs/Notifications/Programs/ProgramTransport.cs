@@ -17,8 +17,8 @@ internal sealed class ProgramTransport(ProgramOptions options, DestinationContex
     {
         await CheckAsync(cancel);
         using var process = Start();
-        using var patience = new CancellationTokenSource(options.Timeout, context.Time);
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, patience.Token);
+        using var timeout = new CancellationTokenSource(options.Timeout, context.Time);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
         try
         {
             var error = ReadAsync(process.StandardError, end.Token);

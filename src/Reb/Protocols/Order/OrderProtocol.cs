@@ -31,7 +31,7 @@ public sealed partial class OrderProtocol : IProtocol
     private readonly List<StreamTip> _tips = [];
     private ulong _notedHeight; // Of the cut whose tips the broadcast knows.
     private (ulong Batches, Instant At) _progress;
-    private volatile string? _trouble;
+    private volatile string? _error;
     private readonly VerdictCounters _onReport, _onProposal, _onVote, _onChange, _onPosition, _onDecided, _onEnd;
     private readonly VerdictCounters? _onNotice; // Null at feature level 1.
     private readonly Counters.Counter _height, _ordered, _views;
@@ -107,7 +107,7 @@ public sealed partial class OrderProtocol : IProtocol
 
     /// <summary>Gets why no batch was handed to correlation for five seconds, although some are delivered; null if all is well.</summary>
     /// <remarks>Safe on any thread.</remarks>
-    public string? Trouble => _trouble;
+    public string? Error => _error;
 
     /// <inheritdoc />
     public Instant? NextDeadline => Instant.Earlier(
@@ -228,7 +228,7 @@ public sealed partial class OrderProtocol : IProtocol
     {
         var handedOn = Core.BatchesHandedOn;
         if (!Core.HasWork || handedOn != _progress.Batches) _progress = (handedOn, now);
-        _trouble = now < _progress.At.PlusMilliseconds(StandstillMs) ? null
+        _error = now < _progress.At.PlusMilliseconds(StandstillMs) ? null
             : Core.IsStranded ? "correlation is stalled: waiting for a checkpoint from the other replicas"
             : "correlation is stalled: the replicas do not agree on the order of the batches";
     }

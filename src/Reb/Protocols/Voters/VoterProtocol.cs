@@ -78,7 +78,7 @@ public sealed class VoterProtocol : IProtocol, IVoterEffects
         _table.EndTurn(OwnState(), now.Now, this);
         if (NoteStates(now.Now)) _health = AgreementHealth.Of(_kernel.Parts.Domain.Quorums, _states);
         (_voting.Value, _needed.Value) = (_health.Voting, _health.Needed);
-        _broadcast.TellSources(_health.Trouble is null); // An edge without new events cannot notice by itself.
+        _broadcast.TellSources(_health.Error is null); // An edge without new events cannot notice by itself.
     }
 
     void IVoterEffects.SendState(ReplicaSet to, VoterState state)
@@ -91,7 +91,7 @@ public sealed class VoterProtocol : IProtocol, IVoterEffects
     {
         if (_start.EchoForbidden) return VoterState.VotesLost;
         if (_kernel.Journal.IsFull) return VoterState.DiskFull;
-        if (_kernel.Journal.Trouble is not null) return VoterState.DiskFails;
+        if (_kernel.Journal.Error is not null) return VoterState.DiskFails;
         return _start.IsSettled && !LacksState() ? VoterState.Votes : VoterState.Starting;
     }
 

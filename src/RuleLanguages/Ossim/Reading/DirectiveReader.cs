@@ -7,8 +7,8 @@ namespace Massif.RuleLanguages.Ossim.Reading;
 /// <summary>A directive in a file, or the mistake in its place.</summary>
 /// <param name="Title">Its name; that of the file if it could not be read.</param>
 /// <param name="Directive">The directive; null after a mistake.</param>
-/// <param name="Mistake">The mistake; empty for none.</param>
-internal sealed record DirectiveEntry(string Title, Directive? Directive, string Mistake);
+/// <param name="Error">The mistake; empty for none.</param>
+internal sealed record DirectiveEntry(string Title, Directive? Directive, string Error);
 
 /// <summary>
 /// Reads files with directives: one after the other, with or without a root <c>directives</c>. A DTD and its entities are refused, because

@@ -18,7 +18,7 @@ internal sealed class RecentSources(TimeProvider time) : IDisposable
     private readonly KeptAnswers<Survey> _surveys = new(time);
 
     /// <summary>Returns the coverage within the visitor's channels.</summary>
-    public async Task<RuleCoverage> GetAsync(VisitorClient client, RuleSnapshot rules)
+    public async Task<RuleCoverage> GetAsync(UserClient client, RuleSnapshot rules)
     {
         var survey = (await _surveys.GetAsync(client, now => SearchAsync(client, now.AddDays(-1)), default))!;
         return await Task.Run(() => survey.Results.GetValue(
@@ -30,14 +30,14 @@ internal sealed class RecentSources(TimeProvider time) : IDisposable
     /// <inheritdoc />
     public void Dispose() => _surveys.Dispose();
 
-    private static async Task<Survey?> SearchAsync(VisitorClient client, DateTimeOffset since)
+    private static async Task<Survey?> SearchAsync(UserClient client, DateTimeOffset since)
     {
         var (values, warnings) = (new Dictionary<string, IReadOnlyList<string>>(), new List<string>());
         var request = new SearchRequest { Kind = SearchKind.Values, Since = since, Limit = ValuesMax, IsUrgent = true };
         foreach (var field in SourceCoverage.Fields)
         {
             var answer = await client.SearchAsync(request with { Field = field }, default);
-            if (!Add(field, answer)) return new(null, [$"It is unknown which sources send, because a search failed: {answer.Trouble}"]);
+            if (!Add(field, answer)) return new(null, [$"It is unknown which sources send, because a search failed: {answer.Error}"]);
             if (field != SourceCoverage.Dataset) continue;
             var limits = await client.KeptSinceAsync(answer, default);
             warnings.AddRange(limits.Where(one => one.Concerns(since)).Select(one => one.Sentence(Text.DateClock)));
@@ -48,7 +48,7 @@ internal sealed class RecentSources(TimeProvider time) : IDisposable
         {
             request = request with { Field = SourceCoverage.WindowsChannel, Where = "event.dataset starts_with windows" };
             var answer = await client.SearchAsync(request, default);
-            if (!Add(request.Field, answer)) warnings.Add($"All Windows event log channels count as sending: {answer.Trouble}");
+            if (!Add(request.Field, answer)) warnings.Add($"All Windows event log channels count as sending: {answer.Error}");
         }
 
         var lists = (await client.QueryAsync(IntelApi.Lists, Empty.Value, default))?.Lists;

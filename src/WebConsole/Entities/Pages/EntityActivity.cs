@@ -5,7 +5,7 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole.Entities.Pages;
 
 /// <summary>What the archive knows about an address, host or user. A property is null until its search is confirmed.</summary>
-internal sealed class EntityActivity(VisitorClient client, EntityType type, string value, SearchSpan span)
+internal sealed class EntityActivity(UserClient client, EntityType type, string value, SearchSpan span)
 {
     private const int EventsShown = 20, RelatedShown = 8;
 
@@ -55,7 +55,7 @@ internal sealed class EntityActivity(VisitorClient client, EntityType type, stri
             if (Error is not null) return null;
             var answer = await client.SearchAsync(request, cancel);
             if (answer.Json is not null) return answer;
-            Error = answer.Trouble ?? "the cores did not agree on a result";
+            Error = answer.Error ?? "the cores did not agree on a result";
             return null;
         }
 

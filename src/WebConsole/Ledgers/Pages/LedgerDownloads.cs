@@ -15,17 +15,17 @@ internal static class LedgerDownloads
     /// <summary>Adds the routes.</summary>
     public static void Map(IEndpointRouteBuilder web)
     {
-        web.MapGet("/ledger/policy", (VisitorLedger ledger, CancellationToken cancel) =>
+        web.MapGet("/ledger/policy", (UserLedger ledger, CancellationToken cancel) =>
             SendAsync("ledger.policy", () => ledger.GetPolicyAsync(cancel)));
         web.MapGet("/ledger/proof/{id}", SendProofAsync);
     }
 
     private static async Task<IResult> SendProofAsync(
-        string id, VisitorLedger ledger, Visitor visitor, ConsoleAudit audit, CancellationToken cancel)
+        string id, UserLedger ledger, CurrentUser user, ConsoleAudit audit, CancellationToken cancel)
     {
         if (!AlarmId.TryParse(id, out var alarm))
             return Results.Text("This is not the ID of an alarm.\n", statusCode: StatusCodes.Status400BadRequest);
-        audit.Record(visitor, AuditAction.Proof, ("alarm", alarm.ToString()));
+        audit.Record(user, AuditAction.Proof, ("alarm", alarm.ToString()));
         return await SendAsync($"{alarm}.tlog-proof", async () => (await ledger.ProveAsync(alarm, cancel)).ToString());
     }
 

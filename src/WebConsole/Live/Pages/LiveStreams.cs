@@ -15,9 +15,9 @@ internal sealed class LiveStreams(VotingClient client) : IAsyncDisposable
     private readonly Lock _gate = new();
 
     /// <summary>Returns the stream of what a visitor may see for a condition; null if there are too many others.</summary>
-    public LiveStream? Open(VisitorClient visitor, string condition)
+    public LiveStream? Open(UserClient user, string condition)
     {
-        var where = visitor.Narrow(condition) ?? "";
+        var where = user.Narrow(condition) ?? "";
         lock (_gate)
         {
             if (!_open.TryGetValue(where, out var stream))

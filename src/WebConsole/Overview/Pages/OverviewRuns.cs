@@ -16,7 +16,7 @@ internal sealed class OverviewRuns(TimeProvider time)
     ];
 
     /// <summary>Returns the latest run for a channel limit, and starts one if that is outdated.</summary>
-    public DashboardRun Get(string? limit, VisitorDashboards dashboards)
+    public DashboardRun Get(string? limit, UserDashboards dashboards)
     {
         lock (_gate)
         {

@@ -6,7 +6,7 @@ namespace Massif.WebConsole.Policies.Pages;
 public abstract class PolicyComponent : WatchingComponent
 {
     [Inject]
-    internal VisitorPolicy Policies { get; set; } = null!;
+    internal UserPolicy Policies { get; set; } = null!;
 
     /// <inheritdoc />
     protected override Task OnInitializedAsync() => Policies.RefreshAsync();

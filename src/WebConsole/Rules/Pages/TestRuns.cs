@@ -35,7 +35,7 @@ internal sealed class TestRuns(TimeProvider time) : IDisposable
 
     /// <summary>Runs rules over the archived events that a visitor may see. Also returns why alarms may be missing.</summary>
     public static async Task<(BacktestResult Result, List<string> Warnings)> BacktestAsync(
-        VisitorClient client, RuleSet rules, SearchSpan span, Action<long, int> progress, CancellationToken cancel)
+        UserClient client, RuleSet rules, SearchSpan span, Action<long, int> progress, CancellationToken cancel)
     {
         var warnings = new List<string>();
         var test = new ArchiveBacktest(SearchAsync, progress) { PageSize = 2_000, EventsMax = EventsMax, AlarmsMax = AlarmsMax };

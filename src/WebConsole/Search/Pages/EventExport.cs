@@ -24,7 +24,7 @@ internal static class EventExport
     public static int LimitFor(EventLayout layout) => layout.IsByTime ? MaxEvents : MaxSortedEvents;
 
     /// <summary>Answers <c>GET /export</c> with the parameters of a search and <c>format</c>.</summary>
-    public static async Task SendAsync(HttpContext context, VisitorClient client, TimeProvider clock, Visitor visitor, ConsoleAudit audit)
+    public static async Task SendAsync(HttpContext context, UserClient client, TimeProvider clock, CurrentUser user, ConsoleAudit audit)
     {
         var query = context.Request.Query;
         var (where, error) = Condition.Read(query["where"]);
@@ -41,7 +41,7 @@ internal static class EventExport
 
         var (isTable, cancel) = (query["format"] == "csv", context.RequestAborted);
         var span = SearchSpan.Read(query["since"], query["until"], query["range"], clock.GetUtcNow());
-        audit.Record(visitor, AuditAction.Export, [("where", where), .. span.Details, ("format", isTable ? "csv" : "jsonl")]);
+        audit.Record(user, AuditAction.Export, [("where", where), .. span.Details, ("format", isTable ? "csv" : "jsonl")]);
         var request = layout.Order(new()
         {
             Where = where,
@@ -67,7 +67,7 @@ internal static class EventExport
                 }
 
                 context.Response.StatusCode = StatusCodes.Status502BadGateway;
-                await context.Response.WriteAsync(gap?.Sentence(Text.DateClock) ?? behind ?? answer.Trouble ?? "", cancel);
+                await context.Response.WriteAsync(gap?.Sentence(Text.DateClock) ?? behind ?? answer.Error ?? "", cancel);
                 return;
             }
 

@@ -15,7 +15,7 @@ public sealed record SearchCoverage(IReadOnlyList<KeptSince> Limits, SingleCoreE
     /// <summary>Gets whether part of the range was not searched, for any reason.</summary>
     public bool HasGaps => Limits.Count > 0 || Lag is not null;
 
-    internal static async Task<SearchCoverage> OfAsync(VisitorClient client, SearchAnswer first, SearchSpan span, CancellationToken cancel)
+    internal static async Task<SearchCoverage> OfAsync(UserClient client, SearchAnswer first, SearchSpan span, CancellationToken cancel)
     {
         var lag = client.GetLagAsync(first, span.Until, cancel);
         var limits = await client.KeptSinceAsync(first, cancel);

@@ -4,7 +4,7 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole.Search.Pages;
 
 /// <summary>One search and what has arrived of its results. Each search has its own, so a late response cannot mix into the next.</summary>
-internal sealed class SearchResults(VisitorClient client, string? where, SearchSpan span, EventLayout layout) : IDisposable
+internal sealed class SearchResults(UserClient client, string? where, SearchSpan span, EventLayout layout) : IDisposable
 {
     /// <summary>The most events that the page shows.</summary>
     public const int MaxRows = 1000;
@@ -59,7 +59,7 @@ internal sealed class SearchResults(VisitorClient client, string? where, SearchS
         var step = (long)span.Step.TotalSeconds;
         var answer = await SearchAsync(_request with { Kind = SearchKind.Times, Step = step, Limit = 1000 }, cancel);
         if (answer.Json is { } times) Times = EventCounts.Fill(times, span.Since, span.Until, span.Step);
-        else CountError = answer.Trouble;
+        else CountError = answer.Error;
         if (Events is not []) return;
         changed();
         Caseless = await CaseCheck.FindAsync(_request, client.SearchAsync, cancel);

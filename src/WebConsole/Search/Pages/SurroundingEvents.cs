@@ -19,7 +19,7 @@ internal sealed record SurroundingEvents(IReadOnlyList<EventFields> Events, bool
 
     /// <summary>Finds an event by its ID and time, and the neighbors that meet a condition.</summary>
     public static async Task<SurroundingEvents> LoadAsync(
-        VisitorClient client, string id, DateTimeOffset time, string? where, int before, int after, CancellationToken cancel)
+        UserClient client, string id, DateTimeOffset time, string? where, int before, int after, CancellationToken cancel)
     {
         var (span, request) = (SpanAround(time), new SearchRequest { Where = where, IsUrgent = true });
         SearchAnswer? first = null;
@@ -49,7 +49,7 @@ internal sealed record SurroundingEvents(IReadOnlyList<EventFields> Events, bool
             while (error is null && events.Count < count)
             {
                 var answer = await client.SearchAsync(part with { Scope = first?.Scope }, cancel);
-                error = answer.Json is null ? $"Search failed: {answer.Trouble}" : null;
+                error = answer.Json is null ? $"Search failed: {answer.Error}" : null;
                 if (answer.Json is not { } page) break;
                 first ??= answer;
                 events.AddRange(EventFields.In(page));

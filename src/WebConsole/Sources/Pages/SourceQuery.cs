@@ -45,7 +45,7 @@ internal sealed record SourceQuery(SearchSpan Span, SourceGroup By, (SourceGroup
 
     /// <summary>Runs the searches, all on the same positions of the feed.</summary>
     /// <exception cref="IOException">The cores gave no agreed response; the message says why.</exception>
-    public async Task<SourceView> RunAsync(VisitorClient client, DateTimeOffset now, CancellationToken cancel)
+    public async Task<SourceView> RunAsync(UserClient client, DateTimeOffset now, CancellationToken cancel)
     {
         SearchAnswer? first = null;
         var caveats = new List<string>();
@@ -78,7 +78,7 @@ internal sealed record SourceQuery(SearchSpan Span, SourceGroup By, (SourceGroup
         {
             var answer = await client.SearchAsync(request with { Scope = first?.Scope, IsUrgent = true }, cancel);
             first ??= answer;
-            return answer.Json is null ? throw new IOException(answer.Trouble) : answer;
+            return answer.Json is null ? throw new IOException(answer.Error) : answer;
         }
 
         async Task<IReadOnlyList<TimeCount>> TimesAsync(SearchRequest request)

@@ -21,7 +21,7 @@ internal sealed class RecentHosts(TimeProvider time) : IDisposable
     private readonly KeptAnswers<IReadOnlyList<SourceCount>> _sources = new(time);
 
     /// <summary>Returns those with the most events; none while the replicas do not answer.</summary>
-    public async Task<IReadOnlyList<SourceCount>> GetAsync(VisitorClient client, CancellationToken cancel) => await _sources.GetAsync(
+    public async Task<IReadOnlyList<SourceCount>> GetAsync(UserClient client, CancellationToken cancel) => await _sources.GetAsync(
         client,
         async now =>
         {

@@ -12,7 +12,7 @@ namespace Massif.Integration.Tests.BadDays;
 [Trait(Tier.Name, Tier.System)]
 public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<CommandedDomain>, IAsyncLifetime
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10); // For so long the command line waits for the edges.
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10); // For so long the command line waits for the edges.
 
     private readonly LiveDomain _domain = shared.Domain;
 
@@ -40,12 +40,12 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
         var (id, edges) = (Text(printed, "id"), printed.GetProperty("edges").EnumerateArray().ToList());
         Assert.Matches("^[0-9a-f]{16}$", id);
         Assert.Equal(CommandedDomain.Edges, edges.Select(edge => Text(edge, "id")));
-        string[] states = began.Elapsed < Patience ? ["active"] : ["active", "sent"];
+        string[] states = began.Elapsed < Timeout ? ["active"] : ["active", "sent"];
         Assert.All(edges.Append(printed), one => Assert.Contains(Text(one, "state"), states));
 
         await shared.UntilAsync(id, CommandStage.Active);
         var listed = Assert.Single(await shared.ListAsync(), one => one.Id == id);
-        Assert.Equal((CommandDeed.Deny, address, CommandStage.Active, "operator"), (listed.Action, listed.Target, listed.State, listed.By));
+        Assert.Equal((CommandVerb.Deny, address, CommandStage.Active, "operator"), (listed.Action, listed.Target, listed.State, listed.By));
         Assert.Equal(TimeSpan.FromMinutes(10), listed.Until - listed.From);
         Assert.Matches($@"\n{id} +deny +{address} +active +not enforced ", await shared.ReadAsync("command", "ls"));
         var shown = await shared.ReadAsync("command", "show", id[..8]);

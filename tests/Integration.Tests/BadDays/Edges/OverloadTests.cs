@@ -34,7 +34,7 @@ public sealed class OverloadTests
         await domain.AgreeAsync(alarms: 1);
         Assert.False(sending.IsCompleted);
         var status = await domain.Client.GetStatusAsync(CancellationToken.None);
-        Assert.Null(status.Trouble);
+        Assert.Null(status.Error);
         Assert.Contains(status.Warnings, warning => warning.Contains("archives", StringComparison.Ordinal));
         Assert.All(status.Replicas.Skip(2), core => Assert.InRange(core.Report!.Archive!.LagBytes, 6 << 20, 12 << 20));
 

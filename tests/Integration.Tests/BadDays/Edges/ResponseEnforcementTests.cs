@@ -66,7 +66,7 @@ public sealed class ResponseEnforcementTests(ITestOutputHelper output)
 
         Task RestrictionsAsync(Predicate<CommandRecord> holds) => Wait.UntilAsync(
             async () => (await domain.Client.GetCommandsAsync(null, default)).Commands.Values
-                .Where(command => command.Action == CommandDeed.Restrict).ToList() is [_, ..] found && found.TrueForAll(holds),
+                .Where(command => command.Action == CommandVerb.Restrict).ToList() is [_, ..] found && found.TrueForAll(holds),
             edge.LastWords);
 
         async Task<string> DroppedAsync() =>

@@ -45,8 +45,8 @@ internal sealed class TestProcess : IDisposable
     public async Task<int> TerminateAsync()
     {
         Send("-TERM");
-        using var patience = new CancellationTokenSource(Wait.Hang);
-        await _process.WaitForExitAsync(patience.Token);
+        using var timeout = new CancellationTokenSource(Wait.Hang);
+        await _process.WaitForExitAsync(timeout.Token);
         return _process.ExitCode;
     }
 

@@ -122,7 +122,7 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
     }
 
     [Fact]
-    public async Task A_mistake_is_explained_and_changes_nothing()
+    public async Task An_error_is_explained_and_changes_nothing()
     {
         var (first, _) = await TwoAlarmsAsync();
         await ExpectAsync(2, "\"12345\" is not an alarm ID", "alarm", "ack", "12345");

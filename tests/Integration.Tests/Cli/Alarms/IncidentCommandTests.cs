@@ -84,7 +84,7 @@ public sealed class IncidentCommandTests : OperatorCommands
     }
 
     [Fact]
-    public async Task A_mistake_is_explained()
+    public async Task An_error_is_explained()
     {
         Begin();
         var (code, _, error) = await DoAsync("incident", "show", "000000");
@@ -92,12 +92,12 @@ public sealed class IncidentCommandTests : OperatorCommands
 
         var assets = Path.Combine(DomainDirectory, "assets.yaml");
         await File.WriteAllTextAsync(assets, "assets:\n  - name: Payroll\n    hosts: [db-1]\n    worth: 6\n");
-        var mistake = $"{assets}:4: assets[0].worth: is 6 (allowed: 1 to 5)\n";
+        var failure = $"{assets}:4: assets[0].worth: is 6 (allowed: 1 to 5)\n";
         (code, _, error) = await DoAsync("incident", "ls");
-        Assert.Equal((0, mistake), (code, error)); // The incidents are shown all the same.
+        Assert.Equal((0, failure), (code, error)); // The incidents are shown all the same.
         using var printed = new StringWriter();
         Assert.Equal(2, await Massif.Cli.CommandLine.RunAsync(["check-config", assets], printed, printed));
-        Assert.Equal(mistake, printed.ToString());
+        Assert.Equal(failure, printed.ToString());
     }
 
     /// <summary>Returns the alarms of the earlier incident.</summary>

@@ -85,7 +85,7 @@ public sealed class DomainCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task All_mistakes_of_a_configuration_are_told_at_once_with_file_and_line()
+    public async Task All_errors_of_a_configuration_are_told_at_once_with_file_and_line()
     {
         await CommandLineTests.Run("init", _directory["domain"]);
         var node = _directory["domain/nodes/core1/node.yaml"];
@@ -109,7 +109,7 @@ public sealed class DomainCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Init_tells_a_mistake_by_the_option_that_was_typed()
+    public async Task Init_tells_an_error_by_the_option_that_was_typed()
     {
         var (code, _, error) = await CommandLineTests.Run(
             "init", _directory["domain"], "--edges", "0", "--days", "0", "--address", "core1=10.0.0.1:7400");
@@ -197,7 +197,7 @@ public sealed class DomainCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task A_file_that_is_not_there_is_a_mistake_too()
+    public async Task A_file_that_is_not_there_is_an_error_too()
     {
         var (code, _, error) = await CommandLineTests.Run("check-config", _directory["nothing.yaml"]);
         Assert.Equal(2, code);

@@ -79,9 +79,9 @@ public sealed class MemberDrainTests : IAsyncLifetime, IDisposable
     [InlineData("active", null, "members.yaml beside its node.yaml")]
     [InlineData("draining", "is unreachable", "m1 is unavailable (is unreachable)")]
     [InlineData("draining", null, "core1 is not moving them")]
-    public async Task A_member_that_cannot_be_drained_is_removed_only_by_force(string? mode, string? trouble, string reason)
+    public async Task A_member_that_cannot_be_drained_is_removed_only_by_force(string? mode, string? error, string reason)
     {
-        var drain = Drain(() => mode is null ? null : Report(mode, 5) with { Trouble = trouble });
+        var drain = Drain(() => mode is null ? null : Report(mode, 5) with { Trouble = error });
         Assert.Equal(1, await Operation.RunAsync(_output, () => MemberRemoval.RemoveAsync(_session, drain, force: false, default)));
         Assert.Contains(reason, _output.ToString(), StringComparison.Ordinal);
         Assert.NotNull(Files.Find("m1"));
@@ -110,5 +110,5 @@ public sealed class MemberDrainTests : IAsyncLifetime, IDisposable
         _session,
         Files.Find("m1")!,
         _ => Task.FromResult<IReadOnlyList<ReplicaReport>>(report() is { } one ? [new() { NodeId = "core1", Members = [one] }] : []),
-        patience: 0.001);
+        timeout: 0.001);
 }

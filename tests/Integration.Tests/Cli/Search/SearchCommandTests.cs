@@ -147,11 +147,11 @@ public sealed class SearchCommandTests : OperatorCommands
     [InlineData("Unrecognized option '-count'. Did you mean --count?", "failed", "-count")]
     [InlineData("--count-by: tags are not supported.", "--count-by", "tags")]
     [InlineData("--limit must be between", "--limit", "0")]
-    public async Task A_search_with_a_mistake_says_which(string mistake, params string[] arguments)
+    public async Task A_search_with_an_error_says_which(string failure, params string[] arguments)
     {
         var (code, _, error) = await RunAsync(["search", .. arguments]);
         Assert.Equal(2, code);
-        Assert.StartsWith(mistake, error, StringComparison.Ordinal);
+        Assert.StartsWith(failure, error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -98,12 +98,12 @@ public sealed class AgreedEvidenceTests
         _rig.Keep(_rig.Raise());
         _rig.Propose(_rig.Header(), 1, 2);
         _rig.Hold(1, 2, 3);
-        Assert.Null(_rig.Table.RenewalObstacle("core2"));
+        Assert.Null(_rig.Table.RenewalBlocker("core2"));
         _rig.NextEpoch([1, 2, 1, 1, 2]);
         Assert.Equal(["core1", "core3"], Last.Holders);
         Assert.Equal([0, 1, 2, 3, 4], _rig.Table.Head.Cores.OrderBy(core => core.Id).Select(core => core.Row));
         Assert.Equal((1, 0), (_rig.Table.RiskWithout(["core1"]).Records, _rig.Table.RiskWithout(["core4"]).Records));
-        Assert.NotNull(_rig.Table.RenewalObstacle("core3"));
+        Assert.NotNull(_rig.Table.RenewalBlocker("core3"));
         _rig.NextEpoch([1, 2, 1, 1, 2, 3, 3]);
         Assert.Equal((0, 1, 0), (Last.Holders.Count, _rig.Table.RiskWithout(["core1"]).Records, _rig.Table.Status().Lost));
     }
@@ -126,13 +126,13 @@ public sealed class AgreedEvidenceTests
     {
         _rig.Keep(_rig.Raise());
         _rig.Propose(_rig.Header(), 1, 2);
-        Assert.NotNull(_rig.Table.RenewalObstacle("core2"));
-        Assert.Null(_rig.Table.RenewalObstacle("core3"));
+        Assert.NotNull(_rig.Table.RenewalBlocker("core2"));
+        Assert.Null(_rig.Table.RenewalBlocker("core3"));
         _rig.Hold(2);
         _rig.Post(new([], [], [Last.Id]), 1);
         Assert.True(_rig.Table.Status() is { Lost: 1, Lacking: [] });
         Assert.Equal(RecordState.Unreadable, _rig.Table.Describe(Last.Id, _rig.Test.State.Custody)?.State);
-        Assert.Null(_rig.Table.RenewalObstacle("core2"));
+        Assert.Null(_rig.Table.RenewalBlocker("core2"));
         _rig.Keep(_rig.Raise());
         Assert.Equal(2, Last.Number);
     }

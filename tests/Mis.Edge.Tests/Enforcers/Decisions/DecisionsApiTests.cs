@@ -157,7 +157,7 @@ public sealed class DecisionsApiTests
     }
 
     [Fact]
-    public async Task A_changed_file_of_keys_counts_at_once_and_one_with_a_mistake_does_not()
+    public async Task A_changed_file_of_keys_counts_at_once_and_one_with_an_error_does_not()
     {
         await using var list = await StartAsync();
         const string Next = "another-key-of-32-characters-now";

@@ -33,7 +33,7 @@ public sealed class DecisionsOptionsTests : IDisposable
     [InlineData("{}", "fw short", "api_keys: FILE:1: is not NAME KEY: a name of up to 64 of")]
     [InlineData("{}", "# a\nfw 0123456789abcdef\nfw 0123456789abcdeg", "api_keys: FILE:3: \"fw\" has two keys")]
     [InlineData("{}", "OPEN", "api_keys: FILE can be read by other users (mode 644); run: chmod 600 FILE")]
-    public void A_mistake_is_told_with_its_line(string map, string keys, string error)
+    public void An_error_is_told_with_its_line(string map, string keys, string error)
     {
         if (keys.Length > 0) RunningDecisions.WriteKeys(Keys, keys);
         if (keys == "OPEN" && !OperatingSystem.IsWindows()) File.SetUnixFileMode(Keys, (UnixFileMode)0b110_100_100);

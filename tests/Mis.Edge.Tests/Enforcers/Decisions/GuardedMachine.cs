@@ -59,10 +59,10 @@ internal sealed class GuardedMachine : IAsyncDisposable
     {
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         socket.Bind(new IPEndPoint(from, 0));
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(5)); // The firewall answers a blocked attempt at once.
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(5)); // The firewall answers a blocked attempt at once.
         try
         {
-            await socket.ConnectAsync(new IPEndPoint(Guarded, Port), patience.Token);
+            await socket.ConnectAsync(new IPEndPoint(Guarded, Port), timeout.Token);
             return true;
         }
         catch (Exception failure) when (failure is SocketException or OperationCanceledException)

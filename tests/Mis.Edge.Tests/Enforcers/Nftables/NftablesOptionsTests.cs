@@ -7,8 +7,8 @@ public sealed class NftablesOptionsTests
     [Fact]
     public void Without_settings_it_blocks_at_both_hooks()
     {
-        var (options, mistakes) = SettingsOf.Kind("nftables", "{}");
-        Assert.Empty(mistakes);
+        var (options, errors) = SettingsOf.Kind("nftables", "{}");
+        Assert.Empty(errors);
         var read = Assert.IsType<NftablesOptions>(options);
         Assert.Equal("massif", read.Table);
         Assert.Equal([NftablesHook.Input, NftablesHook.Forward], read.Hooks);
@@ -27,6 +27,6 @@ public sealed class NftablesOptionsTests
     [InlineData("table: massif\nhooks: [output]", "node.yaml:2: hooks[0]: is \"output\" (allowed: input, forward)")]
     [InlineData("hooks: []", "node.yaml:1: hooks: has 0 items (allowed: a list of 1 to 2 items)")]
     [InlineData("hook: input", "node.yaml:1: hook: unknown key (allowed: hooks, table)")]
-    public void A_mistake_is_told_with_its_line(string yaml, string mistake) =>
-        Assert.Equal([mistake], SettingsOf.Kind("nftables", yaml).Mistakes);
+    public void An_error_is_told_with_its_line(string yaml, string error) =>
+        Assert.Equal([error], SettingsOf.Kind("nftables", yaml).Errors);
 }

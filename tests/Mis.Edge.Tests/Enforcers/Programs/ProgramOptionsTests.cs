@@ -16,8 +16,8 @@ public sealed class ProgramOptionsTests
     [Fact]
     public void Settings_are_read()
     {
-        var (options, mistakes) = SettingsOf.Kind("programs", Right);
-        Assert.Empty(mistakes);
+        var (options, errors) = SettingsOf.Kind("programs", Right);
+        Assert.Empty(errors);
         var read = Assert.IsType<ProgramOptions>(options);
         Assert.Equal(("router", "/usr/local/bin/router-block", new string('a', 64)), (read.Name, read.Run, read.Sha256));
         Assert.Equal(["add", "{address}", "--for={seconds}s"], read.Block);
@@ -33,9 +33,9 @@ public sealed class ProgramOptionsTests
     [InlineData("[remove, \"{address}\"]", "[]", "5: unblock: has 0 items (allowed: a list of 1 to 64 items)")]
     [InlineData("timeout: 5s", "timeout: 1h", "6: timeout: is 1h (allowed: 1s to 10m)")]
     [InlineData("timeout: 5s", "shell: true", "6: shell: unknown key")]
-    public void A_mistake_is_told_with_its_line(string old, string changed, string mistake)
+    public void An_error_is_told_with_its_line(string old, string changed, string error)
     {
-        var found = Assert.Single(SettingsOf.Kind("programs", Right.Replace(old, changed, StringComparison.Ordinal)).Mistakes);
-        Assert.StartsWith($"node.yaml:{mistake}", found, StringComparison.Ordinal);
+        var found = Assert.Single(SettingsOf.Kind("programs", Right.Replace(old, changed, StringComparison.Ordinal)).Errors);
+        Assert.StartsWith($"node.yaml:{error}", found, StringComparison.Ordinal);
     }
 }

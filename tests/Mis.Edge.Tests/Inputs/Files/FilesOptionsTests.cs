@@ -33,7 +33,7 @@ public sealed class FilesOptionsTests : IDisposable
     [InlineData("{name: logs, paths: [a], multiline: {}}", "edge.files[0].multiline: requires exactly one of starts and continued_by")]
     [InlineData("{name: logs, paths: [a], multiline: {starts: (}}", "edge.files[0].multiline.starts: is \"(\" (allowed: ")]
     [InlineData("{name: logs, paths: [a], multiline: {continued_by: tab}}", "edge.files[0].multiline.continued_by: is \"tab\"")]
-    public void A_mistake_is_told_with_its_line(string entry, string error)
+    public void An_error_is_told_with_its_line(string entry, string error)
     {
         Write(entry);
         var line = MadeDomain.LineOf(_made.Node("edge1"), entry);

@@ -57,7 +57,7 @@ public sealed class HttpInputTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_mistake_is_told_when_the_messages_before_it_are_durable()
+    public async Task An_error_is_told_when_the_messages_before_it_are_durable()
     {
         Start();
         var durable = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

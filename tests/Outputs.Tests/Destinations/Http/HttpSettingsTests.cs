@@ -28,7 +28,7 @@ public sealed class HttpSettingsTests
     [InlineData("url: https://siem\ncertificate_file: /cert.pem", "certificate_file")]
     [InlineData("url: https://siem\nca_file: ca.pem", "ca_file")]
     [InlineData("url: https://siem\nrequest_mib: 0", "request_mib")]
-    public void A_mistake_is_reported_with_its_key(string text, string key)
+    public void An_error_is_reported_with_its_key(string text, string key)
     {
         Assert.Equal(key, Assert.Single(Read("webhook", text).Errors.Items).Key);
     }

@@ -47,7 +47,7 @@ public sealed class SyslogDestinationOptionsTests
     [InlineData("host: a\nprotocol: tls\nca_file: ca.pem", "ca_file")]
     [InlineData("host: a\nprotocol: tls\nca_file: /ca.pem\nkey_file: /key.pem", "key_file")]
     [InlineData("host: a\nframes: newline", "frames")]
-    public void A_mistake_is_reported_with_its_key(string text, string key) =>
+    public void An_error_is_reported_with_its_key(string text, string key) =>
         Assert.StartsWith($"{key}: ", Read(text).Errors, StringComparison.Ordinal);
 
     private static (SyslogDestinationOptions Options, string Errors) Read(string text)

@@ -48,7 +48,7 @@ public sealed class HostTestMutants
             Replace: "",
             Replicas: 4, KilledBy: "VoterProtocolTests.One_lost_disk_is_a_warning_and_two_end_the_agreement"),
         new("The replicas do not tell an edge that they cannot agree", "src/Reb/Protocols/Voters/VoterProtocol.cs",
-            Find: "_broadcast.TellSources(_health.Trouble is null);",
+            Find: "_broadcast.TellSources(_health.Error is null);",
             Replace: "",
             Replicas: 4,
             KilledBy: "VoterProtocolTests.An_edge_without_new_events_says_within_five_seconds_that_nothing_can_be_agreed_on"),

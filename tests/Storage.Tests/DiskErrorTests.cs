@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Massif.Storage.Tests;
 
-public sealed class DiskTroubleTests
+public sealed class DiskErrorTests
 {
     [Fact]
     public async Task After_a_failed_sync_the_bytes_are_written_again_before_the_answer()
@@ -16,8 +16,8 @@ public sealed class DiskTroubleTests
         test.Disk.Append("a", new byte[] { 1, 2, 3 });
         var ticket = test.Sync();
 
-        Assert.Equal($"{test.Directory}: Input/output error", await test.NextTrouble());
-        Assert.Null(await test.NextTrouble());
+        Assert.Equal($"{test.Directory}: Input/output error", await test.NextError());
+        Assert.Null(await test.NextError());
         await test.Answer(ticket);
 
         Assert.Equal(
@@ -66,8 +66,8 @@ public sealed class DiskTroubleTests
         test.Calls.Before = _ => throw new IOException("Input/output error");
         test.Disk.Append("a", new byte[] { 2 });
         test.Sync();
-        Assert.NotNull(await test.NextTrouble());
-        Assert.NotNull(test.Disk.Trouble);
+        Assert.NotNull(await test.NextError());
+        Assert.NotNull(test.Disk.Error);
 
         test.Disk.Dispose();
 
@@ -85,19 +85,19 @@ public sealed class DiskTroubleTests
         var ticket = test.Sync();
 
         Assert.Equal(
-            $"{test.Directory} uses 600 bytes; 600 more would exceed its limit of 1000.", await test.NextTrouble());
+            $"{test.Directory} uses 600 bytes; 600 more would exceed its limit of 1000.", await test.NextError());
         Assert.False(test.HasAnswer);
         Assert.Equal(600, test.Disk.Counters.BytesWaiting);
 
         test.Disk.Delete("old");
-        Assert.Null(await test.NextTrouble());
+        Assert.Null(await test.NextError());
         await test.Answer(ticket);
         Assert.Equal(["new"], test.Disk.Files);
 
         // The deleted bytes do not count any more, so there is room for 400.
         test.Disk.Append("new", new byte[400]);
         await test.SyncAndWait();
-        Assert.Null(test.Disk.Trouble);
+        Assert.Null(test.Disk.Error);
     }
 
     [Fact]
@@ -112,11 +112,11 @@ public sealed class DiskTroubleTests
         Assert.Equal(
             $"{test.Directory}: 51.0 MiB free and 2.0 MiB waiting to be written, but 5 % of the file system (50.0 MiB) must stay free. " +
             "Free up disk space.",
-            await test.NextTrouble());
+            await test.NextError());
         Assert.DoesNotContain(test.Calls.Log, line => line.StartsWith("write", StringComparison.Ordinal));
 
         test.Calls.SpaceIs = (Free: 52 * Mebibyte, Total: 1000 * Mebibyte);
-        Assert.Null(await test.NextTrouble());
+        Assert.Null(await test.NextError());
         await test.Answer(ticket);
     }
 
@@ -127,7 +127,7 @@ public sealed class DiskTroubleTests
         test.Calls.SpaceIs = (Free: 50_000, Total: 1_000_000);
         test.Disk.Append("a", new byte[100]);
         test.Sync();
-        Assert.NotNull(await test.NextTrouble());
+        Assert.NotNull(await test.NextError());
         Assert.Equal((49_900, 1_000_000), (test.Disk.FreeBytes, test.Disk.TotalBytes));
         test.Disk.Append("a", new byte[1_000]);
         Assert.Equal(48_900, test.Disk.FreeBytes);
@@ -158,12 +158,12 @@ public sealed class DiskTroubleTests
         for (var i = 0; i < 8; i++) log.Append(1, Body(i));
         var ticket = test.Sync();
 
-        Assert.Contains("No space left on device", await test.NextTrouble(), StringComparison.Ordinal);
+        Assert.Contains("No space left on device", await test.NextError(), StringComparison.Ordinal);
         Assert.False(test.HasAnswer);
 
         Volatile.Write(ref full, false);
         File.Delete(ballast);
-        Assert.Null(await test.NextTrouble());
+        Assert.Null(await test.NextError());
         await test.Answer(ticket);
 
         test.Reopen();

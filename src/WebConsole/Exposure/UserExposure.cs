@@ -6,10 +6,10 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole;
 
 /// <summary>A visitor's access to the attack graph, which draws on all channels.</summary>
-internal sealed class VisitorExposure(KnownExposure known, ConsoleContext context, Visitor visitor)
+internal sealed class UserExposure(KnownExposure known, ConsoleContext context, CurrentUser user)
 {
     /// <summary>Gets why this visitor gets no attack graph; null if it is available.</summary>
-    public string? Refusal => visitor.Channels is not null ? "Attack paths require access to all channels."
+    public string? Refusal => user.Channels is not null ? "Attack paths require access to all channels."
         : context.Domain?.Has(Feature.Scans) is false ? ExposureLoader.NeedsUpgrade : null;
 
     /// <inheritdoc cref="KnownExposure.ReadAsync"/>

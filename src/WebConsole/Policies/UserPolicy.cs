@@ -6,7 +6,7 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole;
 
 /// <summary>A visitor's access to the response policy. Contexts name addresses and accounts from all channels.</summary>
-internal sealed class VisitorPolicy(KnownPolicy known, VisitorCommands commands, ConsoleContext context, Visitor visitor)
+internal sealed class UserPolicy(KnownPolicy known, UserCommands commands, ConsoleContext context, CurrentUser user)
 {
     /// <summary>Gets why the visitor cannot use policies at all; null if they can.</summary>
     public string? Unavailable => PolicyOperations.WhyUnavailable(context);
@@ -15,9 +15,9 @@ internal sealed class VisitorPolicy(KnownPolicy known, VisitorCommands commands,
 
     public string? Error => Unavailable is null ? known.Error : null;
 
-    public bool MayPropose => visitor.MayDecide(DecisionKind.Contexts);
+    public bool MayPropose => user.MayDecide(DecisionKind.Contexts);
 
-    public bool MaySwitch => MayPropose && visitor.MayOrder(CommandDeed.Approve);
+    public bool MaySwitch => MayPropose && user.MayOrder(CommandVerb.Approve);
 
     public Task RefreshAsync() => Unavailable is null ? Task.WhenAll(known.RefreshAsync(), commands.AskAsync()) : Task.CompletedTask;
 

@@ -7,36 +7,36 @@ using Massif.Replicated.Commands;
 namespace Massif.Mis.Core.Tests;
 
 /// <summary>What edges say of their blocks, as all cores see it.</summary>
-public sealed class EdgeTroublesTests : IDisposable
+public sealed class EdgeErrorsTests : IDisposable
 {
     private readonly TestDomain _test = new();
-    private readonly EdgeTroubles _troubles;
+    private readonly EdgeErrors _errors;
     private ulong _batches;
 
-    public EdgeTroublesTests() => _troubles = new(_test.Domain);
+    public EdgeErrorsTests() => _errors = new(_test.Domain);
 
     [Fact]
     public void An_edge_is_named_until_it_says_that_it_blocks_again()
     {
         Report("nft is missing");
-        Assert.Equal([("edge1", "nft is missing")], _troubles.All);
+        Assert.Equal([("edge1", "nft is missing")], _errors.All);
         Report("something else", EventActions.Refused);
-        var restored = new EdgeTroubles(_test.Domain);
+        var restored = new EdgeErrors(_test.Domain);
         restored.Restore(Snapshot());
         Assert.Equal([("edge1", "nft is missing")], restored.All);
         Report("");
-        Assert.Empty(_troubles.All);
+        Assert.Empty(_errors.All);
         Assert.Empty(Snapshot());
         Report("nft is missing");
         Report("", EventActions.Started); // An edge that starts again without this trouble does not mention it.
-        Assert.Empty(_troubles.All);
+        Assert.Empty(_errors.All);
     }
 
     [Fact]
     public void What_a_faulty_edge_says_is_short_and_printable()
     {
         Report("\u001b[2J" + new string('x', 5_000));
-        var (_, reason) = Assert.Single(_troubles.All);
+        var (_, reason) = Assert.Single(_errors.All);
         Assert.StartsWith("?[2Jxxx", reason, StringComparison.Ordinal);
         Assert.Equal(BlockingReport.ReasonMax, reason.Length);
     }
@@ -47,7 +47,7 @@ public sealed class EdgeTroublesTests : IDisposable
         Report("nft is missing");
         var old = _test.Domain;
         var nodes = old.Nodes.Select(node => node.Role == NodeRole.Edge ? node with { Role = NodeRole.Retired } : node);
-        var next = new EdgeTroubles(new(old.Name, 1, 0, 0, 2, demo: false, [.. nodes], old.Channels, old.Protocol));
+        var next = new EdgeErrors(new(old.Name, 1, 0, 0, 2, demo: false, [.. nodes], old.Channels, old.Protocol));
         next.Restore(Snapshot());
         next.BeginCut(1);
         Assert.Empty(next.All);
@@ -58,7 +58,7 @@ public sealed class EdgeTroublesTests : IDisposable
     private byte[] Snapshot()
     {
         var state = new ArrayBufferWriter<byte>();
-        _troubles.Snapshot(state);
+        _errors.Snapshot(state);
         return state.WrittenSpan.ToArray();
     }
 
@@ -73,6 +73,6 @@ public sealed class EdgeTroublesTests : IDisposable
         Assert.True(builder.TryAdd(draft));
         var payload = builder.Build();
         var instance = new InstanceId(1, new(4, StreamClass.Bulk), 7, ++_batches);
-        _troubles.Apply(new(instance, 0, payload.Length, payload.Length, Digest.Of(payload), 0, 0, Guid.Empty), payload);
+        _errors.Apply(new(instance, 0, payload.Length, payload.Length, Digest.Of(payload), 0, 0, Guid.Empty), payload);
     }
 }

@@ -7,18 +7,18 @@ namespace Massif.WebConsole;
 /// <remarks>
 /// Who is limited to channels sees the state of all nodes, but no number of all events, nothing about outputs, and only some alarms.
 /// </remarks>
-internal sealed class VisitorWatch : IDisposable
+internal sealed class UserWatch : IDisposable
 {
     private static readonly Dictionary<string, IReadOnlyList<string>> NoAlarms = [];
     private readonly DomainWatch _watch;
-    private readonly Visitor _visitor;
+    private readonly CurrentUser _user;
     private (DomainNow? Whole, IReadOnlyList<string>? Channels) _made;
     private DomainNow? _limited;
 
     /// <summary>Begins to watch for one page.</summary>
-    public VisitorWatch(DomainWatch watch, Visitor visitor)
+    public UserWatch(DomainWatch watch, CurrentUser user)
     {
-        (_watch, _visitor) = (watch, visitor);
+        (_watch, _user) = (watch, user);
         watch.Changed += OnChanged;
     }
 
@@ -45,7 +45,7 @@ internal sealed class VisitorWatch : IDisposable
         get
         {
             var whole = _watch.Now;
-            if (_visitor.Channels is not { } channels) return whole;
+            if (_user.Channels is not { } channels) return whole;
             var made = (whole, channels);
             if (_limited is { } last && _made == made) return last;
             (_made, _limited) = (made, Limit(whole, channels));
@@ -87,7 +87,7 @@ internal sealed class VisitorWatch : IDisposable
     // While the replicas agree, the only trouble is that of an output.
     private static DomainStatus Limit(DomainStatus status) => status with
     {
-        Trouble = status.Agreed ? null : status.Trouble,
+        Error = status.Agreed ? null : status.Error,
         Outputs = [],
         Streams = [],
         Replicas = [.. status.Replicas.Select(Limit)],

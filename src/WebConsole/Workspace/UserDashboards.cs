@@ -7,7 +7,7 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole;
 
 /// <summary>Finds and runs dashboards for a visitor.</summary>
-internal sealed class VisitorDashboards(VisitorClient client, VisitorWatch watch, ConsoleContext context)
+internal sealed class UserDashboards(UserClient client, UserWatch watch, ConsoleContext context)
 {
     /// <summary>The error if the workspace cannot be read.</summary>
     public const string Unavailable = "Fewer than f + 1 cores agree on the team's dashboards.";

@@ -11,16 +11,16 @@ namespace Massif.WebConsole.Access;
 /// <see cref="VotingClient"/> out of the pages. Answers are read and compared outside of the context of the page, which answers its reader
 /// meanwhile.
 /// </remarks>
-internal sealed class VisitorClient(VotingClient client, Visitor visitor)
+internal sealed class UserClient(VotingClient client, CurrentUser user)
 {
     private const string Nothing = "not exists massif.channel"; // Every event has one.
 
     // The cores enforce the limit as well. The console still filters, because cores of version 0.1.0 ignore the user's name.
     // It is sent for users without a limit too, for the cores' audit records.
-    private VotingClient Cores => visitor.Name is { } name ? client.For(name) : client;
+    private VotingClient Cores => user.Name is { } name ? client.For(name) : client;
 
     /// <summary>Gets the condition that limits the visitor; null if there is none.</summary>
-    public string? Limit => visitor.Channels switch
+    public string? Limit => user.Channels switch
     {
         null => null,
         [] => Nothing,
@@ -33,23 +33,23 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     {
         if (string.IsNullOrWhiteSpace(where)) return Limit;
         if (Limit is not { } limit) return where;
-        return EventFilter.TryParseSearch(where, out _, out var mistake)
+        return EventFilter.TryParseSearch(where, out _, out var error)
             ? $"{limit} and ({where})"
-            : throw new ArgumentException(mistake, nameof(where));
+            : throw new ArgumentException(error, nameof(where));
     }
 
     /// <summary>Returns the agreed response of any endpoint, as far as the visitor may read it; null if there is none.</summary>
     public async Task<TResponse?> QueryAsync<TRequest, TResponse>(
         ApiEndpoint<TRequest, TResponse> endpoint, TRequest request, CancellationToken cancel)
         where TRequest : class
-        where TResponse : class => visitor.Channels is [] ? null : await Cores.QueryAsync(endpoint, request, cancel);
+        where TResponse : class => user.Channels is [] ? null : await Cores.QueryAsync(endpoint, request, cancel);
 
     /// <inheritdoc cref="StatusClient.GetPathsAsync"/>
     public Task<DomainPaths> GetPathsAsync(CancellationToken cancel) => Task.Run(() => Cores.GetPathsAsync(cancel), cancel);
 
     /// <summary>Returns the counts of cases; null if they are unconfirmed, or the visitor is limited to channels.</summary>
     public async Task<ProcessesResponse?> GetProcessesAsync(CancellationToken cancel) =>
-        visitor.Channels is null ? await Cores.GetProcessesAsync(cancel) : null;
+        user.Channels is null ? await Cores.GetProcessesAsync(cancel) : null;
 
     /// <summary>Searches in the events that the replicas keep.</summary>
     public Task<SearchAnswer> SearchAsync(SearchRequest request, CancellationToken cancel)
@@ -62,7 +62,7 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     public async Task<IReadOnlyList<KeptSince>> KeptSinceAsync(SearchAnswer answer, CancellationToken cancel)
     {
         var kept = await Task.Run(() => Cores.KeptSinceAsync(answer, cancel), cancel);
-        return [.. kept.Where(one => one.Channel is null || visitor.Channels is not { } channels || channels.Contains(one.Channel))];
+        return [.. kept.Where(one => one.Channel is null || user.Channels is not { } channels || channels.Contains(one.Channel))];
     }
 
     /// <inheritdoc cref="ArchiveClient.FindSingleCoreEventsAsync"/>
@@ -73,14 +73,14 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     public async Task<SearchLag?> GetLagAsync(SearchAnswer answer, DateTimeOffset? until, CancellationToken cancel)
     {
         var lag = await Task.Run(() => Cores.GetLagAsync(answer, until, cancel), cancel);
-        return lag is null || visitor.Channels is null ? lag : lag with { Events = null }; // The count includes all channels.
+        return lag is null || user.Channels is null ? lag : lag with { Events = null }; // The count includes all channels.
     }
 
     /// <summary>Returns one alarm with its events.</summary>
     public async Task<AlarmDetail> GetAlarmAsync(string id, CancellationToken cancel)
     {
         var alarm = await Task.Run(() => Cores.GetAlarmAsync(id, cancel), cancel);
-        return visitor.Channels is not { } channels || alarm.Alarm is null || IsIn(alarm.Alarm, channels)
+        return user.Channels is not { } channels || alarm.Alarm is null || IsIn(alarm.Alarm, channels)
             ? alarm
             : new(null, [], [], "you do not have permission to view all of its events");
     }
@@ -92,7 +92,7 @@ internal sealed class VisitorClient(VotingClient client, Visitor visitor)
     public async Task<IReadOnlyList<PastDecision>?> GetHistoryAsync(CancellationToken cancel)
     {
         if (await Cores.GetHistoryAsync(cancel) is not { } history) return null;
-        return [.. history.Where(one => visitor.Channels is null || DecisionKinds.Find(one.Kind) is { IsForAllReaders: true })];
+        return [.. history.Where(one => user.Channels is null || DecisionKinds.Find(one.Kind) is { IsForAllReaders: true })];
     }
 
     /// <summary>Returns whether all events of an alarm are in some channels.</summary>

@@ -3,12 +3,12 @@ using Massif.Contracts;
 namespace Massif.WebConsole.Access;
 
 /// <summary>Who looks at a page, and what this person may decide. The replicas check it again.</summary>
-internal abstract class Visitor
+internal abstract class CurrentUser
 {
     /// <summary>Gets the name of a person with an account; null in a console for one person.</summary>
     public virtual string? Name => null;
 
-    /// <summary>Gets the channels whose events the visitor may see; null for all. See <see cref="VisitorClient"/>.</summary>
+    /// <summary>Gets the channels whose events the visitor may see; null for all. See <see cref="UserClient"/>.</summary>
     public abstract IReadOnlyList<string>? Channels { get; }
 
     /// <summary>Gets the token that is cancelled when the visitor is signed out. Open pages end then.</summary>
@@ -21,5 +21,5 @@ internal abstract class Visitor
     public abstract bool MayDecide(string kind);
 
     /// <summary>Returns whether the visitor may order something of edges now, or propose it.</summary>
-    public virtual bool MayOrder(CommandDeed deed) => false;
+    public virtual bool MayOrder(CommandVerb verb) => false;
 }

@@ -15,7 +15,7 @@ namespace Massif.WebConsole;
 internal sealed record LedgerRow(long Index, Leaf Leaf, string Summary, string? Alarm = null);
 
 /// <summary>What a visitor may read of the ledger. The methods throw <see cref="LedgerGapException"/> with the reason.</summary>
-internal sealed class VisitorLedger(ConsoleContext context, Visitor visitor)
+internal sealed class UserLedger(ConsoleContext context, CurrentUser user)
 {
     private const int PageSize = 50;
 
@@ -23,9 +23,9 @@ internal sealed class VisitorLedger(ConsoleContext context, Visitor visitor)
     public bool Exists => context.Domain?.Has(Feature.Ledger) is true;
 
     /// <summary>Gets whether the visitor may see what others did, which requires an administrator without a restriction.</summary>
-    public bool MayReadAudit => visitor.Channels is null && visitor.MayDecide(DecisionKind.People);
+    public bool MayReadAudit => user.Channels is null && user.MayDecide(DecisionKind.People);
 
-    private LedgerClient Ledger => visitor.Channels is []
+    private LedgerClient Ledger => user.Channels is []
         ? throw new LedgerGapException("you are signed out")
         : new(context.Cores, context.Domain ?? throw new LedgerGapException(LedgerApi.NeedsUpgrade));
 
@@ -55,7 +55,7 @@ internal sealed class VisitorLedger(ConsoleContext context, Visitor visitor)
         Checkpoint checkpoint, string? kind, long before, CancellationToken cancel)
     {
         var reader = await Ledger.OpenAsync(checkpoint, cancel);
-        var (channels, withAudit) = (visitor.Channels, MayReadAudit);
+        var (channels, withAudit) = (user.Channels, MayReadAudit);
         var page = await LedgerBrowser.ReadNewestAsync(
             reader, before, PageSize, leaf => kind is null ? leaf.Kind is not (LeafKind.Seal or LeafKind.Audit) : leaf.Kind == kind,
             NeedsBody, cancel);

@@ -7,10 +7,10 @@ namespace Massif.WebConsole;
 
 /// <summary>What a visitor may see of the commands to edges, and order.</summary>
 /// <remarks>A command names an address of events, of whatever channel. So who is limited to channels sees none.</remarks>
-internal sealed class VisitorCommands(KnownCommands known, ConsoleContext context, Visitor visitor, DomainWatch watch)
+internal sealed class UserCommands(KnownCommands known, ConsoleContext context, CurrentUser user, DomainWatch watch)
 {
     /// <summary>Gets whether the visitor may see commands.</summary>
-    public bool MaySee => visitor.Channels is null;
+    public bool MaySee => user.Channels is null;
 
     /// <summary>Gets all commands, the latest first; null before the first answer, and for who may not see them.</summary>
     public IEnumerable<CommandRecord>? All =>
@@ -27,10 +27,10 @@ internal sealed class VisitorCommands(KnownCommands known, ConsoleContext contex
         BlockEnforcement.Of(command, BlockEnforcement.ConnectedEdges(watch.Now.Replicas, watch.Faults));
 
     /// <summary>Returns whether the visitor may order something, or propose it.</summary>
-    public bool MayOrder(CommandDeed deed) => visitor.MayOrder(deed);
+    public bool MayOrder(CommandVerb verb) => user.MayOrder(verb);
 
     /// <summary>Returns whether a command is of the visitor, who cannot approve it then.</summary>
-    public bool IsOwn(CommandRecord command) => command.By == (visitor.Name ?? visitor.Signer);
+    public bool IsOwn(CommandRecord command) => command.By == (user.Name ?? user.Signer);
 
     /// <summary>
     /// Gets what the domain decided about commands; null before the first answer, and for who may not see commands.
@@ -38,8 +38,8 @@ internal sealed class VisitorCommands(KnownCommands known, ConsoleContext contex
     public CommandPolicy? Policy => MaySee ? known.Now?.Policy : null;
 
     /// <summary>Returns whether a request waits until somebody else approves it.</summary>
-    public bool Waits(CommandRequest request) => request.Deed != CommandDeed.Policy && (
-        !MayOrder(CommandDeed.Approve) || known.Now?.Policy.NeedsSecondPerson(request) == true);
+    public bool Waits(CommandRequest request) => request.Verb != CommandVerb.Policy && (
+        !MayOrder(CommandVerb.Approve) || known.Now?.Policy.NeedsSecondPerson(request) == true);
 
     /// <summary>Returns why an address can be blocked nowhere in the domain; null if it can. The replicas check more.</summary>
     public string? RefusalOf(AddressRange range) =>
@@ -56,7 +56,7 @@ internal sealed class VisitorCommands(KnownCommands known, ConsoleContext contex
     /// <summary>Orders something. Returns why it was not done; null if the replicas have taken it.</summary>
     public async Task<string?> OrderAsync(CommandRequest request)
     {
-        if (!MayOrder(request.Deed)) return ConsoleContext.Forbidden;
+        if (!MayOrder(request.Verb)) return ConsoleContext.Forbidden;
         var error = await context.TryAsync(_ => CommandOperations.OrderAsync(context, request, default));
         await known.AskAsync(isUrgent: true);
         if (error is not null || request.Policy is not { } next || next.Equals(Policy)) return error;

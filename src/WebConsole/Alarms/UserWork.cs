@@ -9,7 +9,7 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole;
 
 /// <summary>What a visitor may see of the work on alarms, and do with them.</summary>
-internal sealed class VisitorWork(AlarmWorkWatch watch, ConsoleContext context, Visitor visitor, TimeProvider time)
+internal sealed class UserWork(AlarmWorkWatch watch, ConsoleContext context, CurrentUser user, TimeProvider time)
 {
     /// <summary>Gets whether the replicas have answered once.</summary>
     public bool IsKnown => watch.Now != AlarmWork.None;
@@ -18,13 +18,13 @@ internal sealed class VisitorWork(AlarmWorkWatch watch, ConsoleContext context, 
     public object Version => watch.Now.Cases;
 
     /// <summary>Gets whether the visitor may work with alarms.</summary>
-    public bool MayWork => visitor.MayDecide(DecisionKind.Alarms);
+    public bool MayWork => user.MayDecide(DecisionKind.Alarms);
 
     /// <summary>Gets whether the domain records verdicts.</summary>
     public bool HasVerdicts => context.Domain?.Has(Feature.Triage) is true;
 
     /// <summary>Gets the exceptions; null for who is limited to channels, because their keys are values of events.</summary>
-    public ImmutableArray<AlarmExceptionReport>? Exceptions => visitor.Channels is null ? watch.Now.Exceptions : null;
+    public ImmutableArray<AlarmExceptionReport>? Exceptions => user.Channels is null ? watch.Now.Exceptions : null;
 
     /// <summary>Gets everybody who worked with alarms, to choose one.</summary>
     public IEnumerable<string> Names => watch.Now.Cases.Values.Select(one => one.Assignee).OfType<string>().Distinct().Order();
@@ -40,7 +40,7 @@ internal sealed class VisitorWork(AlarmWorkWatch watch, ConsoleContext context, 
 
     /// <summary>Does something with the alarms of an incident. Returns why it was not done, or not with all; null if it was.</summary>
     public Task<string?> DoAsync(AlarmAction action, Incident incident) =>
-        DoAsync(action, IncidentInfo.AlarmsFor(action.Deed, incident, watch.Now, time.GetUtcNow()));
+        DoAsync(action, IncidentInfo.AlarmsFor(action.Verb, incident, watch.Now, time.GetUtcNow()));
 
     /// <summary>Does something with many alarms. Returns why it was not done, or not with all; null if it was.</summary>
     public Task<string?> DoAsync(AlarmAction action, IReadOnlyCollection<string> alarms) =>
@@ -51,7 +51,7 @@ internal sealed class VisitorWork(AlarmWorkWatch watch, ConsoleContext context, 
 
     private async Task<string?> RunAsync(AlarmAction action, Func<OperationContext, Task> operation)
     {
-        if (HasVerdicts && action is { Deed: AlarmDeed.Close, Verdict: null }) return "Choose a verdict before closing.";
+        if (HasVerdicts && action is { Verb: AlarmVerb.Close, Verdict: null }) return "Choose a verdict before closing.";
         var error = await context.TryAsync(operation);
         await watch.AskAsync(default);
         return error;

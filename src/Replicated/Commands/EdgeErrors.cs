@@ -11,7 +11,7 @@ using Massif.Replicated.Framework;
 namespace Massif.Replicated.Commands;
 
 /// <summary>Which edges do not block what they should, as their own events say. An edge can lie only about itself.</summary>
-public sealed class EdgeTroubles(DomainDescription domain) : IOrderedApplication
+public sealed class EdgeErrors(DomainDescription domain) : IOrderedApplication
 {
     private const int HeadBytes = 2 * sizeof(ushort);
 
