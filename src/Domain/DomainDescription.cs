@@ -64,7 +64,7 @@ public sealed record DomainOperator(string Id, OperatorRole Role, PublicKey Key)
     public string? Organization { get; init; }
 }
 
-/// <summary>How many overlay paths a channel uses (docs/internals/architecture.md).</summary>
+/// <summary>How many overlay paths a channel uses (docs/internals/protocols/paths.md).</summary>
 public enum ChannelPaths : byte
 {
     /// <summary>The best single path.</summary>

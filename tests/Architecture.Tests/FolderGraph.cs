@@ -68,6 +68,8 @@ internal sealed class FolderGraph
             .Where(IsType)
             .Select(name => name.Identifier.Text);
         var folder = Path.GetRelativePath(project.Directory, Path.GetDirectoryName(source.Path)!);
+        // The parts of the simulated world all drive or observe one DomainWorld, which owns them, so they count as one folder.
+        if (project.Name == "Simulation" && folder.StartsWith("World/", StringComparison.Ordinal)) folder = "World";
         return new(folder, Path.GetFileName(source.Path), [.. declared.OfType<string>()], [.. used.Distinct()]);
     }
 

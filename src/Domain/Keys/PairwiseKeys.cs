@@ -9,7 +9,7 @@ public enum MacPurpose : byte
     /// <summary>An INITIAL, over the digest of its header (R2).</summary>
     Initial,
 
-    /// <summary>An overlay envelope, end to end (docs/internals/architecture.md).</summary>
+    /// <summary>An overlay envelope, end to end (docs/internals/protocols/paths.md).</summary>
     Envelope,
 
     /// <summary>No MAC: the key that encrypts envelopes (<see cref="EnvelopeKeys"/>).</summary>

@@ -51,7 +51,7 @@ public enum EnvelopeContent : byte
     Sealed = 18,
 }
 
-/// <summary>A source-routed overlay envelope (docs/internals/architecture.md), read from bytes that a neighbour sent.</summary>
+/// <summary>A source-routed overlay envelope (docs/internals/protocols/paths.md), read from bytes that a neighbour sent.</summary>
 /// <remarks>
 /// Layout after the frame header: hop, source, session, number, content, path, route, destinations each with a MAC, hash of the body,
 /// body. The MAC of a destination covers everything from source to route, the destination, and the hash of the body. It does not

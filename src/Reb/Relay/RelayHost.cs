@@ -12,7 +12,7 @@ namespace Massif.Reb.Relay;
 /// <summary>A relay of the overlay. It forwards envelopes along the route in them. Other nodes do not need to trust it.</summary>
 /// <remarks>
 /// It does not read bodies and has no keys of other nodes. It receives one copy, and every destination behind it gets the same bytes
-/// (docs/internals/architecture.md). Envelopes that cannot be forwarded are dropped and counted; the source repeats them over another path.
+/// (docs/internals/protocols/paths.md). Envelopes that cannot be forwarded are dropped and counted; the source uses another path.
 /// </remarks>
 public sealed class RelayHost(NodeIndex self, int nodes, ILinks links, Counters counters)
 {

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -33,6 +34,15 @@ internal static class LayoutRules
     private static readonly string[] Synonyms =
         ["AssetLists", "Dashboards", "Domains", "EdgeCommands", "Handlers", "Outputs", "People", "Response"];
 
+    private static readonly Regex Dialect = new("[Tt]rouble|[Mm]istake|^deed|Deed|[Vv]isitor|[Pp]atience|[Oo]bstacle");
+
+    // Released fields of the API and the log, and the visitor pattern.
+    private static readonly string[] NotDialect =
+    [
+        "Trouble", "trouble", "AgreementTrouble", "ArchiveTrouble", "DiskTrouble", "OrderTrouble", "StoreTrouble", "StreamTroubles",
+        "EdgeTroubles", "EdgeTroubleReport", "IVisitor", "RecordVisitor",
+    ];
+
     public static IReadOnlyList<LayoutRule> All { get; } =
     [
         new(
@@ -66,6 +76,13 @@ internal static class LayoutRules
             "An operation returns a result, which the CLI and the console render.",
             @"\bExitCodes\b|\bConsole\.(?:Write|Out|Error)|\bTextWriter\b|\b(?:Output|Error)\.Write",
             file => file.Project == "Admin"),
+        new(
+            "dialect",
+            "Use the field's term: error, timeout, verb, user or blocker.",
+            code => Nodes<MemberDeclarationSyntax>(code, "rouble", "istake", "Deed", "Visitor", "atience", "bstacle")
+                .Where(member => member.Node.Parent is CompilationUnitSyntax)
+                .SelectMany(member => member.Node.DescendantTokens().Where(token => token.IsKind(SyntaxKind.IdentifierToken)))
+                .Select(token => token.Text).Distinct().Where(name => Dialect.IsMatch(name)).Except(NotDialect)),
         new("feature-folder", "A feature's folder has the same name in each layer; see docs/internals/architecture.md.", OddFolders),
     ];
 

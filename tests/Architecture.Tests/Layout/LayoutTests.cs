@@ -52,6 +52,8 @@ public sealed class LayoutTests
     [InlineData(null, "Client/Voting", "values.Order().ElementAt(Faults)")]
     [InlineData("printing-in-admin", "Admin", "return ExitCodes.Ok;")]
     [InlineData(null, "Cli", "return ExitCodes.Ok;")]
+    [InlineData("dialect", "Cli", "class A { string? _mistake; }")]
+    [InlineData(null, "Cli", "class A { string? DiskTrouble; } // A mistake.")]
     [InlineData("feature-folder", "Cli/People", "")]
     public void A_rule_finds_what_it_bans(string? rule, string folder, string text) =>
         Assert.Equal(rule, Violations([new($"src/{folder}/A.cs", text)]).Keys.SingleOrDefault()?.Split(' ')[0]);
