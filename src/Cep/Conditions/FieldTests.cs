@@ -95,7 +95,7 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
         if (field.Kind is FieldKind.Set or FieldKind.Attributes) throw NotComparable(field, op);
         return MatchesExpression.Parse(expression.Text, out var error, needleOf) is { } test
             ? new TextPasses(field, test)
-            : throw new PredicateSyntaxException(expression, error);
+            : throw new PredicateException(expression, error);
     }
 
     /// <inheritdoc />
@@ -109,17 +109,17 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
     /// <inheritdoc />
     public Condition Has(ConditionField field, Token op, Token value)
     {
-        if (field.Kind != FieldKind.Set) throw new PredicateSyntaxException(op, $"'has' works only with sets; '{field.Name}' is not a set");
+        if (field.Kind != FieldKind.Set) throw new PredicateException(op, $"'has' works only with sets; '{field.Name}' is not a set");
         return HasTag.Of(value);
     }
 
     /// <inheritdoc />
     public Condition ListedIn(ConditionField field, Token op, Token list)
     {
-        if (Source is null) throw new PredicateSyntaxException(op, NoLists);
+        if (Source is null) throw new PredicateException(op, NoLists);
         if (field.Kind is not (FieldKind.Text or FieldKind.Address))
-            throw new PredicateSyntaxException(op, $"'listed_in' works only with address and text fields; '{field.Name}' is neither");
-        if (list.Text != IndicatorList.Any && IndicatorList.CheckName(list.Text) is { } error) throw new PredicateSyntaxException(list, error);
+            throw new PredicateException(op, $"'listed_in' works only with address and text fields; '{field.Name}' is neither");
+        if (list.Text != IndicatorList.Any && IndicatorList.CheckName(list.Text) is { } error) throw new PredicateException(list, error);
         return new ListedIn(field, list.Text, Source);
     }
 
@@ -127,7 +127,7 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
     public Condition Compare(ConditionField field, Token op, Token value)
     {
         if (field.Kind != FieldKind.Number && !field.IsLabel)
-            throw new PredicateSyntaxException(op, $"'{op.Text}' works only with numbers; '{field.Name}' is not a number");
+            throw new PredicateException(op, $"'{op.Text}' works only with numbers; '{field.Name}' is not a number");
         if (ComparesDecimals && field.IsLabel) return new LabelDecimal(field.Label, op.Text, value);
         var number = TokenValues.Number(value);
         var (least, most) = op.Text switch
@@ -142,7 +142,7 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
 
     private static bool IsWord(ConditionField field, Token op) => field.Kind is FieldKind.Text or FieldKind.Word
         ? field.Kind == FieldKind.Word
-        : throw new PredicateSyntaxException(op, $"'{op.Text}' works only with text fields; '{field.Name}' is not a text field");
+        : throw new PredicateException(op, $"'{op.Text}' works only with text fields; '{field.Name}' is not a text field");
 
     // An event that has no word in the field has number 0.
     private static WordIn WordsWith(EventField field, Func<string, bool> isWanted) => new(
@@ -155,7 +155,7 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
 
     private static byte[] Bytes(Token value) => Encoding.UTF8.GetBytes(value.Text);
 
-    private static PredicateSyntaxException NotComparable(ConditionField field, Token value, bool isValue = false) =>
+    private static PredicateException NotComparable(ConditionField field, Token value, bool isValue = false) =>
         new(value, field.Kind == FieldKind.Set
             ? $"'{field.Name}' is a set: write '{field.Name} has {(isValue ? value.Text : "WORD")}'"
             : $"'{field.Name}' cannot be compared in a rule");

@@ -11,9 +11,9 @@ internal sealed class HasTag(EventWord word) : Condition
     {
         if (FlagNames.TryParse(value.Text, out var flag)) return new HasFlag(flag);
         if (!EventWord.TryCreate(value.Text, out var word))
-            throw new PredicateSyntaxException(value, $"there is no flag '{value.Text}', and a tag has {EventTags.Allowed}");
+            throw new PredicateException(value, $"there is no flag '{value.Text}', and a tag has {EventTags.Allowed}");
         if (value.Kind == TokenKind.Quoted || FlagLike(word.Text) is not { } meant) return new HasTag(word);
-        throw new PredicateSyntaxException(
+        throw new PredicateException(
             value, $"there is no flag '{word.Text}'. Did you mean {meant}? For a tag of a pipeline, write \"{word.Text}\" in quotes");
     }
 

@@ -4,7 +4,7 @@ using System.Diagnostics.CodeAnalysis;
 namespace Massif.Cep;
 
 /// <summary>Makes the conditions that <see cref="PredicateParser{TCondition, TField}"/> reads, for one kind of record.</summary>
-/// <remarks>A test throws <see cref="PredicateSyntaxException"/> if the field cannot be tested like that, or never has the value.</remarks>
+/// <remarks>A test throws <see cref="PredicateException"/> if the field cannot be tested like that, or never has the value.</remarks>
 /// <typeparam name="TCondition">What it makes.</typeparam>
 /// <typeparam name="TField">How the conditions name a field.</typeparam>
 internal interface IConditionMaker<TCondition, TField>
@@ -52,7 +52,7 @@ internal interface IConditionMaker<TCondition, TField>
     TCondition Has(TField field, Token op, Token value);
 
     /// <summary>True if the field matches an entry of an indicator list.</summary>
-    TCondition ListedIn(TField field, Token op, Token list) => throw new PredicateSyntaxException(op, FieldTests.NoLists);
+    TCondition ListedIn(TField field, Token op, Token list) => throw new PredicateException(op, FieldTests.NoLists);
 
     /// <summary>True if the number of the field is less or more than the value, as the operator says.</summary>
     TCondition Compare(TField field, Token op, Token value);

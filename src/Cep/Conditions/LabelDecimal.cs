@@ -9,7 +9,7 @@ internal sealed class LabelDecimal(string label, string comparison, Token value)
 {
     private readonly byte[] _label = Encoding.UTF8.GetBytes(label);
     private readonly decimal _limit =
-        Parse(Encoding.UTF8.GetBytes(value.Text)) ?? throw new PredicateSyntaxException(value, $"'{value.Text}' is not a number");
+        Parse(Encoding.UTF8.GetBytes(value.Text)) ?? throw new PredicateException(value, $"'{value.Text}' is not a number");
 
     public override bool ReadsTexts => true;
 

@@ -54,7 +54,7 @@ internal sealed class PredicateParser<TCondition, TField>
             condition = parsed;
             return true;
         }
-        catch (PredicateSyntaxException failure)
+        catch (PredicateException failure)
         {
             error = failure.Error;
             return false;
@@ -128,7 +128,7 @@ internal sealed class PredicateParser<TCondition, TField>
         ? value
         : throw Error(op, $"'contains', 'like' and 'matches' can have {_searchesMax} values");
 
-    private static PredicateSyntaxException NoOperator(Token op, string field) => Error(
+    private static PredicateException NoOperator(Token op, string field) => Error(
         op,
         $"{op} is not a comparison: '{field}' is followed by ==, !=, in, starts_with, ends_with, contains, like, matches, same_as, has, " +
         "listed_in, <, <=, > or >=");
@@ -165,9 +165,9 @@ internal sealed class PredicateParser<TCondition, TField>
         return true;
     }
 
-    private PredicateSyntaxException Expected(string what) => Error(Current, $"{what} was expected instead of {Current}");
+    private PredicateException Expected(string what) => Error(Current, $"{what} was expected instead of {Current}");
 
-    private static PredicateSyntaxException Error(Token token, string message) => new(token, message);
+    private static PredicateException Error(Token token, string message) => new(token, message);
 }
 
 /// <summary>Reads conditions on events.</summary>
@@ -184,7 +184,7 @@ internal static class PredicateParser
 }
 
 /// <summary>Thrown at the first mistake, and caught inside the parser.</summary>
-internal sealed class PredicateSyntaxException(Token token, string message) : Exception(message)
+internal sealed class PredicateException(Token token, string message) : Exception(message)
 {
     public PredicateError Error { get; } = new(token.Column, message);
 }

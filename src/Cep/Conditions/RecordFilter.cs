@@ -65,7 +65,7 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : ICondition
                 var numbers = values.Select(TokenValues.Number).ToList();
                 return Test(field, text => TryReadNumber(text, out var number) && numbers.Contains(number));
             case FieldKind.Set:
-                throw new PredicateSyntaxException(values[0], $"'{field.Name}' is a set: write '{field.Name} has {values[0].Text}'");
+                throw new PredicateException(values[0], $"'{field.Name}' is a set: write '{field.Name} has {values[0].Text}'");
             default:
                 if (field.Kind == FieldKind.Word)
                     foreach (var value in values) TokenValues.Word(value, field.Name, field.Words);
@@ -93,7 +93,7 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : ICondition
     public Predicate<T> Matches(RecordField<T> field, Token op, Token expression) =>
         MatchesExpression.Parse(expression.Text, out var error) is { } test
             ? Test(field, text => test.Holds(Encoding.UTF8.GetBytes(text)))
-            : throw new PredicateSyntaxException(expression, error);
+            : throw new PredicateException(expression, error);
 
     /// <inheritdoc />
     public Predicate<T> SameAs(RecordField<T> field, Token op, RecordField<T> other) => record =>
@@ -106,13 +106,13 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : ICondition
     /// <inheritdoc />
     public Predicate<T> Has(RecordField<T> field, Token op, Token value) => field.Kind == FieldKind.Set
         ? Test(field, text => text == value.Text)
-        : throw new PredicateSyntaxException(op, $"'has' works only with sets; '{field.Name}' is not a set");
+        : throw new PredicateException(op, $"'has' works only with sets; '{field.Name}' is not a set");
 
     /// <inheritdoc />
     public virtual Predicate<T> Compare(RecordField<T> field, Token op, Token value)
     {
         if (field.Kind != FieldKind.Number)
-            throw new PredicateSyntaxException(op, $"'{op.Text}' works only with numbers; '{field.Name}' is not a number");
+            throw new PredicateException(op, $"'{op.Text}' works only with numbers; '{field.Name}' is not a number");
         var limit = TokenValues.Number(value);
         return Test(field, text => TryReadNumber(text, out var number) && op.Text switch
         {
@@ -127,7 +127,7 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : ICondition
 
     private static RecordField<T> OfText(RecordField<T> field, Token op) => field.Kind is FieldKind.Text or FieldKind.Word
         ? field
-        : throw new PredicateSyntaxException(op, $"'{op.Text}' works only with text fields; '{field.Name}' is not a text field");
+        : throw new PredicateException(op, $"'{op.Text}' works only with text fields; '{field.Name}' is not a text field");
 
     private static bool TryReadNumber(string text, out long number) =>
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out number);

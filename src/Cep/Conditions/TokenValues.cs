@@ -15,14 +15,14 @@ internal static class TokenValues
         var number = value.Text.Length > 0 ? words.IndexOf(value.Text) : -1;
         if (number >= 0) return number;
         var allowed = string.Join(", ", words.Where(word => word.Length > 0));
-        throw new PredicateSyntaxException(value, $"'{value.Text}' is not a value of '{field}'; allowed are {allowed}");
+        throw new PredicateException(value, $"'{value.Text}' is not a value of '{field}'; allowed are {allowed}");
     }
 
     /// <summary>Returns an address.</summary>
     public static IpAddress Address(Token value) =>
         IpAddress.TryParse(Encoding.UTF8.GetBytes(value.Text), out var address)
             ? address
-            : throw new PredicateSyntaxException(value, $"'{value.Text}' is not an IP address");
+            : throw new PredicateException(value, $"'{value.Text}' is not an IP address");
 
     /// <summary>Returns the first and last address of a network such as <c>10.0.0.0/8</c>, or twice a single address.</summary>
     public static (IpAddress First, IpAddress Last) Network(Token value)
@@ -32,7 +32,7 @@ internal static class TokenValues
         if (parts.Length == 1) return (address, address);
         var bits = address.IsIPv4 ? 32 : 128;
         if (parts.Length > 2 || !int.TryParse(parts[1], NumberStyles.None, CultureInfo.InvariantCulture, out var prefix) || prefix > bits)
-            throw new PredicateSyntaxException(value, $"'{value.Text}' is not a network, such as 10.0.0.0/8");
+            throw new PredicateException(value, $"'{value.Text}' is not a network, such as 10.0.0.0/8");
         var hosts = prefix == bits ? UInt128.Zero : UInt128.MaxValue >> (128 - (bits - prefix));
         return (new(address.Value & ~hosts), new(address.Value | hosts));
     }
@@ -42,5 +42,5 @@ internal static class TokenValues
         long.TryParse(value.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             && number is > long.MinValue and < long.MaxValue
             ? number
-            : throw new PredicateSyntaxException(value, $"'{value.Text}' is not a number");
+            : throw new PredicateException(value, $"'{value.Text}' is not a number");
 }

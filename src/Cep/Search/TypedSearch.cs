@@ -108,7 +108,7 @@ public sealed class TypedSearch
 
     private static bool IsField(string name) => ConditionField.TryParseInSearch(name, out _);
 
-    private static PredicateSyntaxException Error(int at, string message) => new(new(TokenKind.Word, "", at + 1), message);
+    private static PredicateException Error(int at, string message) => new(new(TokenKind.Word, "", at + 1), message);
 
     private PredicateError? Validate()
     {
@@ -126,7 +126,7 @@ public sealed class TypedSearch
             CheckPrefix(_levels.Peek());
             return null;
         }
-        catch (PredicateSyntaxException invalid)
+        catch (PredicateException invalid)
         {
             return invalid.Error;
         }
@@ -278,7 +278,7 @@ public sealed class TypedSearch
         var value = _input.Next();
         return value.Token.Kind is TokenKind.Word or TokenKind.Quoted
             ? value
-            : throw new PredicateSyntaxException(value.Token, $"a value was expected instead of {value.Token}");
+            : throw new PredicateException(value.Token, $"a value was expected instead of {value.Token}");
     }
 
     private void Term(string condition, int at, bool isAlternative = false)

@@ -57,7 +57,7 @@ internal sealed class TypedSearchScanner(string text)
     }
 
     /// <summary>Consumes a word, a quoted text or a symbol.</summary>
-    /// <exception cref="PredicateSyntaxException">A quote is not closed.</exception>
+    /// <exception cref="PredicateException">A quote is not closed.</exception>
     public TypedValue Next()
     {
         var (column, end) = (At + 1, At);
@@ -66,7 +66,7 @@ internal sealed class TypedSearchScanner(string text)
         if (text[At] is not ('"' or '\'')) return Word(hasEscapes: Peek(WindowsPath) is null);
         var isClosed = PredicateScanner.TryQuoted(text, ref end, out var value);
         var token = new Token(TokenKind.Quoted, value, column);
-        At = isClosed ? end : throw new PredicateSyntaxException(token, "the quote is not closed");
+        At = isClosed ? end : throw new PredicateException(token, "the quote is not closed");
         return new(token, value.Replace("\\", "\\\\", StringComparison.Ordinal));
     }
 

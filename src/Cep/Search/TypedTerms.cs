@@ -45,7 +45,7 @@ internal static class TypedTerms
         $"{field} matches {Token.Quote(IsFullText(field) ? $"(?i){expression}" : $"{(ignoresCase ? "(?i)" : "")}^(?:{expression})$")}";
 
     /// <summary>Returns the condition for <c>FIELD:[LOW TO HIGH]</c>, where <c>*</c> is an open end.</summary>
-    /// <exception cref="PredicateSyntaxException">The range is empty or does not suit the field.</exception>
+    /// <exception cref="PredicateException">The range is empty or does not suit the field.</exception>
     public static string Range(ConditionField field, Token low, Token high, bool includesLow, bool includesHigh)
     {
         var (name, hasLow, hasHigh) = (field.Name, low.Text != "*", high.Text != "*");
@@ -65,7 +65,7 @@ internal static class TypedTerms
 
         static string Format(long number) => number.ToString(CultureInfo.InvariantCulture);
 
-        PredicateSyntaxException NotOrdered() =>
+        PredicateException NotOrdered() =>
             new(low, $"'{name}' is text, so a range can only list up to {MaxCodes} numbers. Write {name}:(A OR B), or use a wildcard");
     }
 
@@ -75,7 +75,8 @@ internal static class TypedTerms
     private static IEnumerable<string> Networks(Token low, Token high, bool includesLow, bool includesHigh)
     {
         if (!IpAddress.TryParse(low.Text, out var from) || !IpAddress.TryParse(high.Text, out var to) || !from.IsIPv4 || !to.IsIPv4)
-            throw new PredicateSyntaxException(low, "an address range needs two IPv4 addresses. Otherwise write a network, such as 2001:db8::/32");
+            throw new PredicateException(
+                low, "an address range needs two IPv4 addresses. Otherwise write a network, such as 2001:db8::/32");
         var (first, last) = ((long)(from.Value & uint.MaxValue), (long)(to.Value & uint.MaxValue));
         (first, last) = (includesLow ? first : first + 1, includesHigh ? last : last - 1);
         if (first > last) throw Empty(low);
@@ -87,7 +88,7 @@ internal static class TypedTerms
         }
     }
 
-    private static PredicateSyntaxException Empty(Token low) =>
+    private static PredicateException Empty(Token low) =>
         new(low, "the range is empty. The lower bound comes first, and braces exclude their bound");
 
     private static bool IsAddress(string text) =>
