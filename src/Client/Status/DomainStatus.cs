@@ -56,6 +56,7 @@ public sealed record DomainStatus(
     IReadOnlyList<StreamAgreement> Streams)
 {
     /// <summary>Gets why it would not, or why an output stands still, and what helps; null if nothing is wrong.</summary>
+    [JsonPropertyName("trouble")]
     public string? Error { get; init; }
 
     /// <summary>Gets the active feature level. Null if fewer than f + 1 cores confirm one, or if it was not requested.</summary>
