@@ -59,6 +59,10 @@ public interface ICoreReadModel
     /// </summary>
     Task<DeliveredBatch?> FindBatchAsync(string edge, ulong incarnation, ulong seq, CancellationToken cancel);
 
+    /// <summary>Returns an event's batch; null if the journal lacks it, or if this level rejects what an earlier one accepted.</summary>
+    async Task<DeliveredBatch?> FindReadableBatchAsync(EventId id, CancellationToken cancel) =>
+        await FindBatchAsync(id.Edge, id.Incarnation, id.Seq, cancel) is { Batch.UnpackedLength: > 0 } found ? found : null;
+
     /// <summary>Passes on the signed decision of an operator. Returns why it does not count; null if it waits to be ordered.</summary>
     Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, string sender, CancellationToken cancel);
 

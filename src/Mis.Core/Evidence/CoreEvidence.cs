@@ -150,5 +150,5 @@ internal sealed class CoreEvidence : IDisposable
     }
 
     private async Task<FoundBatch?> FindInJournalAsync(EventId id, CancellationToken cancel) =>
-        await _model.FindBatchAsync(id.Edge, id.Incarnation, id.Seq, cancel) is { } one ? FoundBatch.Of(one.Batch.Unpack().Bytes) : null;
+        await _model.FindReadableBatchAsync(id, cancel) is { } one ? FoundBatch.Of(one.Batch.Unpack().Bytes) : null;
 }

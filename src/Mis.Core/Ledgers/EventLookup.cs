@@ -45,8 +45,7 @@ internal sealed class EventLookup(ICoreReadModel model, CoreLedger? ledger)
     /// <summary>Returns the unpacked parts of an event's batch; empty if this core does not have it.</summary>
     public async Task<BatchPart[]> FindBatchAsync(EventId id, CancellationToken cancel)
     {
-        if (await model.FindBatchAsync(id.Edge, id.Incarnation, id.Seq, cancel) is { } stored)
-            return [new(stored.Batch.Unpack().Bytes, default)];
+        if (await model.FindReadableBatchAsync(id, cancel) is { } stored) return [new(stored.Batch.Unpack().Bytes, default)];
         if (ledger?.Archive() is null || TimeProvider.System.GetElapsedTime(_began) > ArchiveTime) return [];
         try
         {

@@ -72,7 +72,7 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
 
         var lines = entry.Body!.Value.Data;
         var batch = Seal.BatchesOf(lines.Span)[item];
-        var stored = await model.FindBatchAsync(id.Edge, id.Incarnation, id.Seq, cancel);
+        var stored = await model.FindReadableBatchAsync(id, cancel);
         var content = new ContentSplitter()
             .Split(stored is null ? ReadArchived(batch.Position) : [new(stored.Batch.Unpack().Bytes, default)])
             .FirstOrDefault(one => one.JsonOf(id, batch.Cutoff) is not null);

@@ -190,6 +190,8 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
     /// <summary>Simulates retention: the payload is deleted, and the alarms remain.</summary>
     public void Forget(ulong seq) => _batches.TryRemove(seq, out _);
 
+    public void Reject(ulong seq) => _batches[seq] = new(Stream, seq, new(new byte[] { 1, 2 }, 0));
+
     public void OnAlarm(Alarm alarm)
     {
         alarm = alarm.WithTarget(_store.TargetOf(alarm.Id) ?? _targets.Find(alarm));
