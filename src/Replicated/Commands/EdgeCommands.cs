@@ -27,7 +27,7 @@ internal sealed class EdgeCommands
     public IReadOnlyDictionary<ushort, CommandState> States => _states;
 
     /// <summary>Gets the targets that changed in the present cut, by the positions of their edges.</summary>
-    public IReadOnlyDictionary<ushort, SortedSet<string>> Touched => _touched;
+    public SortedDictionary<ushort, SortedSet<string>> Touched => _touched;
 
     /// <summary>Returns whether an edge has changes of the present cut.</summary>
     public bool IsChanging(ushort edge) => _touched.ContainsKey(edge);

@@ -8,7 +8,7 @@ namespace Massif.Replicated.Commands;
 /// <summary>The stored command book. <c>Edges</c> has pairs of an edge and its index; <c>Changing</c> is null between cuts.</summary>
 internal sealed record StoredCommands(
     long Time, uint Epoch, long Change, long Number, string Policy, SortedDictionary<string, long>? Seen, long Index,
-    IReadOnlyList<long[]> Edges, IReadOnlyList<JsonArray>? Addresses, IReadOnlyDictionary<ushort, SortedSet<string>>? Changing,
+    IReadOnlyList<long[]> Edges, IReadOnlyList<JsonArray>? Addresses, SortedDictionary<ushort, SortedSet<string>>? Changing,
     IReadOnlyList<RawJson<CommandRecord>> Commands)
 {
     public static readonly StateFormat Format = new StateFormat(Level2Json.AsciiApi)

@@ -65,7 +65,11 @@ public sealed class StateFormat
 
     private void Bind(JsonTypeInfo type)
     {
-        if (type.Type == typeof(double) || type.Type == typeof(float) || type.Type.Name is "Dictionary`2" or "HashSet`1")
+        // The order of a hashed collection differs between processes.
+        var name = type.Type.Name;
+        var isHashed = (type.Kind == JsonTypeInfoKind.Dictionary || name.EndsWith("Set`1", StringComparison.Ordinal))
+            && !name.Contains("Sorted", StringComparison.Ordinal) && !name.Contains("Ordered", StringComparison.Ordinal);
+        if (type.Type == typeof(double) || type.Type == typeof(float) || isHashed)
             throw new InvalidOperationException($"{type.Type} has no canonical encoding.");
         if (type.Type.IsEnum) Declared(type.Type, Enum.GetNames(type.Type).Select(JsonNamingPolicy.SnakeCaseLower.ConvertName));
         if (type.Kind != JsonTypeInfoKind.Object) return;

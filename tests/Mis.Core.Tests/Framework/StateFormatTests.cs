@@ -67,6 +67,8 @@ public sealed class StateFormatTests
     {
         Assert.Throws<InvalidOperationException>(() => Json.ToBytes(0.1));
         Assert.Throws<InvalidOperationException>(() => Json.ToBytes(new Dictionary<string, int>()));
+        Assert.Throws<InvalidOperationException>(() => Json.ToBytes(System.Collections.Immutable.ImmutableDictionary<string, int>.Empty));
+        Assert.Throws<InvalidOperationException>(() => Json.ToBytes(System.Collections.Immutable.ImmutableHashSet<string>.Empty));
     }
 
     private sealed record Sample(string Text, IReadOnlyList<string> Names, DateTimeOffset Time, Day Day, byte[] Bytes)
