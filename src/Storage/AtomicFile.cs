@@ -13,7 +13,7 @@ public static class AtomicFile
     public static void Write(string path, ReadOnlyMemory<byte> content, bool isPrivate = false, string? temporary = null) =>
         Write(path, file => file.Write(content.Span), isPrivate, temporary);
 
-    /// <summary>Writes a temporary file, syncs it, renames it and syncs the directory. Fails if another writer is doing the same.</summary>
+    /// <summary>Syncs a temporary file, renames it and syncs the directory. On a local disk, a concurrent writer fails.</summary>
     /// <param name="path">The file.</param>
     /// <param name="write">Writes the content.</param>
     /// <param name="isPrivate">Whether only the owner can read the file, from its creation on.</param>
@@ -42,14 +42,28 @@ public static class AtomicFile
             }
         }
 
-        if (sync) DirectoryEntries.Sync(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        try
+        {
+            if (sync) DirectoryEntries.Sync(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        }
+        catch (IOException failure) when (failure.HResult is 22 or 95) // EINVAL, EOPNOTSUPP
+        {
+            // Some network file systems cannot sync a directory.
+        }
     }
 
     // A live writer holds a shared lock until it has renamed its file, so the exclusive lock succeeds only for what a crash has left.
     private static void DeleteAbandoned(FileInfo file)
     {
         if (!file.Exists) return;
-        using var exclusive = file.LinkTarget is null ? file.Open(FileMode.Open, FileAccess.ReadWrite, FileShare.None) : null;
-        file.Delete();
+        try
+        {
+            using var exclusive = file.LinkTarget is null ? file.Open(FileMode.Open, FileAccess.ReadWrite, FileShare.None) : null;
+            file.Delete();
+        }
+        catch (UnauthorizedAccessException)
+        {
+            file.Delete(); // Left by another user, such as root. Deleting needs only rights on the directory.
+        }
     }
 }

@@ -25,7 +25,8 @@ internal static class ProposalFile
     }
 
     /// <summary>Writes a proposal, replacing the file as a whole.</summary>
-    public static void Write(string file, SignedText proposal) => AtomicFile.Write(file, proposal.ToBytes());
+    public static void Write(string file, SignedText proposal) =>
+        AtomicFile.Write(file, proposal.ToBytes(), temporary: $"{file}.{Guid.NewGuid():N}.new"); // It may be on a network share.
 
     /// <summary>Reads a proposal without verifying it.</summary>
     public static SignedText Read(DomainSession session, string file)
