@@ -77,8 +77,8 @@ run_phase() { # phase, lanes, filter expression, projects...
 # Sets $passes to the directory in which the tests record what has passed on the present files. See tests/Support/ResumingFramework.cs.
 find_passes() { # whether to restart
   local tree records=$root/.build/passed
-  tree=$(cd "$root" && find . \( -name .git -o -name .build -o -name bin -o -name obj -o -name TestResults \) -prune \
-    -o -type f -perm -u+x -print -exec sha256sum {} + -o -type f -exec sha256sum {} + | LC_ALL=C sort | sha256sum)
+  tree=$(cd "$root" && { env | grep '^MASSIF_TEST_' || true; find . \( -name .git -o -name .build -o -name bin -o -name obj -o -name TestResults \) -prune \
+    -o -type f -perm -u+x -print -exec sha256sum {} + -o -type f -exec sha256sum {} +; } | LC_ALL=C sort | sha256sum)
   passes=$records/${tree%% *}
   if [[ -d $passes ]] && (( !$1 )); then
     say "resuming: tests that have passed on these files are counted, but not run again (--restart runs them)"

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Reflection;
 using Xunit.Abstractions;
@@ -36,6 +37,7 @@ internal sealed class ResumingExecutor(string record, AssemblyName name, ISource
     }
 
     /// <summary>Takes the place of a case in its class, because VSTest ignores a result that arrives outside of one.</summary>
+    [SuppressMessage("Extensibility", "xUnit3001", Justification = "It is created in the executor, and never serialized.")]
     private sealed class PassedCase(IXunitTestCase original, int tests, IMessageSink diagnostics)
         : XunitTestCase(diagnostics, TestMethodDisplay.ClassAndMethod, TestMethodDisplayOptions.None, original.TestMethod)
     {

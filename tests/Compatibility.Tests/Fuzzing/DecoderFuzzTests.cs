@@ -26,8 +26,13 @@ public sealed class DecoderFuzzTests(InstrumentedCode code, ITestOutputHelper ou
         var random = new Random();
         var (decoders, texts) = (code.DecodersOf(target), new HostileText(random, MaxInputBytes / 2));
         List<(Action<byte[]> Decode, byte[] Input)> corpus = [];
+        // A crash or a hang leaves this file: the decoder's index, the input's length (32 bits each) and the input.
+        var lastPath = Path.Combine(Path.GetTempPath(), $"massif-fuzz-{target}");
+        using var last = File.OpenHandle(lastPath, FileMode.Create, FileAccess.Write);
         void Try(Action<byte[]> decode, byte[] input)
         {
+            byte[] head = [.. BitConverter.GetBytes(Array.IndexOf(decoders, decode)), .. BitConverter.GetBytes(input.Length)];
+            RandomAccess.Write(last, [head, input], 0);
             if (input.Length <= MaxInputBytes && ReachesNewBranch(decode, input, Array.IndexOf(decoders, decode)))
                 corpus.Add((decode, input));
         }
@@ -42,6 +47,7 @@ public sealed class DecoderFuzzTests(InstrumentedCode code, ITestOutputHelper ou
                 : random.Damage(input, other));
         }
 
+        File.Delete(lastPath);
         output.WriteLine($"{seeds} seeds reached {branches} branches; {corpus.Count} inputs reach {_seen.Count(bits => bits != 0)}.");
         Assert.True(corpus.Count > seeds, "No mutation reached a new branch, so the instrumentation does not work.");
     }
