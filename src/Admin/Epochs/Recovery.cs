@@ -42,7 +42,8 @@ internal static class Recovery
         var states = await CoreStates.ReadAsync(session.Domain, client, answers, cancel);
         foreach (var line in states.Lines()) session.Say(line);
         var chosen = options.State is { } wanted ? states.Of(wanted) : states.Agreed();
-        if (chosen is null) throw Failure.NotDone(options.State is null ? states.Choices() : [$"{options.State} has no state."]);
+        var unread = $"The state of {options.State} could not be read. If it is still changing, stop the cores that you replace.";
+        if (chosen is null) throw Failure.NotDone(options.State is null ? states.Choices() : [unread]);
 
         session.Say($"The state of {CoreStates.Names(chosen)} is used.");
         return await RestartAsync(session, client, states, chosen, options, cancel);

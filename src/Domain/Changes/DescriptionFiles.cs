@@ -100,7 +100,11 @@ public sealed class DescriptionFiles(string dataDirectory)
         // A stored description was verified when it arrived, so damage to those before it does not matter.
         var copies = stored.Take(file == installed ? 1 : 0).Append(kept).Where(File.Exists);
         if (copies.FirstOrDefault(copy => DomainDescription.Load(copy).Domain is null) is { } unreadable)
-            return $"cannot be checked against the approval rules, because {unreadable} is unreadable. See docs/operate/organizations.md";
+        {
+            return $"cannot be checked against the approval rules, because {unreadable} is unreadable. Confirm domain.yaml with the "
+                + $"other administrators, and delete {unreadable}";
+        }
+
         var known = stored.Concat([kept, installed])
             .Where(other => other != file && File.Exists(other))
             .Select(other => (File: other, DomainDescription.Load(other).Domain)).Where(other => other.Domain?.Epoch <= domain.Epoch)
