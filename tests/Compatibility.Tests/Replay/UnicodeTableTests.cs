@@ -13,7 +13,7 @@ public sealed class UnicodeTableTests
         var table = Enumerable.Range(0, char.MaxValue + 1).Select(code => (char)code).Select(one =>
             $"{(int)CharUnicodeInfo.GetUnicodeCategory(one)} {(int)char.ToUpperInvariant(one)} {(int)char.ToLowerInvariant(one)}\n");
         Assert.Equal(
-            "DIGEST",
+            "2c4be131ac37958c4ddc7dd99231943b28bcf45c639f270b11a3be51e83805ff",
             Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(string.Concat(table)))));
     }
 }
