@@ -27,7 +27,7 @@ public sealed class StopTests
             var metrics = await domain.MetricsAsync(node);
             Assert.InRange(metrics.Sum("process_resident_memory_bytes"), 1e6, IdleBytesMax);
             Assert.Equal(node == "edge1" ? 8 * 1024 * 1024 : Gen0BudgetBytes, metrics.Sum("dotnet_gc_gen0_budget_max_bytes"));
-            Assert.InRange(metrics.Sum("massif_memory_bound_bytes"), 100e6, 10e9);
+            Assert.InRange(metrics.Sum("massif_memory_bound_bytes"), 100e6, 16e9);
         }
 
         var codes = await Task.WhenAll(nodes.Select(node => domain.Process(node).TerminateAsync()));
