@@ -12,6 +12,7 @@ Usage: ./massif test [--system | --deep [--restart]] [FILTER]
   --system      real processes, a browser, servers and packages; .ci/install installs what they need
   --deep        mutants, seed sweeps and random faults; skips those that have passed on the same files
   --restart     with --deep: run those again too
+  --published   with --system or --deep: use the program that packaging/publish has put in .build/published
   --build-only  build the tests and run none
   FILTER        part of the name of a test project, class or method
 TEXT
@@ -20,7 +21,7 @@ TEXT
 # These projects only compute. The others have tests with real timeouts, which never run beside CPU-bound ones.
 cpu_bound=" Analysis Architecture Cep Conformance Domain Events Get Ledger Reb.Protocol RuleLanguages Simulation Storage Vault "
 # These start first, in this order, so that no lane is left alone with one of them at the end.
-longest=(Simulation Integration Mis.Edge Archive WebConsole Packaging Compatibility Ledger Client)
+longest=(Simulation Integration Mis.Edge Archive WebConsole Packaging Compatibility Ledger Mis.Core Client Reb)
 
 run_project() { # log name, project, filter expression
   local directory=tests/$2/bin/Release/net10.0 record=
@@ -90,8 +91,10 @@ find_passes() { # whether to restart
 
 # Nodes start several times faster from the program that the packages ship, so the process tests start that.
 publish_program() { # whether to build the packages too
-  rm -rf "$MASSIF_TEST_PROGRAM"
-  packaging/publish "$MASSIF_TEST_PROGRAM" 2>"$results/publish.log" || { cat "$results/publish.log"; return 1; }
+  if (( !published )); then
+    rm -rf "$MASSIF_TEST_PROGRAM"
+    packaging/publish "$MASSIF_TEST_PROGRAM" 2>"$results/publish.log" || { cat "$results/publish.log"; return 1; }
+  fi
   (( $1 )) || return 0
   rm -rf "$MASSIF_TEST_PACKAGES"
   PUBLISHED=$MASSIF_TEST_PROGRAM COMPRESSION=1 packaging/build "$MASSIF_TEST_PACKAGES" >"$results/packages.log" 2>&1 ||
@@ -162,12 +165,13 @@ run_tier() { # tier, filter
 }
 
 run_tests() {
-  local tiers=() filter='' build_only=0 restart=0 passes='' argument tier
+  local tiers=() filter='' build_only=0 restart=0 published=0 passes='' argument tier
   for argument; do
     case $argument in
       --system) tiers+=(System) ;;
       --deep) tiers+=(Deep) ;;
       --restart) restart=1 ;;
+      --published) published=1 ;;
       --build-only) build_only=1 ;;
       -h | --help) usage; exit 0 ;;
       -*) say "unknown option $argument"; usage >&2; exit 2 ;;

@@ -102,6 +102,9 @@ public sealed class TestingTests : IDisposable
 
         Scripts.Write(_checkout["packaging/publish"], "#!/bin/sh\nexit 1\n");
         Assert.Equal("2 passed, 1 failed", (await _checkout.RunAsync("test", "--system")).LastLine);
+
+        Directory.CreateDirectory(_checkout[".build/published"]);
+        Assert.Equal("3 passed, 0 failed", (await _checkout.RunAsync("test", "--system", "--published")).LastLine);
     }
 
     [Fact]
