@@ -28,8 +28,8 @@ public sealed class ReactionTests
             (command.Target, YamlMap.Word(command.State), string.Join(' ', command.Edges.Select(edge => edge.Id)), command.By,
                 command.Seconds));
         Assert.Matches(@"^Failed logins \(high severity, count [0-9]+ within [0-9]+ s\)\z", command.Reason);
-        var note = Assert.Single(core.Host.History.Decisions).Changes[0];
-        Assert.StartsWith(state == "sent" ? "203.0.113.9 denied at " : $"{state}: 203.0.113.9 denied at ", note, StringComparison.Ordinal);
+        var change = Assert.Single(core.Host.History.Decisions).Details![0];
+        Assert.Equal(("address.denied", "203.0.113.9", state == "sent" ? null : state), (change.Code, change["address"], change["mode"]));
         var isInForce = state == "sent" && edges.Contains("edge1", StringComparison.Ordinal);
         Assert.Equal(isInForce ? 1 : 0, core.Host.Commands.StateOf(new(4)).Commands.Count);
     }
@@ -175,8 +175,9 @@ public sealed class ReactionTests
         for (var i = 0; i < 20; i++) core.Logins(100 + (i * 10), 3, "127.0.0.1");
         var command = Assert.Single(core.Commands);
         Assert.Equal(CommandStage.Refused, command.State);
-        Assert.Contains("loopback", command.Edges[0].Detail, StringComparison.Ordinal);
-        Assert.Contains("127.0.0.1 not denied", Assert.Single(core.Host.History.Decisions).Changes[0], StringComparison.Ordinal);
+        Assert.Equal(("cause.special_address", "loopback"), (command.Edges[0].Cause?.Code, command.Edges[0].Cause?["kind"]));
+        var change = Assert.Single(core.Host.History.Decisions).Details![0];
+        Assert.Equal(("address.not_denied", "127.0.0.1", "cause.special_address"), (change.Code, change["address"], change["cause"]));
     }
 
     [Fact]

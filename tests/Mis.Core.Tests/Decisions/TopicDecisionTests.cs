@@ -114,7 +114,8 @@ public sealed class TopicDecisionTests
             [.. Enumerable.Range(first, 1_000).Select(i => new TopicEdit(Add, $"site/{i}/+/level", [$"sensor-{i}"], ["dam", "hmi"]))]);
         Assert.Null(Order(Thousand(1_000)));
         Assert.InRange(Table.ToBytes().Length, 0, TopicTable.BytesMax * 6 / 10);
-        Assert.Equal("further changes to topics and clients: 1992", _rig.State.History.Decisions[^1].Lines()[^1]);
+        var last = _rig.State.History.Decisions[^1].Details![^1];
+        Assert.Equal(("topics.truncated", "1992"), (last.Code, last["edits"]));
         Assert.Contains("the limit is", Order(Thousand(2_000))?.Message, StringComparison.Ordinal);
     }
 

@@ -36,7 +36,8 @@ public sealed class TriageTests
         var rig = WithRule(2);
         var id = Send(rig, Batch(rig, "web-1"))[0].Id.ToString();
         Assert.Null(Act(rig, id, "close", "false_positive"));
-        Assert.Equal($"alarm {id} closed as false positive", ChangeWording.Of(rig.State.History.Decisions[^1].Details!.Single()));
+        var change = rig.State.History.Decisions[^1].Details!.Single();
+        Assert.Equal(("alarm.closed", id, "false_positive"), (change.Code, change["alarm"], change["verdict"]));
         Assert.Null(Act(rig, id, "close"));
         rig.Test.Restore(rig.Test.Snapshot());
         Assert.Equal(AlarmVerdict.FalsePositive, rig.State.Cases.Find(id)!.Verdict);

@@ -18,7 +18,8 @@ public sealed class PolicyTests
         Apply(Taken);
         _rig.Send("taken", "203.0.113.9");
         Assert.Empty(_rig.Contexts);
-        Assert.Equal("the alarm names no member of web", ChangeWording.Of(Assert.Single(_rig.State.Policy.Current.Skipped).Cause));
+        var cause = Assert.Single(_rig.State.Policy.Current.Skipped).Cause;
+        Assert.Equal(("cause.no_subject", "web"), (cause.Code, cause["group"]));
         _rig.Send("taken", Web);
         Assert.Equal([Sql], _rig.Blocked());
         Assert.Equal(ContextState.Sent, _rig.Context.State);
@@ -325,7 +326,8 @@ public sealed class PolicyTests
         Apply(Taken, settings: "mode: enforced\nlease: 2m");
         Assert.Contains("at most 10 min", _rig.Switch(new("a", true, Web, 601), "gus")?.Message, StringComparison.Ordinal);
         Assert.Null(_rig.Switch(new("a", true, Web, 600), "gus"));
-        Assert.Equal($"context a until {_rig.Context.Until:u}", ChangeWording.Of(_rig.State.Commands.Find(_rig.Command)!.Cause!));
+        var cause = _rig.State.Commands.Find(_rig.Command)!.Cause!;
+        Assert.Equal(("cause.context", "a", $"{_rig.Context.Until:u}"), (cause.Code, cause["context"], cause["until"]));
     }
 
     [Fact]
