@@ -58,7 +58,7 @@ internal sealed class PolicyRig
 
     public string Command => Assert.Single(Context.Commands).Id;
 
-    public string History => string.Join('\n', State.History.Decisions.SelectMany(entry => entry.Lines()));
+    public IEnumerable<Change> History => State.History.Decisions.SelectMany(entry => entry.Details ?? []);
 
     /// <summary>Returns the flows and accounts that an edge has to block.</summary>
     public List<string> Blocked(ushort edge = 1) =>

@@ -27,7 +27,8 @@ public sealed class PolicyTests
         Assert.Equal((ContextState.Enforced, 1L), (_rig.Context.State, _rig.Test.Counters.Of("massif_policy_contexts").Value));
         _rig.Wait(600);
         AssertNothing();
-        AssertHistory("context a (10.0.1.11) started for 10 min", "context a (10.0.1.11) ended: its time is over");
+        AssertHistory("context.started", ("context", "a"), ("subject", Web), ("seconds", "600"));
+        AssertHistory("context.ended", ("context", "a"), ("subject", Web), ("cause", "cause.context_expired"));
         Assert.Null(_rig.State.Policy.Deadline);
     }
 
@@ -137,7 +138,7 @@ public sealed class PolicyTests
         _rig.Send("taken", Web);
         Assert.Null(_rig.Order(CommandVerb.Undo, _rig.Command));
         _rig.Wait(200);
-        AssertProblem("undone by ann");
+        AssertProblem("cause.command_state", ("state", "undone"), ("by", "ann"));
         Assert.Null(_rig.Switch(new("a", true, Web)));
         _rig.Wait(100);
         Assert.Equal([Sql, Sql], _rig.Blocked()); // The renewal is not confirmed yet.
@@ -156,7 +157,7 @@ public sealed class PolicyTests
         Assert.Null(_rig.Switch(new("a", false)));
         _rig.Send("taken", Web, "bob");
         _rig.Wait(200);
-        AssertProblem("undone at edge1: the cores were unreachable");
+        AssertProblem("cause.command_state", ("state", "undone"), ("edge", "edge1"), ("detail", "the cores were unreachable"));
         _rig.Wait(40);
         Assert.Equal([Sql], _rig.Blocked());
     }
@@ -167,8 +168,8 @@ public sealed class PolicyTests
         Apply(Taken, rules: ", {prohibit: staff, activity: login, context: a}");
         SetCommandPolicy(CommandPolicy.Default with { NeverAccounts = ["alice"] });
         _rig.Send("taken", Web);
-        AssertProblem("never suspends alice");
-        AssertHistory("could not take effect: the command policy never suspends alice");
+        AssertProblem("cause.account_exempt", ("account", "alice"));
+        AssertHistory("context.failed", ("cause", "cause.account_exempt"), ("account", "alice"));
         SetCommandPolicy(CommandPolicy.Default);
         _rig.Wait(60);
         Assert.Equal([Sql, "alice"], _rig.Blocked());
@@ -192,7 +193,7 @@ public sealed class PolicyTests
         Apply(Taken + ", limit: 2");
         for (var i = 0; i < 10; i++) _rig.Send("taken", $"10.0.1.{i}");
         Assert.Equal((2, 8L), (_rig.Blocked().Count, _rig.Test.Counters.Of("massif_policy_contexts_dropped_total").Value));
-        Assert.Single(_rig.History.Split('\n'), line => line.Contains("not started", StringComparison.Ordinal));
+        Assert.Single(_rig.History, change => change.Code == "context.skipped");
         for (var i = 0; i < 20; i++) _rig.Send("taken", "10.0.1.0", $"user{i}");
         Assert.Equal(16, _rig.Contexts[0].Alarms.Count);
         Assert.Null(_rig.Switch(new("a", true, Web)));
@@ -213,7 +214,8 @@ public sealed class PolicyTests
             AssertNothing();
         }
 
-        AssertHistory("the prediction was withdrawn", "too often");
+        AssertHistory("context.ended", ("cause", "cause.withdrawn"));
+        AssertHistory("context.skipped", ("cause", "cause.context_rate"));
     }
 
     [Fact]
@@ -422,12 +424,13 @@ public sealed class PolicyTests
 
     private void AssertNothing() => Assert.Equal((0, 0), (_rig.Contexts.Count, _rig.Blocked().Count));
 
-    private void AssertHistory(params string[] lines) =>
-        Assert.All(lines, line => Assert.Contains(line, _rig.History, StringComparison.Ordinal));
+    private void AssertHistory(string code, params (string Name, string Value)[] args) =>
+        Assert.Contains(_rig.History, change => change.Code == code && args.All(arg => change[arg.Name] == arg.Value));
 
-    private void AssertProblem(string text)
+    private void AssertProblem(string code, params (string Name, string Value)[] args)
     {
         Assert.Equal((ContextState.Incomplete, 0), (_rig.Context.State, _rig.Blocked().Count));
-        Assert.Contains(text, ChangeWording.Of(_rig.Context.Problem!), StringComparison.Ordinal);
+        Assert.Equal(code, _rig.Context.Problem?.Code);
+        Assert.All(args, arg => Assert.Equal(arg.Value, _rig.Context.Problem![arg.Name]));
     }
 }
