@@ -60,6 +60,7 @@ internal sealed record Parameter(
     private static string? Show(object? value) => value switch
     {
         string[] list => string.Join(", ", list),
+        TimeSpan { TotalHours: < 1 and > 0 } span => string.Create(CultureInfo.InvariantCulture, $"{span.TotalMinutes}m"),
         TimeSpan span => string.Create(CultureInfo.InvariantCulture, $"{span.TotalHours}h"),
         _ => Convert.ToString(value, CultureInfo.InvariantCulture),
     };
