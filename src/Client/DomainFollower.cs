@@ -34,10 +34,6 @@ public sealed class DomainFollower(DomainDescription known, X509Certificate2 cer
     /// <summary>Gets the callback that stores new descriptions, oldest first. After an I/O error, the next call repeats them.</summary>
     public Action<IReadOnlyList<ChainStep>>? Remember { get; init; }
 
-    /// <summary>Returns a value for <see cref="Remember"/> that replaces a <c>domain.yaml</c>.</summary>
-    public static Action<IReadOnlyList<ChainStep>> InFile(string file) =>
-        steps => DescriptionFiles.Replace(file, steps[^1].Text.ToBytes());
-
     /// <summary>Creates a client for the current cores. The caller disposes of it.</summary>
     public VotingClient Connect() => new(Options);
 
@@ -65,12 +61,6 @@ public sealed class DomainFollower(DomainDescription known, X509Certificate2 cer
         }
 
         return _current;
-    }
-
-    /// <summary>Keeps <see cref="Current"/> up to date until it is cancelled.</summary>
-    public async Task RunAsync(CancellationToken cancel)
-    {
-        while (true) await WaitForChangeAsync(_current.Epoch, cancel);
     }
 
     /// <summary>Catches up because a core has shown an unknown key. Connections share a lookup, at most one per second.</summary>

@@ -20,22 +20,4 @@ public static class Invariant
 }
 
 /// <summary>An internal invariant is broken because of an error in this program; the replica ends.</summary>
-public sealed class InvariantViolationException : Exception
-{
-    /// <summary>Makes the exception without a text.</summary>
-    public InvariantViolationException()
-    {
-    }
-
-    /// <summary>Makes the exception with a text.</summary>
-    public InvariantViolationException(string message)
-        : base(message)
-    {
-    }
-
-    /// <summary>Makes the exception with a text and a cause.</summary>
-    public InvariantViolationException(string message, Exception innerException)
-        : base(message, innerException)
-    {
-    }
-}
+public sealed class InvariantViolationException(string message) : Exception(message);

@@ -6,11 +6,6 @@ namespace Massif.Storage;
 /// </summary>
 public sealed class DiskFailedException : IOException
 {
-    /// <summary>Makes the exception without a text.</summary>
-    public DiskFailedException()
-    {
-    }
-
     /// <summary>Makes the exception with a text.</summary>
     public DiskFailedException(string message)
         : base(message)

@@ -58,22 +58,4 @@ public enum LogReadResult : byte
 }
 
 /// <summary>A file has another format version, so this program must not use it.</summary>
-public sealed class StorageFormatException : Exception
-{
-    /// <summary>Makes the exception without a text.</summary>
-    public StorageFormatException()
-    {
-    }
-
-    /// <summary>Makes the exception with a text that says what to do.</summary>
-    public StorageFormatException(string message)
-        : base(message)
-    {
-    }
-
-    /// <summary>Makes the exception with a text and a cause.</summary>
-    public StorageFormatException(string message, Exception innerException)
-        : base(message, innerException)
-    {
-    }
-}
+public sealed class StorageFormatException(string message) : Exception(message);

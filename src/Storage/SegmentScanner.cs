@@ -45,8 +45,6 @@ internal sealed class SegmentScanner
     /// <summary>Gets the byte after the piece.</summary>
     public int Position { get; private set; }
 
-    public int Length => _length;
-
     public byte Kind { get; private set; }
 
     /// <summary>Gets the body of the record; valid until the next call.</summary>

@@ -37,9 +37,6 @@ internal sealed class LogReader(Stream input, EventTranslator translator, LogOpt
     /// <summary>Gets the event of the last line.</summary>
     public EventDraft Draft { get; init; } = new();
 
-    /// <summary>Gets how many bytes were read.</summary>
-    public long Bytes => _lines.Bytes;
-
     /// <summary>Reads the next line. False at the end.</summary>
     /// <exception cref="IOException">The log cannot be read.</exception>
     public bool Read()

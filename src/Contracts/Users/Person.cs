@@ -29,17 +29,6 @@ public sealed partial record Person(string Name, PersonRole Role)
     /// <summary>Returns whether the person may order something of edges. An analyst can only propose it.</summary>
     public bool MayOrder(CommandVerb verb) => MayDecide(DecisionKind.Commands, YamlMap.Word(verb));
 
-    /// <summary>Gets the role in words, as in "an analyst for the channels a, b".</summary>
-    public string Description
-    {
-        get
-        {
-            var article = Role == PersonRole.Viewer ? "a" : "an";
-            var limit = Channels.Count == 0 ? "" : $" for {string.Join(", ", Channels)} only";
-            return $"{article} {YamlMap.Word(Role)}{limit}";
-        }
-    }
-
     /// <inheritdoc />
     public bool Equals(Person? other) =>
         other is not null && (Name, Role) == (other.Name, other.Role) && Channels.SequenceEqual(other.Channels);

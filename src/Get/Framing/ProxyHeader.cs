@@ -12,9 +12,6 @@ namespace Massif.Get.Framing;
 /// <param name="Port">The port of that sender.</param>
 public readonly record struct ProxyHeader(IpAddress? Sender, ushort Port)
 {
-    /// <summary>Most bytes of a header: 16, and what the two bytes of its length can say.</summary>
-    public const int BytesMax = FixedBytes + ushort.MaxValue;
-
     private const int TextBytesMin = 15; // PROXY UNKNOWN CR LF
     private const int TextBytesMax = 107;
     private const int FixedBytes = 16;

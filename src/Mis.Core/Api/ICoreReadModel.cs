@@ -13,8 +13,6 @@ namespace Massif.Mis.Core.Api;
 /// <param name="Batch">The batch as it was agreed on; never changes.</param>
 public sealed record DeliveredBatch(SourceStream Stream, ulong Seq, PackedBatch Batch)
 {
-    /// <summary>Returns the same batch unpacked, for a caller that reads several events.</summary>
-    public DeliveredBatch Unpack() => this with { Batch = Batch.Unpack() };
 }
 
 /// <summary>The queries that the read API may send to a replica.</summary>

@@ -117,9 +117,6 @@ public sealed class CoreHost
     /// <summary>Gets the decisions of operators.</summary>
     public DecisionHistory History => State.History;
 
-    /// <summary>Gets the present rules and those before them.</summary>
-    public EarlierRules EarlierRules => State.EarlierRules;
-
     /// <summary>Gets the people of the domain and their roles.</summary>
     public AgreedPeople People => State.People;
 

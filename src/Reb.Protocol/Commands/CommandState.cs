@@ -29,13 +29,6 @@ public sealed record CommandState(uint Epoch, long Index, ImmutableSortedDiction
     /// <summary>Gets the digest of all commands.</summary>
     public Digest Digest => _digest ??= DigestOf(Commands);
 
-    /// <summary>Returns whether this state is newer than another one.</summary>
-    public bool IsAfter(CommandState other)
-    {
-        ArgumentNullException.ThrowIfNull(other);
-        return IsAfter(Epoch, Index, other);
-    }
-
     /// <summary>Returns whether a state of this epoch and index is newer than another one.</summary>
     public static bool IsAfter(uint epoch, long index, CommandState other)
     {

@@ -1,4 +1,3 @@
-using System.Numerics;
 using System.Runtime.CompilerServices;
 
 namespace Massif.Reb.Protocol;
@@ -20,17 +19,6 @@ public struct HaveBits : IEquatable<HaveBits>
 
     /// <summary>Sets the bit at an offset from low.</summary>
     public void Set(int offset) => this[offset >> 6] |= 1UL << (offset & 63);
-
-    /// <summary>Gets the number of set bits.</summary>
-    public readonly int Count
-    {
-        get
-        {
-            var count = 0;
-            for (var i = 0; i < Words; i++) count += BitOperations.PopCount(this[i]);
-            return count;
-        }
-    }
 
     /// <inheritdoc />
     public readonly bool Equals(HaveBits other) => ((ReadOnlySpan<ulong>)this).SequenceEqual(other);

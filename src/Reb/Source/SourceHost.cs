@@ -99,9 +99,6 @@ public sealed partial class SourceHost
         OnLinkChange(now);
     }
 
-    /// <summary>Gets the paths of this source.</summary>
-    public OverlayPaths Paths => _sender.Paths;
-
     /// <summary>Gets the number of the channel of the stream.</summary>
     public byte Channel => _parts.Channel;
 

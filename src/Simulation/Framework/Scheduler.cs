@@ -27,9 +27,6 @@ public sealed class Scheduler<TEvent> : VirtualTime
     private int _count, _freeCount, _eventsUsed;
     private long _order;
 
-    /// <summary>Gets how many events wait.</summary>
-    public int Waiting => _count;
-
     /// <summary>Gets how many events have happened.</summary>
     public long Happened { get; private set; }
 

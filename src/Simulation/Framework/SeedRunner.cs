@@ -5,22 +5,6 @@ namespace Massif.Simulation;
 /// <summary>A named property did not hold in a simulated world.</summary>
 public sealed class PropertyViolationException : Exception
 {
-    /// <summary>Makes the exception without a name.</summary>
-    public PropertyViolationException()
-        : this("Unnamed", string.Empty)
-    {
-    }
-
-    /// <summary>Makes the exception of a property without a text.</summary>
-    public PropertyViolationException(string property)
-        : this(property, string.Empty)
-    {
-    }
-
-    /// <summary>Makes the exception with a cause.</summary>
-    public PropertyViolationException(string message, Exception innerException)
-        : base(message, innerException) => Property = "Unnamed";
-
     /// <summary>Makes the exception of a property, with what was seen.</summary>
     public PropertyViolationException(string property, string seen)
         : base($"{property}: {seen}") => (Property, Seen) = (property, seen);

@@ -53,9 +53,6 @@ public sealed class SimulatedClock : IClock
     /// <summary>Makes the wall clock jump by so many nanoseconds, back when negative.</summary>
     public void Jump(long nanoseconds) => (_skew, Jumped, LastJump) = (_skew + nanoseconds, Jumped + nanoseconds, nanoseconds);
 
-    /// <summary>The machine starts anew; its monotonic clock goes on, which a node may not rely upon.</summary>
-    public void Boot(Guid bootId) => BootId = bootId;
-
     /// <summary>
     /// Returns a moment of the world's time, at most a few nanoseconds late, when the monotonic clock has reached a reading.
     /// </summary>

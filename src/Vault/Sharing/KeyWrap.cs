@@ -5,9 +5,6 @@ namespace Massif.Vault.Sharing;
 /// <summary>Threshold ElGamal key encapsulation: anyone wraps a key to the domain's public key, and f + 1 shares unwrap it.</summary>
 public static class KeyWrap
 {
-    /// <summary>The size of a wrap.</summary>
-    public const int WrapBytes = Proofs.ProvenBytes;
-
     /// <summary>Derives a 32-byte key and its wrap from a seed, which must be secret and unguessable.</summary>
     public static (byte[] Key, byte[] Wrap) Wrap(ReadOnlySpan<byte> publicKey, ReadOnlySpan<byte> seed)
     {

@@ -21,9 +21,6 @@ internal static class AssetFiles
     /// <summary>Returns the address of a file, with its digest, so that a browser can keep it until it changes.</summary>
     public static string AddressOf(string name) => $"/assets/{name}?{Files[name].Digest}";
 
-    /// <summary>Returns the content of a file, for documents that must be self-contained.</summary>
-    public static string TextOf(string name) => Encoding.UTF8.GetString(Files[name].Bytes);
-
     /// <summary>Serves the files. Fluent UI imports the script of its grid from a fixed path.</summary>
     public static void Map(IEndpointRouteBuilder routes)
     {

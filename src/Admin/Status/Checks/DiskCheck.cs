@@ -14,9 +14,6 @@ internal sealed class DiskCheck : IDomainCheck
     public string Name => "disks";
 
     /// <inheritdoc />
-    public bool WorksWithoutReplicas => false;
-
-    /// <inheritdoc />
     public async Task<IReadOnlyList<Finding>> RunAsync(CheckedDomain domain, CancellationToken cancel)
     {
         var judged = await Task.WhenAll(domain.Answers.Select(

@@ -6,17 +6,6 @@ namespace Massif.Mis.Edge.Inputs.Sockets;
 /// <summary>A listener cannot be opened. The message names protocol, address and port and says what to do.</summary>
 public sealed class ListenerException : IOException
 {
-    /// <summary>Makes the exception without a text.</summary>
-    public ListenerException()
-    {
-    }
-
-    /// <summary>Makes the exception with a text.</summary>
-    public ListenerException(string message)
-        : base(message)
-    {
-    }
-
     /// <summary>Makes the exception with a text and a cause.</summary>
     public ListenerException(string message, Exception innerException)
         : base(message, innerException)

@@ -36,9 +36,6 @@ internal sealed record SigmaText(ImmutableArray<Piece> Pieces)
     /// <summary>Gets whether any characters can come first.</summary>
     public bool IsOpenAtStart => Pieces is [{ Kind: PieceKind.Any }, ..];
 
-    /// <summary>Gets whether any characters can come last.</summary>
-    public bool IsOpenAtEnd => Pieces is [.., { Kind: PieceKind.Any }];
-
     /// <summary>Gets the text without what is not text.</summary>
     public string Plain => string.Concat(Pieces.Select(piece => piece.Text));
 
