@@ -11,7 +11,7 @@ namespace Massif.Cli;
 internal sealed class DemoMonitor(
     DemoDomain domain,
     DemoProcesses processes,
-    IDomainObserver observer,
+    DomainObserver observer,
     DemoFeeder feeder,
     FaultScript script,
     long planned) : IDisposable

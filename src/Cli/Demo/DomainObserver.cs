@@ -14,7 +14,7 @@ namespace Massif.Cli;
 /// Reads the state of the domain from the API of the replicas, with the operator's certificate, and from the loopback metrics of the
 /// nodes.
 /// </summary>
-internal sealed class DomainObserver : IDomainObserver
+internal sealed class DomainObserver : IDisposable
 {
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(10);
@@ -47,7 +47,7 @@ internal sealed class DomainObserver : IDomainObserver
     /// <summary>Gets how the replicas are asked.</summary>
     public ClientOptions Client { get; }
 
-    /// <inheritdoc />
+    /// <summary>Returns whether the node has started and is healthy.</summary>
     public async Task<bool> IsReadyAsync(string node, CancellationToken cancel)
     {
         try
@@ -61,15 +61,15 @@ internal sealed class DomainObserver : IDomainObserver
         }
     }
 
-    /// <inheritdoc />
+    /// <summary>Returns whether the relay already misbehaves.</summary>
     public async Task<bool> IsMisbehavingAsync(string relay, CancellationToken cancel) =>
         (await MetricsAsync(relay, cancel)).Sum(MetricNames.Misbehaving) > 0;
 
-    /// <inheritdoc />
+    /// <summary>Defines the outputs and waits until the replicas have agreed on them.</summary>
     public Task DefineAsync(DemoOutputs outputs, CancellationToken cancel) =>
         outputs.DefineAsync(_client, _domain.Domain, _domain.OperatorKeyFile, cancel);
 
-    /// <inheritdoc />
+    /// <summary>Returns the replica that forwards events to the gateway at this moment; null if the gateway does not answer.</summary>
     public async Task<string?> ForwarderAsync(CancellationToken cancel)
     {
         var metrics = await MetricsAsync(_domain.Domain.Gateways[0].Id, cancel);
@@ -77,7 +77,7 @@ internal sealed class DomainObserver : IDomainObserver
             metrics.Sum(MetricNames.Forwarder, ("output", "events"), ("core", core.Id)) > 0)?.Id;
     }
 
-    /// <inheritdoc />
+    /// <summary>Reads the state of the domain. A silent node does not cause an error.</summary>
     public async Task<DomainReading> ReadAsync(CancellationToken cancel)
     {
         var edges = _domain.Edges.Select(edge => MetricsAsync(edge.Id, cancel)).ToList();
@@ -110,7 +110,7 @@ internal sealed class DomainObserver : IDomainObserver
         };
     }
 
-    /// <inheritdoc />
+    /// <summary>Reads back all events that the replica delivered.</summary>
     public async Task<DeliveryAudit> AuditAsync(string replica, CancellationToken cancel)
     {
         var audit = new DeliveryAudit(_domain.LineBytesMax, _domain.IsLive);
@@ -125,7 +125,7 @@ internal sealed class DomainObserver : IDomainObserver
         return audit;
     }
 
-    /// <inheritdoc />
+    /// <summary>Returns the differences between the replicas in chained digests or alarms, in words; empty if they agree.</summary>
     public async Task<IReadOnlyList<string>> CompareAsync(CancellationToken cancel)
     {
         var until = DateTime.UtcNow + SettleTime;

@@ -65,28 +65,3 @@ internal sealed record DomainReading
             .Select(replica => $"{replica.Delivered} {replica.Position}")
             .Append($"{TakenIn} {Unreleased} {Alarms.Count}"));
 }
-
-/// <summary>Observes the domain from outside, as an operator does: over the API of the replicas and the metrics of the nodes.</summary>
-internal interface IDomainObserver : IDisposable
-{
-    /// <summary>Returns whether the node has started and is healthy.</summary>
-    Task<bool> IsReadyAsync(string node, CancellationToken cancel);
-
-    /// <summary>Returns whether the relay already misbehaves.</summary>
-    Task<bool> IsMisbehavingAsync(string relay, CancellationToken cancel);
-
-    /// <summary>Defines the outputs and waits until the replicas have agreed on them.</summary>
-    Task DefineAsync(DemoOutputs outputs, CancellationToken cancel);
-
-    /// <summary>Returns the replica that forwards events to the gateway at this moment; null if the gateway does not answer.</summary>
-    Task<string?> ForwarderAsync(CancellationToken cancel);
-
-    /// <summary>Reads the state of the domain. A silent node does not cause an error.</summary>
-    Task<DomainReading> ReadAsync(CancellationToken cancel);
-
-    /// <summary>Reads back all events that the replica delivered.</summary>
-    Task<DeliveryAudit> AuditAsync(string replica, CancellationToken cancel);
-
-    /// <summary>Returns the differences between the replicas in chained digests or alarms, in words; empty if they agree.</summary>
-    Task<IReadOnlyList<string>> CompareAsync(CancellationToken cancel);
-}
