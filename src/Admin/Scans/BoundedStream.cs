@@ -1,20 +1,12 @@
+using Massif.Storage;
+
 namespace Massif.Admin;
 
 /// <summary>Keeps a parser from buffering one huge element or value.</summary>
-internal sealed class BoundedStream(Stream inner, bool leaveOpen) : Stream
+internal sealed class BoundedStream(Stream inner, bool leaveOpen) : SequentialStream
 {
     private const int ItemBytesMax = 64 * 1024 * 1024;
     private long _left = long.MaxValue;
-
-    public override bool CanRead => true;
-
-    public override bool CanSeek => false;
-
-    public override bool CanWrite => false;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
 
     /// <summary>Limits what can be read until the next call.</summary>
     public void BeginItem() => _left = ItemBytesMax;
@@ -27,16 +19,6 @@ internal sealed class BoundedStream(Stream inner, bool leaveOpen) : Stream
         _left -= read;
         return read;
     }
-
-    public override void Flush()
-    {
-    }
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
     protected override void Dispose(bool disposing)
     {

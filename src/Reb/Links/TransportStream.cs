@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Massif.Storage;
 
 namespace Massif.Reb.Links;
 
@@ -7,7 +8,7 @@ namespace Massif.Reb.Links;
 /// system call. Before <see cref="StartBuffering"/> it uses no buffers, because the peer is not authenticated yet.
 /// </summary>
 /// <remarks>One reader and one writer at a time, as for a socket.</remarks>
-internal sealed class TransportStream(Socket socket) : Stream
+internal sealed class TransportStream(Socket socket) : SequentialStream
 {
     private const int BufferBytes = 256 * 1024;
 
@@ -18,23 +19,7 @@ internal sealed class TransportStream(Socket socket) : Stream
     private int _outEnd;
 
     /// <inheritdoc />
-    public override bool CanRead => true;
-
-    /// <inheritdoc />
-    public override bool CanSeek => false;
-
-    /// <inheritdoc />
     public override bool CanWrite => true;
-
-    /// <inheritdoc />
-    public override long Length => throw new NotSupportedException();
-
-    /// <inheritdoc />
-    public override long Position
-    {
-        get => throw new NotSupportedException();
-        set => throw new NotSupportedException();
-    }
 
     /// <summary>Starts buffering; from now on the writer must flush.</summary>
     public void StartBuffering()
@@ -99,12 +84,6 @@ internal sealed class TransportStream(Socket socket) : Stream
 
     /// <inheritdoc />
     public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException("Links are asynchronous.");
-
-    /// <inheritdoc />
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    /// <inheritdoc />
-    public override void SetLength(long value) => throw new NotSupportedException();
 
     /// <inheritdoc />
     protected override void Dispose(bool disposing)

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Massif.Storage;
 
 namespace Massif.Mis.Edge.Inputs.Sockets;
 
@@ -14,7 +15,7 @@ namespace Massif.Mis.Edge.Inputs.Sockets;
 /// </para>
 /// </remarks>
 /// <param name="network">The connection, which stays open.</param>
-internal sealed class OneWayTlsWire(Stream network) : Stream
+internal sealed class OneWayTlsWire(Stream network) : SequentialStream
 {
     /// <summary>Bytes of the buffer, which it has only while it reads.</summary>
     public const int BufferBytes = 32 * 1024;
@@ -29,15 +30,7 @@ internal sealed class OneWayTlsWire(Stream network) : Stream
     private int _bodyLeft;
     private byte[] _withheld = [];
 
-    public override bool CanRead => true;
-
     public override bool CanWrite => true;
-
-    public override bool CanSeek => false;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
 
     /// <summary>Sends what was withheld. Call it if the handshake has failed, because an alert tells the sender why.</summary>
     public async Task SendWithheldAsync(CancellationToken cancel)
@@ -68,15 +61,7 @@ internal sealed class OneWayTlsWire(Stream network) : Stream
 
     public override Task FlushAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public override void Flush()
-    {
-    }
-
     public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
 
     // Each write that a sender needs for its handshake begins with a record that is not encrypted, such as ServerHello.
     private bool Withholds(ReadOnlySpan<byte> records)

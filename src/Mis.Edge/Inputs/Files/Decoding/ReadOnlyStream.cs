@@ -1,31 +1,13 @@
+using Massif.Storage;
+
 namespace Massif.Mis.Edge.Inputs.Files;
 
 /// <summary>Base class of streams that are read once from start to end.</summary>
-internal abstract class ReadOnlyStream : Stream
+internal abstract class ReadOnlyStream : SequentialStream
 {
-    public override bool CanRead => true;
-
-    public override bool CanSeek => false;
-
-    public override bool CanWrite => false;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
-
     public abstract override int Read(Span<byte> buffer);
 
     public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
-
-    public override void Flush()
-    {
-    }
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 }
 
 /// <summary>Base class of streams around decoders that read only into arrays.</summary>
