@@ -11,9 +11,7 @@ namespace Massif.Mis.Core.Api;
 /// <param name="Stream">The incarnation of its stream.</param>
 /// <param name="Seq">Its seq in the incarnation.</param>
 /// <param name="Batch">The batch as it was agreed on; never changes.</param>
-public sealed record DeliveredBatch(SourceStream Stream, ulong Seq, PackedBatch Batch)
-{
-}
+public sealed record DeliveredBatch(SourceStream Stream, ulong Seq, PackedBatch Batch);
 
 /// <summary>The queries that the read API may send to a replica.</summary>
 /// <remarks>

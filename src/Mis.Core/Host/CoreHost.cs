@@ -15,7 +15,6 @@ using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Outages;
-using Massif.Replicated.Rules;
 using Massif.Replicated.Users;
 using Massif.Storage;
 using Massif.Telemetry;

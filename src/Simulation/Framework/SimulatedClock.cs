@@ -30,7 +30,7 @@ public sealed class SimulatedClock : IClock
     }
 
     /// <inheritdoc />
-    public Guid BootId { get; private set; }
+    public Guid BootId { get; }
 
     /// <summary>Gets or sets what the node's clock daemon says of the wall clock.</summary>
     public ClockQuality Quality { get; set; } = ClockQuality.Sync;
