@@ -31,6 +31,10 @@ internal sealed record Finding(Outcome Outcome, string Detail, string? Next = nu
 {
     public static Finding Ok(string detail) => new(Outcome.Ok, detail);
 
+    /// <summary>Reports something that every responding core has, such as "their votes".</summary>
+    public static Finding AllCoresHave(int cores, string what, string? whatOfOne = null) =>
+        Ok(cores == 1 ? $"the only core that responded has {whatOfOne ?? what}" : $"all {cores} cores that responded have {what}");
+
     public static Finding NotDone(string detail, string? next = null) => new(Outcome.NotDone, detail, next);
 
     public static Finding Warning(string detail, string next) => new(Outcome.Warning, detail, next);

@@ -18,7 +18,7 @@ internal static class Values
             .ToArray();
         return groups switch
         {
-            [var all] => Finding.Ok($"all {all.Count()} cores that responded have {what} {all.Key}"),
+            [var all] => Finding.AllCoresHave(all.Count(), $"{what} {all.Key}"),
             _ => Finding.Problem(string.Join(", ", groups.Select(same => $"{what} {same.Key} at {string.Join(' ', same)}")), next),
         };
     }

@@ -26,7 +26,7 @@ internal sealed class OrderCheck : IDomainCheck
         {
             var now = await domain.Client.GetStatusAsync(cancel);
             var behind = domain.Answers.Where(before => !HasOrdered(domain, before, now)).Select(before => before.Id).ToArray();
-            if (behind.Length == 0) return [Finding.Ok($"all {domain.Answers.Count} cores that responded have ordered new events")];
+            if (behind.Length == 0) return [Finding.AllCoresHave(domain.Answers.Count, "ordered new events")];
             if (DateTimeOffset.UtcNow > limit)
             {
                 var detail = $"{string.Join(", ", behind)} did not order a new event within {domain.Timeout.TotalSeconds} s";

@@ -17,6 +17,6 @@ internal sealed class VoteCheck : StateCheck
         }
 
         var voting = domain.Answers.Count(answer => answer.Report.VoteLog == "ok");
-        if (voting == domain.Answers.Count) yield return Finding.Ok($"all {voting} cores that responded have their votes");
+        if (voting == domain.Answers.Count) yield return Finding.AllCoresHave(voting, "their votes", "its votes");
     }
 }
