@@ -42,6 +42,9 @@ public sealed record UnconfirmedNode(DomainNode Node, string Reason);
 /// <param name="oneCorrect">f + 1.</param>
 public sealed class DomainFeatures(IReadOnlyList<FeatureResponse> responses, int oneCorrect)
 {
+    /// <summary>Gets each core's own response.</summary>
+    public IReadOnlyList<FeatureResponse> Responses => responses;
+
     /// <summary>Gets the highest active level that f + 1 cores report, or null if there is none.</summary>
     public int? ActiveLevel => Votes.Identical(Valid.Select(features => (int?)features.FeatureLevel)).Max();
 

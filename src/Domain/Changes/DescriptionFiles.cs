@@ -51,7 +51,7 @@ public sealed class DescriptionFiles(string dataDirectory)
 
     /// <summary>Replaces the file of a description, which several threads may receive at once.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
-    public static void Replace(string file, ReadOnlyMemory<byte> content)
+    private static void Replace(string file, ReadOnlyMemory<byte> content)
     {
         lock (Writing) AtomicFile.Write(file, content);
     }
