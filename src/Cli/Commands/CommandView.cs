@@ -1,6 +1,4 @@
 using System.Globalization;
-using System.Text.Encodings.Web;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Massif.Client;
 using Massif.Configuration;
@@ -14,8 +12,6 @@ internal sealed class CommandView(IReadOnlySet<string> connected)
 {
     private const string Unconfirmed = "unconfirmed";
     private const string Lifting = "lifting";
-
-    private static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>Creates a view for some commands. It requests the status of the cores only if a block among them needs it.</summary>
     public static async Task<CommandView> CreateAsync(VotingClient client, IEnumerable<CommandRecord> commands, CancellationToken cancel)
@@ -65,7 +61,7 @@ internal sealed class CommandView(IReadOnlySet<string> connected)
             node["enforcement_detail"] = edge.Detail;
         }
 
-        return json.ToJsonString(Readable);
+        return json.ToJsonString(Output.Relaxed);
     }
 
     private static bool IsLifting(CommandRecord command) => command.IsNotLiftedAt(TimeProvider.System.GetUtcNow());

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text;
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Configuration;
@@ -25,14 +24,14 @@ internal static class BacktestReport
             {
                 ["rule"] = alarm.Rule.Id,
                 ["key"] = alarm.Key.ToDictionary(field => field.Field, field => field.Value),
-                ["first"] = Time(alarm.First),
-                ["last"] = Time(alarm.Last),
+                ["first"] = Rfc3339.ToString(alarm.First),
+                ["last"] = Rfc3339.ToString(alarm.Last),
                 ["count"] = alarm.Count,
                 ["state"] = alarm.IsOpen(result.End) ? "open" : "closed",
             };
             if (alarm.Process is var (_, goal, steps, withdrawn, cameTrue, activity))
             {
-                var (kind, raised) = (alarm.Process.Word, Time(alarm.Raised));
+                var (kind, raised) = (alarm.Process.Word, Rfc3339.ToString(alarm.Raised));
                 json["process"] = new { kind, goal, activity, steps, withdrawn, came_true = cameTrue, raised };
             }
 
@@ -149,11 +148,4 @@ internal static class BacktestReport
     private static string Count(long number, string what) => $"{Number(number)} {what}{(number == 1 ? "" : "s")}";
 
     private static string Number(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
-
-    private static string Time(long nanoseconds)
-    {
-        Span<byte> text = stackalloc byte[Rfc3339.Length];
-        Rfc3339.Format(nanoseconds, text);
-        return Encoding.UTF8.GetString(text);
-    }
 }

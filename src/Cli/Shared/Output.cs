@@ -13,6 +13,9 @@ namespace Massif.Cli;
 /// <summary>Prints answers of a domain. Text from replicas and sources is escaped before it reaches a terminal.</summary>
 internal static class Output
 {
+    /// <summary>JSON options that keep nulls and do not escape printable text.</summary>
+    public static readonly JsonSerializerOptions Relaxed = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
     private static readonly JsonSerializerOptions Readable = new()
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Globalization;
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using Massif.Simulation;
 
@@ -13,8 +12,6 @@ internal static class SimulateCommand
     private const int ReplicasMin = 4;
     private const int ReplicasMax = 16;
     private const long SeedsMax = 100_000_000;
-
-    private static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>Makes the command.</summary>
     public static Command Create()
@@ -114,7 +111,7 @@ internal static class SimulateCommand
                 hash = outcome.Hash.ToString(),
                 failure = outcome.Failure is { } f ? new { seed = f.Seed, invariant = f.Property, detail = f.Detail, replay } : null,
             };
-            Console.Out.WriteLine(JsonSerializer.Serialize(result, Readable));
+            Console.Out.WriteLine(JsonSerializer.Serialize(result, Output.Relaxed));
             return;
         }
 

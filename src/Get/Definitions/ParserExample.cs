@@ -62,7 +62,7 @@ public sealed record ParserExample(string Line, IReadOnlyDictionary<string, stri
         {
             if (field == EventField.Flags) return string.Join(", ", FlagNames.NamesOf(view.Flags & FieldValues.ParserFlags));
             if (FieldNames.KindOf(field) == FieldKind.Time)
-                return view.TryGetNumber(field, out var time) ? TimeText(time) : "";
+                return view.TryGetNumber(field, out var time) ? Rfc3339.ToString(time) : "";
             Span<byte> text = stackalloc byte[1024];
             return view.TryFormat(field, text, out var length) ? EventText.Decode(text[..length]) : EventText.Decode(view.Text(field));
         }
@@ -74,11 +74,4 @@ public sealed record ParserExample(string Line, IReadOnlyDictionary<string, stri
     }
 
     private static string Shown(string value) => value.Length == 0 ? "missing" : $"\"{value}\"";
-
-    private static string TimeText(long nanoseconds)
-    {
-        Span<byte> text = stackalloc byte[Rfc3339.Length];
-        Rfc3339.Format(nanoseconds, text);
-        return Encoding.UTF8.GetString(text);
-    }
 }

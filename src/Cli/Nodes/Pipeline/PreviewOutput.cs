@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Massif.Events;
@@ -14,8 +13,6 @@ namespace Massif.Cli;
 /// <param name="onlyTotals">Whether to print only the totals.</param>
 internal sealed class PreviewOutput(ParseResult parse, bool json, bool onlyTotals)
 {
-    private static readonly JsonSerializerOptions Relaxed = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
-
     private readonly TextWriter _output = parse.InvocationConfiguration.Output;
     private long _alerts;
 
@@ -120,7 +117,7 @@ internal sealed class PreviewOutput(ParseResult parse, bool json, bool onlyTotal
         return all;
     }
 
-    private void Print(JsonObject value) => _output.WriteLine(Output.Json(parse, value.ToJsonString(Relaxed)));
+    private void Print(JsonObject value) => _output.WriteLine(Output.Json(parse, value.ToJsonString(Output.Relaxed)));
 
     private void Print(string number, string word, string text) =>
         _output.WriteLine($"{number,6}  {word,-8}  {Output.Printable(text)}");
@@ -130,7 +127,7 @@ internal sealed class PreviewOutput(ParseResult parse, bool json, bool onlyTotal
         // The line itself is shown above, and the message is part of it.
         foreach (var name in before.Concat(after).Select(one => one.Key).Distinct().Except(["event.original", "message"]))
         {
-            var (old, changed) = (before[name]?.ToJsonString(Relaxed), after[name]?.ToJsonString(Relaxed));
+            var (old, changed) = (before[name]?.ToJsonString(Output.Relaxed), after[name]?.ToJsonString(Output.Relaxed));
             if (old != changed) _output.WriteLine($"{"",18}{Output.Printable($"{name}: {old ?? "none"} -> {changed ?? "none"}")}");
         }
     }

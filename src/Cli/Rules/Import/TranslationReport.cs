@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using Massif.RuleLanguages;
 using Spectre.Console;
@@ -12,7 +11,6 @@ internal static class TranslationReport
 {
     private const int SourcesShown = 25;
     private const int ReasonsShown = 15;
-    private static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>Prints a table of the kinds of events with the counts, and the most frequent reasons.</summary>
     /// <param name="parse">The command line.</param>
@@ -93,7 +91,7 @@ internal static class TranslationReport
         });
 
         void Write(object value) =>
-            Output.PrintRaw(parse, JsonSerializer.Serialize(value, Readable));
+            Output.PrintRaw(parse, JsonSerializer.Serialize(value, Output.Relaxed));
     }
 
     private static void Row(TextTable table, string name, IReadOnlyList<TranslatedRule> rules) => table.Row(
