@@ -1,4 +1,5 @@
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Admin;
@@ -111,13 +112,10 @@ internal sealed class RestartDelivery
         for (var began = DateTime.UtcNow; DateTime.UtcNow - began < Longest; await Task.Delay(Pause, cancel))
         {
             var points = await _client.GetPointsAsync(cancel);
-            foreach (var core in Staying.Where(core => !_taken.Contains(core)))
-            {
-                var seen = _seen.GetValueOrDefault(core) ?? points.First(one => one.Replica == core).Point?.State;
-                if (await GiveAsync(core, seen, decision, cancel)) _taken.Add(core);
-                else if (_taken.Count == 0) break; // First a core that has the state.
-            }
-
+            string[] waiting = [.. Staying.Except(_taken)];
+            var alone = _taken.Count == 0 ? 1 : 0; // First a core that has the state. If it rejects the restart, nothing has changed.
+            await GiveAsync(waiting.Take(alone), points, decision, cancel);
+            if (_taken.Count > 0) await GiveAsync(waiting.Skip(alone), points, decision, cancel);
             if (_taken.Count == Staying.Count || _taken.Count >= _session.Domain.Quorums.OneCorrect) // The others follow f + 1.
             {
                 _session.Take(decision);
@@ -134,14 +132,22 @@ internal sealed class RestartDelivery
             : $"Only {string.Join(" and ", _taken)} accepted the restart ({reasons}). Run the same command again to continue.");
     }
 
-    private async Task<bool> GiveAsync(string core, string? seen, SignedText decision, CancellationToken cancel)
+    private async Task GiveAsync(
+        IEnumerable<string> cores, IEnumerable<(string Replica, RestartPoint? Point, string? Error)> points, SignedText decision,
+        CancellationToken cancel)
     {
-        var answer = await _client.RestartAsync(core, decision.ToBytes(), _state, seen, cancel);
-        _errors.Remove(core);
-        if (answer.Error is null) return true;
-        // Its answer may have been lost.
-        if (await _client.HasBegunAsync(core, _session.Domain.Epoch, decision.ToString(), cancel) == true) return true;
-        _errors.Add(core, answer);
-        return false;
+        var results = await Task.WhenAll(cores.Select(async core =>
+        {
+            var seen = _seen.GetValueOrDefault(core) ?? points.First(one => one.Replica == core).Point?.State;
+            var answer = await _client.RestartAsync(core, decision.ToBytes(), _state, seen, cancel);
+            return (core, answer, answer.Error is null // Otherwise its answer may have been lost.
+                || await _client.HasBegunAsync(core, _session.Domain.Epoch, decision.ToString(), cancel) == true);
+        }));
+        foreach (var (core, answer, isTaken) in results)
+        {
+            _errors.Remove(core);
+            if (isTaken) _taken.Add(core);
+            else _errors.Add(core, answer);
+        }
     }
 }
