@@ -112,15 +112,19 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
         var missing = new ConcurrentDictionary<string, ulong>();
         var parts = Manifest.PartsOf(Part.Events).OrderByDescending(part => part.Last).ToList();
         if (parts.Count == 0) return true;
-        foreach (var part in parts)
+        var next = ReadLater(parts[0]);
+        for (var i = 0; i < parts.Count; i++)
         {
-            var (span, content) = (part.ToSpan(), new Lazy<ReadOnlyMemory<byte>>(() => backup.Read(part)));
+            var (span, content) = (parts[i].ToSpan(), next);
+            next = ReadLater(parts.ElementAtOrDefault(i + 1));
             var path = BackupApi.RestoreEvents.PathFor(CopySource.RequestOf(span));
             await cores.EachAsync(
                 async (core, end) =>
                 {
                     if (missing.GetValueOrDefault(core, ulong.MaxValue) < span.First) return null;
-                    var response = await cores.PostAsync(core, path, content.Value, end);
+                    var body = await content.Value;
+                    _ = next.Value; // It is read while the cores verify this one.
+                    var response = await cores.PostAsync(core, path, body, end);
                     if (response.Status == HttpStatusCode.NotFound) missing[core] = 0; // It keeps no archive.
                     if (response.As<RestoredEvents>() is not { } result)
                         return response.Status == HttpStatusCode.NotFound ? null : response;
@@ -136,6 +140,8 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
         var hasExpired = missing.Count(one => one.Value == 0) >= client.Options.OneCorrect
             && ranges.Count(range => range.Evicted is not { Count: > 0 }) >= client.Options.OneCorrect;
         return ReportEvents(parts, ranges, hasExpired);
+
+        Lazy<Task<ReadOnlyMemory<byte>>> ReadLater(Part? part) => new(() => Task.Run(() => part is null ? default : backup.Read(part)));
     }
 
     /// <summary>Reports what f + 1 cores can search.</summary>
