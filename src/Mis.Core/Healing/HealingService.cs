@@ -70,8 +70,9 @@ internal sealed partial class HealingService(
         var (needs, pause, healed, knowsHistory) = (default((ulong, int)?), Tick, _time.GetTimestamp(), domain.Quorums.Faults == 0);
         var (scrubbed, credit, credited, changed) = (default(long?), ScrubBurst, healed, healed);
         var uploaded = default(long?);
+        var awaitsUpload = StateAttestation.IsRestore(domain) && archive.Range.Events == 0;
         // Records that were being built at the time of a backup must wait for their events.
-        if (StateAttestation.IsRestore(domain) && archive.Range.Events == 0) _expectsUploadsUntil = Environment.TickCount64 + UploadWaitMs;
+        if (awaitsUpload) _expectsUploadsUntil = Environment.TickCount64 + UploadWaitMs;
         try
         {
             do
@@ -105,6 +106,7 @@ internal sealed partial class HealingService(
         void StoreUpload()
         {
             if (Uploads.Store(archive, HealFrom) is not { } result) return;
+            awaitsUpload = false;
             uploaded = result.Missing > 0 ? _time.GetTimestamp() : null;
             Volatile.Write(ref _expectsUploadsUntil, result.Missing > 0 ? Environment.TickCount64 + UploadPauseMs : 0);
             onProgress();
@@ -128,6 +130,13 @@ internal sealed partial class HealingService(
 
             if (_time.GetElapsedTime(healed) < pause) return;
             ledger();
+            if (awaitsUpload)
+            {
+                // The events follow the ledger. The wait is short, because a core that the restore has dropped gets no upload.
+                (awaitsUpload, uploaded) = (false, _time.GetTimestamp());
+                return;
+            }
+
             (healed, pause) = (_time.GetTimestamp(), pause * 2 < LongestPause ? (pause * 2) + Tick : LongestPause);
             var isDone = healer.Heal(cancel);
             onProgress();
