@@ -18,15 +18,7 @@ internal sealed class RestartDelivery
     private readonly HashSet<string> _taken = [];
     private readonly Dictionary<string, PostAnswer> _errors = []; // The last answer of each other core.
 
-    /// <summary>Creates a delivery.</summary>
-    /// <param name="session">The domain in its present epoch.</param>
-    /// <param name="client">Asks its cores.</param>
-    /// <param name="next">The next description.</param>
-    /// <param name="state">The state that it names.</param>
-    /// <param name="seen">
-    /// The states of cores that must not have changed since the operator chose, by their ids. Those of others may have: cores that lost
-    /// their disks load what they can get.
-    /// </param>
+    // The cores in `seen` must still have the state that the operator saw. Others load what they can get if they lost their disks.
     public RestartDelivery(
         DomainSession session,
         RestartClient client,
@@ -49,13 +41,7 @@ internal sealed class RestartDelivery
     /// <summary>Gets whether so many cores stay that the other nodes follow them by themselves.</summary>
     public bool IsFollowed => Staying.Count >= _session.Domain.Quorums.OneCorrect;
 
-    /// <summary>
-    /// Goes on with a restart that an earlier command began, if a core has taken it. Returns false if there is none.
-    /// </summary>
-    /// <param name="session">The domain in its present epoch.</param>
-    /// <param name="client">Asks its cores.</param>
-    /// <param name="lost">Cores that will never answer.</param>
-    /// <param name="cancel">Ends the attempt.</param>
+    /// <summary>Resumes an earlier restart that a core has accepted, without waiting for lost cores. False if there is none.</summary>
     public static async Task<bool> ResumeAsync(
         DomainSession session, RestartClient client, IReadOnlyCollection<string> lost, CancellationToken cancel)
     {

@@ -73,8 +73,10 @@ public sealed record ArchiveCopy(ulong First, IReadOnlyList<PlacedBatch> Batches
         return true;
     }
 
-    private bool Fits(ArchiveSpan span)
+    /// <summary>Returns whether it is well-formed, within the size limit, and a copy of the end of a span.</summary>
+    public bool Fits(ArchiveSpan span)
     {
+        ArgumentNullException.ThrowIfNull(span);
         var unpacked = 0L;
         for (var i = 0; i < Batches.Count; i++)
         {

@@ -1,4 +1,3 @@
-using System.Buffers;
 using Massif.Archive;
 using Massif.Archive.Copies;
 using Massif.Contracts;
@@ -53,12 +52,9 @@ internal sealed class ArchiveUploads
 
     // What no seal confirms rests on one administrator's word, and is marked like the events of a single core.
     private static CopySource SourceOf(ArchiveSpan has, ArchiveCopy copy) => new("the backup", (wanted, _) =>
-    {
-        if (wanted.Last < has.First || wanted.Last > has.Last || !has.Channels.Includes(wanted.Channels)) return new(null, IsAbsent: true);
-        var bytes = new ArrayBufferWriter<byte>();
-        (copy.Select(wanted) with { SingleCoreUntil = wanted.Last }).Write(bytes);
-        return new(bytes.WrittenSpan.ToArray());
-    })
+        wanted.Last < has.First || wanted.Last > has.Last || !has.Channels.Includes(wanted.Channels)
+            ? new(null, IsAbsent: true)
+            : new(copy.Select(wanted) with { SingleCoreUntil = wanted.Last }))
     {
         IsTrusted = true,
     };

@@ -87,14 +87,14 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
         try
         {
             var response = source.Get(span, cancel);
-            if (response.Bytes is null)
+            if (response.Copy is not { } copy)
             {
                 if (response.IsAbsent) absent++;
                 else _failed[source] = TimeProvider.System.GetTimestamp();
                 return null;
             }
 
-            var copy = ArchiveCopy.Read(response.Bytes, span) ?? throw new InvalidDataException("the copy is malformed");
+            if (!copy.Fits(span)) throw new InvalidDataException(CopySource.Malformed);
             var confirmed = seals.Verify(span, copy, allowsOthers: false, cancel);
             var items = confirmed <= span.Last ? [] : seals.Describe(span, copy);
             return (seals.WithoutEventless(copy), confirmed, items);

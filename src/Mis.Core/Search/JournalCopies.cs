@@ -1,7 +1,5 @@
-using System.Buffers;
 using Massif.Archive.Blocks;
 using Massif.Archive.Copies;
-using Massif.Client;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Healing;
 
@@ -27,7 +25,7 @@ internal static class JournalCopies
         };
     }
 
-    private static CopyResponse Copy(IFeedReader feed, ArchiveSpan span, CancellationToken cancel)
+    private static CopyResult Copy(IFeedReader feed, ArchiveSpan span, CancellationToken cancel)
     {
         var (first, bytes, batches) = (span.Last + 1, 0L, new List<PlacedBatch>());
         for (var hasGap = false; !hasGap && first > span.First && span.Last + 1 - first < MaxPositions && bytes < EnoughBytes;)
@@ -46,9 +44,6 @@ internal static class JournalCopies
             bytes += step.Sum(batch => (long)Math.Max(batch.Batch.Bytes.Length, batch.Batch.UnpackedLength));
         }
 
-        if (first > span.Last) return new(null, IsAbsent: true);
-        var copy = new ArrayBufferWriter<byte>();
-        ArchiveCopy.Of(span with { First = first }, batches).Write(copy);
-        return new(copy.WrittenSpan.ToArray());
+        return first > span.Last ? new(null, IsAbsent: true) : new(ArchiveCopy.Of(span with { First = first }, batches));
     }
 }

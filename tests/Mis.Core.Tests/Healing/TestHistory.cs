@@ -5,7 +5,6 @@ using Massif.Archive;
 using Massif.Archive.Blocks;
 using Massif.Archive.Copies;
 using Massif.Archive.Members;
-using Massif.Client;
 using Massif.Events;
 using Massif.Ledger;
 using Massif.Mis.Core.Healing;
@@ -163,12 +162,7 @@ internal sealed class TestCore(TestHistory history, ArchiveOptions options)
     });
 
     /// <summary>Returns a source that changes its copies.</summary>
-    public CopySource Lying(Func<ArchiveCopy, ArchiveCopy> change) => new("liar", (span, _) =>
-    {
-        var bytes = new ArrayBufferWriter<byte>();
-        change(Archive.View.Copy(span)!).Write(bytes);
-        return new CopyResponse(bytes.WrittenSpan.ToArray());
-    });
+    public CopySource Lying(Func<ArchiveCopy, ArchiveCopy> change) => new("liar", (span, _) => new(change(Archive.View.Copy(span)!)));
 
     public void Tidy() => Archive.Tidy(history.Clock.GetUtcNow(), LimitBytes);
 
