@@ -4342,6 +4342,9 @@ components:
           items:
             $ref: '#/components/schemas/OutputReport'
           description: The outputs.
+        time_offset_seconds:
+          type: integer
+          description: How many seconds agreed time is ahead of its clock, or behind if negative. Absent up to a minute.
         time:
           type: string
           format: date-time

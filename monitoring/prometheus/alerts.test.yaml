@@ -47,6 +47,7 @@ tests:
       - {series: 'massif_restarts_total{domain="d", instance="core1", service="ledger"}', values: 0x10 1x49}
       - {series: 'massif_ledger_forked{domain="d", instance="bank"}', values: 0x60}
       - {series: 'massif_ledger_sync_age_seconds{domain="d", instance="bank"}', values: 1x60}
+      - {series: 'massif_agreed_time_offset_seconds{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_output_stuck{domain="d", instance="gateway1", output="siem"}', values: 0x60}
       - {series: 'massif_mqtt_edge_connected{domain="d", instance="gateway1"}', values: 1x60}
       - {series: 'massif_output_refused_records{domain="d", instance="gateway1", output="siem"}', values: 0x60}
@@ -460,6 +461,17 @@ tests:
         eval_time: 5m
         exp_samples:
           - {labels: '{alertname="MassifDiskLow", domain="d", instance="h1", job="massif-host", fstype="ext4", mountpoint="/"}', value: 1}
+
+  - name: wrong time
+    interval: 1m
+    input_series:
+      - {series: 'massif_agreed_time_offset_seconds{domain="d", instance="core1"}', values: 86400x10}
+      - {series: 'massif_agreed_time_offset_seconds{domain="d", instance="core2"}', values: 0x10}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="MassifWrongTime", domain="d", instance="core1"}', value: 1}
 
   - name: journal damaged
     interval: 1m

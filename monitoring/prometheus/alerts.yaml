@@ -292,6 +292,16 @@ groups:
           description: "The journal and the archive may grow {{ $value | humanize1024 }}B beyond the free space. A full disk stops the core."
           runbook: docs/operate/runbook.md#massiflimitsexceeddisk
 
+      - alert: MassifWrongTime
+        expr: abs(massif_agreed_time_offset_seconds) > 60
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Agreed time has left the clock of {{ $labels.instance }}"
+          description: "They differ by {{ $value | humanizeDuration }}, so decisions, proofs and expiry can stall."
+          runbook: docs/operate/runbook.md#massifwrongtime
+
       # Massif does not export free disk space. This rule needs the node exporter.
       - alert: MassifDiskLow
         expr: |

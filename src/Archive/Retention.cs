@@ -73,7 +73,10 @@ internal sealed class Retention(ArchiveOptions options)
         if (cutoffs[options.Days] < _cutoff - NanosecondsPerDay) _deleted.Clear(); // The clock was wrong, so back-fill may try again.
         _cutoff = cutoffs[options.Days];
 
-        var isOld = packed.ToLookup(file => file.Ordered < cutoffs[DaysOf(file.Channel)]);
+        // A file with a wrong time is no newer than those after it, which were stamped after a reset of agreed time.
+        var lastOld = packed.Where(file => file.Ordered < cutoffs[DaysOf(file.Channel)]).GroupBy(file => file.Channel)
+            .ToDictionary(files => files.Key, files => files.Max(file => file.Last));
+        var isOld = packed.ToLookup(file => lastOld.TryGetValue(file.Channel, out var last) && file.Last <= last);
         var evicted = OverLimits([.. isOld[false]], fresh, limitBytes);
         foreach (var file in evicted)
         {
@@ -93,7 +96,7 @@ internal sealed class Retention(ArchiveOptions options)
     }
 
     private static bool IsLong(ArchiveFile file, long time, int days) =>
-        time - file.Blocks[0].Head.Ordered > days * NanosecondsPerDay / FilesPerAge;
+        Math.Abs(time - file.Blocks[0].Head.Ordered) > days * NanosecondsPerDay / FilesPerAge;
 
     /// <summary>Returns the oldest files that exceed the limit of their channel, or that of the archive.</summary>
     private List<ArchiveFile> OverLimits(List<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, long limitBytes)

@@ -177,6 +177,29 @@ internal sealed class KeyTable
         CountBytes();
     }
 
+    /// <summary>Removes the events after a time. A value that was seen first stays known.</summary>
+    public void ForgetAfter(long time)
+    {
+        for (var key = 0; key < _keys.Count; key++)
+        {
+            if (_keys.ItemsOf(key) is not [.., var last] || last.Time <= time) continue;
+            ref var window = ref _keys.WindowOf(key);
+            Occurrence[] kept =
+            [
+                .. window.Items.ToArray().Where(item => item.Time <= time || _rule.Kind == RuleKind.FirstSeen)
+                    .Select(item => item with { Time = Math.Min(item.Time, time) }),
+            ];
+            OccurrenceCount += kept.Length - window.Items.Length;
+            var learnsUntil = window.Items[0].Time > time && window.LearnsUntil > time
+                ? window.LearnsUntil - (window.Items[0].Time - time)
+                : window.LearnsUntil;
+            window.Free(_pool);
+            window = new(learnsUntil, kept, _rule, _pool);
+        }
+
+        CountBytes();
+    }
+
     /// <summary>Returns the name of a key; keys are numbered in the order of their first event.</summary>
     public ReadOnlySpan<byte> NameOf(int key) => _keys.NameOf(key);
 

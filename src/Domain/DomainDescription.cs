@@ -210,6 +210,9 @@ public sealed class DomainDescription
     /// </summary>
     public Digest? RestartState { get; init; }
 
+    /// <summary>Gets whether agreed time starts again from the cores' clocks in the first cut of this epoch (T18).</summary>
+    public bool ResetsTime { get; init; }
+
     /// <summary>Gets the operator who restarted the domain; null if it went on by itself.</summary>
     public string? RestartedBy { get; init; }
 

@@ -51,6 +51,7 @@ internal static partial class DomainReader
         var restart = map.Value("restart_state", StateHash, "the SHA-256 of a state: 64 hex digits", required: false);
         var restartedBy = map.Has("restarted_by") ? map.Text("restarted_by", pattern: Name(), allowed: NameForm) : null;
         var notes = RestartNotes(map);
+        var resetsTime = Feature.TimeReset.IsAt(level) && map.Flag("reset_time", false);
         var demo = map.Flag("demo", false);
         var operators = Operators(map, level);
         var approvals = ApprovalRules.Read(map, level, operators);
@@ -84,6 +85,7 @@ internal static partial class DomainReader
                 RestartState = restart,
                 RestartedBy = restartedBy,
                 RestartNotes = notes,
+                ResetsTime = resetsTime,
                 Operators = operators,
                 Approvals = approvals,
                 Recovery = recovery,

@@ -119,6 +119,9 @@ public enum Feature
 
     /// <summary>Massif's own check, not the zstd library, decides whether a compressed frame is valid.</summary>
     StrictFrames,
+
+    /// <summary>A description can reset agreed time, and the cores raise an alarm when it has left their clocks.</summary>
+    TimeReset,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

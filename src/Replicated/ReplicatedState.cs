@@ -20,6 +20,7 @@ using Massif.Replicated.Renewals;
 using Massif.Replicated.Rules;
 using Massif.Replicated.Scans;
 using Massif.Replicated.Signing;
+using Massif.Replicated.Time;
 using Massif.Replicated.Topics;
 using Massif.Replicated.Users;
 using Massif.Replicated.Workspace;
@@ -59,6 +60,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedIntel.Create(this));
         Add(ReplicatedRules.Create(this));
         Add(ReplicatedOutages.Create(this));
+        Add(ReplicatedTime.Create(this));
         Add(ReplicatedRenewals.Create(this));
         Add(ReplicatedDiversity.Create(this));
         Add(ReplicatedScans.Create(this));

@@ -123,6 +123,7 @@ public static class MetricHelp
             {
                 Kind = MetricKind.Histogram,
             },
+            new("massif_agreed_time_offset_seconds", Core, [], "How far agreed time is ahead of this core's clock; negative if behind."),
             new("massif_order_view_changes_total", Core, [],
                 "Leader changes that this core started because a cut was not decided in time."),
             new("massif_order_state_transfers_total", Core, [], "Times this core skipped ahead to a checkpoint of the total order."),

@@ -11,7 +11,7 @@ public sealed class DomainWorldTests
     {
         // Some scenarios have much longer runs.
         var seeds = scenario is Scenario.Commands or Scenario.CommandsInEpochs or Scenario.Outages or Scenario.Overload or Scenario.Paths
-            or Scenario.Recovery or Scenario.Retention
+            or Scenario.Recovery or Scenario.Retention or Scenario.Decade
             ? 1
             : 3;
         var outcome = SeedRunner.Run(seed => DomainWorld.Run(new(seed, 4, scenario)), from: 10_000, count: seeds);
@@ -52,6 +52,7 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Outages, 7, 6)]
     [InlineData(Scenario.Overload, 4, 20)]
     [InlineData(Scenario.Overload, 7, 3)]
+    [InlineData(Scenario.WrongTime, 7, 3)]
     [InlineData(Scenario.Retention, 4, 20)]
     [InlineData(Scenario.Commands, 4, 12)]
     [InlineData(Scenario.Commands, 7, 3)]

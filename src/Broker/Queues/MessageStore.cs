@@ -85,7 +85,10 @@ internal sealed class MessageStore
     public void Append(ulong position, in OutputItemHead head, ReadOnlySpan<byte> payload)
     {
         var isBulk = head.Kind is OutputItemKind.Batch or OutputItemKind.Selection && head.Source.Stream.Class == StreamClass.Bulk;
-        var (log, end) = (Logs[isBulk ? Lane.Bulk : Lane.Urgent], new Place(head.Time, position, Place.End));
+        var log = Logs[isBulk ? Lane.Bulk : Lane.Urgent];
+        // After a reset of agreed time, a later position has an earlier time, and must still be the later place.
+        var before = position > _head.Position ? _head : position > log.Last.Position ? log.Last : default;
+        var end = new Place(Math.Max(head.Time, before.Time), position, Place.End);
         if (!end.IsAfter(log.Last)) return; // It was stored just before a restart.
         var item = new byte[head.Length + payload.Length];
         head.Write(item);

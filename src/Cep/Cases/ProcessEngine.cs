@@ -129,6 +129,20 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         KeepWithinLimit();
     }
 
+    /// <summary>Removes the live cases with an event after a time. None may hold events.</summary>
+    public void ForgetAfter(long time)
+    {
+        foreach (var process in Processes)
+        {
+            foreach (var one in process.Live.Cases.Where(one => one.Last > time).ToList())
+            {
+                _bytes -= one.Bytes;
+                Monitor(process, process.Live, one).WithdrawAll(one.Last);
+                process.Live.Remove(one);
+            }
+        }
+    }
+
     /// <summary>Applies all held events without waiting.</summary>
     public void Finish()
     {

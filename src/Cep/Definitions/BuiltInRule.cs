@@ -34,6 +34,13 @@ public sealed record BuiltInRule(string Id, string Title, string Description)
         "This core's warden has not started or finished a renewal in time, so an intruder could keep control of the core. Run massif "
         + "warden status, then inspect the warden's service and log.");
 
+    /// <summary>Gets the rule for agreed time that has left the cores' clocks. The key is the domain's name.</summary>
+    public static BuiltInRule WrongTime { get; } = new(
+        "massif-wrong-time",
+        "The agreed time of a Massif domain is wrong",
+        "Agreed time differs from the clocks of the cores by more than a minute, so decisions, proofs and expiry can stall. Correct the "
+        + "clocks, then run massif domain reset-time.");
+
     /// <summary>Gets all of them.</summary>
-    public static IReadOnlyList<BuiltInRule> All { get; } = [NodeDown, AgentDown, RenewalOverdue];
+    public static IReadOnlyList<BuiltInRule> All { get; } = [NodeDown, AgentDown, RenewalOverdue, WrongTime];
 }

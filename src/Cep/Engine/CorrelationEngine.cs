@@ -234,6 +234,17 @@ public sealed class CorrelationEngine
         FlushFindings(output);
     }
 
+    /// <summary>Ends the alarms, and drops the live events and cases, that lie after <see cref="LatestTime"/>, which went back.</summary>
+    public void ForgetFuture(ICorrelationOutput output)
+    {
+        Finish(output);
+        foreach (var open in _state.Open.All.Where(one => one.Table.Edge is null && one.Latest.Time > LatestTime).ToList())
+            End(open, output);
+        foreach (var table in _state.Live) table?.ForgetAfter(LatestTime);
+        _state.Cases.ForgetAfter(LatestTime);
+        FlushFindings(output);
+    }
+
     /// <summary>Gets how many keys were removed because there was no room. Attacks may be missed then.</summary>
     public long ForgottenKeys => _state.ForgottenKeys;
 

@@ -21,6 +21,7 @@ internal static class DomainCommand
             Show(), Diff(), Apply(), HistoryCommand.Create(), Add(), Remove(), Replace(), Rotate(), Recover(),
             DomainUpgradeCommand.Create(Help.YesOption()), DomainDrainCommand.Create(Help.YesOption()), DomainInviteCommand.Create(),
             DomainBackupCommands.CreateBackup(), DomainBackupCommands.CreateRestore(Help.YesOption()),
+            DomainResetTimeCommand.Create(Help.YesOption()),
         };
         return command.WithExamples(
             "massif domain show --domain /root/massif",

@@ -68,6 +68,9 @@ public sealed record DomainStatus(
     /// <summary>Gets what to repair before one more replica fails; f+1 replicas say so.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
+    /// <summary>Gets how many seconds agreed time is ahead of the clocks of f + 1 cores; null if it is within a minute.</summary>
+    public long? TimeOffsetSeconds { get; init; }
+
     /// <summary>Gets where size limits or disks are too small, as each core reports it of itself.</summary>
     public IReadOnlyList<RetentionWarning> RetentionWarnings => RetentionWarning.Of(Replicas);
 

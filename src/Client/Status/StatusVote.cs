@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Client;
 
@@ -29,7 +30,10 @@ internal static class StatusVote
 
         CompareRules(judged, options.Votes);
         if (features is not null) CompareStates(judged, features);
-        var error = ErrorOf(options, judged, streams);
+        var offset = TimeOffsetOf(options.Votes, judged);
+        var error = ErrorOf(options, judged, streams) ?? (offset is { } seconds
+            ? $"{WrongTime.Describe(seconds)}; {WrongTime.Remedy(features?.ActiveLevel ?? FeatureLevels.Newest)}"
+            : null);
         var outputs = OutputVote.Count(judged, options.Votes);
         var edges = options.Votes.Items(judged.Select(core => core.Report?.EdgeTroubles)).ToArray();
         return new(options.Domain, options.Faults, error is null, judged, streams)
@@ -41,10 +45,19 @@ internal static class StatusVote
                 .. options.Votes.Items(judged.Select(core => core.Report?.Warnings)),
                 .. edges.Select(one => $"{one.Edge} cannot enforce blocks: {one.Reason}"),
             ],
+            TimeOffsetSeconds = offset,
             EdgeTroubles = edges,
             Members = MemberStatus.Of(judged, options.Votes),
             FeatureLevel = features?.ActiveLevel,
         };
+    }
+
+    private static long? TimeOffsetOf(Votes votes, ReplicaStatus[] replicas)
+    {
+        var offsets = Array.ConvertAll(replicas, replica => replica.Report?.TimeOffsetSeconds ?? 0);
+        return WrongTime.Is(votes.Highest(offsets.Where(offset => offset > 0))) ? votes.Highest(offsets)
+            : WrongTime.Is(votes.Highest(offsets.Where(offset => offset < 0).Select(offset => -offset))) ? votes.Lowest(offsets)
+            : null;
     }
 
     // One correct replica among f + 1 is enough, and fewer may all be lying. The reason that helps most comes first.

@@ -22,6 +22,7 @@ public static class DomainDifference
             changes.Add(Change.Of("organization.set", ("id", node.Id), ("organization", node.Organization)));
         if (after.RestartState is { } state) changes.Add(Change.Of("domain.restart_state", ("state", state.ToString()[..16])));
         changes.AddRange(RestartNotes(after));
+        if (after.ResetsTime) changes.Add(Change.Of("domain.time_reset"));
         changes.AddRange(OfOperators(before, after));
         changes.AddRange(OfApprovals(before.Approvals, after.Approvals));
         Number("approvals.valid_hours", before.Approvals.ValidHours, after.Approvals.ValidHours);

@@ -58,6 +58,7 @@ public static class ReleasedWording
             $"{(c["mac_key"] is null ? "" : ", new key for MACs")}{Part(", address ", c["addresses"])}{Part(", API ", c["api"])}"
                 .TrimStart(',', ' '),
         "domain.restarted" => "the domain was restarted, because its cores could not agree any more",
+        "domain.time_reset" => "agreed time is reset to the clocks of the cores",
         "domain.restart_state" => $"restarted with the state {c["state"]}",
         "domain.restart_note" => c["note"],
         "domain.setting_changed" => $"{c["key"]}: {c["from"]} -> {c["to"]}",

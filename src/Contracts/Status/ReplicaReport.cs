@@ -93,6 +93,9 @@ public sealed record ReplicaReport
     /// <summary>Gets the outputs.</summary>
     public IReadOnlyList<OutputReport> Outputs { get; init; } = [];
 
+    /// <summary>Gets how many seconds agreed time is ahead of its clock, or behind if negative. Absent up to a minute.</summary>
+    public long? TimeOffsetSeconds { get; init; }
+
     /// <summary>Gets its wall clock when it responded.</summary>
     public DateTimeOffset Time { get; init; }
 

@@ -65,6 +65,11 @@ public static class DomainEdit
             present.Protocol, present.Operators, level: level);
     }
 
+    /// <summary>Returns the next description, which only resets agreed time (T18).</summary>
+    public static DomainDescription ResetTime(DomainDescription present) => Next(
+        present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
+        present.Protocol, present.Operators, resetsTime: true);
+
     /// <summary>Returns the next description, which allows other releases.</summary>
     public static DomainDescription Allow(DomainDescription present, ReleasePolicy releases) => Next(
         present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
@@ -133,7 +138,8 @@ public static class DomainEdit
         IReadOnlyList<string>? notes = null,
         int? level = null,
         ReleasePolicy? releases = null,
-        DomainDescription? policies = null) =>
+        DomainDescription? policies = null,
+        bool resetsTime = false) =>
         new(
             present.Name, faults, recovering, pathFaults, present.Epoch + 1, present.Demo, nodes, channels, protocol,
             level ?? present.FeatureLevel)
@@ -142,6 +148,7 @@ public static class DomainEdit
             RestartState = restart,
             RestartedBy = restartedBy,
             RestartNotes = notes ?? [],
+            ResetsTime = resetsTime,
             Operators = operators,
             Approvals = (policies ?? present).Approvals,
             Recovery = (policies ?? present).Recovery,

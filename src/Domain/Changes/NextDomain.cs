@@ -24,6 +24,14 @@ public static class NextDomain
         return errors.Count == 0 ? (next, []) : (null, errors);
     }
 
+    /// <summary>
+    /// Returns whether a proposed description expires by the cores' clocks instead of agreed time. Otherwise a wrong time would reject
+    /// the reset that corrects it, and the upgrade that allows the reset (T18).
+    /// </summary>
+    public static bool ExpiresByClocks(SignedText decision) =>
+        decision is { Kind: DecisionKind.Domain, Expires: not null } && Renewal.CoreOf(decision) is null
+        && DomainDescription.Parse(decision.Text).Domain?.Has(Feature.TimeReset) == true;
+
     /// <summary>Returns why this program cannot use the feature level of a validly signed next description, or null.</summary>
     public static string? LevelError(DomainDescription present, SignedText decision) =>
         Read(present, decision).Errors.FirstOrDefault(error => error.Key == FeatureLevels.Key) is { } level
@@ -54,6 +62,9 @@ public static class NextDomain
             if (Error(before, next.Nodes[i], next.Epoch) is { } error) yield return ("nodes", error);
         }
 
+        // With new keys, the epoch could pass for a renewal, which proposals outlast.
+        if (next.ResetsTime && (next.RestartState is not null || next.Nodes.Any(node => node.Since == next.Epoch)))
+            yield return ("reset_time", "cannot be combined with a restart or a change of nodes");
         if (next.RestartState is not null && next.Replicas.Count != present.Replicas.Count)
             yield return ("nodes", "a restart keeps the number of cores; change it afterwards");
 

@@ -144,6 +144,7 @@ public sealed class CoreHost
     public void Step(in HostInput input, in ClockReading now)
     {
         Now = now.Now;
+        if (input.Kind == HostInputKind.Request) _replica.Time.Measure(now);
         if (input.Kind == HostInputKind.Request) input.Request!.Answer(this);
         else _replica.Kernel.Step(input, now);
     }
@@ -177,6 +178,7 @@ public sealed class CoreHost
         if (Claim.Is(text, _domain)) return _admission.CheckClaim(text, sender, time) ?? _replica.Order.Submit(decision);
         if (text.Verify(_domain) is { } rejection) return rejection; // First: whoever can only read must not cause long work.
         if (State.Decisions.WasApplied(text)) return null; // The client sent it to all cores, and the others were faster.
+        if (_replica.Time.Check(text) is { } late) return late;
         if ((_admission.CheckDecision(text, sender, time) ?? _replica.Order.Submit(decision)) is { } rejected) return rejected;
         // An administrator goes on without a backup. Anybody else could replay a description that the lost domain had ordered.
         if (text.Kind == DecisionKind.Domain && sender.EndsWith($"/{DomainTrust.OperatorRole}/{text.Operator}", StringComparison.Ordinal))
@@ -240,6 +242,7 @@ public sealed class CoreHost
             EventsDelivered = Correlation.EventsApplied,
             JournalBytes = _replica.Kernel.Journal.TotalBytes,
             DiskTrouble = _replica.Kernel.Journal.Error,
+            TimeOffsetSeconds = WrongTime.Is(_replica.Time.OffsetSeconds) ? _replica.Time.OffsetSeconds : null,
             OrderTrouble = _replica.Order.Error,
             AgreementTrouble = AgreementTrouble,
             StreamTroubles = _replica.Voters.Health.Error is null ? [.. _replica.Broadcast.Missing.Select(ErrorOf)] : [],

@@ -15,6 +15,7 @@ using Massif.Reb.Protocols.Transfer;
 using Massif.Reb.Protocols.Voters;
 using Massif.Reb.Registers;
 using Massif.Replicated;
+using Massif.Replicated.Time;
 
 namespace Massif.Mis.Core;
 
@@ -41,6 +42,7 @@ public sealed class Replica
         if (state.Renewals is { Current.Cores.Count: > 0 } renewals) Kernel.Add(new RenewalProtocol(Kernel, Order, Voters, renewals));
         if (parts.Domain.Has(Feature.AdaptivePaths)) Paths = Kernel.Add(new PathProtocol(Kernel));
         if (parts.Domain.Has(Feature.Registers)) Kernel.Add(new RegisterProtocol(Kernel, Start));
+        Time = Kernel.Add(new TimeWatch(parts.Domain, Order, state.Find<TimeAlarm>()));
         Kernel.Add(deliveries);
         foreach (var application in state.Applications) Kernel.Add(application);
         Kernel.Start(now);
@@ -80,6 +82,9 @@ public sealed class Replica
 
     /// <summary>Gets the core of the broadcast, which may be read between turns.</summary>
     public ReliableBroadcast Core => Broadcast.Core;
+
+    /// <summary>Gets what compares agreed time with the clock.</summary>
+    internal TimeWatch Time { get; }
 
     /// <summary>Gets whether votes may be sent (R13).</summary>
     public bool IsSettled => Start.IsSettled;

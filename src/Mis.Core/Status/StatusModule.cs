@@ -1,6 +1,7 @@
 using Massif.Contracts;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
+using Massif.Telemetry;
 
 namespace Massif.Mis.Core;
 
@@ -10,9 +11,13 @@ internal sealed class StatusModule : CoreModule, IHostModule
 
     public override IEnumerable<ApiEndpoint> Polls => [StatusApi.Status, StatusApi.Features, StatusApi.Paths, StatusApi.Streams];
 
-    public void Connect(CoreContext core, CoreHost host, CoreReadModel model, NodeMembers members) => core.Memory.Add(
-        "chained digests of incarnations, for the status", host.Replica.Broadcast.IncarnationsMax,
-        ChainPointBytes * IncarnationProgress.RecentMax);
+    public void Connect(CoreContext core, CoreHost host, CoreReadModel model, NodeMembers members)
+    {
+        core.Memory.Add(
+            "chained digests of incarnations, for the status", host.Replica.Broadcast.IncarnationsMax,
+            ChainPointBytes * IncarnationProgress.RecentMax);
+        core.Metrics.Add(() => [Metric.Of("massif_agreed_time_offset_seconds", host.Replica.Time.OffsetSeconds)]);
+    }
 
     public override void Map(ApiRouter api)
     {

@@ -17,6 +17,7 @@ public sealed class AgreedOrder
     private const int FaultBytes = 2 + 1 + 8;
     private const byte HasEndedBit = 1;
     private const byte HasFaultsBit = 2; // Without one the state is as it was before faults were reported.
+    private const byte ResetsTimeBit = 4;
     private const int HeadBytes = (4 * 8) + Digest.Length + 2 + IncarnationBytes + 2;
     private const int LeadersAt = (3 * 8) + Digest.Length + 2 + IncarnationBytes; // Where their number is.
 
@@ -45,6 +46,9 @@ public sealed class AgreedOrder
     /// <summary>Gets the chained digest of all values: equal at equal heights.</summary>
     public Digest Chain { get; private set; }
 
+    /// <summary>Gets or sets whether the next cut takes its time from the clocks even if that is earlier (T18).</summary>
+    public bool ResetsTime { get; set; }
+
     /// <summary>Gets whether the last cut was the last of its epoch (T13).</summary>
     public bool HasEnded { get; private set; }
 
@@ -72,16 +76,19 @@ public sealed class AgreedOrder
         ArgumentNullException.ThrowIfNull(value);
         Invariant.Holds(value.At.Height == Height + 1 && !HasEnded);
         Height++;
-        Time = Math.Max(Time + Millisecond, TimeOf(value.Reports));
+        var clocks = TimeOf(value.Reports);
+        long? resetFrom = ResetsTime ? Time : null;
+        Time = ResetsTime ? clocks : Math.Max(Time + Millisecond, clocks);
+        ResetsTime = false;
         Chain = Chain.Chain(value.Digest);
         var ranges = Move(TipsOf(value.Reports));
         var faults = Note(value.Reports);
         RotateLeaders(value);
-        HasEnded = value.Request is { EndsEpoch: true } && Time <= value.Request.Expires;
+        HasEnded = value.Request is { EndsEpoch: true } && (value.Request.ExpiresByClocks ? clocks : Time) <= value.Request.Expires;
         var statements = value.Reports.All(report => report.Statements.IsEmpty)
             ? []
             : CoreStatement.Confirmed(value.Reports.Select(report => report.Statements), _quorums);
-        return new(Height, Time, Chain, ranges, value.Request) { Faults = faults, Statements = statements };
+        return new(Height, Time, Chain, ranges, value.Request) { Faults = faults, Statements = statements, ResetFrom = resetFrom };
     }
 
     /// <summary>Returns the state with which the next epoch begins, for its group of replicas (T13).</summary>
@@ -93,6 +100,7 @@ public sealed class AgreedOrder
     public AgreedOrder NextEpoch(Quorums quorums, CutProgress? unfinished = null)
     {
         var next = new AgreedOrder(quorums) { Height = Height, Batches = Batches, Time = Time, Chain = Chain, LastMoved = LastMoved };
+        next.ResetsTime = ResetsTime;
         foreach (var (incarnation, seq) in _ordered) next._ordered.Add(incarnation, seq);
         if (unfinished is not { } progress) return next;
         for (var i = progress.Range; i < progress.Cut.Ranges.Length; i++)
@@ -119,7 +127,7 @@ public sealed class AgreedOrder
         Put(bytes, ref at, (ulong)Time);
         Chain.Write(bytes[at..]);
         at += Digest.Length;
-        bytes[at++] = (byte)((HasEnded ? HasEndedBit : 0) | (_faults.Count > 0 ? HasFaultsBit : 0));
+        bytes[at++] = (byte)((HasEnded ? HasEndedBit : 0) | (_faults.Count > 0 ? HasFaultsBit : 0) | (ResetsTime ? ResetsTimeBit : 0));
         bytes[at++] = LastMoved is null ? (byte)0 : (byte)1;
         PutIncarnation(bytes, ref at, LastMoved ?? default);
         bytes[at++] = (byte)_leaders.Length;
@@ -161,6 +169,7 @@ public sealed class AgreedOrder
             bytes = bytes[Digest.Length..];
             var bits = TakeByte(ref bytes);
             state.HasEnded = (bits & HasEndedBit) != 0;
+            state.ResetsTime = (bits & ResetsTimeBit) != 0;
             var hasMoved = TakeByte(ref bytes) != 0;
             var moved = TakeIncarnation(ref bytes);
             if (hasMoved) state.LastMoved = moved;
@@ -342,6 +351,9 @@ public sealed record Cut(ulong Height, long Time, Digest Chain, ImmutableArray<O
 
     /// <summary>Gets the statements that f + 1 of its reports contain. They are applied when the cut begins (T15).</summary>
     public ImmutableArray<CoreStatement> Statements { get; init; } = [];
+
+    /// <summary>Gets the agreed time before this cut if the cut resets it (T18); otherwise null.</summary>
+    public long? ResetFrom { get; init; }
 }
 
 /// <summary>A fault, and the replicas that have reported it in this epoch (T14).</summary>

@@ -12,6 +12,9 @@ public enum StatementKind : byte
     /// <summary>A node that was unreachable is back.</summary>
     NodeUp = 2,
 
+    /// <summary>Agreed time has left the replica's clock (T18). The subject is the agreed time of the last alarm about that.</summary>
+    WrongTime = 3,
+
     /// <summary>A core should be renewed (W3). The subject is its index in the domain description.</summary>
     Suspect = 8,
 

@@ -85,6 +85,9 @@ public sealed class OrderRequest(ImmutableArray<byte> bytes, bool endsEpoch, lon
     /// <summary>Gets the decision with its signature.</summary>
     public ImmutableArray<byte> Bytes => bytes;
 
+    /// <summary>Gets whether <see cref="Expires"/> is compared with the clocks in its cut (T18). It follows from the bytes.</summary>
+    public bool ExpiresByClocks { get; init; }
+
     /// <summary>Gets whether the cut that has it is the last of its epoch.</summary>
     public bool EndsEpoch => endsEpoch;
 

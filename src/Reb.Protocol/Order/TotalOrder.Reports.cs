@@ -20,6 +20,9 @@ public sealed partial class TotalOrder
     /// <summary>Gets how many decided cuts wait for their batches.</summary>
     public int WaitingCuts => _waiting.Count + (_underWay is null ? 0 : 1);
 
+    /// <summary>Returns how far a cut's time would be ahead of this replica's clock, in nanoseconds; negative if behind (T18).</summary>
+    public long TimeOffset(Instant now, WallTime wall) => Math.Max(Agreed.Time, Read(now, wall).Nanoseconds) - wall.Nanoseconds;
+
     /// <summary>Gets whether batches are delivered here that are not handed on in order yet.</summary>
     public bool HasWork => _open.Count > 0 || WaitingCuts > 0;
 
@@ -142,7 +145,7 @@ public sealed partial class TotalOrder
         if (isFirst) _firstReport = now;
         _viewBegan ??= now;
         _repeat ??= now.PlusMilliseconds(_options.RepeatMs);
-        var time = Read(now, wall);
+        var time = _requests.Exists(request => request.ExpiresByClocks) ? wall : Read(now, wall);
         ImmutableArray<Tip> tips = [.. Tips()];
         ImmutableArray<Fault> faults = [.. _faults.Where(fault => !Agreed.HasReported(_self, fault)).Take(OrderReport.FaultsMax)];
         var signature = _signer.Sign(OrderStatements.Of(_self, Position, tips, time, faults, _statements.Own.Statements));
@@ -163,6 +166,7 @@ public sealed partial class TotalOrder
         _open.Any(open => open.Stream.Class == StreamClass.Urgent)
         || _requests.Count > 0 || DeadlineOf(effects) <= Read(now, wall).Nanoseconds
         || _statements.NeedsCut(Position.Height)
+        || Agreed.ResetsTime
         || _reports.Count(report => report is not null && report.Replica != _self) >= _quorums.OneCorrect;
 
     /// <summary>Returns what is delivered and not ordered: at most so many, from the one after the last that was moved on (T1).</summary>

@@ -115,6 +115,11 @@ public sealed class Applications
         foreach (var application in _ordered) application.BeginCut(time);
     }
 
+    internal void ResetTime(TimeReset reset)
+    {
+        foreach (var application in _ordered) application.ResetTime(reset);
+    }
+
     internal void Accuse(NodeFault fault)
     {
         foreach (var application in _ordered) application.Accuse(fault);

@@ -61,6 +61,11 @@ public interface IOrderedApplication : IApplicationState
     {
     }
 
+    /// <summary>Agreed time was reset in the cut that has just begun (T18). Nothing that has ended may come back.</summary>
+    void ResetTime(TimeReset reset)
+    {
+    }
+
     /// <summary>Takes a fault of a node that replicas have reported; it comes before the batches of its cut.</summary>
     void Accuse(NodeFault fault)
     {

@@ -157,7 +157,12 @@ public static class OrderFrames
         ImmutableArray<byte> bytes = [.. reader.Bytes((int)length)];
         // What a request does follows from its text alone: a peer must not be able to say it differently to others.
         if (!SignedText.TryParse(bytes.AsSpan(), out var decision)) reader.Fail();
-        return reader.Ok ? new(bytes, decision!.Kind == DecisionKind.Domain, decision.ExpiresAt) : null;
+        return reader.Ok
+            ? new(bytes, decision!.Kind == DecisionKind.Domain, decision.ExpiresAt)
+            {
+                ExpiresByClocks = NextDomain.ExpiresByClocks(decision),
+            }
+            : null;
     }
 
     internal static CutValue? ReadValue(ref WireReader reader)

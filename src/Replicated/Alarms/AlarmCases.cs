@@ -91,6 +91,30 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
         if (_exceptions.Count > 0) _exceptions.RemoveAll(one => one.Exception.Until + AlarmException.KeptAfterEnd <= _now);
     }
 
+    /// <inheritdoc />
+    public void ResetTime(TimeReset reset)
+    {
+        for (var i = 0; i < _exceptions.Count; i++)
+        {
+            var one = _exceptions[i].Exception;
+            if (one.Until <= _now || (one.Since <= _now && one.EndedBy is null)) continue;
+            var until = one.EndedBy is null ? reset.Move(one.Until) : _now;
+            _exceptions[i] = _exceptions[i] with { Exception = one with { Since = reset.Clamp(one.Since), Until = until } };
+            _change++;
+        }
+
+        foreach (var later in _byChange.Values.Select(one => one.Case).Where(one => one.Since > _now).ToList())
+        {
+            Put(later with
+            {
+                Change = ++_change,
+                Since = _now,
+                ClosedUntil = later.ClosedUntil is { } closed ? reset.Move(closed) : null,
+                SnoozedUntil = later.SnoozedUntil is { } snoozed ? reset.Move(snoozed) : null,
+            });
+        }
+    }
+
     /// <summary>Returns the case of an alarm; null if nobody did anything with it.</summary>
     public AlarmCase? Find(string alarm) => _cases.GetValueOrDefault(alarm)?.Case;
 

@@ -60,6 +60,10 @@ public sealed class AgreedAttestations(DomainDescription domain, AgreedLedger le
     }
 
     /// <inheritdoc />
+    public void ResetTime(TimeReset reset) =>
+        _state = _state with { Accounts = [.. _state.Accounts.Select(one => one with { FullAt = reset.Move(one.FullAt) })] };
+
+    /// <inheritdoc />
     public override void Snapshot(IBufferWriter<byte> destination)
     {
         if (_state.Revision > 0) Json.Write(destination, _state);

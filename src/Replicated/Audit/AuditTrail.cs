@@ -65,6 +65,14 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
     }
 
     /// <inheritdoc />
+    public void ResetTime(TimeReset reset) => _accounts = _accounts.ConvertAll(account => account with
+    {
+        FullAt = reset.Move(account.FullAt),
+        Floor = Math.Min(account.Floor, reset.Now.UtcTicks),
+        Times = [.. account.Times.Where(time => time <= reset.Now.UtcTicks)],
+    });
+
+    /// <inheritdoc />
     public override void Snapshot(IBufferWriter<byte> destination)
     {
         if (_accounts.Count > 0) Json.Write(destination, _accounts);

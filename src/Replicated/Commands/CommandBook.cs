@@ -72,6 +72,9 @@ public sealed class CommandBook : StoredState, IOrderedApplication
 
     internal AutomaticCommands Automatic { get; }
 
+    /// <summary>Gets how many commands have not ended.</summary>
+    public int OpenCount => _table.OpenCount;
+
     /// <summary>Gets the number of the last change.</summary>
     internal long LastChange => _table.Change;
 
@@ -154,6 +157,12 @@ public sealed class CommandBook : StoredState, IOrderedApplication
                 foreach (var (target, value) in TargetsOf(request)) _steps.Add(request, target, value, who, state);
                 break;
         }
+    }
+
+    /// <inheritdoc />
+    public void ResetTime(TimeReset reset)
+    {
+        foreach (var command in _table.All.Where(one => one.Until > reset.Now).ToList()) _steps.ResetTime(command, reset);
     }
 
     /// <inheritdoc />

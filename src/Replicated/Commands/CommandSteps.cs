@@ -3,6 +3,7 @@ using System.Globalization;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
 using static Massif.Replicated.Commands.CommandForms;
@@ -75,6 +76,21 @@ internal sealed class CommandSteps(DomainDescription domain, CommandTable table,
         };
         var places = command.Edges.Select(place => IsOpen(place.State) ? DetailOf(place).Place(place.Id, state, table.Now) : place);
         table.Put((command with { State = state, Edges = [.. places] }).With(why.Step(table.Now, YamlMap.Word(state), by)));
+    }
+
+    /// <summary>Moves the end of a command that was issued or approved during the wrong time. Its state stays (T18).</summary>
+    public void ResetTime(CommandRecord command, TimeReset reset)
+    {
+        var length = command.State == CommandStage.Proposed ? ApprovalMax : TimeSpan.FromSeconds(command.Seconds + 1);
+        if (command.From <= reset.Now && command.Until <= reset.Now + length) return;
+        command = command with { From = reset.Clamp(command.From), Until = reset.Move(command.Until) };
+        table.Put(command);
+        var next = ForEdge(command);
+        foreach (var edge in domain.Edges.Select(node => node.Index.Value))
+        {
+            if (table.Edges.Find(edge, next.Target) is { } sent && sent.Id == next.Id)
+                table.Edges.Set(edge, sent with { Until = next.Until });
+        }
     }
 
     /// <summary>Ends a command at one edge.</summary>

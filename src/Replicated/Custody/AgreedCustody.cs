@@ -41,6 +41,9 @@ public sealed class AgreedCustody(DomainDescription domain) : CustodyBook(domain
     public bool IsStoredWhenEmpty => false;
 
     /// <inheritdoc />
+    public void ResetTime(TimeReset reset) => MoveDeadlines(reset.Move);
+
+    /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination)
     {
         if (Stored.Version > 0) Format.Of(Version).Write(destination, Stored);

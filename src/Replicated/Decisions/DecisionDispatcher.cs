@@ -81,7 +81,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
         ArgumentNullException.ThrowIfNull(decision);
         if (decision.Kind is Claim.Kind or Post.Kind) return; // Claims have no receipts.
         var (context, handler) = (new DecisionContext(decision, time, !_isLevel1), _handlers.GetValueOrDefault(decision.Kind));
-        if (CheckReplay(context, handler) is not null)
+        if (!NextDomain.ExpiresByClocks(decision) && CheckReplay(context, handler) is not null) // The order has checked those (T18).
         {
             CountRejection(handler?.Application);
             return;
@@ -104,6 +104,9 @@ public sealed class DecisionDispatcher : IOrderedApplication
 
     /// <inheritdoc />
     public void BeginCut(long time) => _receipts.Prune(time);
+
+    /// <inheritdoc />
+    public void ResetTime(TimeReset reset) => _receipts.Clamp(reset.To);
 
     /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination) => _receipts.Snapshot(destination);

@@ -89,6 +89,18 @@ internal sealed class ReceiptLog(DomainDescription domain) : StoredState("receip
         }
     }
 
+    /// <summary>Lets receipts expire from a reset on. Their decisions are of earlier epochs, and no longer verify.</summary>
+    public void Clamp(long time)
+    {
+        var now = time / 1_000_000_000;
+        foreach (var later in _byAge.Where(one => one.SignedAt > now).ToList())
+        {
+            _byAge.Remove(later);
+            _byAge.Add((now, later.Digest));
+            _byDigest[later.Digest] = _byDigest[later.Digest] with { SignedAt = now };
+        }
+    }
+
     public override void Snapshot(IBufferWriter<byte> destination)
     {
         if (_byAge.Count > 0) Json.Write(destination, _byAge.Select(one => _byDigest[one.Digest]));

@@ -137,6 +137,13 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     }
 
     /// <inheritdoc />
+    public void ResetTime(TimeReset reset)
+    {
+        _inTime.ResetTime();
+        _engine.ForgetFuture(this);
+    }
+
+    /// <inheritdoc />
     public void EndCut()
     {
         _inTime.EndCut(Correlate);

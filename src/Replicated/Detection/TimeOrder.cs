@@ -51,6 +51,18 @@ internal sealed class TimeOrder(DomainDescription domain)
     /// <param name="agreed">Its agreed time, nanoseconds since 1970 UTC.</param>
     public void BeginCut(long agreed) => Agreed = agreed;
 
+    /// <summary>Clamps all times to that of the cut, which has reset agreed time (T18).</summary>
+    public void ResetTime()
+    {
+        _frontier = Math.Min(_frontier, Agreed - DelayNanoseconds);
+        foreach (var (incarnation, time) in _times.ToList()) _times[incarnation] = Math.Min(time, Agreed);
+        foreach (var later in _held.Where(held => held.Time > Agreed).ToList())
+        {
+            _held.Remove(later);
+            _held.Add(later with { Time = Agreed });
+        }
+    }
+
     /// <summary>Takes the next batch of the one order.</summary>
     /// <param name="header">Its header.</param>
     /// <param name="payload">Its packed events.</param>

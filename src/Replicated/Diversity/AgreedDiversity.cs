@@ -33,6 +33,13 @@ public sealed class AgreedDiversity(Func<IReadOnlyList<CoreRenewal>> renewals, A
     public bool IsStoredWhenEmpty => false;
 
     /// <inheritdoc />
+    public void ResetTime(TimeReset reset)
+    {
+        if (Deadline is null) return;
+        Current = Current with { Draws = [.. Current.Draws.Select(draw => draw with { Deadline = reset.Move(draw.Deadline) })] };
+    }
+
+    /// <inheritdoc />
     public void Snapshot(IBufferWriter<byte> destination) =>
         destination.Write(Current.Version == 0 ? [] : Format.Of(Version).ToCachedBytes(Current));
 

@@ -146,6 +146,15 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
         }
     }
 
+    public void ResetTime(TimeReset reset)
+    {
+        // A record's retention stays as it is: a reset must never shorten it (G11).
+        foreach (var record in _table.Drafts.Values.Where(record => record.Draft!.Due > reset.To))
+            Table = Table.With(record with { Draft = record.Draft! with { Due = reset.Move(record.Draft.Due!.Value) } });
+        if (_table.Head.Reads.Exists(read => read.Until > reset.Now))
+            Table = Table.With(Table.Head with { Reads = Table.Head.Reads.ConvertAll(one => one with { Until = reset.Move(one.Until) }) });
+    }
+
     public override void Snapshot(IBufferWriter<byte> destination) => _table.Write(destination, Json);
 
     protected override void Read(ReadOnlySpan<byte> state, StateJson json) => Use(EvidenceTable.Read(state, json));

@@ -68,6 +68,12 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     }
 
     /// <inheritdoc />
+    public void ResetTime(TimeReset reset)
+    {
+        if (_state.ClosesAt > reset.To + BlockNanoseconds) _state.ClosesAt = reset.To + BlockNanoseconds;
+    }
+
+    /// <inheritdoc />
     public override void Snapshot(IBufferWriter<byte> destination)
     {
         if (Origin is null) return;

@@ -66,6 +66,22 @@ public sealed class AgreedPolicy : StoredState, IOrderedApplication
     }
 
     /// <inheritdoc />
+    public void ResetTime(TimeReset reset)
+    {
+        if (!HasPolicy) return;
+        foreach (var running in _state.Contexts)
+        {
+            if (running.Until is { } until) running.Until = reset.Move(until);
+            running.RetryAt = null;
+        }
+
+        foreach (var issued in _state.Commands) issued.Until = reset.Move(issued.Until);
+        _state.Starts.RemoveAll(start => start.Time > reset.Now);
+        _state.Skipped.RemoveAll(skipped => skipped.Time > reset.Now);
+        _state.Invalidate();
+    }
+
+    /// <inheritdoc />
     public void EndCut()
     {
         if (HasPolicy && (_state.Due <= _state.Now || _state.Seen != Inputs)) Update(Compile());

@@ -151,6 +151,27 @@ public sealed class AgreedRenewals : StoredState, IOrderedApplication, IPostHand
     }
 
     /// <inheritdoc />
+    public void ResetTime(TimeReset reset)
+    {
+        foreach (var core in Current.Cores)
+        {
+            Set(core with
+            {
+                FreshAt = core.FreshAt is { } fresh ? reset.Clamp(fresh) : null,
+                Requested = core.Requested is { } requested ? reset.Clamp(requested) : null,
+                Grant = core.Grant is { } grant ? Moved(grant) : null,
+                Detected = core.Detected is { } detected ? detected with { Time = reset.Clamp(detected.Time) } : null,
+                Suspected = core.Suspected?.Time > reset.Now ? null : core.Suspected,
+                Reactive = [.. core.Reactive.Select(Moved)],
+                Alarmed = core.Alarmed && core.Grant is not null,
+            });
+        }
+
+        RenewalGrant Moved(RenewalGrant grant) =>
+            grant with { Granted = reset.Clamp(grant.Granted), Deadline = reset.Move(grant.Deadline) };
+    }
+
+    /// <inheritdoc />
     public override void Snapshot(IBufferWriter<byte> destination)
     {
         if (_stored is not null) Json.Write(destination, _stored);

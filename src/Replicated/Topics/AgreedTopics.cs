@@ -51,6 +51,12 @@ public sealed class AgreedTopics(DomainDescription domain, Counters counters)
     }
 
     /// <inheritdoc />
+    public void ResetTime(TimeReset reset)
+    {
+        foreach (var (right, until) in _revoked.ToList()) _revoked[right] = reset.Move(until);
+    }
+
+    /// <inheritdoc />
     /// <remarks>A line for each grace period, and then the table. Neither names nor its JSON contain a line feed.</remarks>
     public override void Snapshot(IBufferWriter<byte> destination)
     {

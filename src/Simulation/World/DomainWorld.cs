@@ -33,6 +33,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     private readonly NetworkFaults<ReadOnlyMemory<byte>> _networkFaults;
     private readonly ProcessFaults _processFaults;
     private readonly RunSettings _settings;
+    private readonly TimeDriver? _timeDriver;
     private readonly int _slowSync;
 
     private DomainWorld(RunSettings settings, Action<string>? lines)
@@ -60,6 +61,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (Plan.IsTimely) Timeliness = new(this, Prng.Fork());
         if (Plan.HasOverload) Overload = new(this, Prng.Fork());
         if (Plan.HasRetention) Retention = new(this, Prng.Fork());
+        if (Plan.Scenario is Scenario.WrongTime or Scenario.Decade) _timeDriver = new(this);
         if (Plan.HasPathAttacks) Paths = new(this, Prng.Fork());
         if (Plan.HasBrokers) Brokers = new(this, Prng.Fork());
     }
@@ -360,7 +362,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
         return Recovery?.Missing()
             ?? Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing() ?? Overload?.Missing()
-            ?? Paths?.Checker.Missing() ?? Brokers?.Missing() ?? Retention?.Missing();
+            ?? Paths?.Checker.Missing() ?? Brokers?.Missing() ?? Retention?.Missing() ?? _timeDriver?.Missing;
     }
 
     private void Begin()
@@ -376,6 +378,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Outages?.PlanNext();
         Overload?.PlanNext();
         Retention?.PlanNext();
+        _timeDriver?.PlanNext();
         Paths?.PlanNext();
         Brokers?.PlanNext();
     }
@@ -402,6 +405,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
             case WorldEventKind.Network: Network.Handle(planned.Network); return;
             case WorldEventKind.NetworkFaults: _networkFaults.Handle((int)planned.Number); return;
             case WorldEventKind.ProcessFault: _processFaults.Next((int)planned.Number); return;
+            case WorldEventKind.Operator when _timeDriver is not null: _timeDriver.Next(); return;
             case WorldEventKind.Operator: Administration!.Next(); return;
             case WorldEventKind.Order: Orders!.Next(); return;
             case WorldEventKind.Wardens: Recovery!.Next(); return;

@@ -138,6 +138,7 @@ internal sealed record RunPlan
             return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade(settings.Seed);
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
         if (settings.Scenario == Scenario.Retention) return DrawRetention(settings, prng);
+        if (settings.Scenario is Scenario.WrongTime or Scenario.Decade) return TimeDriver.Draw(settings, prng);
         if (settings.Scenario == Scenario.Recovery) return RecoveryPlan.Draw(settings, prng);
         if (settings.Scenario == Scenario.Custody)
             return Draw(settings with { Scenario = Scenario.Chains }, prng).WithEpochs(prng) with { HasCustody = true };

@@ -90,6 +90,12 @@ public enum Scenario
 
     /// <summary>The disks of all cores fill up and their clocks step, while real archives store the events.</summary>
     Retention,
+
+    /// <summary>The clocks of all cores step a year ahead and back, and an operator resets agreed time (T18).</summary>
+    WrongTime,
+
+    /// <summary>Ten years of agreed time pass, with decisions, expiry and epochs. No store may outgrow its bound.</summary>
+    Decade,
 }
 
 /// <summary>One run of the simulated domain.</summary>

@@ -100,6 +100,19 @@ public class CustodyBook(DomainDescription domain)
             ? HandoverRules.Check(State, domain, next)
             : null;
 
+    /// <summary>Replaces every deadline, after a reset of agreed time.</summary>
+    public void MoveDeadlines(Func<long, long> move)
+    {
+        if (State.Version == 0) return;
+        Change(State with
+        {
+            Reads = [.. State.Reads.Select(read => read with { Expires = move(read.Expires) })],
+            Repairs = [.. State.Repairs.Select(account => account with { NextAt = move(account.NextAt) })],
+            Restores = [.. State.Restores.Select(vote => vote with { Until = move(vote.Until) })],
+            Round = State.Round is { DealFrom: { } from } round ? round with { DealFrom = move(from) } : State.Round,
+        });
+    }
+
     /// <summary>Drops the reads that have expired at an agreed time.</summary>
     public void BeginCut(long time)
     {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Client;
+using Massif.Contracts;
 
 namespace Massif.Admin;
 
@@ -44,6 +45,8 @@ internal sealed class ClockCheck : IDomainCheck
             .ToArray();
         if (measured.Length == 0) return [Finding.NotDone("no replica reported its time")];
         var findings = measured.Select(one => Judge(one.Id, LeastOf(one.Ahead, one.Error))).OfType<Finding>().ToArray();
+        if (again.Status.TimeOffsetSeconds is { } offset)
+            return [Finding.Problem(WrongTime.Describe(offset), WrongTime.Remedy(domain.Description.FeatureLevel)), .. findings];
         if (findings.Length > 0) return findings;
         var most = measured.Max(one => Math.Abs(one.Ahead) + one.Error);
         return [Finding.Ok($"the replicas and this machine differ by less than {InWords(most)}")];

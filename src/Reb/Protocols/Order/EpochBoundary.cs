@@ -152,7 +152,9 @@ public sealed class EpochBoundary
     /// <summary>Writes the state with which the next epoch begins.</summary>
     internal void WriteEnd(AgreedOrder state)
     {
-        var next = state.NextEpoch(NextDomain.Read(_domain, _lastDecision!).Domain!.Quorums);
+        var following = NextDomain.Read(_domain, _lastDecision!).Domain!;
+        var next = state.NextEpoch(following.Quorums);
+        next.ResetsTime = following.ResetsTime;
         _checkpoints.Make(PastEpoch.EndKey, CheckpointNumber.BetweenEpochs(state.Batches), next);
     }
 

@@ -16,7 +16,11 @@ internal sealed class OperatorRequests(DomainDescription domain)
         refusal = (Claim.Is(decision, domain) ? Claim.Verify(decision, domain)?.Message : decision.Refusal(domain)) ?? "";
         if (refusal.Length == 0 && decision.Kind == DecisionKind.Domain)
             refusal = string.Join("; ", NextDomain.Read(domain, decision).Errors.Select(error => $"{error.Key} {error.Message}".Trim()));
-        return refusal.Length == 0 ? new([.. bytes], decision.Kind == DecisionKind.Domain, decision.ExpiresAt) : null;
+        if (refusal.Length > 0) return null;
+        return new([.. bytes], decision.Kind == DecisionKind.Domain, decision.ExpiresAt)
+        {
+            ExpiresByClocks = NextDomain.ExpiresByClocks(decision),
+        };
     }
 
     /// <summary>Returns the hash of the state with which a decision restarts the domain; null if it does not.</summary>

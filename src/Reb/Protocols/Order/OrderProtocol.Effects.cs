@@ -66,6 +66,7 @@ public sealed partial class OrderProtocol : IOrderEffects
     {
         (_isNewCut, _cutBytes) = (cut.Height > _heightAtStart, 0);
         _kernel.Applications.BeginCut(cut.Time);
+        if (cut.ResetFrom is { } from) _kernel.Applications.ResetTime(new(from, cut.Time));
         foreach (var fault in cut.Faults) _kernel.Applications.Accuse(Named(fault, cut.Time));
         foreach (var statement in cut.Statements) _kernel.Applications.Confirm(statement, cut.Time);
     }
@@ -90,7 +91,8 @@ public sealed partial class OrderProtocol : IOrderEffects
         {
             var isSigned = SignedText.TryParse(request.Bytes.AsSpan(), out var decision);
             Invariant.Holds(isSigned); // Checked before anybody voted for it.
-            _kernel.Applications.Decide(decision!, cut.Time);
+            if (!request.ExpiresByClocks || state.HasEnded) _kernel.Applications.Decide(decision!, cut.Time);
+            else _kernel.Parts.Counters.Of("massif_decisions_refused_total{by=\"history\"}").Add();
             if (state.HasEnded) Epoch.OnLastDecision(decision!);
         }
 

@@ -37,7 +37,8 @@ public sealed class ApprovalMutants
         Of("A proposal lasts ten minutes", Receipts, "CheckAge(context, maxAge)", "CheckAge(context, Receipt.Validity)", Once),
         Of("A proposal never expires", Receipts, "context.Time > context.Decision.ExpiresAt", "context.Time < 0",
             "An_expired_proposal_is_rejected alarms"),
-        Of("An expired description ends the epoch", "src/Reb.Protocol/Order/AgreedOrder.cs", " && Time <= value.Request.Expires", "",
+        Of("An expired description ends the epoch", "src/Reb.Protocol/Order/AgreedOrder.cs",
+            " && (value.Request.ExpiresByClocks ? clocks : Time) <= value.Request.Expires", "",
             "An_expired_request_does_not_end_the_epoch 1 False"),
     ];
 
