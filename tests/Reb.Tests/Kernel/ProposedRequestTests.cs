@@ -28,4 +28,18 @@ public sealed class ProposedRequestTests
         Assert.Equal((isGood, proposal.ExpiresAt), (requests.IsGood(received), received.Expires));
         Assert.Equal(isGood ? proposal.ExpiresAt : null, requests.Read(proposal.ToBytes(), out _)?.Expires);
     }
+
+    [Theory]
+    [InlineData("ann+al", false)]
+    [InlineData("ann+bob", true)]
+    public void A_reset_of_time_follows_the_approval_rule_and_expires_by_the_clocks(string signers, bool isGood)
+    {
+        using var it = new SharedDomain();
+        var domain = DomainEdit.Upgrade(it.With("domain: {organizations: 2}"), FeatureLevels.Newest);
+        var next = DomainEdit.ResetTime(domain);
+        var reset = it.Propose(domain, "domain", signers, DomainText.Of(next));
+
+        Assert.Equal(isGood ? true : null, new OperatorRequests(domain).Read(reset.ToBytes(), out _)?.ExpiresByClocks);
+        Assert.Equal(RejectionCodes.WrongEpoch, reset.Verify(next)?.Code);
+    }
 }
