@@ -120,8 +120,7 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
         if (next is null) return null;
         foreach (var (key, message) in NextDomain.Failures(before, next)) _errors.Add("proposal", 0, key, message);
         var lines = DomainDifference.Between(before, next).DefaultIfEmpty("the same members, new MAC keys").ToList();
-        var known = before.Members.Select(KeyOf).Concat(before.Operators.Select(KeyOf));
-        lines.AddRange(next.Members.Select(KeyOf).Concat(next.Operators.Select(KeyOf)).Except(known)
+        lines.AddRange(KeyFingerprint.All(next).Except(KeyFingerprint.All(before))
             .Select(key => $"new key of {key}; confirm it with its owner"));
         if (EarlierEvents.Warning(before, next) is { } warning) lines.Add(warning);
         if (next.RestartState?.ToString() is not { } state) return lines;
@@ -147,10 +146,6 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
             + (holders.Count > before.Quorums.Faults ? "" : ". Fewer than f + 1 cores confirm it, so you must trust their owners"));
         return lines;
     }
-
-    private static string KeyOf(DomainNode node) => $"{node.Id}: {KeyFingerprint.Of(node)}";
-
-    private static string KeyOf(DomainOperator owner) => $"{owner.Id}: {KeyFingerprint.Of(owner)}";
 
     private void CheckBase(string? replaces, string current)
     {

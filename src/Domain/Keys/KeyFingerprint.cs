@@ -20,6 +20,26 @@ public static class KeyFingerprint
         return Of(Bytes(owner.Key));
     }
 
+    /// <summary>Returns the fingerprint of a warden's three keys.</summary>
+    public static string Of(WardenKeys warden)
+    {
+        ArgumentNullException.ThrowIfNull(warden);
+        return Of([.. warden.PublicKey.Span, .. Bytes(warden.EndToEndKeys.Agreement), .. Bytes(warden.EndToEndKeys.Signature)]);
+    }
+
+    /// <summary>Returns every key of a description as <c>OWNER: FINGERPRINT</c>: nodes, wardens, operators and release signers.</summary>
+    public static IEnumerable<string> All(DomainDescription domain)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        return
+        [
+            .. domain.Members.Select(node => $"{node.Id}: {Of(node)}"),
+            .. domain.Members.Where(node => node.Warden is not null).Select(node => $"the warden of {node.Id}: {Of(node.Warden!)}"),
+            .. domain.Operators.Select(one => $"{one.Id}: {Of(one)}"),
+            .. (domain.Releases?.Keys ?? []).Select(key => $"a release signer: {Of(Bytes(key))}"),
+        ];
+    }
+
     private static byte[] Bytes(PublicKey key) => key.Export(KeyBlobFormat.PkixPublicKey);
 
     private static string Of(byte[] keys) => string.Join('-', SHA256.HashData(keys)[..16].Chunk(2).Select(Convert.ToHexStringLower));
