@@ -122,6 +122,9 @@ public enum Feature
 
     /// <summary>A description can reset agreed time, and the cores raise an alarm when it has left their clocks.</summary>
     TimeReset,
+
+    /// <summary>Administrators can request only a few renewals of a core in each period.</summary>
+    RenewalLimit,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

@@ -7,6 +7,9 @@ namespace Massif.Contracts;
 /// <param name="state">The agreed state.</param>
 public sealed class RenewalRules(DomainDescription domain, RenewalState state)
 {
+    /// <summary>The most grants that administrators can request for one core in a period (W5).</summary>
+    public const int RequestsPerPeriod = 3;
+
     private const int DetectionsPerPeriod = 2;
     private const int GraceSlots = 3; // A core that is due can have to wait for others.
 
@@ -47,6 +50,12 @@ public sealed class RenewalRules(DomainDescription domain, RenewalState state)
             ? RenewalReason.Suspected
             : null;
     }
+
+    /// <summary>Returns until when a core's requested renewals are used up; null if another can be requested.</summary>
+    public DateTimeOffset? RequestsBlockedUntil(CoreRenewal core, DateTimeOffset now) =>
+        Count(core, RenewalReason.Requested, now - Settings.Every) < RequestsPerPeriod
+            ? null
+            : core.Reactive.Where(grant => grant.Reason == RenewalReason.Requested).ElementAt(^RequestsPerPeriod).Granted + Settings.Every;
 
     /// <summary>Returns why a core that is due has to wait, or null.</summary>
     /// <param name="core">The core.</param>

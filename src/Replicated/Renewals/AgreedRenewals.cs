@@ -90,7 +90,8 @@ public sealed class AgreedRenewals : StoredState, IOrderedApplication, IPostHand
 
         var grant = new RenewalGrant(Current.Version + 1, Rules.ReasonFor(core, now)!.Value, now, now + Rules.Settings.Slot);
         var reactive = core.Reactive.Where(earlier => earlier.Granted >= now - Rules.Settings.Every).ToList();
-        if (grant.Reason is RenewalReason.Detected or RenewalReason.Suspected) reactive.Add(grant);
+        var isLimited = core.Requested is not null && _domain.Has(Feature.RenewalLimit); // A warden's retry is no request.
+        if (isLimited || grant.Reason is RenewalReason.Detected or RenewalReason.Suspected) reactive.Add(grant);
         Set(core with { Grant = grant, Attempts = core.Attempts + 1, Requested = null, Reactive = reactive });
         Record(core, time, "renewal.granted", grant);
     }

@@ -2,6 +2,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Decisions;
+using static System.FormattableString;
 
 namespace Massif.Replicated.Renewals;
 
@@ -19,9 +20,12 @@ internal sealed class RenewalHandler(DomainDescription domain, AgreedRenewals re
     protected override Rejection? Validate(CoreRenewal request, DecisionContext context)
     {
         if (domain.Replicas.Count == 1) return Rejection.Invalid("a single core cannot be renewed, because no other core has its state");
-        return RenewalRules.IsAway(request, AgreedRenewals.TimeOf(context.Time))
-            ? new(RejectionCodes.Conflict, $"{request.Core} is already being renewed")
-            : null;
+        var now = AgreedRenewals.TimeOf(context.Time);
+        if (RenewalRules.IsAway(request, now)) return new(RejectionCodes.Conflict, $"{request.Core} is already being renewed");
+        if (renewals.Rules.RequestsBlockedUntil(request, now) is not { } until) return null;
+        var period = YamlMap.DurationText(renewals.Rules.Settings.Every);
+        var limit = Invariant($"{RenewalRules.RequestsPerPeriod} requested renewals in {period}");
+        return new(RejectionCodes.Conflict, Invariant($"{request.Core} has reached the limit of {limit}; try again after {until:u}"));
     }
 
     protected override IReadOnlyList<Change> Describe(CoreRenewal request) => [Change.Of("renewal.requested", ("core", request.Core))];

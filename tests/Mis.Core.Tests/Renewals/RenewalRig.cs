@@ -18,11 +18,11 @@ internal sealed class RenewalRig : IDisposable
     private readonly Dictionary<string, NodeKeys> _keys = [];
     private int _posts;
 
-    public RenewalRig(int recovering = 1)
+    public RenewalRig(int recovering = 1, int level = FeatureLevels.Level2)
     {
         Domain = new(
             "test", 1, recovering, 0, 1, false, [.. Enumerable.Range(0, 7).Select(Node)],
-            [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), FeatureLevels.Level2)
+            [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), level)
         {
             Recovery = new(TimeSpan.FromSeconds(600), TimeSpan.FromSeconds(10)),
             Operators = [Operator("ann", OperatorRole.Admin), Operator("bob", OperatorRole.Admin), Operator("eve", OperatorRole.Analyst)],

@@ -87,6 +87,43 @@ public sealed class RenewalTests : IDisposable
         Assert.Null(rig.At(800).Ask(3));
     }
 
+    [Theory]
+    [InlineData(FeatureLevels.Level2, null)]
+    [InlineData(FeatureLevels.Level3, "core1 has reached the limit of 3 requested renewals in 10m; try again after 2024-10-04 00:10:02Z")]
+    public void Requests_are_limited_per_core_and_period(int level, string? error)
+    {
+        using var rig = new RenewalRig(recovering: 0, level);
+        for (var second = 2; second < 5; second++)
+        {
+            rig.At(second).Request(1);
+            Assert.Equal(Requested, rig.Renew(1));
+        }
+
+        rig.At(602).Request(2);
+        Assert.Equal(Requested, rig.Renew(2));
+        var request = SignedText.SignPrecise(rig.Domain, DecisionKind.Renewal, "bob", rig.Keys("bob").Signature, rig.Now, "core1");
+        Assert.Equal(error, rig.State.Decisions.Admit(request, rig.Time)?.Message);
+        rig.Order(request);
+        Assert.Equal(error is null, rig.Renew(1) is not null);
+        rig.At(603).Request(1);
+        Assert.Equal(Requested, rig.Renew(1));
+    }
+
+    [Fact]
+    public void Fingerprints_cover_wardens_and_release_signers()
+    {
+        var (core, keys) = (_rig.Domain.Nodes[2], _rig.Keys("new"));
+        var warden = new WardenKeys(keys.Tls.ExportSubjectPublicKeyInfo(), keys.Public);
+        var next = DomainEdit.Next(_rig.Domain, DomainEdit.Add(_rig.Domain.Nodes, core with { Warden = warden }));
+        next = DomainEdit.Allow(next, new([keys.Public.Signature], 0));
+        Assert.Equal(
+            [
+                $"the warden of core2: {KeyFingerprint.Of(core with { PublicKey = warden.PublicKey, EndToEndKeys = keys.Public })}",
+                $"a release signer: {KeyFingerprint.Of(new DomainOperator("x", OperatorRole.Admin, keys.Public.Signature))}",
+            ],
+            KeyFingerprint.All(next).Except(KeyFingerprint.All(_rig.Domain)));
+    }
+
     [Fact]
     public void A_core_is_away_until_its_warden_reports()
     {
