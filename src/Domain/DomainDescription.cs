@@ -202,6 +202,9 @@ public sealed class DomainDescription
     /// <summary>Gets f of the epoch before; 0 if there was none or a single core.</summary>
     public int PreviousFaults { get; init; }
 
+    /// <summary>Gets how many consecutive epochs, up to this one, began with a renewal. Always 0 below feature level 3.</summary>
+    public uint ConsecutiveRenewals { get; init; }
+
     /// <summary>Gets whether a core has a warden, so that its keys change without an administrator.</summary>
     public bool HasWardens => Replicas.Any(core => core.Warden is not null);
 
@@ -302,6 +305,9 @@ public sealed class DomainDescription
         var domain = map is null ? null : DomainReader.Read(map, errors);
         return (errors.None ? domain : null, errors.Items);
     }
+
+    /// <summary>Returns whether an epoch is over, and all later ones are among the <see cref="ConsecutiveRenewals"/>.</summary>
+    public bool HasOnlyRenewalsSince(uint epoch) => epoch < Epoch && Epoch - epoch <= ConsecutiveRenewals;
 
     /// <summary>Returns the node at a position.</summary>
     public DomainNode this[NodeIndex index] => Nodes[index.Value];

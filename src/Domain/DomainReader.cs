@@ -48,6 +48,8 @@ internal static partial class DomainReader
         var numbersAreFine = errors.Count == before;
         var epoch = (uint)map.Integer("epoch", 1, uint.MaxValue, 1);
         var previousFaults = (int)map.Integer("previous_f", 0, FaultsMax, 0);
+        var hasRenewals = Feature.LastingProposals.IsAt(level) && map.Has("consecutive_renewals");
+        var renewals = hasRenewals ? (uint)map.Integer("consecutive_renewals", 0, uint.MaxValue) : 0;
         var restart = map.Value("restart_state", StateHash, "the SHA-256 of a state: 64 hex digits", required: false);
         var restartedBy = map.Has("restarted_by") ? map.Text("restarted_by", pattern: Name(), allowed: NameForm) : null;
         var notes = RestartNotes(map);
@@ -82,6 +84,7 @@ internal static partial class DomainReader
             : new(name, faults, recovering, pathFaults, epoch, demo, nodes, channels, protocol, level)
             {
                 PreviousFaults = previousFaults,
+                ConsecutiveRenewals = renewals,
                 RestartState = restart,
                 RestartedBy = restartedBy,
                 RestartNotes = notes,

@@ -23,6 +23,8 @@ public static class DomainText
         text.Add($"epoch: {domain.Epoch}        # period in which members and keys stay the same");
         if (domain.Epoch > 1) text.Add($"previous_f: {domain.PreviousFaults}   # f in the epoch before");
         if (domain.ResetsTime) text.Add($"reset_time: true   # this epoch took its time from the clocks of the cores");
+        if (domain.ConsecutiveRenewals > 0)
+            text.Add($"consecutive_renewals: {domain.ConsecutiveRenewals}   # epochs since the last change by an administrator");
         if (domain.RestartState is { } state)
         {
             text.Add($"restart_state: {state}   # the domain was restarted with this state");

@@ -125,6 +125,9 @@ public enum Feature
 
     /// <summary>Administrators can request only a few renewals of a core in each period.</summary>
     RenewalLimit,
+
+    /// <summary>Descriptions count consecutive renewals, and proposals of every kind outlast them.</summary>
+    LastingProposals,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

@@ -205,6 +205,8 @@ public sealed class DomainDirectory(string path)
             string[] outdated = folder is "clients" or NewWarden.FolderName ? [folder] : ["partners", "nodes", Joined]; // With old keys.
             foreach (var old in outdated) PutAside(old, id, domain.Epoch);
             DomainFiles.MakeDirectory(Path.Combine(path, folder));
+            // The description with which it was prepared never took effect if the proposal was carried.
+            if (File.Exists(Path.Combine(made, "node.yaml"))) new DescriptionFiles(Path.Combine(made, "data")).KeepInstalled(domain);
             Directory.Move(made, Path.Combine(path, folder, id));
         }
 
@@ -261,9 +263,9 @@ public sealed class DomainDirectory(string path)
 
     private static void Replace(string file, SignedText decision) => AtomicFile.Write(file, decision.ToString());
 
-    // By digest, because a proposal gains approvals after it was prepared.
-    private IEnumerable<string> PreparedFor(SignedText decision) =>
-        Directory.EnumerateDirectories(path, "next*").Where(one => DecisionIn(one)?.Digest == decision.Digest);
+    // By digest, because a proposal gains approvals after it was prepared, and may be carried over renewals.
+    private IEnumerable<string> PreparedFor(SignedText decision) => Directory.EnumerateDirectories(path, "next*").Where(one =>
+        DecisionIn(one) is { } prepared && CarriedProposal.OriginalOf(prepared).Digest == CarriedProposal.OriginalOf(decision).Digest);
 
     /// <summary>Returns the directories of all nodes and clients below some directories.</summary>
     private static IEnumerable<string> MembersIn(IEnumerable<string> homes) =>

@@ -68,7 +68,8 @@ internal sealed class DomainChange(DomainSession session, bool yes)
         {
             OnProposed?.Invoke();
             session.Directory.PutAside(); // Its new directories stay there until the cores have taken it.
-            if (RenewalSchedule.Of(session.Domain) is { } schedule && session.Domain.HasWardens && !isRestart)
+            if (RenewalSchedule.Of(session.Domain) is { } schedule && session.Domain.HasWardens && !isRestart
+                && !session.Domain.Has(Feature.LastingProposals))
             {
                 var slot = session.Domain.Replicas.Where(core => core.Warden is not null).Min(core => schedule.NextSlot(core.Id, now));
                 session.Say(FormattableString.Invariant($"Submit the proposal before {slot:u}, when the next renewal invalidates it."));

@@ -12,8 +12,9 @@ internal static class ProposalSubmission
     public static string? Error(DomainDescription domain, SignedText proposal)
     {
         var now = TimeProvider.System.GetUtcNow();
-        return proposal.Verify(domain) switch
+        return CarriedProposal.For(domain, proposal).Verify(domain) switch
         {
+            { Code: RejectionCodes.WrongEpoch } wrong when domain.Has(Feature.LastingProposals) => wrong.Message,
             { Code: RejectionCodes.Unauthenticated } wrong => $"{wrong.Message}. The file was edited, or is for another domain",
             { Code: RejectionCodes.WrongEpoch } wrong when domain.HasWardens && proposal.Epoch < domain.Epoch => wrong.Message
                 + (proposal.Kind == DecisionKind.Domain
@@ -33,8 +34,13 @@ internal static class ProposalSubmission
     {
         using var client = session.Connect();
         if (proposal.Kind != DecisionKind.Domain) return await client.GetReceiptAsync(proposal, cancel) is { Applied: true };
-        return proposal.Epoch < session.Domain.Epoch && await client.GetDescriptionAfterAsync(proposal.Epoch, cancel) is { } text
-            && SignedText.TryParse(text, out var next) && next.Digest == proposal.Digest;
+        for (var epoch = proposal.Epoch; epoch < session.Domain.Epoch - session.Domain.ConsecutiveRenewals; epoch++)
+        {
+            if (await client.GetDescriptionAfterAsync(epoch, cancel) is not { } text || !SignedText.TryParse(text, out var next)) break;
+            if (Renewal.CoreOf(next) is null) return CarriedProposal.OriginalOf(next).Digest == proposal.Digest;
+        }
+
+        return false;
     }
 
     /// <summary>Submits a proposal.</summary>
@@ -43,6 +49,7 @@ internal static class ProposalSubmission
         if (await WasAppliedAsync(session, proposal, cancel)) return new("The proposal was applied earlier. Nothing was changed.");
 
         if (Error(session.Domain, proposal) is { } error) throw Failure.NotDone($"The proposal cannot be submitted: {error}.");
+        proposal = CarriedProposal.For(session.Domain, proposal);
         if (proposal.Refusal(session.Domain) is { } missing)
             throw new OperationException(FailureKind.NeedsApproval, $"Nothing was changed: {missing}. See: massif proposal sign");
 
@@ -74,6 +81,12 @@ internal static class ProposalSubmission
             var delivery = new RestartDelivery(session, client, next, state, seen);
             await delivery.SendAsync(proposal, cancel);
             if (Recovery.Note([], delivery).Trim() is { Length: > 0 } note) session.Say(note);
+        }
+
+        if (CarriedProposal.OriginalOf(proposal).Epoch != proposal.Epoch)
+        {
+            session.Say("Cores were renewed since the proposal. If it admits a machine that joined by token, copy "
+                + $"{session.DescriptionFile} there, and delete its data/domain-installed.yaml.");
         }
 
         var made = next.Members.Where(node => node.Since == next.Epoch).Select(node => Path.Combine(session.Home, "nodes", node.Id));

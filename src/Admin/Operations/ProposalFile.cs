@@ -14,10 +14,13 @@ internal static class ProposalFile
         var folder = Directory.CreateDirectory(Path.Combine(session.Home, "proposals")).FullName;
         var file = Path.Combine(folder, $"{ApprovalRules.NameOf(proposal.Kind)}-{proposal.Digest.ToString()[..8]}.proposal");
         Write(file, proposal);
+        var end = session.Domain.HasWardens && session.Domain.Has(Feature.LastingProposals)
+            ? "an administrator changes the domain"
+            : "the domain's next epoch begins";
         string[] lines =
         [
             $"Nothing is in force yet: this change needs the signatures of {session.Domain.Approvals.For(proposal.Kind)}.",
-            Invariant($"It is valid until {proposal.Expires:u}, or until the domain's next epoch begins."),
+            Invariant($"It is valid until {proposal.Expires:u}, or until {end}."),
             "  Each other administrator:  massif proposal sign FILE",
             "  Then, in this directory:   massif proposal submit FILE",
         ];

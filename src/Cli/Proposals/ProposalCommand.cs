@@ -39,7 +39,7 @@ internal static class ProposalCommand
             session.Confirm(parse.GetValue(yes));
             var signed = ApprovalSignatures.Add(session.Domain, proposal, id, key);
             ProposalFile.Write(file, signed);
-            session.Show(signed.Refusal(session.Domain) is { } missing
+            session.Show(CarriedProposal.For(session.Domain, signed).Refusal(session.Domain) is { } missing
                 ? $"Signed as {id}, but {missing}. Pass {file} to the next administrator."
                 : $"Signed as {id}. It has enough signatures. Return {file} to {signed.Operator}, who runs: massif proposal submit FILE");
             return ExitCodes.Ok;

@@ -14,6 +14,7 @@ namespace Massif.Cli;
 internal sealed class ProposalView(DomainSession session, SignedText proposal)
 {
     private readonly ConfigErrors _errors = new();
+    private readonly SignedText _current = CarriedProposal.For(session.Domain, proposal);
 
     /// <summary>Prints the proposal. Returns false if it cannot be applied, or its effect is unknown.</summary>
     public async Task<bool> PrintAsync(CancellationToken cancel)
@@ -32,7 +33,7 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
         Print(Invariant($"Proposed:   {proposal.Time:u} by {proposal.Operator}"));
         Print(Invariant($"Expires:    {proposal.Expires:u}"));
         Print($"Signed by:  {string.Join(", ", proposal.Signers.Select(WithOrganization))}");
-        Print($"Needs:      {domain.Approvals.For(proposal.Kind)} ({(proposal.Verify(domain) is null ? "complete" : "incomplete")})");
+        Print($"Needs:      {domain.Approvals.For(proposal.Kind)} ({(_current.Verify(domain) is null ? "complete" : "incomplete")})");
         if (await ProposalSubmission.WasAppliedAsync(session, proposal, cancel))
         {
             session.Say("The proposal has already been applied. See: massif history");
@@ -115,7 +116,7 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
     private async Task<IEnumerable<string>?> OfDomainAsync(CancellationToken cancel)
     {
         var before = session.Domain;
-        var (next, errors) = DomainDescription.Parse(proposal.Text, "proposal");
+        var (next, errors) = DomainDescription.Parse(_current.Text, "proposal");
         _errors.AddRange(errors);
         if (next is null) return null;
         foreach (var (key, message) in NextDomain.Failures(before, next)) _errors.Add("proposal", 0, key, message);

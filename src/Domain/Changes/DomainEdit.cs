@@ -124,6 +124,16 @@ public static class DomainEdit
         ];
     }
 
+    /// <summary>Returns the next description after a renewal, with the renewed core among these nodes.</summary>
+    internal static DomainDescription Renew(DomainDescription present, IReadOnlyList<DomainNode> nodes) => Next(
+        present, nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels, present.Protocol,
+        present.Operators, renewals: present.Has(Feature.LastingProposals) ? present.ConsecutiveRenewals + 1 : 0);
+
+    /// <summary>Returns the next description with the contents of one that was proposed earlier, and these nodes.</summary>
+    internal static DomainDescription Carry(DomainDescription present, DomainDescription proposed, IReadOnlyList<DomainNode> nodes) => Next(
+        present, nodes, proposed.Quorums.Faults, proposed.Quorums.Recovering, proposed.PathFaults, proposed.Channels, proposed.Protocol,
+        proposed.Operators, level: proposed.FeatureLevel, policies: proposed, resetsTime: proposed.ResetsTime);
+
     private static DomainDescription Next(
         DomainDescription present,
         IReadOnlyList<DomainNode> nodes,
@@ -137,6 +147,7 @@ public static class DomainEdit
         string? restartedBy = null,
         IReadOnlyList<string>? notes = null,
         int? level = null,
+        uint renewals = 0,
         ReleasePolicy? releases = null,
         DomainDescription? policies = null,
         bool resetsTime = false) =>
@@ -145,6 +156,7 @@ public static class DomainEdit
             level ?? present.FeatureLevel)
         {
             PreviousFaults = present.Quorums.Faults,
+            ConsecutiveRenewals = renewals,
             RestartState = restart,
             RestartedBy = restartedBy,
             RestartNotes = notes ?? [],

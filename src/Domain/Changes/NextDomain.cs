@@ -20,6 +20,8 @@ public static class NextDomain
         var failures = Failures(present, next);
         if (next.RestartedBy is { } by && by != decision.Operator)
             failures = failures.Append(("restarted_by", $"is {by}, and {decision.Operator} signed"));
+        if (next.ConsecutiveRenewals > 0 && Renewal.CoreOf(decision) is null)
+            failures = failures.Append(("consecutive_renewals", "can be set only by a renewal"));
         errors = [.. failures.Select(error => new ConfigError("domain.yaml", 0, error.Key, error.Message))];
         return errors.Count == 0 ? (next, []) : (null, errors);
     }

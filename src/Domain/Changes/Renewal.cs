@@ -29,7 +29,7 @@ public static class Renewal
     /// <param name="tlsKey">SubjectPublicKeyInfo (DER) of its new P-256 key.</param>
     /// <param name="keys">Its new X25519 and Ed25519 keys.</param>
     public static DomainDescription Next(DomainDescription present, string core, ReadOnlyMemory<byte> tlsKey, NodePublicKeys keys) =>
-        DomainEdit.Next(present, DomainEdit.Add(present, present.Find(core)! with { PublicKey = tlsKey, EndToEndKeys = keys }));
+        DomainEdit.Renew(present, DomainEdit.Add(present, present.Find(core)! with { PublicKey = tlsKey, EndToEndKeys = keys }));
 
     /// <summary>Returns the statement with which a core permits a renewal until a deadline. Its signature adds the epoch.</summary>
     public static byte[] PermitStatement(string core, DateTimeOffset deadline) =>
@@ -82,7 +82,7 @@ public static class Renewal
 
     // Every node later loads this text from a file, with signatures appended and with its encoding guessed, so a warden gets no freedom
     // in the syntax. The verdict must not change when another version rewords the comments or writes further keys.
-    private static bool HasLayoutOf(string standard, string text)
+    internal static bool HasLayoutOf(string standard, string text)
     {
         var (settings, next, comments) = (Array.ConvertAll(standard.Split('\n'), SettingOf), 0, 0);
         foreach (var line in text.Split('\n'))

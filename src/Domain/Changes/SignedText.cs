@@ -158,12 +158,18 @@ public sealed record SignedText(
     public Rejection? Verify(DomainDescription domain)
     {
         ArgumentNullException.ThrowIfNull(domain);
-        if (Epoch != domain.Epoch && !OutlastsRenewals(domain))
-        {
-            return new(RejectionCodes.WrongEpoch, string.Create(
-                CultureInfo.InvariantCulture, $"it was signed for epoch {Epoch}, and the domain is in epoch {domain.Epoch}"));
-        }
+        if (Epoch != domain.Epoch && !OutlastsRenewals(domain)) return WrongEpoch(domain);
+        var original = domain.Has(Feature.LastingProposals) ? CarriedProposal.OriginalOf(this) : this;
+        if (ReferenceEquals(original, this)) return VerifySigners(domain);
+        if (!domain.HasOnlyRenewalsSince(original.Epoch)) return original.WrongEpoch(domain);
+        return original.VerifySigners(domain) ?? CarriedProposal.Verify(domain, this, original);
+    }
 
+    private Rejection WrongEpoch(DomainDescription domain) => new(RejectionCodes.WrongEpoch, string.Create(
+        CultureInfo.InvariantCulture, $"it was signed for epoch {Epoch}, and the domain is in epoch {domain.Epoch}"));
+
+    private Rejection? VerifySigners(DomainDescription domain)
+    {
         if (Renewal.CoreOf(this) is { } id && domain.Find(id) is { Role: NodeRole.Core, Warden: not null } core)
             return Renewal.Verify(domain, this, core, MessageFor(domain));
         if (domain.Operators.FirstOrDefault(known => known.Id == Signer) is not { } signer)
@@ -202,12 +208,10 @@ public sealed record SignedText(
     /// <summary>Returns the text with the lines of the signature and the approvals.</summary>
     public override string ToString() => WithOwnSignature() + ApprovalSignatures.Write(Approvals);
 
-    // A proposal stays valid while each later epoch is the one in which a supervised core got its current keys. Its signers are checked
-    // against the current description, and its receipt prevents a replay. A proposed description would restore retired keys.
-    private bool OutlastsRenewals(DomainDescription domain) =>
-        Expires is not null && Kind != DecisionKind.Domain && Epoch < domain.Epoch && domain.RestartState is null
-        && domain.Replicas.Where(core => core.Warden is not null && core.Since > Epoch).DistinctBy(core => core.Since).Count()
-            == domain.Epoch - Epoch;
+    // A proposal's signers are checked against the current description, and its receipt prevents a replay. A proposed description would
+    // restore retired keys, so it has to be carried.
+    private bool OutlastsRenewals(DomainDescription domain) => Expires is not null && Kind != DecisionKind.Domain
+        && (domain.Has(Feature.LastingProposals) ? domain.HasOnlyRenewalsSince(Epoch) : Level2Proposals.HasOnlyNewKeysSince(domain, Epoch));
 
     private string WithOwnSignature()
     {

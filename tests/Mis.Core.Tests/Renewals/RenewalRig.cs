@@ -103,9 +103,10 @@ internal sealed class RenewalRig : IDisposable
         return Renewal.Sign(Domain, next ?? Next(core), $"core{core}", key ?? Warden(core), Now, deadline, permits);
     }
 
-    public void Change(string description) => Order(ApprovalSignatures.Add(
-        Domain, SignedText.Propose(Domain, DecisionKind.Domain, "ann", Keys("ann").Signature, Now, description), "bob",
-        Keys("bob").Signature));
+    public SignedText Propose(string kind, string text) => ApprovalSignatures.Add(
+        Domain, SignedText.Propose(Domain, kind, "ann", Keys("ann").Signature, Now, text), "bob", Keys("bob").Signature);
+
+    public void Change(string description) => Order(Propose(DecisionKind.Domain, description));
 
     public void Order(SignedText signed)
     {

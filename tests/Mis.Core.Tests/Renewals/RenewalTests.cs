@@ -110,6 +110,54 @@ public sealed class RenewalTests : IDisposable
     }
 
     [Fact]
+    public void A_proposal_outlasts_any_renewals_but_no_other_change()
+    {
+        using var rig = new RenewalRig(level: FeatureLevels.Level3);
+        var ruled = DomainText.Of(DomainEdit.Next(rig.Domain, rig.Domain.Nodes));
+        rig.Change(ruled.Replace("approvals:\n", "approvals:\n  rules: {admins: 2}\n", StringComparison.Ordinal));
+        var proposal = rig.Propose(DecisionKind.Rules, "x");
+        Assert.Equal(Scheduled, rig.At(100).Renew(1));
+        Assert.Equal(Scheduled, rig.At(700).Renew(1));
+        Assert.Null(proposal.Verify(rig.Domain));
+
+        var counted = DomainText.Of(DomainEdit.Next(rig.Domain, rig.Domain.Nodes)) + "consecutive_renewals: 3\n";
+        Assert.Equal("consecutive_renewals", NextDomain.Read(rig.Domain, rig.Propose(DecisionKind.Domain, counted)).Errors.Single().Key);
+        rig.Change(DomainText.Of(DomainEdit.Next(rig.Domain, rig.Domain.Nodes)));
+        Assert.Equal(RejectionCodes.WrongEpoch, proposal.Verify(rig.Domain)?.Code);
+    }
+
+    [Fact]
+    public void A_proposed_description_is_carried_once_and_unchanged()
+    {
+        using var rig = new RenewalRig(level: FeatureLevels.Level3);
+        var fresh = rig.Keys("replacement");
+        var replaced = rig.Domain.Nodes[2] with { PublicKey = fresh.Tls.ExportSubjectPublicKeyInfo(), EndToEndKeys = fresh.Public };
+        var wanted = DomainEdit.Next(rig.Domain, DomainEdit.Add(rig.Domain, replaced));
+        var proposal = rig.Propose(DecisionKind.Domain, DomainText.Of(wanted));
+        var reset = rig.Propose(DecisionKind.Domain, DomainText.Of(DomainEdit.ResetTime(rig.Domain)));
+        foreach (var (second, core) in new[] { (100, 1), (200, 2), (700, 1) }) Assert.Equal(Scheduled, rig.At(second).Renew(core));
+        var (before, carried) = (rig.Domain, CarriedProposal.For(rig.Domain, proposal));
+        Assert.True(NextDomain.Read(before, CarriedProposal.For(before, reset)).Domain?.ResetsTime);
+        Assert.Equal(RejectionCodes.WrongEpoch, proposal.Verify(before)?.Code);
+        Assert.Equal(RejectionCodes.NeedsApproval, (carried with { Approvals = [] }).Verify(before)?.Code);
+        foreach (var (find, replace) in new[] { ("role: analyst", "role: admin"), ("k: 1 ", "#: 1 "), ("name: test", "name: 'test'") })
+        {
+            var forged = carried with { Text = carried.Text.Replace(find, replace, StringComparison.Ordinal) };
+            Assert.Equal(RejectionCodes.Unauthenticated, forged.Verify(before)?.Code);
+        }
+
+        Assert.True(SignedText.TryParse(carried.ToFile(), out var stored));
+        Assert.Equal(proposal.Digest, CarriedProposal.OriginalOf(stored).Digest);
+        Assert.False(DescriptionChain.Read(before, stored)!.IsRenewal);
+        rig.Order(stored);
+        Assert.Equal(before.Nodes[1].EndToEndKeys, rig.Domain.Nodes[1].EndToEndKeys);
+        Assert.Equal((5u, fresh.Public), (rig.Domain.Nodes[2].Since, rig.Domain.Nodes[2].EndToEndKeys));
+        Assert.NotNull(rig.At(1300).Renew(1));
+        Assert.Same(proposal, CarriedProposal.For(rig.Domain, proposal));
+        Assert.Equal(RejectionCodes.WrongEpoch, (carried with { Epoch = rig.Domain.Epoch }).Verify(rig.Domain)?.Code);
+    }
+
+    [Fact]
     public void Fingerprints_cover_wardens_and_release_signers()
     {
         var (core, keys) = (_rig.Domain.Nodes[2], _rig.Keys("new"));

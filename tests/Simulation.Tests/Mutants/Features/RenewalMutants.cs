@@ -7,6 +7,9 @@ public sealed class RenewalMutants
     private const string Rules = "src/Contracts/Renewals/RenewalRules.cs", State = "src/Replicated/Renewals/AgreedRenewals.cs";
     private const string Signed = "src/Domain/Changes/Renewal.cs";
     private const string Away = "A_core_is_away_until_its_warden_reports", Expired = "An_expired_grant_counts_against_f";
+    private const string Next = "src/Domain/Changes/NextDomain.cs", Text = "src/Domain/Changes/SignedText.cs";
+    private const string Outlasts = "A_proposal_outlasts_any_renewals_but_no_other_change";
+    private const string Carried = "A_proposed_description_is_carried_once_and_unchanged";
     private const string Permits = "Permits_are_bound_to_their_grant";
 
     internal static readonly Mutant[] Mutants =
@@ -24,6 +27,9 @@ public sealed class RenewalMutants
         Of("Any change passes (W9)", Signed, "|| DomainText.Of(next) !=", "|| \"\" ==", "A_warden_changes_only_the_keys_of_its_core"),
         Of("A renewal ends with old keys (W10)", State, "{ NewEpoch: not null }", "{ }", Away),
         Of("The alarm is raised only once (W11)", State, ", Alarmed = false", "", "An_overdue_renewal_raises_one_alarm"),
+        Of("An administrator counts renewals (W12)", Next, "next.ConsecutiveRenewals > 0", "next.ConsecutiveRenewals > 9", Outlasts),
+        Of("A carried proposal is replayed (W12)", Text, "!domain.HasOnlyRenewalsSince(original.Epoch)", "original.Epoch == 0", Carried),
+        Of("Carrying changes a proposal (W12)", Text, " ?? CarriedProposal.Verify(domain, this, original)", "", Carried),
     ];
 
     private static readonly Dictionary<string, NamedTests> Tests = Mutants.Select(mutant => mutant.Project).Distinct().ToDictionary(
