@@ -31,17 +31,18 @@ public sealed class CoreApi : IAsyncDisposable
 {
     private const int RequestLineBytesMax = 96 * 1024; // The longest filter and SQL, percent-encoded.
 
-    private readonly DomainTrust _trust;
     private readonly CoreApiLimits _limits;
     private readonly ConnectionLimiter _door;
     private readonly ApiClients _clients;
     private readonly ConcurrentDictionary<string, long> _refused = new(StringComparer.Ordinal);
     private readonly OperatorCertificates? _operators;
     private WebApplication? _web;
+    private ApiRouter? _router;
+    private TaskCompletionSource? _resumed;
 
     internal CoreApi(DomainTrust trust, CoreApiLimits limits, OperatorCertificates? operators)
     {
-        (_trust, _limits, _operators) = (trust, limits, operators);
+        (_limits, _operators) = (limits, operators);
         _door = new(limits.NewcomersMax, limits.NewcomersPerAddressMax, limits.FirstByteTimeout);
         _clients = new(limits, Refuse, trust);
     }
@@ -118,7 +119,7 @@ public sealed class CoreApi : IAsyncDisposable
         });
         _web = builder.Build();
         Polls = [.. modules.SelectMany(module => module.Polls)];
-        var router = new ApiRouter(_web, model, _trust, _limits, Refuse) { Polls = Polls };
+        var router = _router = new(_web, model, _clients.Trust, _limits, Refuse) { Polls = Polls };
         _web.Use(router.ReportFailuresAsync);
         foreach (var module in modules) module.Map(router);
         _web.MapFallback("{*path}", context => ApiAnswers.ErrorAsync(context, StatusCodes.Status404NotFound, "no such path"));
@@ -134,6 +135,20 @@ public sealed class CoreApi : IAsyncDisposable
             throw ListenFailure.Of("core.api_listen", endpoint, failure);
         }
     }
+
+    /// <summary>Makes new requests wait until <see cref="Resume"/>.</summary>
+    internal void Pause() => _router!.Ready = (_resumed = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+
+    /// <summary>Serves the modules of the next epoch. Clients whose rights are unchanged stay connected.</summary>
+    internal void Continue(DomainTrust trust, CoreModule[] modules)
+    {
+        _clients.Continue(trust);
+        _router!.Trust = trust;
+        foreach (var module in modules) module.Map(_router);
+    }
+
+    /// <summary>Serves the requests that wait.</summary>
+    internal void Resume() => _resumed!.SetResult();
 
     /// <inheritdoc />
     public async ValueTask DisposeAsync()
@@ -166,7 +181,7 @@ public sealed class CoreApi : IAsyncDisposable
     private bool MayRead(X509Certificate? shown)
     {
         using var certificate = shown is null ? null : X509CertificateLoader.LoadCertificate(shown.GetRawCertData());
-        var refusal = _trust.Check(certificate, isServer: false, out var who);
+        var refusal = _clients.Trust.Check(certificate, isServer: false, out var who);
         if (refusal is null && who!.Role != "core" && !DomainTrust.MayOnlyRead(who.Role)) refusal = LinkRefusal.WrongRole;
         if (refusal is null)
         {

@@ -1,12 +1,13 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
-using Massif.Mis.Core.Ledgers;
 using Massif.Mis.Core.Members;
 using Massif.Reb.Kernel;
+using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Storage;
 using Massif.Telemetry;
@@ -14,61 +15,58 @@ using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core;
 
-/// <summary>A core replica: <see cref="CoreHost"/>, links, journal, members, read API and <see cref="CoreModules"/>.</summary>
+/// <summary>A core: its disk, links, members and read API, which outlast an epoch, and the current <see cref="CoreEpoch"/>.</summary>
 public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
 {
+    private const long DrainTicket = long.MaxValue;
+
     private static readonly Dictionary<string, long> NoRefusals = [];
 
     private readonly NodeRuntime<HostInput> _runtime;
-    private readonly PairwiseKeys _keys;
-    private readonly CoreHost _host;
+    private readonly NodeConfig _first; // Belongs to the caller.
+    private readonly RuleSet _rules;
+    private readonly (string Node, string Rules) _files;
     private readonly ILogger _logger;
     private readonly OperatorCertificates _operators;
     private readonly NodeMembers _members;
+    private readonly FileDisk _disk;
     private readonly CoreReadModel _model;
-    private readonly CoreContext _context;
+    private readonly EpochServices _services;
+
+    [SuppressMessage("Usage", "CA2213:Dispose fields", Justification = "It has no timer or wait handle.")]
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly Queue<HostInput> _postponed = new(); // At most one query for each API connection.
+    private volatile CoreEpoch _epoch;
+    private TaskCompletionSource? _drained; // Set while no replica runs, between two epochs.
+    private Task _change = Task.CompletedTask;
+    private bool _isEnding;
     private CoreApi? _api;
     private VoterState _said = VoterState.Starting;
 
     private CoreNode(NodeConfig config, NodeSupervisor actors, RuleSet rules, ILogger logger)
     {
-        _logger = logger;
+        (_first, _rules, _logger) = (config, rules, logger);
+        _files = ReadFiles();
         _operators = new(TimeProvider.System, warning => LogOperator(logger, warning));
         _runtime = new(config, actors, static input => input, logger);
-        _keys = new(config.Domain, config.Index, config.Keys.Agreement);
-        var options = config.Options.Core!;
-        var parts = new ReplicaParts(
-            config.Domain,
-            config.Index,
-            _keys,
-            new(config.Domain, config.Index, config.Keys.Signature),
-            new(config.Domain),
-            _runtime.Links,
-            _runtime.OpenDisk(options.StopAtFreePercent),
-            options.JournalLimitBytes,
-            options.StopAtFreePercent,
-            Nonces.Next,
-            _runtime.Counters)
-        {
-            IsRestored = RestoreMark.Read(config.Options.File) is not null,
-        };
-        var staging = config.Domain.Has(Feature.Ledger) ? new LedgerStaging(parts.Disk) : null;
-        _host = new(parts, rules, _runtime.Clock.Read(), hasArchive: options.Archive is not null, staging);
+        _services = new(_runtime.Start);
+        _disk = _runtime.OpenDisk(config.Options.Core!.StopAtFreePercent);
         _runtime.OnShown = shown => _ = _runtime.AskAsync(HostInput.OfRequest(new ShownNext(shown)), default).AsTask();
         var memberFile = Path.Combine(Path.GetDirectoryName(config.Options.File)!, MemberList.FileName);
         _members = new(memberFile, config.Options.Id, () => config.Identity.Certificate, CoreMember.Build, logger);
-        _host.Correlation.Ahead = new MatchByMembers(config.Domain, ReadOwn(options.RulesFile), _members);
+        _epoch = CreateEpoch(config, _runtime.Links, null);
         var version = typeof(CoreNode).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
-        _model = new(_runtime.AskAsync, _host.Feed, config.Domain, config.Options.Descriptions, version)
+        _model = new(_runtime.AskAsync, Host.Feed, config.Domain, config.Options.Descriptions, version)
         {
             Members = () => _members.Reports,
             Features = Features,
         };
-        _context = new(_runtime, rules, _model, staging, logger) { Services = { _members.Service }, Metrics = { _members.Metrics } };
-        _host.Replica.Kernel.AddTo(_runtime.Memory);
-        foreach (var (what, bytes) in _host.State.Memory) _runtime.Memory.Add(what, bytes);
+        Host.Replica.Kernel.AddTo(_runtime.Memory);
+        foreach (var (what, bytes) in Host.State.Memory) _runtime.Memory.Add(what, bytes);
         CoreApi.AddMemory(_runtime.Memory, config.Domain.Protocol.BatchBytesMax);
     }
+
+    private CoreHost Host => _epoch.Host;
 
     /// <inheritdoc />
     public Task Completion => _runtime.Completion;
@@ -90,7 +88,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         var node = new CoreNode(config, actors, rules, logger);
         try
         {
-            await node.StartAsync(config, CoreModules.Create());
+            await node.StartAsync();
             return node;
         }
         catch
@@ -103,26 +101,45 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     /// <inheritdoc />
     public async ValueTask DisposeAsync()
     {
+        await _stopping.CancelAsync();
+        await _change;
         await _runtime.DisposeAsync();
-        while (_context.Resources.TryPop(out var resource)) resource.Dispose();
-        _keys.Dispose();
+        _epoch.Dispose();
+        if (_epoch.Config != _first) _epoch.Config.Dispose();
     }
 
-    long? ISynchronousHost<HostInput>.NextDeadlineNanoseconds => _host.NextDeadline?.Nanoseconds;
+    long? ISynchronousHost<HostInput>.NextDeadlineNanoseconds => _drained is null ? Host.NextDeadline?.Nanoseconds : null;
 
-    void ISynchronousHost<HostInput>.Step(in HostInput input) => _host.Step(input, _runtime.Clock.Read());
+    void ISynchronousHost<HostInput>.Step(in HostInput input)
+    {
+        // Between two epochs, frames are dropped: they belong to the one that has ended.
+        if (_drained is null) Host.Step(input, _runtime.Clock.Read());
+        else if (input is { Kind: HostInputKind.DiskSynced, Ticket: DrainTicket }) _drained.SetResult();
+        else if (input.Request is CoreReadModel.IQuery or ShownNext) _postponed.Enqueue(input);
+        else input.Request?.Answer(Host);
+    }
 
-    void ISynchronousHost<HostInput>.OnDeadline() => _host.OnDeadline(_runtime.Clock.Read());
+    void ISynchronousHost<HostInput>.OnDeadline()
+    {
+        if (_drained is null) Host.OnDeadline(_runtime.Clock.Read());
+    }
 
     void ISynchronousHost<HostInput>.EndTurn()
     {
-        _host.EndTurn(_runtime.Clock.Read());
-        if (_host.Replica.Order.Epoch.Next is { } next) _runtime.GoOnWith(next);
-        foreach (var action in _context.AfterTurn) action(_host.State);
-        var state = _host.Replica.Voters.Own;
+        if (_drained is not null) return;
+        Host.EndTurn(_runtime.Clock.Read());
+        if (!_isEnding && Host.Replica.Order.Epoch.Next is { } next)
+        {
+            _isEnding = true;
+            var before = _change;
+            _change = Task.Run(() => ChangeEpochAsync(before, next, _stopping.Token));
+        }
+
+        _epoch.AfterTurn();
+        var state = Host.Replica.Voters.Own;
         if (state == _said) return;
         if (state == VoterState.VotesLost) LogVotesLost(_logger);
-        if (state == VoterState.DiskFull && _host.Replica.Kernel.Journal.Error is { } error) LogDiskFull(_logger, error);
+        if (state == VoterState.DiskFull && Host.Replica.Kernel.Journal.Error is { } error) LogDiskFull(_logger, error);
         if (_said == VoterState.DiskFull) LogRoom(_logger);
         _said = state;
     }
@@ -130,34 +147,128 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     // Only members need the text. The rules themselves were read before.
     private static string ReadOwn(string file) => File.Exists(file) ? File.ReadAllText(file) : "";
 
-    private async Task StartAsync(NodeConfig config, CoreModule[] modules)
+    private (string Node, string Rules) ReadFiles() => (ReadOwn(_first.Options.File), ReadOwn(_first.Options.Core!.RulesFile));
+
+    private async Task StartAsync()
     {
-        foreach (var module in modules) module.Open(_context);
-        foreach (var module in modules.OfType<IHostModule>()) module.Connect(_context, _host, _model, _members);
-        await _runtime.StartAsync(this);
-        await _runtime.ServeMetricsAsync(Metrics, Error);
-        foreach (var service in _context.Services) _runtime.Start(service);
-        var trust = new DomainTrust(config.Domain, config.Identity.Authority);
-        _runtime.Start(await Service.OpenServerAsync("api", async () => _api = await new CoreApi(trust, new(), _operators)
-            .OpenAsync(config.Options.Core!.ApiListen, config.Identity, _model, modules)));
+        _epoch.Open(_runtime, _runtime.Memory, _model, _members, _logger);
+        var (started, epoch) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), _epoch);
+        _change = started.Task; // The journal may end with the end of the epoch.
+        try
+        {
+            await _runtime.StartAsync(this);
+            await _runtime.ServeMetricsAsync(Metrics, Error);
+            _runtime.Start(_members.Service);
+            _services.Begin(epoch.Services);
+            var trust = new DomainTrust(_first.Domain, _first.Identity.Authority);
+            _runtime.Start(await Service.OpenServerAsync("api", async () => _api = await new CoreApi(trust, new(), _operators)
+                .OpenAsync(_first.Options.Core!.ApiListen, _first.Identity, _model, epoch.Modules)));
+        }
+        catch
+        {
+            await _stopping.CancelAsync();
+            throw;
+        }
+        finally
+        {
+            started.SetResult();
+        }
+    }
+
+    private CoreEpoch CreateEpoch(NodeConfig config, ILinks links, CoreEpoch? ended)
+    {
+        var epoch = new CoreEpoch(config, _rules, _runtime, links, _disk, ended?.Host.Replica);
+        epoch.Host.Correlation.Ahead = new MatchByMembers(config.Domain, _files.Rules, _members);
+        return epoch;
+    }
+
+    /// <summary>Returns whether the replica alone can be replaced. Otherwise the whole node starts again, or ends.</summary>
+    private bool CanContinueWith(SignedText next)
+    {
+        var present = _epoch.Config;
+        return DomainDescription.Parse(next.Text).Domain is { RestartedBy: null } domain
+            && domain.Epoch == present.Domain.Epoch + 1
+            && domain.FeatureLevel == present.Domain.FeatureLevel
+            && domain.Find(present.Self.Id) is { } self && NextDomain.IsSame(present.Self, self)
+            && ReadFiles() == _files;
+    }
+
+    private async Task ChangeEpochAsync(Task before, SignedText next, CancellationToken cancel)
+    {
+        try
+        {
+            await before;
+            cancel.ThrowIfCancellationRequested();
+            if (!CanContinueWith(next))
+            {
+                _runtime.GoOnWith(next);
+                return;
+            }
+
+            var ended = _epoch;
+            _api!.Pause();
+            await _services.EndAsync().WaitAsync(cancel);
+            await DrainAsync(cancel);
+            var config = ended.Config.ContinueWith(next, static _ => throw new InvalidOperationException("A core has no edge section."));
+            ended.Dispose();
+            await _runtime.ChangeDomainAsync(config, links => BeginEpoch(config, links)).WaitAsync(cancel);
+            if (_epoch == ended) return; // The node stops.
+            _services.Begin(_epoch.Services);
+            _api.Resume();
+            if (ended.Config != _first) ended.Config.Dispose();
+            NodeEpoch.Log(_logger, config.Domain.Epoch, next.Operator);
+        }
+        catch (Exception failure)
+        {
+            if (!cancel.IsCancellationRequested) _runtime.Fail(failure);
+        }
+    }
+
+    /// <summary>Stops the replica, and waits until all that it wrote is durable. Only then may another one open its logs.</summary>
+    private async Task DrainAsync(CancellationToken cancel)
+    {
+        var drained = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await _model.AskAnyTimeAsync(
+            host =>
+            {
+                host.EndTurn(_runtime.Clock.Read());
+                _disk.Sync(DrainTicket);
+                return _drained = drained;
+            },
+            cancel);
+        await drained.Task.WaitAsync(cancel);
+    }
+
+    /// <summary>Replaces the replica, in a turn of the host.</summary>
+    private void BeginEpoch(NodeConfig config, ILinks links)
+    {
+        var epoch = CreateEpoch(config, links, _epoch);
+        epoch.Open(_runtime, new(), _model, _members, _logger);
+        _api!.Continue(new(config.Domain, config.Identity.Authority), epoch.Modules); // First: a removed client must see no more.
+        _model.Continue(epoch.Host.Feed, config.Domain);
+        _epoch = epoch;
+        _drained = null;
+        _isEnding = false;
+        _said = VoterState.Starting;
+        while (_postponed.TryDequeue(out var query)) Host.Step(query, _runtime.Clock.Read());
     }
 
     private CoreFeatures Features()
     {
-        var domain = _runtime.Config.Domain;
+        var domain = _epoch.Config.Domain;
         return new(
             FeatureLevels.Newest,
             domain.FeatureLevel,
             domain.Epoch,
             [.. domain.Members.Select(_runtime.Links.FeaturesOf).OfType<PeerFeatures>()],
-            _host.Replica.Order.Digests.Recent(_runtime.Clock.Read().Now));
+            Host.Replica.Order.Digests.Recent(_runtime.Clock.Read().Now));
     }
 
     /// <summary>Returns why an event that arrives now would not be agreed on, kept here and correlated; null if it would.</summary>
     private string? Error()
     {
-        var replica = _host.Replica;
-        if (_host.AgreementTrouble is { } agreement) return agreement;
+        var replica = Host.Replica;
+        if (Host.AgreementTrouble is { } agreement) return agreement;
         // Whoever restarts the cores one by one must wait for this one before the next.
         if (replica.Voters.Own == VoterState.Starting) return "this replica has just started and does not vote yet";
         return replica.Kernel.Journal.Error is { } disk ? $"this replica cannot store new batches: {disk}" : replica.Order.Error;
@@ -166,14 +277,19 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     /// <summary>Tells the order that others are in the next epoch; it knows whether this replica still needs something here.</summary>
     private sealed class ShownNext(ShownDescription shown) : IHostRequest
     {
-        public void Answer(object host) => ((CoreHost)host).Replica.Order.Epoch.OnShown(shown);
+        public void Answer(object host)
+        {
+            var replica = ((CoreHost)host).Replica;
+            if (shown.Text.Epoch >= replica.Kernel.Parts.Domain.Epoch) replica.Order.Epoch.OnShown(shown);
+        }
     }
 
     private IEnumerable<Metric> Metrics() =>
     [
         Metric.By("reason", "massif_api_refused_total", _api?.Refused ?? NoRefusals),
         _operators.ToMetric(),
-        .. _context.Metrics.SelectMany(metrics => metrics()),
+        .. _members.Metrics(),
+        .. _epoch.Metrics(),
     ];
 
     [LoggerMessage(

@@ -67,6 +67,17 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     /// <summary>Returns the channels that an operator may read; empty for all.</summary>
     public IReadOnlyList<string> ChannelsOf(string id) => domain.Operators.FirstOrDefault(known => known.Id == id)?.Channels ?? [];
 
+    /// <summary>Returns whether a client of an earlier epoch is still trusted, with the same key and rights.</summary>
+    public bool TreatsAlike(DomainTrust before, X509Certificate2 certificate)
+    {
+        ArgumentNullException.ThrowIfNull(before);
+        if (Check(certificate, isServer: false, out var who) is not null) return false;
+        var (was, now) = (before.FindOperator(who!.Id), FindOperator(who.Id));
+        return was is null || now is null
+            ? was is null && now is null
+            : was.Role == now.Role && was.Key.Equals(now.Key) && was.Channels.SequenceEqual(now.Channels);
+    }
+
     /// <summary>Checks the certificate of a node at the other end of a link.</summary>
     /// <param name="certificate">The certificate of the other end; null if it sent none.</param>
     /// <param name="isServer">Whether the other end accepted the connection.</param>
@@ -154,6 +165,8 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
         if (!certificate.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(publicKey)) return LinkRefusal.WrongKey;
         return IsFor(certificate, isServer) ? null : LinkRefusal.WrongUsage;
     }
+
+    private DomainOperator? FindOperator(string id) => domain.Operators.FirstOrDefault(known => known.Id == id);
 
     // A description without operators names nobody who could read. There, the signature of the CA is enough.
     private bool IsOperator(string role, string id) =>

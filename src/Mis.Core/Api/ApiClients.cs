@@ -26,23 +26,51 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
     public const string OtherOperators = "other operators";
 
     private readonly Dictionary<string, ApiClient> _clients = new(StringComparer.Ordinal); // Those that have a connection.
+    private readonly HashSet<Session> _sessions = [];
+    private volatile DomainTrust _trust = trust;
     private int _connections;
+
+    /// <summary>Gets who is trusted in the current epoch.</summary>
+    public DomainTrust Trust => _trust;
 
     /// <summary>Serves a connection whose certificate was checked, or closes it when there are too many.</summary>
     public async Task ServeAsync(ConnectionContext connection, ConnectionDelegate next)
     {
-        var certificate = connection.Features.GetRequiredFeature<ITlsConnectionFeature>().ClientCertificate!;
-        if (Enter(NameOf(certificate)) is not { } client) return;
+        var session = new Session(connection, connection.Features.GetRequiredFeature<ITlsConnectionFeature>().ClientCertificate!);
+        if (Enter(NameOf(session.Certificate)) is not { } client) return;
         try
         {
+            lock (_sessions) _sessions.Add(session);
+            if (_trust.Check(session.Certificate, isServer: false, out _) is not null) return; // The epoch ended during the handshake.
             connection.Features.Set(client);
+            connection.Features.Set(session);
             await next(connection);
         }
         finally
         {
+            lock (_sessions) _sessions.Remove(session);
             Leave(client);
         }
     }
+
+    /// <summary>Applies the next epoch, and closes the connections of clients that were removed or whose key or rights changed.</summary>
+    public void Continue(DomainTrust next)
+    {
+        lock (_sessions)
+        {
+            var before = _trust;
+            _trust = next;
+            foreach (var session in _sessions.Where(one => !next.TreatsAlike(before, one.Certificate)).ToList())
+            {
+                session.IsRevoked = true;
+                session.Connection.Abort();
+                refused("rights_changed");
+            }
+        }
+    }
+
+    /// <summary>Returns whether the connection of a request was closed by <see cref="Continue"/>.</summary>
+    public static bool IsRevoked(HttpContext context) => context.Features.GetRequiredFeature<Session>().IsRevoked;
 
     /// <summary>Returns who sent a request.</summary>
     public static ApiClient Of(HttpContext context) => context.Features.GetRequiredFeature<ApiClient>();
@@ -51,8 +79,8 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
     {
         var name = DomainTrust.NameOf(certificate)!; // spiffe://domain/role/id, as the handshake has checked.
         if (name.Split('/') is not [_, _, _, var role, var id] || !DomainTrust.MayOnlyRead(role)) return Cores;
-        if (role == DomainTrust.WardenRole && !trust.IsCore(id)) return $"{role}/*"; // Any number of these may be compromised.
-        return role == DomainTrust.OperatorRole && !trust.HasOperator(id) ? OtherOperators : $"{role}/{id}";
+        if (role == DomainTrust.WardenRole && !_trust.IsCore(id)) return $"{role}/*"; // Any number of these may be compromised.
+        return role == DomainTrust.OperatorRole && !_trust.HasOperator(id) ? OtherOperators : $"{role}/{id}";
     }
 
     private ApiClient? Enter(string name)
@@ -81,5 +109,14 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
             _connections--;
             if (--client.Connections == 0) _clients.Remove(client.Name);
         }
+    }
+
+    private sealed class Session(ConnectionContext connection, X509Certificate2 certificate)
+    {
+        public ConnectionContext Connection => connection;
+
+        public X509Certificate2 Certificate => certificate;
+
+        public bool IsRevoked { get; set; }
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using Massif.Contracts;
 using Massif.Domain;
@@ -20,6 +21,16 @@ internal sealed class ApiRouter(
     IEndpointRouteBuilder web, ICoreReadModel model, DomainTrust trust, CoreApiLimits limits, Action<string> refused)
 {
     private readonly List<ApiEndpoint> _endpoints = [];
+    private readonly ConcurrentDictionary<ApiEndpoint, Func<HttpContext, ReadScope, CancellationToken, Task>> _handlers = [];
+
+    /// <summary>Gets or sets the rights of clients in the current epoch.</summary>
+    public DomainTrust Trust { get; set; } = trust;
+
+    /// <summary>Gets or sets what requests wait for while the epoch changes.</summary>
+    public Task Ready { get; set; } = Task.CompletedTask;
+
+    /// <summary>Gets the live streams of all clients.</summary>
+    public UseCount Streams { get; } = new(limits.StreamsMax);
 
     /// <summary>Gets the endpoints that have a handler.</summary>
     public IReadOnlyList<ApiEndpoint> Endpoints => _endpoints;
@@ -64,24 +75,25 @@ internal sealed class ApiRouter(
         where TRequest : class
         where TResponse : class
     {
-        _endpoints.Add(endpoint);
-        web.MapMethods(endpoint.Path.Replace("{path}", "{**path}", StringComparison.Ordinal), [endpoint.Method], async context =>
+        if (!_handlers.ContainsKey(endpoint)) // A later epoch only replaces the handler.
         {
-            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
-            timeout.CancelAfter(limits.AnswerTimeout);
-            var scope = await AuthorizeAsync(context, endpoint, timeout.Token);
-            Audit?.Record(context, endpoint, name => TextOf(context.Request, name), isAllowed: scope is not null);
-            if (scope is null) return;
+            _endpoints.Add(endpoint);
+            var path = endpoint.Path.Replace("{path}", "{**path}", StringComparison.Ordinal);
+            web.MapMethods(path, [endpoint.Method], context => ServeAsync(context, endpoint));
+        }
+
+        _handlers[endpoint] = async (context, scope, cancel) =>
+        {
             if (ApiParameter.Bind<TRequest>(name => TextOf(context.Request, name), out var error) is { } request)
             {
-                await handle(new(context, request, scope, timeout.Token));
+                await handle(new(context, request, scope, cancel));
                 return;
             }
 
             // Where the only parameter is a number in the path, release 0.1.0 treats an invalid one as unknown.
             var isLookup = endpoint.Errors is [StatusCodes.Status404NotFound];
             await ApiAnswers.ErrorAsync(context, isLookup ? StatusCodes.Status404NotFound : StatusCodes.Status400BadRequest, error);
-        });
+        };
     }
 
     /// <summary>Reports the errors of a request to the client. They must not end the process.</summary>
@@ -115,16 +127,28 @@ internal sealed class ApiRouter(
     private static string? TextOf(HttpRequest request, string name) =>
         request.RouteValues[name] as string ?? (request.Query.TryGetValue(name, out var text) ? text.ToString() : null);
 
+    private async Task ServeAsync(HttpContext context, ApiEndpoint endpoint)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
+        timeout.CancelAfter(limits.AnswerTimeout);
+        await Ready.WaitAsync(timeout.Token);
+        var scope = await AuthorizeAsync(context, endpoint, timeout.Token);
+        await Ready.WaitAsync(timeout.Token); // The audit queue of an ended epoch is saved already.
+        if (ApiClients.IsRevoked(context)) return;
+        Audit?.Record(context, endpoint, name => TextOf(context.Request, name), isAllowed: scope is not null);
+        if (scope is not null) await _handlers[endpoint](context, scope, timeout.Token);
+    }
+
     /// <summary>Returns what the client may read; null after sending status 403.</summary>
     private async Task<ReadScope?> AuthorizeAsync(HttpContext context, ApiEndpoint endpoint, CancellationToken cancel)
     {
-        if (!endpoint.AllowsHolders && trust.IsHolder(ApiClients.Of(context).Operator))
+        if (!endpoint.AllowsHolders && Trust.IsHolder(ApiClients.Of(context).Operator))
             return await ForbidAsync(context, "a holder may read only the ledger");
         if (ApiClients.Of(context).IsWarden && !WardenAccess.Allows(endpoint))
             return await ForbidAsync(context, "a warden may read only what it needs to supervise its node");
-        if (endpoint.RequiresAdmin && !trust.IsAdmin(ApiClients.Of(context).Operator))
+        if (endpoint.RequiresAdmin && !Trust.IsAdmin(ApiClients.Of(context).Operator))
             return await ForbidAsync(context, "this requires an operator with the role admin");
-        var scope = ApiClients.Of(context).Operator is { } id ? ReadScope.All.Within(trust.ChannelsOf(id)) : ReadScope.All;
+        var scope = ApiClients.Of(context).Operator is { } id ? ReadScope.All.Within(Trust.ChannelsOf(id)) : ReadScope.All;
         if (context.Request.Headers.TryGetValue(ApiEndpoint.UserHeader, out var name))
         {
             if (await model.QueryAsync(state => state.People.List.Find(name.ToString()), cancel) is not { } user)

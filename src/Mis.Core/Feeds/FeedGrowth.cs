@@ -17,6 +17,9 @@ public sealed class FeedGrowth
         }
     }
 
+    /// <summary>Releases all who wait, because the feed of the next epoch replaces this one.</summary>
+    internal void End() => Set(ulong.MaxValue);
+
     /// <summary>The feed has grown. Called by the host.</summary>
     /// <param name="head">The position of the last entry.</param>
     internal void Set(ulong head)

@@ -18,7 +18,7 @@ internal sealed class FeedModule(LedgerModule ledger) : CoreModule
     public override void Map(ApiRouter api)
     {
         api.Map(FeedApi.Page, new FeedPages(api.Model, api.Responses).AnswerAsync);
-        api.Map(FeedApi.Follow, new FeedStreams(api.Model, api.Limits, api.CountRejection).AnswerAsync);
+        api.Map(FeedApi.Follow, new FeedStreams(api.Model, api.Limits, api.Streams, api.CountRejection).AnswerAsync);
         api.Map(FeedApi.Batches, new BatchExport(api.Model, api.Limits).AnswerAsync);
         api.MapJson(FeedApi.Event, async call =>
         {

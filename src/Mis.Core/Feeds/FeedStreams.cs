@@ -11,10 +11,8 @@ namespace Massif.Mis.Core;
 /// Nothing waits in memory for a slow client, and nothing is skipped: the replica reads the next part from its disk when the client has
 /// taken the one before. The id of every message is the cursor behind it. What retention has deleted is a message of kind <c>gap</c>.
 /// </remarks>
-internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Action<string> refused)
+internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, UseCount open, Action<string> refused)
 {
-    private readonly UseCount _open = new(limits.StreamsMax);
-
     /// <summary>Answers one request, until the client ends it.</summary>
     public async Task AnswerAsync(ApiCall<FollowRequest> call)
     {
@@ -100,7 +98,7 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Ac
             return false;
         }
 
-        if (_open.TryTake(1)) return true;
+        if (open.TryTake(1)) return true;
         client.Streams.Release(1);
         refused("streams_full");
         await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, $"{limits.StreamsMax} live streams are open already");
@@ -109,7 +107,7 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Ac
 
     private void Leave(HttpContext context)
     {
-        _open.Release(1);
+        open.Release(1);
         ApiClients.Of(context).Streams.Release(1);
     }
 }

@@ -69,8 +69,10 @@ public sealed class CoreHost
     /// <param name="now">The time.</param>
     /// <param name="hasArchive">Whether an archive reads the feed and reports its progress to <see cref="Pacer"/>.</param>
     /// <param name="ledger">Stores the leaves of the ledger; null to keep none.</param>
+    /// <param name="ended">The stopped replica of the previous epoch, with all its records durable; null to read its journal.</param>
     /// <exception cref="StorageFormatException">The journal has another format version.</exception>
-    public CoreHost(ReplicaParts parts, RuleSet rules, in ClockReading now, bool hasArchive = false, ILedgerStore? ledger = null)
+    public CoreHost(
+        ReplicaParts parts, RuleSet rules, in ClockReading now, bool hasArchive = false, ILedgerStore? ledger = null, Replica? ended = null)
     {
         ArgumentNullException.ThrowIfNull(parts);
         ArgumentNullException.ThrowIfNull(rules);
@@ -83,7 +85,7 @@ public sealed class CoreHost
         State = new(parts.Domain, rules, Feed, parts.Counters, ledger);
         _admission = new(parts.Domain, State, parts.Counters);
         _staging = ledger as LedgerStaging;
-        _replica = new(parts with { HasArchive = hasArchive }, Deliveries, State, Feed, now);
+        _replica = new(parts with { HasArchive = hasArchive }, Deliveries, State, Feed, now, ended);
         _span = new(_replica, Feed);
         Deliveries.Delivered += _edges.Take;
         if (hasArchive) Pacer = new(_replica, Feed, feedLimit);

@@ -31,6 +31,7 @@ public sealed class CoreReadModel(
 {
     private static readonly TimeSpan StatePause = TimeSpan.FromMilliseconds(100);
 
+    private volatile Epoch _epoch = new(feed, domain);
     private volatile SignedText? _restart; // The last one that the host took. Its file is written when the epoch has ended.
 
     /// <summary>Gets or sets what says why no new events can be searched; null if nothing is wrong.</summary>
@@ -53,11 +54,10 @@ public sealed class CoreReadModel(
 
     /// <inheritdoc />
     public Task<PathsResponse> GetPathsAsync(CancellationToken cancel) =>
-        AskAnyTimeAsync(host => PathListing.Of(domain, host.Replica.Paths, host.Now), cancel);
+        AskAnyTimeAsync(host => PathListing.Of(_epoch.Domain, host.Replica.Paths, host.Now), cancel);
 
     /// <inheritdoc />
-    public IFeedReader OpenFeed(OutputContent content) =>
-        new Reader(this, new(feed, content, source => StreamNames.Of(domain, source), LocateAsync), feed.Growth);
+    public IFeedReader OpenFeed(OutputContent content) => new Reader(this, content);
 
     /// <inheritdoc />
     public async Task<ReplicaReport> GetStatusAsync(CancellationToken cancel)
@@ -90,8 +90,8 @@ public sealed class CoreReadModel(
         await AskAsync(host => host.LocateBatch(edge, incarnation, seq), cancel) is var (stream, stored)
         && stored.Read() is { } batch && BatchHeader.TryRead(batch.Header.Span, out var header)
             ? new(stream, seq, new(
-                BatchFormats.At(domain.FeatureLevel).Readable(batch.Payload, header.UnpackedLength),
-                BatchFormats.At(domain.FeatureLevel).Rejects(batch.Payload.Span, header.UnpackedLength) ? 0 : header.UnpackedLength))
+                BatchFormats.At(_epoch.Domain.FeatureLevel).Readable(batch.Payload, header.UnpackedLength),
+                BatchFormats.At(_epoch.Domain.FeatureLevel).Rejects(batch.Payload.Span, header.UnpackedLength) ? 0 : header.UnpackedLength))
             : null;
 
     /// <inheritdoc />
@@ -136,6 +136,14 @@ public sealed class CoreReadModel(
         },
         cancel);
 
+    /// <summary>Continues with the feed of the next epoch. Open readers follow.</summary>
+    internal void Continue(Feed nextFeed, DomainDescription nextDomain)
+    {
+        var ended = _epoch;
+        _epoch = new(nextFeed, nextDomain);
+        ended.Feed.Growth.End();
+    }
+
     /// <summary>
     /// Asks about the agreed state. If f + 1 new replicas gave their empty one, a client would believe it. A change that is made from it
     /// would replace the real rules, outputs or people.
@@ -159,26 +167,61 @@ public sealed class CoreReadModel(
         AskAnyTimeAsync(host => batches.Select(one => host.Replica.Locate(one.Source, one.Seq)).ToArray(), cancel);
 
     /// <summary>Positions and counts are wrong until the replica has the state of its epoch, so those requests check that first.</summary>
-    private sealed class Reader(CoreReadModel model, FeedReader reader, FeedGrowth growth) : IFeedReader
+    private sealed class Reader(CoreReadModel model, OutputContent content) : IFeedReader
     {
-        public Task<FeedPart> ReadAsync(ulong position, CancellationToken cancel) => reader.ReadAsync(position, cancel);
+        private (Epoch? Epoch, FeedReader? Reader) _open;
+
+        private FeedReader Current
+        {
+            get
+            {
+                var epoch = model._epoch;
+                if (_open.Epoch != epoch)
+                    _open = (epoch, new(epoch.Feed, content, source => StreamNames.Of(epoch.Domain, source), model.LocateAsync));
+                return _open.Reader!;
+            }
+        }
+
+        public async Task<FeedPart> ReadAsync(ulong position, CancellationToken cancel)
+        {
+            while (true)
+            {
+                var reader = Current;
+                var part = await reader.ReadAsync(position, cancel);
+                if (reader == Current) return part; // Otherwise two replicas had a share in it.
+            }
+        }
 
         public async Task<(ulong Position, bool MayLack)> FindAsync(long? time, CancellationToken cancel)
         {
             await model.AskAsync(static _ => true, cancel);
-            return reader.FindTime(time);
+            return Current.FindTime(time);
         }
 
         public async Task<long?> CountEventsAsync(ulong position, CancellationToken cancel)
         {
             await model.AskAsync(static _ => true, cancel);
-            return reader.CountEvents(position);
+            return Current.CountEvents(position);
         }
 
-        public Task ReachAsync(ulong position, CancellationToken cancel) => growth.ReachAsync(position, cancel);
+        public async Task ReachAsync(ulong position, CancellationToken cancel)
+        {
+            Epoch epoch;
+            do
+            {
+                epoch = model._epoch;
+                await epoch.Feed.Growth.ReachAsync(position, cancel);
+            }
+            while (epoch != model._epoch);
+        }
     }
 
-    private sealed class Question<T>(Func<CoreHost, T> question) : IHostRequest
+    /// <summary>A request that needs a running replica.</summary>
+    internal interface IQuery : IHostRequest;
+
+    private sealed record Epoch(Feed Feed, DomainDescription Domain);
+
+    private sealed class Question<T>(Func<CoreHost, T> question) : IQuery
     {
         private readonly TaskCompletionSource<T> _answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

@@ -24,7 +24,8 @@ public sealed class Replica
 {
     /// <summary>Restores the replica from its journal and starts it.</summary>
     /// <exception cref="Storage.StorageFormatException">The journal is damaged in the middle or has another format version.</exception>
-    public Replica(ReplicaParts parts, DeliveredBatches deliveries, ReplicatedState state, Feed feed, in ClockReading now)
+    public Replica(
+        ReplicaParts parts, DeliveredBatches deliveries, ReplicatedState state, Feed feed, in ClockReading now, Replica? ended = null)
     {
         ArgumentNullException.ThrowIfNull(deliveries);
         ArgumentNullException.ThrowIfNull(state);
@@ -32,7 +33,7 @@ public sealed class Replica
         Start = Kernel.Add(new StartProtocol(Kernel) { HasHistory = () => Order!.Core.Agreed.Height > 0 });
         Broadcast = Kernel.Add(new BroadcastProtocol(Kernel, Start));
         Transfer = Kernel.Add(new TransferProtocol(Kernel, Broadcast));
-        Past = Kernel.Add(new PastEpochs(Kernel));
+        Past = Kernel.Add(ended?.Past.ContinueIn(Kernel, ended.Broadcast, ended.Transfer) ?? new PastEpochs(Kernel));
         Order = Kernel.Add(new OrderProtocol(Kernel, Start, Broadcast, Transfer, Past));
         Voters = Kernel.Add(new VoterProtocol(Kernel, Start, Broadcast) { LacksState = () => Order!.LacksStart });
         if (state.Topics is { } topics) Kernel.Add(new TopicProtocol(Kernel, topics));

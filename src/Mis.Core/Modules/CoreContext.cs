@@ -12,13 +12,15 @@ namespace Massif.Mis.Core;
 
 /// <summary>The parts of a core that a module may use, and what the modules add to it.</summary>
 internal sealed record CoreContext(
-    NodeRuntime<HostInput> Runtime, RuleSet Rules, ICoreReadModel Model, ILedgerStore? LedgerStore, ILogger Logger)
+    NodeRuntime<HostInput> Runtime,
+    NodeConfig Config,
+    MemoryBound Memory,
+    RuleSet Rules,
+    ICoreReadModel Model,
+    ILedgerStore? LedgerStore,
+    ILogger Logger)
 {
-    public NodeConfig Config => Runtime.Config;
-
     public DomainDescription Domain => Config.Domain;
-
-    public MemoryBound Memory => Runtime.Memory;
 
     /// <summary>Gets the services, which start after the host and before the API.</summary>
     public List<Service> Services { get; } = [];

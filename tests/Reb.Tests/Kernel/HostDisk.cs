@@ -15,6 +15,8 @@ internal sealed class HostDisk(MemoryDisk medium) : IDisk
 
     public MemoryDisk Medium => medium;
 
+    public long BytesRead { get; private set; }
+
     public int Asked => _asked.Count;
 
     /// <summary>Gets or sets whether no sync is answered.</summary>
@@ -30,7 +32,12 @@ internal sealed class HostDisk(MemoryDisk medium) : IDisk
 
     public long LengthOf(string file) => medium.LengthOf(file);
 
-    public int Read(string file, long offset, Span<byte> destination) => medium.Read(file, offset, destination);
+    public int Read(string file, long offset, Span<byte> destination)
+    {
+        var read = medium.Read(file, offset, destination);
+        BytesRead += read;
+        return read;
+    }
 
     public void Append(string file, ReadOnlyMemory<byte> bytes) => medium.Append(file, bytes);
 

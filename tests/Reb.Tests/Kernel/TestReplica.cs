@@ -44,6 +44,10 @@ internal sealed class TestReplica
 
     public BroadcastProtocol Broadcast => _broadcast;
 
+    public TransferProtocol Transfer => _transfer;
+
+    public ReplicaKernel Kernel => _kernel;
+
     public EvidenceLog Evidence => _kernel.Evidence;
 
     public bool IsSettled => _start.IsSettled;

@@ -60,6 +60,9 @@ public sealed partial class BroadcastProtocol : IProtocol
     public IReadOnlyCollection<EnvelopeContent> Contents =>
         [EnvelopeContent.Initial, EnvelopeContent.Backlog, EnvelopeContent.DeliveredQuestion];
 
+    /// <summary>Gets the stored batches.</summary>
+    internal PayloadStore Payloads => _payloads;
+
     /// <summary>Gets the core, which may be read between turns.</summary>
     public ReliableBroadcast Core { get; }
 

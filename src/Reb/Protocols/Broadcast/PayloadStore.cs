@@ -221,6 +221,13 @@ internal sealed class PayloadStore(Journal journal, int interval, long memoryByt
         LetGo();
     }
 
+    /// <summary>Removes all payloads from memory, when the journal is durable and only read from now on.</summary>
+    public void ReleaseMemory()
+    {
+        foreach (var entry in _held) entry.IsDone = true;
+        OnDurable();
+    }
+
     /// <summary>More of the journal is durable.</summary>
     public void OnDurable()
     {

@@ -31,6 +31,15 @@ internal sealed class PastEpoch
         });
     }
 
+    /// <summary>Adopts the journal of a stopped replica, whose records are all durable, with the index that is in memory.</summary>
+    public PastEpoch(Journal journal, PayloadStore payloads, CheckpointStore checkpoints)
+    {
+        Number = journal.Epoch;
+        (_journal, _payloads, _checkpoints) = (journal, payloads, checkpoints);
+        journal.OnSynced(long.MaxValue);
+        payloads.ReleaseMemory();
+    }
+
     /// <summary>Gets the number of the epoch.</summary>
     public uint Number { get; }
 

@@ -1,6 +1,7 @@
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
+using Massif.Reb.Protocols.Transfer;
 using Massif.Telemetry;
 
 namespace Massif.Reb.Protocols.Epochs;
@@ -25,6 +26,12 @@ public sealed class PastEpochs : IProtocol
         _bytes = kernel.Parts.Counters.Of("massif_past_journals_bytes");
     }
 
+    private PastEpochs(IKernel kernel, List<PastEpoch> epochs)
+    {
+        (_kernel, _epochs) = (kernel, epochs);
+        _bytes = kernel.Parts.Counters.Of("massif_past_journals_bytes");
+    }
+
     /// <inheritdoc />
     public string Name => "past epochs";
 
@@ -42,6 +49,18 @@ public sealed class PastEpochs : IProtocol
         var read = Locate(incarnation, seq)?.Read();
         batch = read.GetValueOrDefault();
         return read is not null;
+    }
+
+    /// <summary>Returns these journals and the current one as the past of the next epoch, without reading any of them.</summary>
+    /// <param name="next">The kernel of the next epoch.</param>
+    /// <param name="broadcast">The broadcast of this epoch. Its replica has stopped, and all its records are durable.</param>
+    /// <param name="transfer">The state transfer of this epoch.</param>
+    public PastEpochs ContinueIn(IKernel next, BroadcastProtocol broadcast, TransferProtocol transfer)
+    {
+        ArgumentNullException.ThrowIfNull(next);
+        ArgumentNullException.ThrowIfNull(broadcast);
+        ArgumentNullException.ThrowIfNull(transfer);
+        return new(next, [new(_kernel.Journal, broadcast.Payloads, transfer.Checkpoints), .. _epochs]);
     }
 
     /// <summary>Returns the number of bytes in these journals at or after a place.</summary>

@@ -25,5 +25,24 @@ public sealed class PastEpochsTests : IDisposable
         Assert.False(new PastEpochs(next).TryRead(incarnation, 1, out _));
     }
 
+    [Fact]
+    public void The_next_epoch_adopts_the_journal_without_reading_it()
+    {
+        _world.StartAll();
+        _world.Source!.Publish("delivered");
+        _world.Run();
+        var replica = _world.Replicas[0]!;
+        var ended = new PastEpochs(replica.Host.Kernel);
+        var parts = _world.PartsOf(0, replica.Links, replica.Disk, new(), 64L * 1024 * 1024);
+        var before = replica.Disk.BytesRead;
+
+        var next = new ReplicaKernel(parts with { Domain = DomainEdit.Next(_world.Domain, _world.Domain.Channels) });
+        var adopted = ended.ContinueIn(next, replica.Host.Broadcast, replica.Host.Transfer);
+
+        Assert.Equal(before, replica.Disk.BytesRead);
+        Assert.Equal(new PastEpochs(next).TotalBytes, adopted.TotalBytes);
+        Assert.True(replica.Disk.BytesRead >= before + adopted.TotalBytes); // A start reads all of it.
+    }
+
     public void Dispose() => _world.Dispose();
 }
