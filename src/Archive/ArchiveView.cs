@@ -37,6 +37,9 @@ public sealed class ArchiveView
     /// <summary>Gets what it has.</summary>
     public ArchiveRange Range { get; }
 
+    /// <summary>Gets the first position that any block covers, or that the next one will.</summary>
+    public ulong FirstStored => _packed.Concat(_fresh).Min(blocks => blocks.IsEmpty ? null : (ulong?)blocks[0].Head.First) ?? _unwritten;
+
     /// <summary>Gets the position up to which it took events from a single core, without proof; 0 for none.</summary>
     public ulong SingleCoreUntil { get; internal init; }
 

@@ -23,6 +23,7 @@ public sealed class HolderTests : IDisposable
         [
             "bodies/000", "bodies/001", "log/checkpoint", "log/tile/0/000", "log/tile/0/001.p/14", "log/tile/0/001.p/4",
             "log/tile/1/000.p/1", "log/tile/entries/000", "log/tile/entries/001.p/14", "log/tile/entries/001.p/4", "seals/000", "seals/001",
+            "verified",
         ];
         Assert.Equal(names, _holder.Copy.Names);
         Assert.Empty(_holder.Log);
@@ -57,6 +58,18 @@ public sealed class HolderTests : IDisposable
         }
 
         Assert.True(touched.SetEquals(good.Keys));
+    }
+
+    [Fact]
+    public async Task A_start_checks_only_what_is_beyond_the_mark_and_the_rolling_pass_finds_the_rest()
+    {
+        await _holder.FollowAsync(_ledger);
+        _holder.Copy.Flip("bodies/000", 99);
+        await _holder.ResumeAsync();
+        Assert.Equal(0, _holder.Report().CorruptFiles);
+        Assert.NotNull(await _holder.It.ReadAsync("checkpoint", default));
+        await _holder.It.ScrubAsync(continuePass: true, default);
+        Assert.Equal((1, 1), (_holder.Report().CorruptFiles, _holder.Report().RestoredFiles));
     }
 
     [Fact]

@@ -43,6 +43,8 @@ internal sealed class TestHolder : IDisposable, ILedgerSource
 
     public Task RestartAsync() => (It = Create()).CheckAsync(default);
 
+    public Task ResumeAsync() => (It = Create()).ScrubAsync(continuePass: false, default);
+
     public HolderReport Report(params Witness[] witnesses) => HolderReport.Open(It.SignReport(witnesses), Domain.Description)!;
 
     public string ReadText(string name) => Encoding.UTF8.GetString(Copy.Files.Read(name)!);

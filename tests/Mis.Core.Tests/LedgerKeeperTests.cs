@@ -113,7 +113,7 @@ public sealed class LedgerKeeperTests : IDisposable
     private async Task<LedgerReader> KeepAsync(Func<bool>? until = null)
     {
         _staging.EndTurn();
-        var keeper = new LedgerKeeper(_staging, new(new(_directory), [], TimeSpan.MaxValue, NullLogger.Instance));
+        var keeper = new LedgerKeeper(_staging, new(new(_directory), [], Path.Combine(_directory, "key"), NullLogger.Instance));
         using var stop = new CancellationTokenSource();
         var run = keeper.RunAsync(stop.Token);
         await Wait.UntilAsync(() => run.IsCompleted || (keeper.Published?.SealedSize == _leaves.Count && until?.Invoke() != false));

@@ -86,7 +86,7 @@ internal sealed class HolderRun : ITelemetrySource, IDisposable
         {
             var isDue = _holder.IsInPass || IsDue(Copy);
             if (isDue) Postpone(Copy, _holder.Incomplete > 0 ? RetryPause : PassPause);
-            await _holder.ScrubAsync(isDue, cancel);
+            await (waits ? _holder.CheckAsync(cancel) : _holder.ScrubAsync(isDue, cancel));
         });
         Func<CancellationToken, Task<Checkpoint>> fetch = waits ? _ledger.GetCheckpointAsync : _ledger.PollCheckpointAsync;
         if (IsDue(Cores)) await TryAsync(Cores, async () => await _holder.FollowAsync(await fetch(cancel), cancel));

@@ -56,9 +56,12 @@ public sealed record RetentionWarning(IReadOnlyList<string> Cores, string Detail
 
         if (retention.DiskShortfallBytes > 0)
         {
+            var ledger = retention.LedgerGrowthBytes / Gibibyte is >= 0.1 and var growth
+                ? Invariant($"with the {growth:0.0} GiB that the ledger will add in 90 days, ")
+                : "";
             yield return (
-                Invariant($"the size limits exceed the disk by {Math.Ceiling(retention.DiskShortfallBytes / Gibibyte * 10) / 10:0.0} GiB, ")
-                    + "and a core with a full disk stops",
+                $"{ledger}the size limits exceed the disk by "
+                    + Invariant($"{Math.Ceiling(retention.DiskShortfallBytes / Gibibyte * 10) / 10:0.0} GiB, and a core with a full disk stops"),
                 "enlarge the disk, or lower journal_limit_mib or archive.limit_gib in node.yaml");
         }
     }

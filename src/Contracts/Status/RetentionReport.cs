@@ -9,8 +9,14 @@ public sealed record RetentionReport
     /// <summary>Gets the seconds since then.</summary>
     public long? JournalSpanSeconds { get; init; }
 
-    /// <summary>Gets by how much the disks are too small for the journal and the archive at their size limits; 0 if they suffice.</summary>
+    /// <summary>Gets by how much the disks are too small for the stores at their limits and the ledger's growth, or 0.</summary>
     public long DiskShortfallBytes { get; init; }
+
+    /// <summary>Gets the size of the ledger, including its seals. Absent without a ledger.</summary>
+    public long? LedgerBytes { get; init; }
+
+    /// <summary>Gets what the ledger's permanent entries will add in 90 days, at the rate of the last week.</summary>
+    public long? LedgerGrowthBytes { get; init; }
 
     /// <summary>Gets the retention of the archive. Absent if it is disabled or not open.</summary>
     public ArchiveRetention? Archive { get; init; }

@@ -13,7 +13,7 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     /// <summary>One response with bodies ends after this many bytes.</summary>
     public const int ResponseBytes = 2 * 1024 * 1024;
 
-    /// <summary>For how many days a copy keeps the bodies of seals, unless an archive needs them.</summary>
+    /// <summary>For how many days a holder keeps the bodies of seals.</summary>
     public const int SealDaysDefault = 30;
 
     private const string Damaged = "damaged";

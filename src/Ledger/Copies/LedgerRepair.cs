@@ -18,12 +18,19 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
 {
     private readonly HashSet<long> _erased = []; // Guarded by the lock of the files.
     private readonly SortedSet<long> _unread = []; // Bundles whose last check failed. Used by one pass at a time.
+    private readonly SortedSet<long> _incomplete = [];
+
+    /// <summary>Gets the bundles that their last check could not restore. For the caller of the checks.</summary>
+    public IReadOnlyCollection<long> Incomplete => _incomplete;
 
     /// <summary>Gets the last bundle whose leaves could not be read; -1 if there is none. It may erase anything before it.</summary>
     public long LastUnread => _unread.Count == 0 ? -1 : _unread.Max;
 
     /// <summary>Gets the function that says whether the copy keeps the body of a leaf. Other bodies are deleted.</summary>
     public Func<Leaf, bool> Keeps { get; init; } = static _ => true;
+
+    /// <summary>Gets the function that says whether the missing body of a seal that is kept is worth a request.</summary>
+    public Func<Leaf, bool> FetchesSeal { get; init; } = static _ => true;
 
     /// <summary>Returns whether a body is known to be erased. The caller must hold the lock of the files.</summary>
     internal bool IsErased(long index) => _erased.Contains(index);
@@ -84,7 +91,7 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
 
     /// <summary>Checks all full tiles and all bodies from a leaf on. Returns how many files are still incomplete.</summary>
     /// <param name="trusted">The tree.</param>
-    /// <param name="first">The leaf. The first pass must start at 0, to find all erasures.</param>
+    /// <param name="first">The leaf. The first pass must start at 0 or at a mark, to find all erasures.</param>
     /// <param name="cancel">Ends the pass. It changes nothing after that.</param>
     public Task<long> CheckAsync(TileTree trusted, long first, CancellationToken cancel) =>
         CheckAsync(trusted, new LeafRange(first, long.MaxValue), cancel);
@@ -101,8 +108,44 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
             incomplete += await CountGapsAsync(CheckLeavesAsync(tree, bundle, cancel));
         // New bodies are needed sooner than old ones.
         for (var bundle = last; bundle >= first; bundle--)
-            incomplete += await CountGapsAsync(CheckBodiesAsync(tree, bundle, cancel));
+        {
+            var gaps = await CountGapsAsync(CheckBodiesAsync(tree, bundle, cancel));
+            if (gaps > 0 || _unread.Contains(bundle)) _incomplete.Add(bundle);
+            else _incomplete.Remove(bundle);
+            incomplete += gaps;
+        }
+
         return incomplete;
+    }
+
+    /// <summary>Takes over what an earlier run has found. An incomplete bundle counts as unread until it is checked again.</summary>
+    internal void Resume(long[] erased, long[] incomplete)
+    {
+        lock (files.Gate) _erased.UnionWith(erased);
+        _incomplete.UnionWith(incomplete);
+        _unread.UnionWith(incomplete);
+    }
+
+    /// <summary>Returns the leaves whose bodies are known to be erased.</summary>
+    internal long[] ListErased()
+    {
+        lock (files.Gate) return [.. _erased];
+    }
+
+    /// <summary>Deletes the seals of a full bundle. Returns false if one of them is still kept.</summary>
+    /// <exception cref="LedgerGapException">The bundle is not available.</exception>
+    internal async Task<bool> TryExpireAsync(TileTree tree, long bundle, CancellationToken cancel)
+    {
+        var leaves = await tree.With(FetchAsync).ReadBundleAsync(bundle, cancel);
+        if (leaves.Any(leaf => Leaf.IsOf(leaf, LeafKind.Seal) && Keeps(Leaf.Parse(leaf)))) return false;
+        lock (files.Gate)
+        {
+            cancel.ThrowIfCancellationRequested();
+            files.Delete(LedgerFiles.NameOf(bundle, ofSeals: true));
+            files.Delete(LedgerFiles.SubjectsOf(bundle));
+        }
+
+        return true;
     }
 
     private static async Task<int> CountGapsAsync(Task<int> check)
@@ -148,6 +191,7 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     private async Task<int> CheckBodiesAsync(long bundle, bool ofSeals, Dictionary<long, Leaf> leaves, long size, CancellationToken cancel)
     {
         var lacking = RemoveInvalid(bundle, ofSeals, leaves, size, cancel);
+        if (ofSeals) lacking = lacking.Where(one => FetchesSeal(one.Value)).ToDictionary();
         if (lacking.Count == 0) return 0;
         // A source may still have a body whose erasure is in a bundle that this copy cannot read.
         var wanted = bundle > LastUnread ? lacking : lacking.Where(one => !one.Value.IsErasable).ToDictionary();

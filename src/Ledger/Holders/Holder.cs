@@ -12,12 +12,12 @@ namespace Massif.Ledger;
 /// <remarks>Only <see cref="ReadAsync"/>, <see cref="Metrics"/> and the properties are thread-safe.</remarks>
 public sealed class Holder
 {
-    private const int SliceLeaves = 32 * Tile.FullWidth, SuspectsMax = 64;
+    private const int SuspectsMax = 64;
 
     private readonly LedgerFiles _files;
     private readonly HolderEvidence _evidence;
     private readonly Endorser _endorser;
-    private readonly string _id;
+    private readonly string _id, _keyFile;
     private readonly Key _secret;
     private readonly Action<string> _log;
     private readonly List<ILedgerSource> _cores = [];
@@ -29,7 +29,6 @@ public sealed class Holder
     private HolderCopy _copy;
     private volatile Published? _published;
     private long _corrupt, _restored, _incomplete, _synced = TimeProvider.System.GetTimestamp();
-    private (long Next, long Incomplete) _pass;
 
     /// <summary>Loads the state of a holder. Call <see cref="Connect"/> next.</summary>
     /// <param name="copy">The directory of the copy.</param>
@@ -43,6 +42,7 @@ public sealed class Holder
         (_files, _domain, _secret, _log) = (new(Path.GetFullPath(copy)), domain, secret, log);
         _id = DomainPolicy.HoldersOf(domain).First(holder => holder.Key.Equals(secret.PublicKey)).Id;
         _expiry = new(() => new(Path.Combine(state, ExpiryClockFile.Name), Clock));
+        _keyFile = Path.Combine(Path.GetFullPath(state), IncrementalCheck.KeyName);
         _sources = new(_cores) { OnFalseData = (who, what) => log($"WARNING: {who} returned false data, which was ignored: {what}.") };
         (_evidence, _endorser, _copy) = (new(_files), new(domain, _id, secret, new(Path.GetFullPath(state))), NewCopy());
         _endorser.Load(_files);
@@ -61,7 +61,7 @@ public sealed class Holder
     public long Incomplete => Interlocked.Read(ref _incomplete);
 
     /// <summary>Gets whether a rolling pass has begun and not ended.</summary>
-    public bool IsInPass => _pass.Next > 0;
+    public bool IsInPass => _copy.Check.Next > 0;
 
     /// <summary>Gets the key that witnesses need to know; null before the first checkpoint.</summary>
     public NoteKey? LogKey => Checkpoint is { } own ? _endorser.LogKeyOf(own.Head.Origin) : null;
@@ -77,24 +77,10 @@ public sealed class Holder
 
     /// <summary>Checks and repairs the whole copy. It needs the cores only for what is damaged.</summary>
     /// <exception cref="LedgerGapException">The partial tiles are damaged, and no core has them.</exception>
-    public async Task CheckAsync(CancellationToken cancel)
-    {
-        // Once the evidence of a recovery exists, the files belong to the new origin, even if a crash kept it from being endorsed.
-        if (Checkpoint is not { } checkpoint || _evidence.HasEnded(checkpoint.Head)) return;
-        var tree = _published?.Tree ?? await new LedgerSources([_files, .. _cores]).OpenAsync(checkpoint.Head, cancel);
-        if (_published is null && _endorser.IsCopyBehind)
-        {
-            WriteCheckpoint();
-            Report(RepairStep.Restored, HolderCopy.CheckpointName);
-        }
-
-        await _copy.CheckEdgeAsync(tree, checkpoint, cancel);
-        _pass = (0, await _copy.CheckAsync(tree, new LeafRange(0, tree.Head.Size), cancel));
-        await EndPassAsync(tree, cancel);
-        _published = new(checkpoint, tree.With(ReadOwnAsync));
-    }
+    public Task CheckAsync(CancellationToken cancel) => OpenAsync(isWhole: true, cancel);
 
     /// <summary>Checks the checkpoint, its partial tiles, the tiles that failed a read, and optionally a part of the rest.</summary>
+    /// <remarks>The first call checks what is beyond the stored mark, or the whole copy if there is none.</remarks>
     /// <param name="continuePass">Whether to continue the rolling pass, or begin the next one.</param>
     /// <param name="cancel">Ends the check.</param>
     /// <exception cref="LedgerGapException">A damaged tile cannot be restored.</exception>
@@ -102,16 +88,15 @@ public sealed class Holder
     {
         if (_published is not var (checkpoint, tree))
         {
-            await CheckAsync(cancel);
+            await OpenAsync(isWhole: false, cancel);
             return;
         }
 
         await _copy.CheckEdgeAsync(tree, checkpoint, cancel);
         if (continuePass)
         {
-            var slice = new LeafRange(_pass.Next, _pass.Next + SliceLeaves);
-            _pass = (slice.End, _pass.Incomplete + await _copy.CheckAsync(tree, slice, cancel));
-            if (slice.End >= tree.Head.Size) await EndPassAsync(tree, cancel);
+            await _copy.Check.CheckNewAsync(tree, long.MaxValue, cancel);
+            await SaveAsync(tree, sweeps: await _copy.Check.StepAsync(tree, cancel), cancel);
         }
 
         foreach (var tile in _suspects.Keys)
@@ -146,22 +131,14 @@ public sealed class Holder
         }
 
         if (isNewOrigin) earlier = null;
-        var incomplete = await _copy.GrowAsync(earlier, tree, cancel);
+        await _copy.GrowAsync(earlier, tree, cancel);
         var local = tree.With(ReadOwnAsync);
         _endorser.Endorse(offered, await SealsAsync(local, first, cancel), policy);
         _published = new(Checkpoint!, local);
         WriteCheckpoint();
-        if (earlier is null)
-        {
-            _pass = (0, incomplete);
-            await EndPassAsync(tree, cancel);
-        }
-        else
-        {
-            _copy.DeletePartials(earlier, tree);
-            Interlocked.Exchange(ref _incomplete, Math.Max(Incomplete, incomplete));
-        }
-
+        if (earlier is null) await SaveAsync(tree, sweeps: true, cancel);
+        else _copy.DeletePartials(earlier, tree);
+        Interlocked.Exchange(ref _incomplete, _copy.Incomplete);
         return Synced(true);
     }
 
@@ -213,6 +190,7 @@ public sealed class Holder
     public IReadOnlyList<Metric> Metrics() =>
     [
         Metric.Of("massif_ledger_entries", Checkpoint?.Head.Size ?? 0),
+        Metric.Of("massif_ledger_bytes", _copy.Check.Bytes.Permanent + _copy.Check.Bytes.Seals),
         Metric.Of("massif_ledger_corrupt_files_total", Interlocked.Read(ref _corrupt)),
         Metric.Of("massif_ledger_restored_files_total", Interlocked.Read(ref _restored)),
         Metric.Of("massif_ledger_incomplete_files", Incomplete),
@@ -234,7 +212,26 @@ public sealed class Holder
         return heads;
     }
 
-    private HolderCopy NewCopy() => new(_files, _sources, Keeps, Report, newest => _expiry.Value.Note(newest));
+    private async Task OpenAsync(bool isWhole, CancellationToken cancel)
+    {
+        // Once the evidence of a recovery exists, the files belong to the new origin, even if a crash kept it from being endorsed.
+        if (Checkpoint is not { } checkpoint || _evidence.HasEnded(checkpoint.Head)) return;
+        var tree = _published?.Tree ?? await new LedgerSources([_files, .. _cores]).OpenAsync(checkpoint.Head, cancel);
+        if (_published is null && _endorser.IsCopyBehind)
+        {
+            WriteCheckpoint();
+            Report(RepairStep.Restored, HolderCopy.CheckpointName);
+        }
+
+        await _copy.CheckEdgeAsync(tree, checkpoint, cancel);
+        var isResumed = !isWhole && await _copy.Check.ResumeAsync(tree, cancel);
+        await _copy.Check.CheckNewAsync(tree, isResumed ? long.MaxValue : 0, cancel);
+        if (isResumed) await _copy.Check.RetryAsync(tree, [], cancel);
+        await SaveAsync(tree, sweeps: !isResumed, cancel);
+        _published = new(checkpoint, tree.With(ReadOwnAsync));
+    }
+
+    private HolderCopy NewCopy() => new(_files, _sources, Keeps, Report, newest => _expiry.Value.Note(newest), _keyFile);
 
     private bool Keeps(Leaf leaf) => _channels.Count > 0
         ? leaf.Kind == LeafKind.Epoch || (leaf.Channel is { } channel && _channels.Contains(channel)) // Epochs have the keys of edges.
@@ -252,12 +249,11 @@ public sealed class Holder
         _copy.Truncate(shared, own.Head.Size / Tile.FullWidth);
     }
 
-    private async Task EndPassAsync(TileTree tree, CancellationToken cancel)
+    private async Task SaveAsync(TileTree tree, bool sweeps, CancellationToken cancel)
     {
-        Interlocked.Exchange(ref _incomplete, _pass.Incomplete);
-        _pass = default;
-        await _copy.SweepAsync(tree, cancel);
-        _files.Sync();
+        Interlocked.Exchange(ref _incomplete, _copy.Incomplete);
+        if (sweeps) await _copy.SweepAsync(tree, cancel);
+        _copy.Check.Save();
     }
 
     private void WriteCheckpoint() => _files.Commit(HolderCopy.CheckpointName, Encoding.UTF8.GetBytes($"{Checkpoint}"));

@@ -15,7 +15,7 @@ internal sealed class HolderCopy
     /// <summary>Creates the copy of one origin.</summary>
     public HolderCopy(
         LedgerFiles files, LedgerSources sources, Func<Leaf, bool> keeps, Action<RepairStep, string> report,
-        Action<DateTimeOffset> onNewest)
+        Action<DateTimeOffset> onNewest, string keyFile)
     {
         _files = files;
         _repair = new(files, sources, (step, name) =>
@@ -23,10 +23,14 @@ internal sealed class HolderCopy
             if (step == RepairStep.Corrupt || !_isGrowing) report(step, name);
         })
         { Keeps = keeps, OnNewest = onNewest };
+        Check = new(files, _repair, keyFile);
     }
 
-    /// <summary>Checks and repairs the bundles with some leaves. Returns how many files are incomplete.</summary>
-    public Task<long> CheckAsync(TileTree tree, LeafRange range, CancellationToken cancel) => _repair.CheckAsync(tree, range, cancel);
+    /// <summary>Gets what checks and repairs the bundles.</summary>
+    public IncrementalCheck Check { get; }
+
+    /// <summary>Gets the number of bundles that could not be restored.</summary>
+    public int Incomplete => _repair.Incomplete.Count;
 
     /// <summary>Checks and repairs one full tile.</summary>
     public Task CheckAsync(TileTree tree, Tile tile, CancellationToken cancel) => tree.With(_repair.FetchAsync).ReadAsync(tile, cancel);
@@ -70,9 +74,9 @@ internal sealed class HolderCopy
         }
     }
 
-    /// <summary>Fetches what a tree adds to an earlier one, or all of it. Returns how many files with bodies are incomplete.</summary>
+    /// <summary>Fetches what a tree adds to an earlier one, or all of it.</summary>
     /// <exception cref="LedgerGapException">A tile is not available.</exception>
-    public async Task<long> GrowAsync(TileTree? earlier, TileTree tree, CancellationToken cancel)
+    public async Task GrowAsync(TileTree? earlier, TileTree tree, CancellationToken cancel)
     {
         var first = earlier?.Head.Size ?? 0;
         // Otherwise, the loss of the last file with bodies would count as growth.
@@ -80,12 +84,11 @@ internal sealed class HolderCopy
         _isGrowing = true;
         try
         {
-            var incomplete = await _repair.CheckAsync(tree, first, cancel);
+            await (earlier is null ? Check.CheckNewAsync(tree, 0, cancel) : _repair.CheckAsync(tree, first, cancel));
             if (_repair.LastUnread >= first / Tile.FullWidth)
                 throw new LedgerGapException($"no core has a valid copy of {new Tile(Tile.Entries, _repair.LastUnread).Path}");
             await CheckPartialsAsync(tree, PartialsOf(tree).Except(earlier is null ? [] : PartialsOf(earlier)), cancel);
             _files.Sync();
-            return incomplete;
         }
         finally
         {

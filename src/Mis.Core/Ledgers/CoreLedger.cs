@@ -4,6 +4,7 @@ using Massif.Domain;
 using Massif.Hosting;
 using Massif.Ledger;
 using Massif.Mis.Core.Healing;
+using Massif.Storage;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
@@ -16,15 +17,20 @@ public sealed class CoreLedger : IDisposable
     private readonly LedgerStaging _staging;
     private readonly VotingClient _client;
     private readonly LedgerKeeper _keeper;
+    private readonly ExpiryClockFile _expiry;
 
     internal CoreLedger(NodeConfig config, LedgerStaging staging, ILogger logger)
     {
         (_config, _staging) = (config, staging);
         _client = new(ClientOptions.For(config.Domain, config.Identity.Certificate));
-        var archive = config.Options.Core!.Archive;
-        var days = archive?.Channels.Select(channel => channel.Days).Append(archive.Days).Max() ?? LedgerFiles.SealDaysDefault;
         var peers = new LedgerClient(_client, config.Domain).Cores.Where(core => core.Name != config.Self.Id);
-        Scrubber = new(new(Path.Combine(config.Options.DataDirectory, "ledger")), [.. peers], TimeSpan.FromDays(days), logger);
+        var files = new LedgerFiles(Path.Combine(config.Options.DataDirectory, "ledger"));
+        _expiry = new(files.PathOf(ExpiryClockFile.Name), TimeProvider.System);
+        Scrubber = new(files, [.. peers], Path.Combine(config.Options.DataDirectory, IncrementalCheck.KeyName), logger)
+        {
+            Retention = FindNeededSeals,
+            OnNewest = _expiry.Note,
+        };
         _keeper = new(staging, Scrubber);
         Holders = new(config.Domain, Scrubber.Files);
     }
@@ -66,6 +72,9 @@ public sealed class CoreLedger : IDisposable
     /// <summary>Gets or sets the function that returns the core's archive, which has the events under older seals.</summary>
     internal Func<Archive.EventArchive?> Archive { get; set; } = static () => null;
 
+    /// <summary>Gets or sets the function that returns the agreed time of the oldest batch in the journal; null if it is unknown.</summary>
+    internal Func<DateTimeOffset?> OldestInJournal { get; set; } = static () => null;
+
     /// <summary>Gets the result of <see cref="CreateHealing"/>.</summary>
     internal HealingService? Healing { get; private set; }
 
@@ -85,5 +94,17 @@ public sealed class CoreLedger : IDisposable
         Metric.Of("massif_ledger_corrupt_files_total", Scrubber.Corrupt),
         Metric.Of("massif_ledger_restored_files_total", Scrubber.Restored),
         Metric.Of("massif_ledger_incomplete_files", Scrubber.Incomplete),
+        Metric.Of("massif_ledger_bytes", Scrubber.Bytes.Permanent + Scrubber.Bytes.Seals),
+        Metric.Of("massif_ledger_seal_bytes", Scrubber.Bytes.Seals),
     ];
+
+    private SealRetention FindNeededSeals()
+    {
+        var (settings, archive) = (_config.Options.Core!.Archive, Archive());
+        var now = TimeProvider.System.GetUtcNow();
+        var cutoffs = SealRetention.CutoffsOf(settings, archive?.Evicted, days => _expiry.Cutoff(now, TimeSpan.FromDays(days)));
+        // If the journal begins in the future, its later batches may have earlier times.
+        var oldest = OldestInJournal() is { } time && time <= now ? time : default(DateTimeOffset?);
+        return new(cutoffs, settings is null ? ulong.MaxValue : archive?.View.FirstStored, oldest);
+    }
 }

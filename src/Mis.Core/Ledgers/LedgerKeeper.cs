@@ -70,7 +70,7 @@ internal sealed class LedgerKeeper(LedgerStaging staging, LedgerScrubber scrubbe
         var (origin, edge) = (Encoding.ASCII.GetString(record.Text.Span), TreeEdge.Read(record.Rest.Span));
         if (origin == _origin && edge.Size <= _edge.Size) return; // The replica repeats what it did before a crash.
         Flush();
-        scrubber.Reset(hasSkipped: _origin is not null && edge.Size > _edge.Size);
+        scrubber.Reset(hasSkipped: _origin is not null && edge.Size > _edge.Size, rewritten: edge.Size);
         if (origin != _origin) _published = null;
         (_origin, _edge, _sealedSize, _bundle) = (origin, edge, record.Number, -1);
     }

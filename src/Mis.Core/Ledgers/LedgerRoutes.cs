@@ -89,7 +89,7 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
         var (bundle, ofSeals) = (call.Request.First / Tile.FullWidth, call.Request.What == "seals");
         var leaves = await Ledger.Current.Reader.Tree.ReadBundleAsync(bundle, call.Cancel);
         var bytes = new ArrayBufferWriter<byte>();
-        var bodies = Ledger.Scrubber.Files.ReadBodies(bundle, ofSeals, Ledger.Scrubber.RequestPass).Where(IsServed);
+        var bodies = Ledger.Scrubber.Files.ReadBodies(bundle, ofSeals, () => Ledger.Scrubber.RequestCheck(bundle)).Where(IsServed);
         foreach (var body in LedgerFiles.FirstOf(bodies, call.Request.First))
         {
             if (Leaf.Parse(leaves[(int)(body.Index % Tile.FullWidth)]).Kind == LeafKind.Event) ReadAudit.OnEventData(call.Context);
@@ -104,7 +104,7 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
             var leaf = Leaf.Parse(leaves[(int)slot]);
             if (body.Matches(leaf) && leaf.Kind == LeafKind.Epoch) return true; // Public keys, which verify the records of edges.
             if (body.Matches(leaf)) return !call.Scope.IsRestricted || (leaf.Channel is { } channel && call.Scope.AllowsChannel(channel));
-            Ledger.Scrubber.RequestPass();
+            Ledger.Scrubber.RequestCheck(bundle);
             return false;
         }
     }

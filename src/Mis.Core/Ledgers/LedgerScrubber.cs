@@ -1,5 +1,5 @@
+using System.Collections.Concurrent;
 using Massif.Ledger;
-using Massif.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core.Ledgers;
@@ -7,20 +7,39 @@ namespace Massif.Mis.Core.Ledgers;
 /// <summary>Verifies the copy of a core against its own tree, and fetches what is missing or corrupt from the other cores.</summary>
 /// <param name="files">The copy.</param>
 /// <param name="peers">The sources to repair from.</param>
-/// <param name="sealLifetime">How long the lists of batches under the seals are kept.</param>
+/// <param name="keyFile">The key of the stored mark, outside the copy.</param>
 /// <param name="logger">The log of the node.</param>
-internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<ILedgerSource> peers, TimeSpan sealLifetime, ILogger logger)
+internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<ILedgerSource> peers, string keyFile, ILogger logger)
 {
-    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), ShortPause = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan LongPause = TimeSpan.FromMinutes(10);
+    private const int MaxSuspects = 64;
+
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), RetryPause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan GrowthPause = TimeSpan.FromSeconds(30), PassPause = TimeSpan.FromMinutes(10);
 
     private readonly Lock _gate = new();
-    private readonly ExpiryClockFile _expiry = new(files.PathOf(ExpiryClockFile.Name), TimeProvider.System);
+    private readonly ConcurrentDictionary<long, bool> _suspects = new();
+    private readonly long _created = TimeProvider.System.GetTimestamp();
     private LedgerRepair? _repair;
+    private IncrementalCheck? _check;
     private TileTree? _tree;
     private Action? _abortPass;
-    private volatile bool _isNeeded, _isChecked, _mayKeepErased;
-    private long _corrupt, _restored, _incomplete;
+    private volatile SealRetention _retention = SealRetention.All;
+    private volatile LedgerBytes _bytes = new(0, 0);
+    private volatile bool _isChecked, _mayKeepErased;
+    private long _corrupt, _restored, _incomplete, _bytesPerDay, _rewritten = long.MaxValue;
+    private TimeSpan _growthDue, _retryDue, _stepDue;
+
+    /// <summary>Gets the function that returns which seals are needed. It is called before each round.</summary>
+    public Func<SealRetention> Retention { get; init; } = static () => SealRetention.All;
+
+    /// <summary>Gets the callback for the time of the tree's last leaf.</summary>
+    public Action<DateTimeOffset> OnNewest { get; init; } = static _ => { };
+
+    /// <summary>Gets the size of the copy, which lags by about half a minute.</summary>
+    public LedgerBytes Bytes => _bytes;
+
+    /// <inheritdoc cref="IncrementalCheck.BytesPerDayAsync"/>
+    public long BytesPerDay => Interlocked.Read(ref _bytesPerDay);
 
     /// <summary>Gets the copy.</summary>
     public LedgerFiles Files => files;
@@ -31,10 +50,10 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
     /// <summary>Gets the number of files completed or replaced since the start.</summary>
     public long Restored => Interlocked.Read(ref _restored);
 
-    /// <summary>Gets the number of files that the last pass could not complete.</summary>
+    /// <summary>Gets the number of bundles that their last check could not complete.</summary>
     public long Incomplete => Interlocked.Read(ref _incomplete);
 
-    /// <summary>Gets whether a pass has ended since the start or the last jump. Before, nothing is known about the copy.</summary>
+    /// <summary>Gets whether everything beyond the mark has been checked since the start or the last jump.</summary>
     public bool IsChecked => _isChecked;
 
     /// <summary>Gets whether the copy may have bodies that are erased, because it has skipped leaves. None is served then.</summary>
@@ -42,7 +61,8 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
 
     /// <summary>Forgets the tree, at the start or after a jump. A pass under way changes nothing after this.</summary>
     /// <param name="hasSkipped">Whether the log continues after leaves that this core has not seen.</param>
-    public void Reset(bool hasSkipped)
+    /// <param name="rewritten">The leaf from which the keeper writes the files again.</param>
+    public void Reset(bool hasSkipped, long rewritten)
     {
         lock (_gate)
         {
@@ -50,9 +70,11 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
             (_tree, _isChecked, _mayKeepErased) = (null, false, _mayKeepErased || hasSkipped);
             _repair = new(files, new(peers) { OnFalseData = (peer, what) => LogFalseData(logger, peer, what) }, Report)
             {
-                Keeps = Keeps,
-                OnNewest = _expiry.Note,
+                Keeps = leaf => _retention.Keeps(leaf),
+                FetchesSeal = seal => _retention.Needs(seal),
             };
+            _check = new(files, _repair, keyFile) { OnChecked = bundle => new SubjectIndex(files).Summarize(bundle) };
+            _rewritten = Math.Min(_rewritten, rewritten);
         }
     }
 
@@ -66,23 +88,25 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
     /// <exception cref="LedgerGapException">This core has no tree yet.</exception>
     public LedgerImport BeginImport()
     {
-        RequestPass();
         lock (_gate) return new(files, _tree ?? throw new LedgerGapException("the ledger is still empty on this core"), _repair!);
     }
 
-    /// <summary>Requests a pass, because a reader has found something missing or corrupt.</summary>
-    public void RequestPass() => _isNeeded = true;
+    /// <summary>Requests the check of a bundle and of the tiles above it, because a reader has found damage.</summary>
+    public void RequestCheck(long bundle)
+    {
+        if (_suspects.Count < MaxSuspects) _suspects[bundle] = true;
+    }
 
     /// <summary>Returns a tile of the copy if it is valid. It asks no peer, who could be asking this core for the same tile.</summary>
     public Task<byte[]?> ReadOwnAsync(Tile tile, Func<byte[], bool> isValid, CancellationToken cancel)
     {
         cancel.ThrowIfCancellationRequested();
         var bytes = files.Read(LedgerFiles.NameOf(tile)) is { } own && isValid(own) ? own : null;
-        if (bytes is null) RequestPass();
+        if (bytes is null) RequestCheck(tile.Index << (Tile.Height * Math.Max(0, tile.Level)));
         return Task.FromResult(bytes);
     }
 
-    /// <summary>Removes bodies from the copy. If a tile is missing, the next pass does it.</summary>
+    /// <summary>Removes bodies from the copy. If a tile is missing, a later check does it.</summary>
     public async Task EraseAsync(TileTree tree, IEnumerable<long> indexes, CancellationToken cancel)
     {
         try
@@ -91,56 +115,57 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
         }
         catch (LedgerGapException)
         {
-            Reset(hasSkipped: true);
+            Reset(hasSkipped: true, tree.Head.Size - 1);
         }
     }
 
-    /// <summary>Runs passes until it is cancelled. They take at most 1 % of the time, or 10 % while something is missing.</summary>
+    /// <summary>Runs until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken cancel)
     {
-        var clock = TimeProvider.System;
-        var (ended, shortPause, longPause) = (clock.GetTimestamp(), TimeSpan.Zero, TimeSpan.Zero);
         while (true)
         {
             await Task.Delay(Tick, cancel);
-            if (_isChecked && clock.GetElapsedTime(ended) < (_isNeeded || Incomplete > 0 ? shortPause : longPause)) continue;
-            var began = clock.GetTimestamp();
-            if (!await TryPassAsync(cancel)) continue;
-            var took = clock.GetElapsedTime(began);
-            (ended, shortPause, longPause) = (clock.GetTimestamp(), ShortPause + (took * 10), LongPause + (took * 100));
+            await RunRoundAsync(() => TimeProvider.System.GetElapsedTime(_created), cancel);
         }
     }
 
-    private async Task<bool> TryPassAsync(CancellationToken cancel)
+    /// <summary>Does what is due. New leaves and repairs take at most 10 % of the time each, and the rolling pass 1 %.</summary>
+    public async Task RunRoundAsync(Func<TimeSpan> now, CancellationToken cancel)
     {
         using var abort = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         TileTree tree;
+        IncrementalCheck check;
         LedgerRepair repair;
         lock (_gate)
         {
-            if (_tree is null) return false;
-            (tree, repair, _isNeeded, _abortPass) = (_tree, _repair!, false, () => _ = abort.CancelAsync());
+            if (_tree is null) return;
+            (tree, check, repair, _abortPass) = (_tree, _check!, _repair!, () => _ = abort.CancelAsync());
         }
 
         try
         {
-            var incomplete = await repair.CheckAsync(tree, 0, abort.Token);
-            if (Interlocked.Exchange(ref _incomplete, incomplete) == 0 && incomplete > 0) LogIncomplete(logger, incomplete);
-            lock (_gate)
+            var began = now();
+            var grows = !_isChecked || began >= _growthDue;
+            var retries = began >= _retryDue && (repair.Incomplete.Count > 0 || !_suspects.IsEmpty);
+            if (!grows && !retries && began < _stepDue) return;
+            if (tree.PartialTiles.FirstOrDefault(one => one.Key.Level == Tile.Entries).Value is { } last)
+                OnNewest(Leaf.Parse(Tile.LeavesOf(last)![^1]).When);
+            _retention = Retention();
+            if (grows || retries)
             {
-                abort.Token.ThrowIfCancellationRequested();
-                (_isChecked, _mayKeepErased) = (true, false);
+                await CheckNewAsync(tree, check, repair, abort.Token);
+                var pause = (now() - began) * 10;
+                (_growthDue, _retryDue) = (now() + GrowthPause + pause, now() + RetryPause + pause);
+                return;
             }
 
-            var index = new SubjectIndex(files);
-            for (var bundle = 0L; bundle < tree.Head.Size / Tile.FullWidth && !abort.IsCancellationRequested; bundle++)
-                index.Summarize(bundle);
-            files.Sync();
-            return true;
+            var hasEnded = await check.StepAsync(tree, abort.Token);
+            Publish(check, repair);
+            _stepDue = now() + ((now() - began) * 100) + (hasEnded ? PassPause : TimeSpan.Zero);
         }
         catch (OperationCanceledException) when (abort.IsCancellationRequested && !cancel.IsCancellationRequested)
         {
-            return false;
+            // The next round has the new tree.
         }
         finally
         {
@@ -148,8 +173,39 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
         }
     }
 
-    private bool Keeps(Leaf leaf) =>
-        leaf.Kind != LeafKind.Seal || leaf.When > _expiry.Cutoff(TimeProvider.System.GetUtcNow(), sealLifetime);
+    private async Task CheckNewAsync(TileTree tree, IncrementalCheck check, LedgerRepair repair, CancellationToken cancel)
+    {
+        var isFirst = !_isChecked;
+        var isResumed = isFirst && await check.ResumeAsync(tree, cancel);
+        await check.CheckNewAsync(tree, Interlocked.Read(ref _rewritten), cancel);
+        if (isResumed || !isFirst) await check.RetryAsync(tree, [.. _suspects.Keys.Where(key => _suspects.TryRemove(key, out _))], cancel);
+        Publish(check, repair);
+        lock (_gate)
+        {
+            cancel.ThrowIfCancellationRequested();
+            (_isChecked, _mayKeepErased, _rewritten) = (true, false, long.MaxValue);
+        }
+
+        try
+        {
+            await check.ExpireAsync(tree, cancel);
+            Interlocked.Exchange(ref _bytesPerDay, await check.BytesPerDayAsync(tree, cancel));
+        }
+        catch (LedgerGapException)
+        {
+            // The tile is repaired first.
+        }
+
+        _bytes = check.Bytes;
+        check.Save();
+    }
+
+    private void Publish(IncrementalCheck check, LedgerRepair repair)
+    {
+        var incomplete = repair.Incomplete.Count;
+        if (Interlocked.Exchange(ref _incomplete, incomplete) == 0 && incomplete > 0) LogIncomplete(logger, incomplete);
+        _bytes = check.Bytes;
+    }
 
     private void Report(RepairStep step, string file)
     {

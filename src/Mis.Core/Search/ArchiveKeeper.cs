@@ -53,6 +53,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets the function that returns whether the lag of this archive reduces the credit of the edges.</summary>
     public Func<bool> IsLimiting { get; init; } = static () => false;
 
+    /// <summary>Gets the function that returns the size of the ledger's seals. They take up to half of the size limit.</summary>
+    public Func<long> SealBytes { get; init; } = static () => 0;
+
     /// <summary>Gets the function that tells the host whether the archive waits for disk space.</summary>
     public Action<bool> OnOutOfSpace { get; init; } = static _ => { };
 
@@ -154,7 +157,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     {
         using var scope = _tidyGate.EnterScope();
         var before = archive.Usage;
-        archive.Tidy(time.GetUtcNow(), settings.LimitBytes);
+        archive.Tidy(time.GetUtcNow(), settings.LimitBytes - Math.Min(SealBytes(), settings.LimitBytes / 2));
         var after = archive.Usage;
         if (after.EvictedBytes > before.EvictedBytes)
             LogEvicted(logger, after.EvictedEvents - before.EvictedEvents, after.EvictedBytes - before.EvictedBytes);

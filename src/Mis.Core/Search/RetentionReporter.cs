@@ -1,6 +1,7 @@
 using Massif.Archive;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Mis.Core.Ledgers;
 using Massif.Reb.Kernel;
 using Massif.Telemetry;
 
@@ -13,19 +14,29 @@ namespace Massif.Mis.Core.Search;
 /// <param name="hasMembers">Returns whether members store the archive, so that its limit does not apply to the core's disk.</param>
 internal sealed class RetentionReporter(NodeOptions options, Journal journal, Func<EventArchive?> findArchive, Func<bool> hasMembers)
 {
+    private const int LedgerForecastDays = 90;
+
     private readonly CoreOptions _core = options.Core!;
+
+    /// <summary>Gets what measures the ledger; null without one.</summary>
+    public LedgerScrubber? Ledger { get; init; }
 
     public RetentionReport Report(DateTimeOffset now)
     {
         var (archive, oldest) = (findArchive(), journal.OldestBatchTime);
         List<(string, long)> stores = [(options.DataDirectory, journal.LimitBytes - journal.TotalBytes - journal.PastBytes)];
-        if (archive is not null && !hasMembers()) stores.Add((_core.Archive!.Directory, _core.Archive.LimitBytes - archive.Range.Bytes));
+        var seals = Ledger?.Bytes.Seals ?? 0;
+        if (archive is not null && !hasMembers())
+            stores.Add((_core.Archive!.Directory, _core.Archive.LimitBytes - archive.Range.Bytes - seals));
+        stores.Add((options.DataDirectory, (Ledger?.BytesPerDay ?? 0) * LedgerForecastDays));
         return new()
         {
             JournalOldest = oldest,
             JournalSpanSeconds = SecondsOf(now - oldest),
             DiskShortfallBytes = DiskBudget.Shortfall(_core.StopAtFreePercent, stores),
-            Archive = archive is null ? null : Describe(archive, _core.Archive!, now),
+            Archive = archive is null ? null : Describe(archive, _core.Archive!, seals, now),
+            LedgerBytes = Ledger?.Bytes.Permanent + seals,
+            LedgerGrowthBytes = Ledger?.BytesPerDay * LedgerForecastDays,
         };
     }
 
@@ -47,9 +58,13 @@ internal sealed class RetentionReporter(NodeOptions options, Journal journal, Fu
             archive.Forecasts.Select(forecast => KeyValuePair.Create(forecast.Channel ?? "", value(forecast)));
     }
 
-    private static ArchiveRetention Describe(EventArchive archive, ArchiveSettings settings, DateTimeOffset now)
+    private static ArchiveRetention Describe(EventArchive archive, ArchiveSettings settings, long seals, DateTimeOffset now)
     {
         var usage = archive.Usage;
+        var withSeals = 1 + Math.Min(1, seals / Math.Max(1.0, usage.Bytes)); // They count only toward the limit of the whole archive.
+        var rates = archive.View.BytesPerDay(now).ToDictionary(
+            rate => rate.Key,
+            rate => rate.Value * (settings.Channels.Any(one => one.Name == rate.Key && one.LimitBytes is not null) ? 1 : withSeals));
         return new()
         {
             Oldest = usage.Oldest,
@@ -59,7 +74,7 @@ internal sealed class RetentionReporter(NodeOptions options, Journal journal, Fu
             LimitBytes = settings.LimitBytes,
             EvictedEvents = usage.EvictedEvents,
             LastEviction = usage.LastEviction,
-            Forecasts = ArchiveForecast.Of(settings, archive.View.BytesPerDay(now)),
+            Forecasts = ArchiveForecast.Of(settings, rates),
         };
     }
 

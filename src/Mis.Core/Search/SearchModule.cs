@@ -31,7 +31,11 @@ internal sealed partial class SearchModule(LedgerModule ledger) : CoreModule, IH
         var options = core.Config.Options.Core!;
         var isColumnar = core.Domain.Has(Feature.ColumnarArchive);
         var retention = new RetentionReporter(
-            core.Config.Options, host.Replica.Kernel.Journal, () => Archive?.Invoke(), () => isColumnar && !members.Listed.IsEmpty);
+            core.Config.Options, host.Replica.Kernel.Journal, () => Archive?.Invoke(), () => isColumnar && !members.Listed.IsEmpty)
+        {
+            Ledger = ledger.Ledger?.Scrubber,
+        };
+        ledger.Ledger?.OldestInJournal = () => host.Replica.Kernel.Journal.OldestBatchTime;
         model.Retention = () => retention.Report(TimeProvider.System.GetUtcNow());
         core.Metrics.Add(() => retention.Metrics(TimeProvider.System.GetUtcNow()));
         if (options.Archive is not { } settings || host.Pacer is not { } pacer) return;
@@ -45,6 +49,7 @@ internal sealed partial class SearchModule(LedgerModule ledger) : CoreModule, IH
             IsLimiting = () => pacer.IsLimiting,
             OnOutOfSpace = isOut => pacer.IsOutOfSpace = isOut,
             StopAtFreePercent = options.StopAtFreePercent,
+            SealBytes = () => ledger.Ledger?.Scrubber.Bytes.Seals ?? 0,
             Healing = ledger.Ledger?.CreateHealing(core.Logger),
         };
         Archive = () => keeper.Archive;
