@@ -13,13 +13,14 @@ internal static class LedgerBenchmark
     public const string Name = "ledger";
 
     private const int EntriesPerSecondOfRun = 100_000;
+    private const int MaxSlices = 10; // More would exceed the default quota of a source.
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100), StallTimeout = TimeSpan.FromMinutes(2);
 
     /// <summary>Measures from the first byte until every core can sign a tree with all entries, then proofs without load.</summary>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
     {
-        var events = (long)run.Slices * EntriesPerSecondOfRun;
+        var events = (long)Math.Min(run.Slices, MaxSlices) * EntriesPerSecondOfRun;
         run.Request.Progress($"{Name}: {events:N0} varied lines into a ledger channel, until all cores can sign them");
         using var load = PreparedLoad.OfVariedLines(events, cancel);
         using var domain = BenchDomain.CreateDefault(run.Request);

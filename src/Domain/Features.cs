@@ -128,6 +128,9 @@ public enum Feature
 
     /// <summary>Descriptions count consecutive renewals, and proposals of every kind outlast them.</summary>
     LastingProposals,
+
+    /// <summary>Quotas limit what edges, sources, rules and signers add to the ledger.</summary>
+    LedgerQuotas,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

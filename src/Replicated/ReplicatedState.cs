@@ -44,7 +44,8 @@ public sealed class ReplicatedState : ReplicatedParts
         // A module can use those above it. Their order here does not affect the checkpoint.
         Add(ReplicatedEpochs.Create(this));
         Add(ReplicatedUsers.Create(this));
-        Add(ReplicatedLedgers.Create(this, () => feed.Position, ledger));
+        foreach (var module in ReplicatedLedgers.Create(this, () => feed.Position, ledger, alarm => Correlation.OnAlarm(alarm)))
+            Add(module);
         Add(ReplicatedAudit.Create(this));
         Add(ReplicatedAttestations.Create(this));
         Add(ReplicatedSigning.Create(this));
@@ -65,6 +66,8 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedDiversity.Create(this));
         Add(ReplicatedScans.Create(this));
         Add(ReplicatedWorkspace.Create(this));
-        Complete(authorizer, domain.Has(Feature.Receipts) ? null : new Level1ReplayCheck(Cases, Commands));
+        Complete(
+            authorizer, domain.Has(Feature.Receipts) ? null : new Level1ReplayCheck(Cases, Commands),
+            context => Find<LedgerQuotas>()?.Check(context.Decision, context.Time));
     }
 }

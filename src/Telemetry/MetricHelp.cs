@@ -172,6 +172,7 @@ public static class MetricHelp
             new("massif_ledger_entries", Core | Holder, [], "Size of the newest checkpoint that this core or holder signs."),
             new("massif_ledger_bytes", Core | Holder, [], "Size of this copy of the ledger, including the seals."),
             new("massif_ledger_seal_bytes", Core, [], "Size of the seals' lists of batches, which counts toward the archive's limit."),
+            new("massif_ledger_entries_omitted_total", Core, ["reason"], "Entries that only a summary covers, because of a quota."),
             new("massif_ledger_staged_bytes", Core, [], "Size of the log of leaves that are not synced to the ledger's files yet."),
             new("massif_ledger_corrupt_files_total", Core | Holder, [], "Corrupt files that were found in this copy of the ledger."),
             new("massif_ledger_restored_files_total", Core | Holder, [], "Files of the ledger that were completed or replaced."),

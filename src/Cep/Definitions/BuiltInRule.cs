@@ -41,6 +41,13 @@ public sealed record BuiltInRule(string Id, string Title, string Description)
         "Agreed time differs from the clocks of the cores by more than a minute, so decisions, proofs and expiry can stall. Correct the "
         + "clocks, then run massif domain reset-time.");
 
+    /// <summary>Gets the rule for a used-up quota of the ledger, from feature level 3 on. The key is the name of the account.</summary>
+    public static BuiltInRule LedgerQuota { get; } = new(
+        "massif-ledger-quota",
+        "A quota of the ledger is used up",
+        "This source, edge, rule or signer adds more to the ledger than its quota allows. Its further events and alarms are processed, "
+        + "but get no entries of their own, and its decisions are rejected. Stop the flood, or run massif ledger quota.");
+
     /// <summary>Gets all of them.</summary>
-    public static IReadOnlyList<BuiltInRule> All { get; } = [NodeDown, AgentDown, RenewalOverdue, WrongTime];
+    public static IReadOnlyList<BuiltInRule> All { get; } = [NodeDown, AgentDown, RenewalOverdue, WrongTime, LedgerQuota];
 }

@@ -14,6 +14,7 @@ internal static class LedgerCommand
     {
         Status(), LedgerListCommand.Create(), LedgerProveCommand.Create(), WritePolicy(), LedgerEraseCommand.Create(),
         LedgerKeepCommand.Create(), LedgerHistoryCommand.Create(), LedgerUsageCommand.Create(), LedgerChainCommand.Create(),
+        LedgerQuotaCommand.Create(),
     }.WithExamples("massif ledger status", "massif ledger prove 3fa85f64 --out alarm.tlog-proof");
 
     private static Command Status() => LedgerSession.Bind(

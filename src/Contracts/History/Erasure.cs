@@ -17,8 +17,15 @@ public sealed record Erasure(IReadOnlyList<long> Indexes)
     /// <summary>Gets how the kind is shown.</summary>
     public static DecisionWording Wording { get; } = new(
         DecisionKind.Ledger,
-        (text, errors) => Parse(text, errors) is { } erasure ? [$"permanently erase these ledger entries: {erasure.List}"] : null,
-        c => c.Code == "ledger.erased" ? $"ledger entries erased: {c["entries"]}" : null);
+        (text, errors) => text.StartsWith(LedgerLimits.Prefix, StringComparison.Ordinal)
+            ? LedgerLimits.Parse(text, errors) is { } limits ? [$"set the quotas of the ledger, in MiB per day: {limits}"] : null
+            : Parse(text, errors) is { } erasure ? [$"permanently erase these ledger entries: {erasure.List}"] : null,
+        c => c.Code switch
+        {
+            "ledger.erased" => $"ledger entries erased: {c["entries"]}",
+            "ledger.quotas" => $"ledger quotas set, in MiB per day: {c["quotas"]}",
+            _ => null,
+        });
 
     /// <summary>Reads the text of the decision. Returns null if it has errors.</summary>
     public static Erasure? Parse(string text, ConfigErrors errors)

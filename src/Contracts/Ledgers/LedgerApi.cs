@@ -72,6 +72,10 @@ public static class LedgerApi
     public static ApiEndpoint<LedgerEntriesRequest, LedgerEntries> Entries { get; } =
         new("findLedgerEntries", "/v1/ledger/entries", "Find the ledger entries of an alarm or an event") { Errors = [400, 404] };
 
+    /// <summary>Gets <c>GET /v1/ledger/quotas</c>.</summary>
+    public static ApiEndpoint<Empty, LedgerQuotaReport> Quotas { get; } =
+        new("getLedgerQuotas", "/v1/ledger/quotas", "Get the quotas of the ledger, and who has used them up") { Errors = [404] };
+
     /// <summary>Gets <c>GET /v1/ledger/holders</c>.</summary>
     public static ApiEndpoint<Empty, HolderReports> Holders { get; } =
         new("getLedgerHolders", "/v1/ledger/holders", "Get the last report of each holder of the ledger")

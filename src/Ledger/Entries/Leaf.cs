@@ -45,9 +45,12 @@ public static class LeafKind
     /// <summary>Lists the leaves whose bodies are erased.</summary>
     public const string Erase = "erase";
 
+    /// <summary>Counts and commits to what got no entries, because a quota was used up.</summary>
+    public const string Summary = "summary";
+
     /// <summary>Gets all kinds.</summary>
     public static IReadOnlyList<string> All { get; } =
-        [Alarm, Attest, Audit, Change, Decision, Epoch, Erase, Event, Evidence, Fault, Restart, Seal];
+        [Alarm, Attest, Audit, Change, Decision, Epoch, Erase, Event, Evidence, Fault, Restart, Seal, Summary];
 }
 
 /// <summary>A leaf of the ledger: one line of ASCII that contains neither personal data nor an unsalted hash of it.</summary>

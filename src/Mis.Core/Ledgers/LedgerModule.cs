@@ -9,7 +9,8 @@ internal sealed class LedgerModule : CoreModule
     /// <summary>Gets this core's copy; null without the feature.</summary>
     public CoreLedger? Ledger { get; private set; }
 
-    public override IEnumerable<ApiEndpoint> Polls => [LedgerApi.Status, LedgerApi.Checkpoint, LedgerApi.Tile, LedgerApi.Holders];
+    public override IEnumerable<ApiEndpoint> Polls =>
+        [LedgerApi.Status, LedgerApi.Checkpoint, LedgerApi.Tile, LedgerApi.Holders, LedgerApi.Quotas];
 
     public override void Open(CoreContext core)
     {

@@ -5,6 +5,7 @@ using Massif.Contracts;
 using Massif.Ledger;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Ledgers;
+using Massif.Replicated.Ledgers;
 using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core;
@@ -27,6 +28,7 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
         Map(LedgerApi.Bodies, ReadBodiesAsync);
         Map(LedgerApi.Proof, ProveAsync);
         api.MapJson(LedgerApi.Holders, _ => Task.FromResult(ledger is null ? null : new HolderReports(ledger.Holders.ReadAll())));
+        api.MapJson(LedgerApi.Quotas, call => api.Model.QueryAsync(state => state.Find<LedgerQuotas>()?.Report, call.Cancel));
         api.Map(LedgerApi.Endorse, call => EndorseAsync(call.Context, call.Cancel));
         Map(LedgerApi.Entries, async call => JsonSerializer.SerializeToUtf8Bytes(
             new LedgerEntries(await new LedgerLookup(Ledger, api.Model, call.Scope).FindEntriesAsync(call.Request.Id, call.Cancel)),

@@ -18,7 +18,7 @@ namespace Massif.Replicated.Audit;
 public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Counters counters)
     : StoredState("audit", Format, domain.FeatureLevel), IOrderedApplication
 {
-    /// <summary>The rate at which the quota of a claimant refills.</summary>
+    /// <summary>The rate at which the quota of a claimant refills, unless the domain has <see cref="Quotas"/>.</summary>
     public const int BytesPerSecond = 2_000;
 
     /// <summary>The quota of a claimant that has been idle.</summary>
@@ -30,11 +30,15 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
     /// <summary>How many claims of one claimant are remembered. Older ones are rejected as a whole.</summary>
     public const int ClaimsKept = 32;
 
-    private const long NanosecondsPerByte = 1_000_000_000 / BytesPerSecond;
-
     private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls).With<ClaimAccount>("claimant full_at floor times");
 
     private List<ClaimAccount> _accounts = []; // In the order of their last claims.
+
+    /// <summary>Gets the quotas of the ledger, which set the rate; null if the domain has none.</summary>
+    internal LedgerQuotas? Quotas { get; init; }
+
+    private long NanosecondsPerByte => Math.Max(
+        1, 1_000_000_000 / (Quotas is null ? BytesPerSecond : Quotas.Limits.Audit * 1024L * 1024 / TimeSpan.SecondsPerDay / 10 * 10));
 
     /// <summary>Returns why a claim would be rejected in the current state; null if it would be recorded. Changes nothing.</summary>
     /// <param name="claim">The claim, whose signature has been verified.</param>

@@ -7,6 +7,7 @@ namespace Massif.Replicated.Audit;
 internal static class ReplicatedAudit
 {
     public static StateModule Create(ModuleSet state) => new(
-        Feature.Audit, [new AuditTrail(state.Domain, state.Get<AgreedLedger>(), state.Counters)], [],
+        Feature.Audit,
+        [new AuditTrail(state.Domain, state.Get<AgreedLedger>(), state.Counters) { Quotas = state.Find<LedgerQuotas>() }], [],
         [new("audit accounts, with their copies", 4 * (256 + (20L * AuditTrail.ClaimsKept)) * state.Signers)]);
 }

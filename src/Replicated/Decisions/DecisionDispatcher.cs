@@ -40,6 +40,9 @@ public sealed class DecisionDispatcher : IOrderedApplication
         (_replays, _isLevel1) = (level1 ?? _receipts, level1 is not null);
     }
 
+    /// <summary>Gets the function that rejects a decision whose signer has used up its quota in the ledger.</summary>
+    internal Func<DecisionContext, Rejection?> CheckQuota { get; init; } = static _ => null;
+
     /// <inheritdoc />
     public string Name => "receipts";
 
@@ -142,7 +145,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
         var forbidden = checksAll
             ? _authorizer.CheckKind(decision, handler.Row)
             : _authorizer.Check(decision, Level2Rights.BeforeParsing(handler.Row));
-        if (forbidden is not null) return forbidden;
+        if ((forbidden ?? CheckQuota(context)) is { } denied) return denied;
         var errors = new ConfigErrors { MaxYamlValues = checksAll ? MaxYamlValues : int.MaxValue, IsStrictJson = _hasRights };
         parsed = handler.Prepare(context, errors);
         if (parsed is null) return Rejection.Invalid(string.Join("; ", errors.Items));

@@ -136,7 +136,7 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
         ArgumentNullException.ThrowIfNull(decision);
         var json = decision.Stored().ToJson();
         Add(OutputItemKind.Decision, json);
-        Ledger?.Add(decision.Kind, text, json);
+        Ledger?.Add(decision, text, json);
     }
 
     /// <inheritdoc />

@@ -11,7 +11,7 @@ internal static class ReplicatedFeeds
     {
         feed.FeatureLevel = state.Domain.FeatureLevel;
         feed.Late = state.Domain.Has(Feature.Watermarks) ? new(state.Domain, state.Counters) : null;
-        feed.Ledger = state.Find<AgreedLedger>() is { } ledger ? new(state.Domain, ledger) : null;
+        feed.Ledger = state.Find<AgreedLedger>() is { } ledger ? new(state.Domain, ledger, state.Find<LedgerQuotas>()) : null;
         feed.Topics = state.Find<AgreedTopics>();
         return new(
             null, [feed], [new OutputsHandler(state.Domain, feed)],

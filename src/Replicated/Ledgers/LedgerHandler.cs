@@ -6,20 +6,33 @@ using Massif.Replicated.Decisions;
 
 namespace Massif.Replicated.Ledgers;
 
-/// <summary>Erases the bodies of ledger entries.</summary>
-internal sealed class LedgerHandler(AgreedLedger ledger)
-    : DecisionHandler<Erasure>(Leaf.LedgerDecision, ledger.Name)
+/// <summary>A decision of the kind <c>ledger</c>, which has one of the two.</summary>
+internal sealed record LedgerRequest(Erasure? Erasure, LedgerLimits? Limits);
+
+/// <summary>Erases the bodies of ledger entries, and sets the quotas if the domain has them.</summary>
+internal sealed class LedgerHandler(AgreedLedger ledger, LedgerQuotas? quotas)
+    : DecisionHandler<LedgerRequest>(Leaf.LedgerDecision, ledger.Name)
 {
-    protected override Erasure? Parse(string text, ConfigErrors errors) => Erasure.Parse(text, errors);
-
-    protected override Rejection? Validate(Erasure request, DecisionContext context) =>
-        request.Indexes.Max() < ledger.Size ? null : Rejection.Invalid("the ledger does not have all of these entries");
-
-    protected override IReadOnlyList<Change> Describe(Erasure request) => [Change.Of("ledger.erased", ("entries", request.List))];
-
-    protected override void Apply(Erasure request, DecisionContext context, PastDecision entry)
+    protected override LedgerRequest? Parse(string text, ConfigErrors errors)
     {
+        if (quotas is not null && text.StartsWith(LedgerLimits.Prefix, StringComparison.Ordinal))
+            return LedgerLimits.Parse(text, errors) is { } limits ? new(null, limits) : null;
+        return Erasure.Parse(text, errors) is { } erasure ? new(erasure, null) : null;
+    }
+
+    protected override Rejection? Validate(LedgerRequest request, DecisionContext context) =>
+        request.Erasure is not { } erasure || erasure.Indexes.Max() < ledger.Size
+            ? null
+            : Rejection.Invalid("the ledger does not have all of these entries");
+
+    protected override IReadOnlyList<Change> Describe(LedgerRequest request) => request.Erasure is { } erasure
+        ? [Change.Of("ledger.erased", ("entries", erasure.List))]
+        : [Change.Of("ledger.quotas", ("quotas", $"{request.Limits}"))];
+
+    protected override void Apply(LedgerRequest request, DecisionContext context, PastDecision entry)
+    {
+        if (request.Limits is { } limits) quotas!.Replace(limits);
         // The leaves of the right edge are part of the replicated state, so each must be short.
-        foreach (var indexes in request.Indexes.Chunk(64)) ledger.Erase(indexes);
+        foreach (var indexes in request.Erasure?.Indexes.Chunk(64) ?? []) ledger.Erase(indexes);
     }
 }

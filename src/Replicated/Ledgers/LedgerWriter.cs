@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
@@ -12,7 +13,8 @@ namespace Massif.Replicated.Ledgers;
 /// <summary>Turns the entries of the feed into leaves. The JSON that it writes is hashed into the replicated state.</summary>
 /// <param name="domain">The domain in its current epoch.</param>
 /// <param name="ledger">The log.</param>
-internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger)
+/// <param name="quotas">Decides what gets a leaf; null for everything.</param>
+internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger, LedgerQuotas? quotas)
 {
     private readonly HashSet<string> _individual = [.. domain.Channels.Where(channel => channel.Ledger).Select(channel => channel.Name)];
     private readonly ContentSplitter _splitter = new();
@@ -36,25 +38,45 @@ internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger
         _json.ResetWrittenCount();
         // The default escaping, because the relaxed one depends on the Unicode version of the runtime.
         using (var json = new Utf8JsonWriter(_json)) AlarmJson.Write(json, alarm);
+        // An alarm without an edge is one that the cores raise about nodes or quotas, a bounded number of times.
+        if (alarm.Stream.Edge is { Length: > 0 } edge && !Fits($"{QuotaAccount.Alarms}/{edge}", alarm.RuleId, _json.WrittenSpan)) return;
         ledger.Add(LeafKind.Alarm, [], _json.WrittenSpan);
     }
 
     /// <summary>Appends an entry of the history: the decision with its signature, or the JSON of a change that nobody signed.</summary>
-    public void Add(string kind, SignedText? decision, ReadOnlySpan<byte> json) =>
-        ledger.Add(decision is null ? LeafKind.Change : LeafKind.Decision, [kind], decision is null ? json : decision.ToBytes());
+    public void Add(PastDecision entry, SignedText? decision, ReadOnlySpan<byte> json)
+    {
+        if (decision is not null)
+        {
+            var signed = decision.ToBytes();
+            quotas?.Charge(decision, signed.Length);
+            ledger.Add(LeafKind.Decision, [entry.Kind], signed);
+        }
+        else if (entry.Kind is DecisionKind.Domain or DecisionKind.Renewal || Fits($"{QuotaAccount.Changes}/", entry.Operator, json))
+        {
+            ledger.Add(LeafKind.Change, [entry.Kind], json);
+        }
+    }
 
     /// <summary>Appends a fault.</summary>
     public void Add(NodeFault fault) => ledger.Add(LeafKind.Fault, [], fault.ToJson());
+
+    private bool Fits(string account, string member, ReadOnlySpan<byte> body) => quotas?.TryCharge(account, member, body) ?? true;
 
     private void AddEvents(SealedBatch batch, string channel, BatchPart part)
     {
         BatchReader.TryOpenStart(part.Batch.Span, out var events);
         var index = 0;
+        var (ofSources, ofEdge) = ($"{QuotaAccount.Events}/{batch.Batch.Edge}", $"{QuotaAccount.Records}/{batch.Batch.Edge}");
         foreach (var view in events)
         {
             var number = part.NumberOf(index++);
             _json.ResetWrittenCount();
             _events.Write(_json, view with { Cutoff = batch.Cutoff }, batch.Batch with { Index = number });
+            // The address is what the edge saw. A host name would be the sender's own choice.
+            var source = view.TryGetAddress(EventField.PeerAddress, out var address) ? address.ToString() : "";
+            var isInternal = view.Parser == EventParser.Internal;
+            if (!Fits(isInternal ? ofEdge : ofSources, isInternal ? "" : source, _json.WrittenSpan)) continue;
             ledger.Add(LeafKind.Event, [channel, Invariant($"{number}")], _json.WrittenSpan);
         }
     }

@@ -1,3 +1,4 @@
+using Massif.Cep;
 using Massif.Domain;
 using Massif.Replicated.Modules;
 
@@ -5,11 +6,16 @@ namespace Massif.Replicated.Ledgers;
 
 internal static class ReplicatedLedgers
 {
-    public static StateModule Create(ModuleSet state, Func<ulong> position, ILedgerStore? store)
+    public static StateModule[] Create(ModuleSet state, Func<ulong> position, ILedgerStore? store, Action<Alarm> raise)
     {
         var ledger = new AgreedLedger(state.Domain, position, store);
-        return new(
-            Feature.Ledger, [ledger], [new LedgerHandler(ledger)],
-            [new("open block of the ledger, with its copies", (4 * 512L * AgreedLedger.BatchesMax) + (4 * SignedText.BytesMax))]);
+        var quotas = new LedgerQuotas(state.Domain, ledger, state.Counters, raise);
+        return
+        [
+            new(
+                Feature.Ledger, [ledger], [new LedgerHandler(ledger, state.Domain.Has(Feature.LedgerQuotas) ? quotas : null)],
+                [new("open block of the ledger, with its copies", (4 * 512L * AgreedLedger.BatchesMax) + (4 * SignedText.BytesMax))]),
+            new(Feature.LedgerQuotas, [quotas], [], [new("quotas of the ledger", 512L * QuotaAccount.MaxMembers * state.Signers)]),
+        ];
     }
 }

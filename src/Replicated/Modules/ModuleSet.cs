@@ -64,9 +64,12 @@ public abstract class ModuleSet
     }
 
     /// <summary>Adds the dispatchers, after the last module.</summary>
-    private protected void Complete(Authorizer authorizer, IReplayCheck? level1)
+    private protected void Complete(Authorizer authorizer, IReplayCheck? level1, Func<DecisionContext, Rejection?> checkQuota)
     {
-        var decisions = new DecisionDispatcher([.. _modules.SelectMany(one => one.Handlers)], authorizer, History, level1, Counters);
+        var decisions = new DecisionDispatcher([.. _modules.SelectMany(one => one.Handlers)], authorizer, History, level1, Counters)
+        {
+            CheckQuota = checkQuota,
+        };
         Add(new(null, [decisions], [], [new("receipts of decisions, for one operator", ReceiptLog.MaxPerSigner * ReceiptLog.MaxBytes)]));
         IPostHandler[] topics = [.. Active().OfType<IPostHandler>()];
         Add(new(Feature.Ledger, [new PostBoard(Domain, topics, Counters)], [], [new("post accounts", 1024L * Signers * topics.Length)]));
