@@ -61,7 +61,8 @@ public sealed record RetentionWarning(IReadOnlyList<string> Cores, string Detail
                 : "";
             yield return (
                 $"{ledger}the size limits exceed the disk by "
-                    + Invariant($"{Math.Ceiling(retention.DiskShortfallBytes / Gibibyte * 10) / 10:0.0} GiB, and a core with a full disk stops"),
+                    + Invariant($"{Math.Ceiling(retention.DiskShortfallBytes / Gibibyte * 10) / 10:0.0} GiB, ")
+                    + "and a core with a full disk stops",
                 "enlarge the disk, or lower journal_limit_mib or archive.limit_gib in node.yaml");
         }
     }

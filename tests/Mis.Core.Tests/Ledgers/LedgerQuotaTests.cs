@@ -124,7 +124,7 @@ public sealed class LedgerQuotaTests
             draft.Reset(Encoding.ASCII.GetBytes(new string('x', 8_000)));
             draft.TimeObserved = _time;
             if (sender is null) draft.Parser = EventParser.Internal;
-            else draft.SetAddress(EventField.PeerAddress, IpAddress.From(System.Net.IPAddress.Parse(sender)));
+            else if (IpAddress.TryParse(sender, out var address)) draft.SetAddress(EventField.PeerAddress, address);
             Assert.True(builder.TryAdd(draft));
             var (batch, instance) = (builder.Build(), new InstanceId(1, new(1, StreamClass.Bulk), 7, ++_seq));
             _core.Feed.Apply(new(instance, 0, batch.Length, batch.Length, Digest.Of(batch), _time, 0, default), batch);
