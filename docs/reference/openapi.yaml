@@ -595,6 +595,25 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/ledger/quotas:
+    get:
+      operationId: getLedgerQuotas
+      summary: Get the quotas of the ledger, and who has used them up
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/LedgerQuotaReport'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/ledger/endorsements:
     post:
       operationId: endorseLedger
@@ -3777,6 +3796,42 @@ components:
           items:
             type: integer
           description: Their indexes, newest first.
+    LedgerLimits:
+      type: object
+      description: How much may enter the ledger for good, in MiB per day before compression.
+      required: [source, edge, records, alarms, signer, audit]
+      properties:
+        source:
+          type: integer
+          description: Events of ledger channels from one sender at one edge.
+        edge:
+          type: integer
+          description: Events of ledger channels from one edge.
+        records:
+          type: integer
+          description: Container records, and other events that one edge creates itself.
+        alarms:
+          type: integer
+          description: Alarms of one rule at one edge, and the automatic changes that one rule or edge causes.
+        signer:
+          type: integer
+          description: Decisions of one operator or console user.
+        audit:
+          type: integer
+          description: Audit records of one core or console.
+    LedgerQuotaReport:
+      type: object
+      description: The quotas of the ledger, and who has used them up.
+      required: [limits, exceeded]
+      properties:
+        limits:
+          $ref: '#/components/schemas/LedgerLimits'
+          description: The quotas.
+        exceeded:
+          type: array
+          items:
+            type: string
+          description: The accounts that have raised an alarm in the last day, such as `events/edge1/192.0.2.7`.
     LedgerReport:
       type: object
       description: The status of one core's copy of the ledger.
@@ -4440,8 +4495,13 @@ components:
           description: The seconds since then.
         disk_shortfall_bytes:
           type: integer
-          description: By how much the disks are too small for the journal and the archive at their size limits; 0 if they
-            suffice.
+          description: By how much the disks are too small for the stores at their limits and the ledger's growth, or 0.
+        ledger_bytes:
+          type: integer
+          description: The size of the ledger, including its seals. Absent without a ledger.
+        ledger_growth_bytes:
+          type: integer
+          description: What the ledger's permanent entries will add in 90 days, at the rate of the last week.
         archive:
           $ref: '#/components/schemas/ArchiveRetention'
           description: The retention of the archive. Absent if it is disabled or not open.
