@@ -131,6 +131,9 @@ public enum Feature
 
     /// <summary>Quotas limit what edges, sources, rules and signers add to the ledger.</summary>
     LedgerQuotas,
+
+    /// <summary>Connections are carried over into the next epoch, and relays and gateways enter it without a restart.</summary>
+    CarriedLinks,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

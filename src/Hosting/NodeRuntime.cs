@@ -26,10 +26,8 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     private readonly TaskCompletionSource<SignedText> _next = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly LinkInputs _links;
     private readonly HashSet<DialTarget> _dialled = [];
-    private TaskCompletionSource _mayLink = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly NodeIdentity _identity; // The same in all epochs: the key of the certificate stays.
     private readonly CertificateRenewal _certificate;
-    private readonly byte _machine;
     private FileDisk? _disk;
 
     /// <summary>Prepares a node without opening anything.</summary>
@@ -41,13 +39,22 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     public NodeRuntime(NodeConfig config, NodeSupervisor actors, Func<HostInput, TInput> wrap, ILogger logger, byte machine = 0)
     {
         ArgumentNullException.ThrowIfNull(config);
-        (Config, _actors, _wrap, _logger, _machine) = (config, actors, wrap, logger, machine);
+        (Config, _actors, _wrap, _logger) = (config, actors, wrap, logger);
         _diskInbox = Host.AddInbox("disk", DiskAnswers);
         _requestInbox = Host.AddInbox("requests", Requests);
         _identity = config.Identity;
         _certificate = new(config.Domain, config.Self, _identity, config.Options.DataDirectory, TimeProvider.System);
         _links = new(this);
-        Links = NewLinks(config);
+        _links.Join(config.Domain);
+        var options = new LinkOptions
+        {
+            Listen = config.Options.BusListen,
+            StartNonce = Nonces.Next(),
+            Machine = machine,
+            Uplinks = config.Options.Uplinks,
+            DescriptionAfter = config.Options.Descriptions.After,
+        };
+        Links = new(config.Domain, config.Index, _identity, options, _links);
         Memory.AddNode(config.Domain, config.Index, config.Options.Uplinks);
         OnShown = shown =>
         {
@@ -67,8 +74,8 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     /// <summary>Gets the limits of the memory that others can make this node use. The host adds its own before the start.</summary>
     public MemoryBound Memory { get; } = new();
 
-    /// <summary>Gets the links, of the present epoch.</summary>
-    public LinkManager Links { get; private set; }
+    /// <summary>Gets the links.</summary>
+    public LinkManager Links { get; }
 
     /// <summary>Gets the inboxes of the host.</summary>
     public HostHandle<TInput> Host { get; } = new();
@@ -148,31 +155,29 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         if (_disk is { } disk) Start(new("disk", disk.RunAsync) { Restart = null });
         _actors.Start(Host, host, () => Clock.MonotonicNanoseconds);
         if (Links.Options.Listen is not null) Start(await Service.OpenAsync("bus", OpenBusAsync));
-        Start(new("links", cancel => OnLinksAsync(static (links, stop) => links.WatchAsync(stop), cancel)));
+        Start(new("links", Links.WatchAsync));
         StartDiallers();
         Start(new ClockWatch(Clock, _logger).Service);
         Start(new("certificate", cancel => _certificate.RunAsync(RenewCertificate, cancel)));
-        _mayLink.SetResult();
     }
 
     /// <summary>
-    /// Goes on in the next epoch without a new start: closes the links, lets the host change, and opens links to the new members.
+    /// Goes on in the next epoch without a new start: ends the links, lets the host change, and resumes or opens the links.
     /// </summary>
     /// <param name="next">The configuration in the next epoch.</param>
-    /// <param name="change">Changes the host, in one of its turns and with the new links.</param>
+    /// <param name="change">Changes the host, in one of its turns, while all links are down.</param>
     public async Task ChangeDomainAsync(NodeConfig next, Action<LinkManager> change)
     {
         ArgumentNullException.ThrowIfNull(next);
-        var (old, done) = (Links, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
-        _mayLink = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        Links = NewLinks(next);
-        await old.DisposeAsync();
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _links.Join(next.Domain);
+        await Links.EndEpochAsync(next.Domain);
         while (_links.AnyWaits) await TurnAsync(default); // Frames of the old epoch must not meet the keys of the new one.
         if (!await AskAsync(HostInput.OfRequest(new HostChange(() => change(Links), done)), default)) return; // The node stops.
         await done.Task;
         Config = next;
         StartDiallers();
-        _mayLink.SetResult();
+        Links.BeginEpoch();
     }
 
     /// <summary>Starts a service beside the host. It stops before everything that was started earlier.</summary>
@@ -230,50 +235,17 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         return health with { Warning = warnings.Length > 0 ? warnings : null };
     }
 
-    private LinkManager NewLinks(NodeConfig config)
-    {
-        _links.Join(config.Domain);
-        var options = new LinkOptions
-        {
-            Listen = config.Options.BusListen,
-            StartNonce = Nonces.Next(),
-            Machine = _machine,
-            Uplinks = config.Options.Uplinks,
-            DescriptionAfter = config.Options.Descriptions.After,
-        };
-        return new(config.Domain, config.Index, _identity, options, _links);
-    }
-
     private void StartDiallers()
     {
-        foreach (var target in Links.Dialled.Where(_dialled.Add)) Start(Dialler(target));
-    }
-
-    /// <summary>Runs a service of the links, and continues it with the new ones when a new epoch begins.</summary>
-    private async Task OnLinksAsync(Func<LinkManager, CancellationToken, Task> run, CancellationToken cancel)
-    {
-        while (true)
+        lock (_dialled)
         {
-            await _mayLink.Task.WaitAsync(cancel);
-            var links = Links;
-            try
-            {
-                await run(links, cancel);
-            }
-            catch (Exception e) when (links != Links && !cancel.IsCancellationRequested && e is OperationCanceledException
-                or ObjectDisposedException)
-            {
-                continue;
-            }
-
-            if (links == Links) return;
+            foreach (var target in Links.Dialled.Where(_dialled.Add)) Start(Dialler(target));
         }
     }
 
     private Service Dialler(DialTarget target) => new(
         $"link-{Config.Domain[target.Peer].Id}{(target.Uplink is null ? "" : $"@{target.Uplink}")}{(target.IsMetered ? "@metered" : "")}",
-        cancel => OnLinksAsync(
-            (links, stop) => links.Dialled.Contains(target) ? links.DialAsync(target, stop) : links.WhenDisposedAsync(stop), cancel))
+        cancel => Links.DialAsync(target, cancel))
     {
         Restart = new(
             Links.Options.RedialMin,
@@ -381,7 +353,7 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
 
         public async ValueTask OnDownAsync(NodeIndex peer, string reason)
         {
-            if (MayTell(peer)) LogDown(_node._logger, _domain![peer].Id, reason);
+            if (reason != LinkManager.Carried && MayTell(peer)) LogDown(_node._logger, _domain![peer].Id, reason);
             await _inboxes[peer.Value].PostAsync(_node._wrap(HostInput.OfLinkDown(peer)));
         }
 

@@ -33,6 +33,9 @@ public static class Frames
     /// <summary>A signed description that the peer has missed. From feature level 2 more may follow. Then the connection ends.</summary>
     public const byte Description = 4;
 
+    /// <summary>From feature level 3, the last frame of an epoch: the signed description that follows, or nothing in a response.</summary>
+    public const byte EpochEnd = 80;
+
     /// <summary>First type that links pass on without reading the body.</summary>
     public const byte FirstOpaque = 5;
 

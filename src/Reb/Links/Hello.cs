@@ -22,6 +22,9 @@ internal readonly record struct Hello(ushort ProtocolVersion, uint Epoch, ulong 
     /// <summary>Longest accepted body. The Hello of another version may be longer than ours, but its version must be readable.</summary>
     public const int BodyMax = 1_024;
 
+    /// <summary>Bytes of a whole frame without an uplink.</summary>
+    public const int FrameLength = Frames.HeaderLength + BodyLength;
+
     private const int BodyLength = 14 + Digest.Length + 1;
     private const int UplinkLength = 3;
 

@@ -40,6 +40,9 @@ internal interface IPeerLink : IAsyncDisposable
     /// <summary>Ends the link; only the first reason is kept.</summary>
     void Abort(string reason);
 
+    /// <summary>Ends the link, but leaves its connections open. Each sends what it has queued, and then this frame.</summary>
+    void EndEpoch(ReadOnlyMemory<byte> frame);
+
     /// <summary>Reads and writes until the link ends.</summary>
     /// <returns>The reason why it ended.</returns>
     Task<string> RunAsync(FrameReceiver receiver);

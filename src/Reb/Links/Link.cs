@@ -6,10 +6,13 @@ namespace Massif.Reb.Links;
 
 /// <summary>
 /// One authenticated connection, with a bounded queue and one writer, and one reader that waits for the receiver. It exists until
-/// either side closes it; a new connection needs a new object.
+/// either side closes it or ends its epoch; a new connection or epoch needs a new object.
 /// </summary>
 internal sealed class Link(AuthenticatedConnection connection, LinkOptions options, LinkCounters counters) : IPeerLink
 {
+    /// <summary>The reason of a link whose connection is carried over.</summary>
+    public const string Carried = "continuing in the next epoch";
+
     // Smaller frames are combined, so that a single vote does not become a TLS record. Larger frames fill records by themselves.
     private const int GatherBelow = 16 * 1024;
     private const int GatherBytes = 64 * 1024;
@@ -18,14 +21,19 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
     // On a busy socket the loop never waits by itself. After this many bytes it yields, so that other links get the thread.
     private const int TurnBytes = 1024 * 1024;
 
+    /// <summary>The response to the peer's end of an epoch.</summary>
+    public static readonly byte[] EndResponse = Frames.Make(Frames.EpochEnd, []);
+
     private static readonly byte[] PingFrame = Frames.Make(Frames.Ping, []);
 
     // The channel has no limit of its own, because TrySend limits the bytes.
     private readonly Channel<ReadOnlyMemory<byte>> _queue =
         Channel.CreateUnbounded<ReadOnlyMemory<byte>>(new() { SingleReader = true });
 
-    // Not disposed: it has no timer, and a late Abort may still cancel it.
+    // Not disposed: they have no timer or handle, and a late Abort may still use them.
     private readonly CancellationTokenSource _closed = new();
+    private readonly CancellationTokenSource _broken = new(); // Ends reading and writing, which leaves TLS unusable.
+    private readonly SemaphoreSlim _delivery = new(1);
     private readonly byte[] _gathered = GC.AllocateUninitializedArray<byte>(GatherBytes);
     private int _gatheredBytes;
     private long _queuedBytes;
@@ -35,6 +43,9 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
     private volatile bool _isWriting;
     private volatile bool _receiverWorks;
     private string? _reason;
+    private ReadOnlyMemory<byte> _endFrame;
+    private PeerEpochEnd? _peerEnd;
+    private Task _loops = Task.CompletedTask;
 
     /// <inheritdoc />
     public byte PeerMachine => connection.PeerMachine;
@@ -59,6 +70,9 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
 
     /// <inheritdoc />
     public CancellationToken Closed => _closed.Token;
+
+    /// <summary>Gets whether it has ended with its epoch. Its connection then stays open; see <see cref="ReadEndAsync"/>.</summary>
+    public bool IsCarried => Volatile.Read(ref _reason) == Carried;
 
     /// <summary>Gets the error in a frame of the peer; null if the link ended for another reason.</summary>
     public LinkRefusal? Offence { get; private set; }
@@ -96,6 +110,23 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
         if (Interlocked.CompareExchange(ref _reason, reason, null) is not null) return;
         _queue.Writer.TryComplete();
         _closed.Cancel();
+        _broken.Cancel();
+    }
+
+    /// <inheritdoc />
+    public void EndEpoch(ReadOnlyMemory<byte> frame)
+    {
+        if (Interlocked.CompareExchange(ref _reason, Carried, null) is not null) return;
+        _endFrame = frame;
+        _queue.Writer.TryComplete();
+        _closed.Cancel();
+    }
+
+    /// <summary>Waits until both ends have sent their last frame of the epoch. Returns null if the connection failed first.</summary>
+    public async Task<PeerEpochEnd?> ReadEndAsync(CancellationToken cancel)
+    {
+        await using (cancel.Register(_broken.Cancel)) await _loops;
+        return _broken.IsCancellationRequested ? null : _peerEnd;
     }
 
     /// <inheritdoc />
@@ -103,7 +134,9 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
     {
         connection.Transport.StartBuffering();
         // Each loop runs as a separate task. Otherwise reading could prevent writing from starting, as long as it need not wait.
-        await Task.WhenAll(Task.Run(() => EndsLink(() => ReadAsync(receiver))), Task.Run(() => EndsLink(WriteAsync)));
+        _loops = Task.WhenAll(Task.Run(() => EndsLink(() => ReadAsync(receiver))), Task.Run(() => EndsLink(WriteAsync)));
+        await Task.Delay(Timeout.Infinite, Closed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await (IsCarried ? _delivery.WaitAsync(CancellationToken.None) : _loops); // Never released: no frame may follow the end.
         return _reason!;
     }
 
@@ -131,14 +164,14 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
     public async ValueTask DisposeAsync()
     {
         Abort("closed");
-        await connection.Tls.DisposeAsync(); // Also disposes of the transport and the socket.
+        if (!IsCarried) await connection.Tls.DisposeAsync(); // Also disposes of the transport and the socket.
     }
 
-    private async Task EndsLink(Func<Task> loop)
+    private async Task EndsLink(Func<Task<bool>> loop)
     {
         try
         {
-            await loop();
+            if (await loop()) return;
             Abort("the peer closed the connection");
         }
         catch (OperationCanceledException) when (IsClosed)
@@ -154,11 +187,14 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
             // A failure of the receiver ends this link, not the process. The host decides separately about itself.
             Abort($"the receiver failed: {e.Message}");
         }
+
+        await _broken.CancelAsync();
     }
 
-    private async Task WriteAsync()
+    /// <summary>Returns true when it has written the end of the epoch.</summary>
+    private async Task<bool> WriteAsync()
     {
-        while (await _queue.Reader.WaitToReadAsync(_closed.Token))
+        while (await _queue.Reader.WaitToReadAsync(_broken.Token))
         {
             _isWriting = true;
             Volatile.Write(ref _sentAt, options.Now);
@@ -176,10 +212,15 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
             }
 
             await WriteGatheredAsync();
-            await connection.Tls.FlushAsync(_closed.Token);
+            await connection.Tls.FlushAsync(_broken.Token);
             Volatile.Write(ref _sentAt, options.Now);
             _isWriting = false;
         }
+
+        if (!IsCarried) return false;
+        await connection.Tls.WriteAsync(_endFrame, _broken.Token);
+        await connection.Tls.FlushAsync(_broken.Token);
+        return true;
     }
 
     private async ValueTask PutAsync(ReadOnlyMemory<byte> frame)
@@ -187,7 +228,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
         if (frame.Length > GatherBytes - _gatheredBytes || frame.Length >= GatherBelow) await WriteGatheredAsync();
         if (frame.Length >= GatherBelow)
         {
-            await connection.Tls.WriteAsync(frame, _closed.Token);
+            await connection.Tls.WriteAsync(frame, _broken.Token);
             Volatile.Write(ref _sentAt, options.Now);
             return;
         }
@@ -201,7 +242,7 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
         if (_gatheredBytes == 0) return;
         var count = _gatheredBytes;
         _gatheredBytes = 0;
-        await connection.Tls.WriteAsync(_gathered.AsMemory(0, count), _closed.Token);
+        await connection.Tls.WriteAsync(_gathered.AsMemory(0, count), _broken.Token);
         Volatile.Write(ref _sentAt, options.Now);
     }
 
@@ -211,7 +252,8 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
         Interlocked.Decrement(ref _queuedFrames);
     }
 
-    private async Task ReadAsync(FrameReceiver receiver)
+    /// <summary>Returns true when it has read the end of the epoch.</summary>
+    private async Task<bool> ReadAsync(FrameReceiver receiver)
     {
         var buffer = GC.AllocateUninitializedArray<byte>(ReadBytes);
         var (start, end, turn) = (0, 0, 0);
@@ -223,11 +265,11 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
                 (start, end) = (0, end - start);
                 var count = await ReceiveAsync(buffer.AsMemory(end));
                 if (count == 0 && end > 0) throw new IOException("the connection closed in the middle of a frame");
-                if (count == 0) return;
+                if (count == 0) return false;
                 end += count;
             }
 
-            if (!TryReadHeader(buffer.AsSpan(start), out var header)) return;
+            if (!TryReadHeader(buffer.AsSpan(start), out var header)) return false;
             if (header is { Type: Frames.Ping, TotalLength: Frames.HeaderLength })
             {
                 start += Frames.HeaderLength;
@@ -248,21 +290,45 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
                 have += count;
             }
 
+            if (header.Type == Frames.EpochEnd && connection.Domain.Has(Feature.CarriedLinks))
+            {
+                _peerEnd = new(frame.AsMemory(Frames.HeaderLength), buffer[start..end]);
+                EndEpoch(EndResponse);
+                return true;
+            }
+
             counters.FramesIn++;
             counters.BytesIn += frame.Length;
-            _receiverWorks = true;
-            await receiver(connection.Peer.Index, frame, _closed.Token);
-            Volatile.Write(ref _heardAt, options.Now);
-            _receiverWorks = false;
+            await DeliverAsync(receiver, frame);
             if ((turn += frame.Length) < TurnBytes) continue;
             turn = 0;
             await Task.Yield();
         }
     }
 
+    private async ValueTask DeliverAsync(FrameReceiver receiver, byte[] frame)
+    {
+        if (!_delivery.Wait(0, CancellationToken.None)) return; // The epoch has ended here, but not yet at the peer.
+        _receiverWorks = true;
+        try
+        {
+            if (!IsClosed) await receiver(connection.Peer.Index, frame, _closed.Token);
+        }
+        catch (OperationCanceledException) when (IsCarried)
+        {
+            // Reading continues up to the peer's end of the epoch.
+        }
+        finally
+        {
+            Volatile.Write(ref _heardAt, options.Now);
+            _receiverWorks = false;
+            _delivery.Release();
+        }
+    }
+
     private async ValueTask<int> ReceiveAsync(Memory<byte> into)
     {
-        var count = await connection.Tls.ReadAsync(into, _closed.Token);
+        var count = await connection.Tls.ReadAsync(into, _broken.Token);
         Volatile.Write(ref _heardAt, options.Now);
         return count;
     }

@@ -13,8 +13,7 @@ public readonly record struct DialTarget(NodeIndex Peer, string? Uplink = null, 
 
 /// <summary>Connects to one peer over one uplink or none, trying the peer's addresses in turn.</summary>
 internal sealed class LinkDialer(
-    DomainNode peer,
-    LinkHandshake handshake,
+    NodeIndex peer,
     LinkOptions options,
     RefusalLog refusals,
     LinkSlot slot,
@@ -32,7 +31,7 @@ internal sealed class LinkDialer(
     public bool IsOfMultiLink { get; init; }
 
     /// <summary>Gets what it connects.</summary>
-    public DialTarget Target => new(peer.Index, Uplink?.Name, Tag?.Cost > 1);
+    public DialTarget Target => new(peer, Uplink?.Name, Tag?.Cost > 1);
 
     /// <summary>Gets the state of the uplink; null without one.</summary>
     public UplinkStatus? Status
@@ -43,27 +42,29 @@ internal sealed class LinkDialer(
             var counters = IsOfMultiLink ? _counters : slot.Counters;
             var received = Volatile.Read(ref counters.BytesIn) + (Volatile.Read(ref counters.PingsIn) * Frames.HeaderLength);
             var isActive = _isConnected && slot.Current?.Uplink == Tag;
-            return new(peer.Index, uplink.Name, _isConnected, isActive, received, Volatile.Read(ref counters.BytesOut));
+            return new(peer, uplink.Name, _isConnected, isActive, received, Volatile.Read(ref counters.BytesOut));
         }
     }
 
     private Uplink? Uplink => Tag is { } tag ? options.Uplinks[tag.Index] : null;
 
     /// <summary>Tries every address once. If a connection succeeds, returns when it ends.</summary>
-    public async Task RunAsync(CancellationToken cancel)
+    /// <exception cref="OperationCanceledException">Also if the epoch has ended, and no connection was carried over.</exception>
+    public async Task RunAsync(LinkEpoch epoch, CancellationToken cancel)
     {
-        foreach (var address in peer.Addresses)
+        using var inEpoch = CancellationTokenSource.CreateLinkedTokenSource(cancel, epoch.Ended);
+        foreach (var address in epoch.Domain[peer].Addresses)
         {
-            if (await ConnectAsync(address, cancel) is not { } connection) continue;
+            if (await ConnectAsync(epoch, address, inEpoch.Token) is not { } connection) continue;
             _lastUnreachable = null;
             _isConnected = true;
             await serve(connection with { Uplink = Tag }, _counters, cancel);
             _isConnected = false;
-            cancel.ThrowIfCancellationRequested();
+            inEpoch.Token.ThrowIfCancellationRequested();
         }
     }
 
-    private async Task<AuthenticatedConnection?> ConnectAsync(HostPort address, CancellationToken cancel)
+    private async Task<AuthenticatedConnection?> ConnectAsync(LinkEpoch epoch, HostPort address, CancellationToken cancel)
     {
         using var late = new CancellationTokenSource(options.HandshakeTimeout, options.Time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel, late.Token);
@@ -79,7 +80,8 @@ internal sealed class LinkDialer(
             else if (address.Address is { } ip) await socket.ConnectAsync(ip, address.Port, limit.Token);
             else await socket.ConnectAsync(address.Host, address.Port, limit.Token);
             connected = true;
-            return await handshake.ConnectAsync(socket, peer, address.ToString(), IsOfMultiLink ? Tag : null, limit.Token);
+            var announced = IsOfMultiLink ? Tag : null;
+            return await epoch.Handshake.ConnectAsync(socket, epoch.Domain[peer], address.ToString(), announced, limit.Token);
         }
         catch (LinkRefusedException e)
         {
@@ -125,7 +127,7 @@ internal sealed class LinkDialer(
     private void Refused(LinkRefusal reason, HostPort address, string detail)
     {
         slot.Error($"{Describe(address)}: {reason.Text()}{(detail.Length > 0 ? $" ({detail})" : "")}");
-        refusals.Add(reason, Describe(address), peer.Index, detail, Uplink?.Name);
+        refusals.Add(reason, Describe(address), peer, detail, Uplink?.Name);
     }
 
     // A peer is often down for a long time. This is logged once, and again only when something changes.
@@ -135,6 +137,6 @@ internal sealed class LinkDialer(
         slot.Error(text);
         if (text == _lastUnreachable) return;
         _lastUnreachable = text;
-        refusals.Add(LinkRefusal.Unreachable, Describe(address), peer.Index, detail, Uplink?.Name);
+        refusals.Add(LinkRefusal.Unreachable, Describe(address), peer, detail, Uplink?.Name);
     }
 }

@@ -18,8 +18,17 @@ internal sealed class LinkRefusedException(LinkRefusal reason, string detail, Do
 
 /// <summary>A connection with an authenticated peer.</summary>
 internal sealed record AuthenticatedConnection(
-    DomainNode Peer, byte PeerMachine, ulong PeerStartNonce, string Remote, SslStream Tls, TransportStream Transport)
+    DomainDescription Domain,
+    DomainNode Peer,
+    byte PeerMachine,
+    ulong PeerStartNonce,
+    string Remote,
+    SslStream Tls,
+    TransportStream Transport)
 {
+    /// <summary>Gets whether it was opened in an earlier epoch.</summary>
+    public bool IsCarried { get; init; }
+
     /// <summary>Gets whether this node opened it.</summary>
     public bool IsDialled { get; init; }
 
@@ -28,6 +37,9 @@ internal sealed record AuthenticatedConnection(
 
     /// <summary>Gets whether it belongs to a <see cref="MultiLink"/>.</summary>
     public bool IsOfMultiLink { get; init; }
+
+    /// <summary>Returns whether it may be carried over into a later epoch: the peer has the same keys and role there.</summary>
+    public bool IsValidIn(DomainDescription next) => Domain.Has(Feature.CarriedLinks) && NextDomain.IsSame(Peer, next[Peer.Index]);
 }
 
 /// <summary>The handshake: TLS 1.3 with both sides authenticated, then Hello and its answer.</summary>
@@ -63,11 +75,10 @@ internal sealed class LinkHandshake
             await AuthenticateAsync(() => tls.AuthenticateAsServerAsync(ServerOptions(seen), cancel), seen, cancel);
             var peer = seen.Node!;
             var theirs = await ReadHelloAsync(tls, Frames.Hello, peer, cancel);
-            await tls.WriteAsync(_hello.ToFrame(Frames.HelloAck), cancel); // Also before a refusal: the peer compares too.
-            await tls.FlushAsync(cancel);
+            await SendHelloAsync(tls, Frames.HelloAck, cancel); // Also before a refusal: the peer compares too.
             await CompareAsync(theirs, peer, tls, cancel);
             if (theirs.Uplink is { } uplink && !IsAllowed(uplink, peer)) throw new LinkRefusedException(LinkRefusal.BadUplink, "", peer);
-            return new(peer, theirs.Machine, theirs.StartNonce, remote, tls, transport)
+            return new(_domain, peer, theirs.Machine, theirs.StartNonce, remote, tls, transport)
             {
                 Uplink = theirs.Uplink,
                 IsOfMultiLink = theirs.Uplink is not null,
@@ -100,7 +111,7 @@ internal sealed class LinkHandshake
             await tls.FlushAsync(cancel);
             var theirs = await ReadHelloAsync(tls, Frames.HelloAck, peer, cancel);
             await CompareAsync(theirs, peer, tls, cancel);
-            return new(peer, theirs.Machine, theirs.StartNonce, remote, tls, transport)
+            return new(_domain, peer, theirs.Machine, theirs.StartNonce, remote, tls, transport)
             {
                 IsDialled = true,
                 IsOfMultiLink = announced is not null,
@@ -111,6 +122,34 @@ internal sealed class LinkHandshake
             await tls.DisposeAsync();
             throw;
         }
+    }
+
+    /// <summary>Repeats Hello and its response on a connection of an earlier epoch. Returns null if the peer has closed it.</summary>
+    /// <param name="connection">The connection, which must be valid in this epoch.</param>
+    /// <param name="unread">Bytes that have already been received.</param>
+    /// <param name="cancel">Ends the wait.</param>
+    /// <exception cref="LinkRefusedException">The two nodes are not compatible.</exception>
+    public async Task<AuthenticatedConnection?> ResumeAsync(AuthenticatedConnection connection, byte[] unread, CancellationToken cancel)
+    {
+        var (tls, peer) = (connection.Tls, _domain[connection.Peer.Index]);
+        if (connection.IsDialled) await SendHelloAsync(tls, Frames.Hello, cancel);
+        var frame = new byte[Hello.FrameLength];
+        if (unread.Length > frame.Length) throw new LinkRefusedException(LinkRefusal.HandshakeFailed, "unexpected data", peer);
+        unread.CopyTo(frame, 0);
+        var missing = frame.AsMemory(unread.Length);
+        if (await tls.ReadAtLeastAsync(missing, missing.Length, throwOnEndOfStream: false, cancel) < missing.Length) return null;
+        var expected = new FrameHeader(frame.Length, connection.IsDialled ? Frames.HelloAck : Frames.Hello);
+        if (Frames.TryReadHeader(frame, out var header) is not null || header != expected)
+            throw new LinkRefusedException(LinkRefusal.HandshakeFailed, "unexpected frame type", peer);
+        if (!connection.IsDialled) await SendHelloAsync(tls, Frames.HelloAck, cancel);
+        await CompareAsync(Hello.Read(Frames.BodyOf(frame))!.Value, peer, tls, cancel);
+        return connection with { Domain = _domain, Peer = peer, IsCarried = true };
+    }
+
+    private async Task SendHelloAsync(SslStream tls, byte type, CancellationToken cancel)
+    {
+        await tls.WriteAsync(_hello.ToFrame(type), cancel);
+        await tls.FlushAsync(cancel);
     }
 
     private bool IsAllowed(UplinkTag uplink, DomainNode peer) => _domain.Has(Feature.Uplinks) && peer.Role != NodeRole.Core
@@ -130,8 +169,7 @@ internal sealed class LinkHandshake
     {
         try
         {
-            await tls.WriteAsync(_hello.ToFrame(Frames.Hello), cancel);
-            await tls.FlushAsync(cancel);
+            await SendHelloAsync(tls, Frames.Hello, cancel);
             if ((await ReadHelloAsync(tls, Frames.HelloAck, peer, cancel)).Epoch > _hello.Epoch)
                 await TakeNextAsync(peer, default, tls, cancel);
         }
@@ -171,6 +209,7 @@ internal sealed class LinkHandshake
         if (page.Count == 0) return;
         foreach (var description in page) await tls.WriteAsync(Frames.Make(Frames.Description, description.Span), cancel);
         await tls.ShutdownAsync();
+        await tls.FlushAsync(cancel);
         var closed = await tls.ReadAsync(new byte[1], cancel) == 0; // By the peer, when it has everything: closing here could lose the end.
         if (!closed) throw new LinkRefusedException(LinkRefusal.HandshakeFailed, "unexpected data");
     }

@@ -11,7 +11,7 @@ internal sealed class LinkListener : IDisposable
     private static readonly TimeSpan PauseWithoutHandles = TimeSpan.FromMilliseconds(100);
 
     private readonly Socket _socket;
-    private readonly LinkHandshake _handshake;
+    private readonly Func<CancellationToken, Task<LinkEpoch>> _epoch;
     private readonly LinkOptions _options;
     private readonly RefusalLog _refusals;
     private readonly Func<AuthenticatedConnection, CancellationToken, Task> _serve;
@@ -22,12 +22,12 @@ internal sealed class LinkListener : IDisposable
     /// <exception cref="IOException">The port is in use, or the address is not on this machine.</exception>
     public LinkListener(
         IPEndPoint address,
-        LinkHandshake handshake,
+        Func<CancellationToken, Task<LinkEpoch>> epoch,
         LinkOptions options,
         RefusalLog refusals,
         Func<AuthenticatedConnection, CancellationToken, Task> serve)
     {
-        (_handshake, _options, _refusals, _serve) = (handshake, options, refusals, serve);
+        (_epoch, _options, _refusals, _serve) = (epoch, options, refusals, serve);
         _admission = new(options.UnauthenticatedMax, options.UnauthenticatedPerAddressMax);
         _socket = new(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
@@ -126,7 +126,7 @@ internal sealed class LinkListener : IDisposable
         {
             await socket.ReceiveAsync(Memory<byte>.Empty, limit.Token); // Completes when the first byte has arrived.
             visit.HasSpoken = true;
-            var connection = await _handshake.AcceptAsync(socket, remote.ToString(), limit.Token);
+            var connection = await (await _epoch(limit.Token)).Handshake.AcceptAsync(socket, remote.ToString(), limit.Token);
             if (visit.Leave()) return connection;
             await connection.Tls.DisposeAsync(); // Closed for another connection at the end of the handshake.
             Refuse(LinkRefusal.Evicted, remote, connection.Peer.Index);

@@ -20,14 +20,23 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
     /// <summary>The memory of one connection of a link with uplinks, without its buffers: its queue, and a frame being received.</summary>
     public const int UplinkBytesMax = UplinkConnection.QueueBytesMax + Frames.MaxLength;
 
+    /// <summary>The reason with which a link goes down if its connection stays open for the next epoch.</summary>
+    public const string Carried = Link.Carried;
+
+    private readonly NodeIndex _self;
+    private readonly NodeIdentity _identity;
     private readonly LinkOptions _options;
-    private readonly LinkHandshake _handshake;
+    private readonly ILinkObserver _observer;
     private readonly RefusalLog _refusals;
-    private readonly LinkSlot[] _slots;
-    private readonly LinkSlot?[] _seconds; // Of the second machines of paired edges; null for other nodes.
+    private readonly ConnectionCarrier _carrier;
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskSet _running = new();
-    private readonly Dictionary<DialTarget, LinkDialer> _dialers;
+
+    // Replaced as a whole in each epoch.
+    private volatile LinkSlot[] _slots = [];
+    private volatile LinkSlot?[] _seconds = []; // Of the second machines of paired edges; null for other nodes.
+    private volatile Dictionary<DialTarget, LinkDialer> _dialers = [];
+    private volatile LinkEpoch _epoch;
     private LinkListener? _listener;
 
     /// <summary>Prepares the links without opening anything.</summary>
@@ -38,13 +47,11 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
     /// <param name="observer">Receives frames and events.</param>
     public LinkManager(DomainDescription domain, NodeIndex self, NodeIdentity identity, LinkOptions options, ILinkObserver observer)
     {
-        _options = options;
-        _handshake = new(domain, self, identity, options, observer);
+        (_self, _identity, _options, _observer) = (self, identity, options, observer);
         _refusals = new(observer);
-        _slots = [.. domain.Nodes.Select(node => new LinkSlot(node.Index, observer))];
-        _seconds = [.. domain.Nodes.Select(node => node.Role == NodeRole.Edge ? new LinkSlot(node.Index, observer) : null)];
-        _dialers = domain.Nodes.Where(node => node.Index != self && domain.Dials(self, node.Index))
-            .SelectMany(node => DialersOf(node, domain.FeatureLevel)).ToDictionary(dialer => dialer.Target);
+        _carrier = new(options, observer, _refusals, CurrentAsync);
+        _epoch = Prepare(domain);
+        _epoch.Begin();
     }
 
     /// <summary>Gets the limits and times.</summary>
@@ -67,19 +74,30 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
 
     /// <summary>Opens the port of <see cref="LinkOptions.Listen"/>. Call it before each <see cref="AcceptAsync"/>.</summary>
     /// <exception cref="IOException">The port is in use, or the address is not on this machine.</exception>
-    public void Listen() => _listener = new(_options.Listen!, _handshake, _options, _refusals, ServeAcceptedAsync);
+    public void Listen() => _listener = new(_options.Listen!, CurrentAsync, _options, _refusals, ServeAcceptedAsync);
 
     /// <summary>Accepts links until cancelled. When it completes, the observer knows that all of them are down.</summary>
     public Task AcceptAsync(CancellationToken cancel) => RunAsync(_listener!.RunAsync, cancel);
 
     /// <summary>Tries once to connect to a peer. Returns when the attempt has failed or the connection has ended.</summary>
-    public Task DialAsync(DialTarget target, CancellationToken cancel) => RunAsync(_dialers[target].RunAsync, cancel);
+    public Task DialAsync(DialTarget target, CancellationToken cancel) => RunAsync(stop => DialOnceAsync(target, stop), cancel);
 
     /// <summary>Checks all links once per Ping interval, until cancelled.</summary>
     public Task WatchAsync(CancellationToken cancel) => RunAsync(LookAfterLinksAsync, cancel);
 
-    /// <summary>Waits until these links are disposed of.</summary>
-    public Task WhenDisposedAsync(CancellationToken cancel) => RunAsync(static stop => Task.Delay(Timeout.Infinite, stop), cancel);
+    /// <summary>
+    /// Ends all links. When it completes, the observer knows that they are down, and none comes up before <see cref="BeginEpoch"/>.
+    /// From feature level 3, the connections of peers that are unchanged in <paramref name="next"/> stay open.
+    /// </summary>
+    public Task EndEpochAsync(DomainDescription next)
+    {
+        var ended = _epoch;
+        _epoch = Prepare(next);
+        return ended.EndAsync(_epoch, _options.DescriptionAfter(ended.Domain.Epoch) ?? default);
+    }
+
+    /// <summary>Allows links in the epoch that was passed to <see cref="EndEpochAsync"/>.</summary>
+    public void BeginEpoch() => _epoch.Begin();
 
     /// <inheritdoc />
     /// <remarks>The frame includes its header (<see cref="Frames"/>), and its type does not belong to the links.</remarks>
@@ -148,6 +166,44 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
     private static byte MissingMachineOf(List<IPeerLink> links) =>
         links is [{ PeerMachine: 1 or 2 } only] ? (byte)(3 - only.PeerMachine) : (byte)0;
 
+    /// <summary>Adds what the nodes of an epoch need. Positions never change, so slots and dialers stay, with their counters.</summary>
+    private LinkEpoch Prepare(DomainDescription domain)
+    {
+        var added = domain.Nodes.Skip(_slots.Length).ToList();
+        _seconds = [.. _seconds, .. added.Select(node => node.Role == NodeRole.Edge ? new LinkSlot(node.Index, _observer) : null)];
+        _slots = [.. _slots, .. added.Select(node => new LinkSlot(node.Index, _observer))];
+        _dialers = domain.Nodes.Where(node => node.Index != _self && domain.Dials(_self, node.Index))
+            .SelectMany(node => DialersOf(node, domain.FeatureLevel))
+            .Select(one => _dialers.GetValueOrDefault(one.Target) is { } old && old.IsOfMultiLink == one.IsOfMultiLink ? old : one)
+            .ToDictionary(dialer => dialer.Target);
+        return new(domain, new(domain, _self, _identity, _options, _observer));
+    }
+
+    private async Task<LinkEpoch> CurrentAsync(CancellationToken cancel)
+    {
+        var epoch = _epoch;
+        await epoch.Begun.WaitAsync(cancel);
+        return epoch;
+    }
+
+    private async Task DialOnceAsync(DialTarget target, CancellationToken cancel)
+    {
+        while (true)
+        {
+            var epoch = await CurrentAsync(cancel);
+            try
+            {
+                if (_dialers.TryGetValue(target, out var dialer)) await dialer.RunAsync(epoch, cancel);
+                else await epoch.Next.WaitAsync(cancel);
+                if (!epoch.Next.IsCompleted) return;
+            }
+            catch (OperationCanceledException) when (epoch.Next.IsCompleted && !cancel.IsCancellationRequested)
+            {
+                // A new epoch gets a new attempt, without backoff.
+            }
+        }
+    }
+
     private IEnumerable<LinkDialer> DialersOf(DomainNode peer, int level)
     {
         var tags = _options.Uplinks.Index().Where(one => one.Item.Serves(peer.Id))
@@ -155,7 +211,7 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
         // A single unmetered uplink needs only its local address, and level 1 allows no more than that.
         var isMulti = Feature.Uplinks.IsAt(level) && (tags.Count > 1 || tags.Exists(tag => tag?.Cost > 1));
         return (isMulti ? tags : [tags.FirstOrDefault()]).Select(tag =>
-            new LinkDialer(peer, _handshake, _options, _refusals, _slots[peer.Index.Value], ServeAsync)
+            new LinkDialer(peer.Index, _options, _refusals, _slots[peer.Index.Value], ServeAsync)
             {
                 Tag = tag,
                 IsOfMultiLink = isMulti,
@@ -178,21 +234,43 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
 
     private Task ServeAcceptedAsync(AuthenticatedConnection connection, CancellationToken cancel) => ServeAsync(connection, new(), cancel);
 
-    private async Task ServeAsync(AuthenticatedConnection connection, LinkCounters ofUplink, CancellationToken cancel)
+    /// <summary>Runs a link on a connection in each epoch, until the connection ends.</summary>
+    private async Task ServeAsync(AuthenticatedConnection first, LinkCounters ofUplink, CancellationToken cancel)
     {
-        var slot = SlotOf(connection);
-        var offence = await (connection.IsOfMultiLink
-            ? slot.JoinAsync(connection, _options, ofUplink, cancel)
-            : ServeAloneAsync(slot, connection, cancel));
-        if (offence is { } reason) _refusals.Add(reason, connection.Remote, connection.Peer.Index, "");
+        for (var connection = first; connection is not null;)
+        {
+            var epoch = _epoch;
+            if (connection.Domain != epoch.Domain || !epoch.TryEnter())
+            {
+                await connection.Tls.DisposeAsync(); // The epoch has ended during the handshake.
+                return;
+            }
+
+            Link link;
+            try
+            {
+                var slot = SlotOf(connection);
+                link = await (connection.IsOfMultiLink
+                    ? slot.JoinAsync(connection, epoch, _options, ofUplink, cancel)
+                    : ServeAloneAsync(slot, connection, epoch, cancel));
+            }
+            finally
+            {
+                epoch.Leave();
+            }
+
+            if (!link.IsCarried && link.Offence is { } reason) _refusals.Add(reason, connection.Remote, connection.Peer.Index, "");
+            connection = link.IsCarried ? await _carrier.CarryAsync(connection, link, epoch, cancel) : null;
+        }
     }
 
-    private async Task<LinkRefusal?> ServeAloneAsync(LinkSlot slot, AuthenticatedConnection connection, CancellationToken cancel)
+    private async Task<Link> ServeAloneAsync(LinkSlot slot, AuthenticatedConnection connection, LinkEpoch epoch, CancellationToken cancel)
     {
         var link = new Link(connection, _options, slot.Counters);
         using var stopping = cancel.Register(() => link.Abort("this node is shutting down"));
-        await slot.RunAsync(link);
-        return link.Offence;
+        using var ending = epoch.Bind(link, connection);
+        await slot.RunAsync(link, connection.IsCarried);
+        return link;
     }
 
     /// <summary>

@@ -32,6 +32,9 @@ public sealed record LinkOptions
     /// <summary>Gets the time limit from the TCP connection to the end of the handshake.</summary>
     public TimeSpan HandshakeTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
+    /// <summary>Gets how long a connection may wait for both of its ends to enter the next epoch.</summary>
+    public TimeSpan EpochChangeTimeout { get; init; } = TimeSpan.FromSeconds(5);
+
     /// <summary>
     /// Gets how often each side looks whether it must send a Ping. A working link is silent for at most 2.25 times as long.
     /// </summary>

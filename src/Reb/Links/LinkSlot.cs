@@ -58,8 +58,8 @@ internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDispos
     /// <summary>Records why there is no link.</summary>
     public void Error(string reason) => _lastError = reason;
 
-    /// <summary>Replaces the old link with a new one and runs it until it ends.</summary>
-    public async Task RunAsync(IPeerLink link)
+    /// <summary>Replaces the old link with a new one and runs it until it ends. A carried one does not count as a connect.</summary>
+    public async Task RunAsync(IPeerLink link, bool isCarried)
     {
         // A peer that connects again has lost the first connection, perhaps before this node detected it.
         Interlocked.Exchange(ref _newest, link)?.Abort("replaced by a newer connection");
@@ -67,7 +67,7 @@ internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDispos
         try
         {
             _current = link; // Set before the observer is told, because the host may answer at once.
-            Counters.Connects++;
+            if (!isCarried) Counters.Connects++;
             await TellAsync(() => observer.OnUpAsync(peer, link.PeerStartNonce), link);
             var reason = await link.RunAsync(observer.OnFrameAsync);
             _current = null;
@@ -84,9 +84,9 @@ internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDispos
     }
 
     /// <summary>Adds the connection of an uplink to the peer's link, or starts a new link with it, and runs it until it ends.</summary>
-    /// <returns>The error in a frame; null if the connection ended for another reason.</returns>
-    public async Task<LinkRefusal?> JoinAsync(
-        AuthenticatedConnection connection, LinkOptions options, LinkCounters counters, CancellationToken cancel)
+    /// <returns>The ended link of that one connection.</returns>
+    public async Task<Link> JoinAsync(
+        AuthenticatedConnection connection, LinkEpoch epoch, LinkOptions options, LinkCounters counters, CancellationToken cancel)
     {
         UplinkConnection? added;
         (MultiLink Link, Task Ended) multi;
@@ -97,16 +97,17 @@ internal sealed class LinkSlot(NodeIndex peer, ILinkObserver observer) : IDispos
             {
                 var link = new MultiLink(connection, options, Counters, observer.OnSwitched);
                 added = link.TryAdd(connection, counters)!;
-                _multi = (link, RunAsync(link));
+                _multi = (link, RunAsync(link, connection.IsCarried));
             }
 
             multi = _multi!.Value;
         }
 
         using var stopping = cancel.Register(() => multi.Link.Abort("this node is shutting down"));
+        using var ending = epoch.Bind(multi.Link, connection);
         await multi.Link.ServeAsync(added);
         if (multi.Link.IsClosed) await multi.Ended;
-        return added.Link.Offence;
+        return added.Link;
     }
 
     public void Dispose() => _turn.Dispose();

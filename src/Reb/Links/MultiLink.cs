@@ -96,6 +96,7 @@ internal sealed class MultiLink : IPeerLink
         await ((Task)_receiver.Task).WaitAsync(link.Closed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var reason = await link.RunAsync((_, frame, closed) => ReceiveAsync(connection, frame, closed));
         await Task.Yield(); // The connection may have been aborted on this thread, under the lock.
+        if (link.IsCarried) EndEpoch(Link.EndResponse);
         if (link.Offence is not null) Abort(reason);
         lock (_lock) Drop(connection, reason);
     }
@@ -130,6 +131,17 @@ internal sealed class MultiLink : IPeerLink
             if (!_ended.TrySetResult(reason)) return;
             foreach (var connection in _selector.Connections) connection.Link.Abort(reason);
             _ = _closed.CancelAsync(); // Its callbacks must not run under the lock.
+        }
+    }
+
+    /// <inheritdoc />
+    public void EndEpoch(ReadOnlyMemory<byte> frame)
+    {
+        lock (_lock)
+        {
+            if (IsClosed) return;
+            foreach (var connection in _selector.Connections) connection.Link.EndEpoch(frame);
+            Abort(Link.Carried);
         }
     }
 

@@ -24,6 +24,7 @@ internal sealed class TransportStream(Socket socket) : SequentialStream
     /// <summary>Starts buffering; from now on the writer must flush.</summary>
     public void StartBuffering()
     {
+        if (_in.Length > 0) return; // A carried connection may have data in its buffers.
         _in = GC.AllocateUninitializedArray<byte>(BufferBytes);
         _out = GC.AllocateUninitializedArray<byte>(BufferBytes);
     }

@@ -1,6 +1,6 @@
 namespace Massif.Reb.Wire;
 
-/// <summary>The types of frames. 1 to 15 belong to the link itself.</summary>
+/// <summary>The types of frames. 1 to 15 and 80 belong to the link itself.</summary>
 public enum FrameType : byte
 {
     /// <summary>An overlay envelope between edge and replica, directly or through relays.</summary>

@@ -30,6 +30,7 @@ internal sealed class LinkWorld : IAsyncDisposable
     public static LinkOptions Options { get; } = new()
     {
         HandshakeTimeout = Wait.Hang,
+        EpochChangeTimeout = Wait.Hang,
         SilenceMax = Wait.Hang,
         WriteTimeMax = Wait.Hang,
         RedialMin = TimeSpan.FromMilliseconds(5),
