@@ -3,6 +3,7 @@ using Massif.Broker.Cores;
 using Massif.Broker.Packets;
 using Massif.Broker.Queues;
 using Massif.Broker.Sessions;
+using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
@@ -63,13 +64,20 @@ public sealed class BrokerHost
         ArgumentNullException.ThrowIfNull(limits);
         bound.Add("buffers of MQTT connections", limits.Connections, (3 * PacketCodec.PacketBytesMax) + (2 * ClientWire.BytesMax));
         bound.Add("MQTT sessions", limits.Connections + SessionTable.PersistentMax, 80 * InFlight.MessagesMax);
-        bound.Add("published messages waiting for an edge", Outbox.BytesMax);
+        bound.Add("published messages waiting for an edge", Outbox.BytesMax + Outbox.PauseBytes);
         bound.Add("cached and unsynced blocks of the queues", Lane.Count + 8, BlockCache.BytesMax);
         bound.Add("digests of crash-tolerant messages", DirectIntake.RememberedMax, 48);
     }
 
     /// <summary>Sets the time for the calls that follow.</summary>
     public void SetTime(in ClockReading now) => _context.Clock = now;
+
+    /// <summary>Continues in the next epoch, with all clients and sessions.</summary>
+    public void ChangeDomain(DomainDescription next)
+    {
+        _context.Parts = _context.Parts with { Domain = next };
+        _table.ForgetVotes();
+    }
 
     /// <summary>The link to a core was established.</summary>
     public void OnLinkUp(ReplicaId core) => _table.Query(core);

@@ -27,6 +27,7 @@ public sealed class RelayNode : INode, ISynchronousHost<HostInput>
         _misbehaving = _runtime.Counters.Of("massif_relay_misbehaving");
         if (misbehave != Misbehaviours.None) _lies = new(_runtime.Links, misbehave, config.Domain.Nodes.Count);
         _host = new(config.Index, config.Domain.Nodes.Count, (ILinks?)_lies ?? _runtime.Links, _runtime.Counters);
+        _runtime.OnShown = new EpochChanger(_runtime, next => _host.ChangeDomain(next.Domain.Nodes.Count), logger).OnShown;
     }
 
     /// <inheritdoc />

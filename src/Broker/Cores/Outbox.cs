@@ -16,9 +16,11 @@ internal sealed class Outbox(BrokerContext context)
 
     private readonly ArrayBufferWriter<byte> _bundle = new(), _direct = new();
     private readonly Queue<(int Bytes, int Messages)> _sent = [];
+    private readonly Queue<(byte[] Frame, int Messages)> _unsent = []; // Crash-tolerant ones, while the links change their epoch.
     private readonly Counters.Counter _published = context.Parts.Counters.Of("massif_mqtt_published_total");
     private readonly Counters.Counter _pending = context.Parts.Counters.Of("massif_mqtt_pending_bytes");
     private int _messages, _directMessages;
+    private long _unsentBytes;
     private ulong _directNumber = context.Parts.Nonce;
 
     /// <summary>Gets how many bundles are durable.</summary>
@@ -28,7 +30,9 @@ internal sealed class Outbox(BrokerContext context)
     public long Bytes => _pending.Value;
 
     /// <summary>Gets whether a core can relay crash-tolerant messages.</summary>
-    public bool HasCore => _directMessages > 0 || context.Parts.Domain.Replicas.Any(core => context.Parts.Links.IsUp(core.Index));
+    public bool HasCore => _directMessages > 0 || IsConnected;
+
+    private bool IsConnected => context.Parts.Domain.Replicas.Any(core => context.Parts.Links.IsConnected(core.Index));
 
     /// <summary>Adds a message, and returns the value of <see cref="Durable"/> at which it is durable.</summary>
     public long Add(in PublishedMessage message)
@@ -59,12 +63,23 @@ internal sealed class Outbox(BrokerContext context)
     /// <summary>Call it after the messages of each client, because a core rejects a frame as a whole.</summary>
     public void FlushDirect()
     {
-        if (_directMessages == 0) return;
-        var (frame, isSent) = (DirectFrame.Build(new(context.Parts.Self, ++_directNumber), _direct.WrittenSpan), false);
-        foreach (var core in context.Parts.Domain.Replicas) isSent |= context.Parts.Links.TrySend(core.Index, frame);
-        if (!isSent) context.CountDropped("no_core", _directMessages);
-        _direct.ResetWrittenCount();
-        _directMessages = 0;
+        if (_directMessages > 0)
+        {
+            var built = DirectFrame.Build(new(context.Parts.Self, ++_directNumber), _direct.WrittenSpan);
+            _unsent.Enqueue((built, _directMessages));
+            _unsentBytes += built.Length;
+            _direct.ResetWrittenCount();
+            _directMessages = 0;
+        }
+
+        while (_unsent.TryPeek(out var next))
+        {
+            var (cores, links, isSent) = (context.Parts.Domain.Replicas, context.Parts.Links, false);
+            if (_unsentBytes <= PauseBytes && !cores.Any(core => links.IsUp(core.Index)) && IsConnected) return;
+            foreach (var core in cores) isSent |= links.TrySend(core.Index, next.Frame);
+            if (!isSent) context.CountDropped("no_core", next.Messages);
+            _unsentBytes -= _unsent.Dequeue().Frame.Length;
+        }
     }
 
     public void OnDurable(long bundles)

@@ -13,14 +13,14 @@ internal sealed class TableVote
 
     private readonly BrokerContext _context;
     private readonly SegmentLog _log;
-    private readonly (Digest Digest, ReadOnlyMemory<byte> Bytes)[] _latest; // By replica.
+    private (Digest Digest, ReadOnlyMemory<byte> Bytes)[] _latest = []; // By replica.
     private Digest _adopted;
     private long _lowestVersion;
 
     public TableVote(BrokerContext context)
     {
         (_context, _log) = (context, SegmentLog.Open(context.Parts.Disk, "mqtt_table", SegmentLog.BodyBytesMax));
-        _latest = new (Digest, ReadOnlyMemory<byte>)[context.Parts.Domain.Replicas.Count];
+        ForgetVotes();
         byte[] stored = [];
         _log.Scan((_, _, body) => stored = body.ToArray());
         if (TopicTable.Read(stored) is { } table) Use(table, Digest.Of(stored));
@@ -31,6 +31,9 @@ internal sealed class TableVote
 
     /// <summary>Gets whether f + 1 cores have sent a table since this start.</summary>
     public bool IsConfirmed { get; private set; }
+
+    /// <summary>Starts an epoch, in which the votes of earlier cores do not count.</summary>
+    public void ForgetVotes() => _latest = new (Digest, ReadOnlyMemory<byte>)[_context.Parts.Domain.Replicas.Count];
 
     /// <summary>Asks a core for its table, unless that is the one which it sent last.</summary>
     public void Query(ReplicaId core)

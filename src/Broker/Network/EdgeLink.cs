@@ -30,6 +30,7 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
     private readonly Counters.Counter _connected = counters.Of("massif_mqtt_edge_connected");
     private readonly Counters.Counter _resent = counters.Of("massif_mqtt_resent_bundles_total");
     private volatile string? _error = config.Options.Mqtt is { Edges.Count: > 0 } ? "not connected to an edge yet" : null;
+    private volatile NodeConfig _config = config;
     private long _durable;
 
     /// <summary>Gets the service that runs the link.</summary>
@@ -49,6 +50,14 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
 
     /// <inheritdoc />
     public void Send(ReadOnlyMemory<byte> bundle) => _unsent.Writer.TryWrite(bundle);
+
+    /// <summary>Continues in the next epoch. The connection stays, unless its edge was replaced or removed.</summary>
+    public void ChangeDomain(NodeConfig next) => _config = next;
+
+    private void RequireMember(DomainNode edge)
+    {
+        if (!NextDomain.IsSame(edge, _config.Domain[edge.Index])) throw new IOException($"{edge.Id} was replaced or removed");
+    }
 
     private async Task RunAsync(CancellationToken cancel)
     {
@@ -94,15 +103,15 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         await socket.ConnectAsync(address.Host, address.Port, timeout.Token);
         await using var tls = new SslStream(new NetworkStream(socket));
-        var edge = await PublishWire.AuthenticateAsync(tls, config, timeout.Token);
+        var edge = await PublishWire.AuthenticateAsync(tls, _config, timeout.Token);
         await tls.ReadExactlyAsync(new byte[sizeof(long)], timeout.Token); // In TLS 1.3, only this shows that the edge has accepted us.
         logger.LogInformation(new EventId(0, "mqtt_edge_up"), "publishing through {Id} at {Edge}", edge.Id, address);
         _errors.Clear();
         (_error, _connected.Value, Edge) = (null, 1, edge.Id);
-        var writing = WriteAsync(tls, new(_unacknowledged), timeout.Token);
+        var writing = WriteAsync(tls, edge, new(_unacknowledged), timeout.Token);
         try
         {
-            await ReadAsync(tls, edge.Id, timeout); // Whatever fails a write also ends this, after the last acknowledgment.
+            await ReadAsync(tls, edge, timeout); // Whatever fails a write also ends this, after the last acknowledgment.
         }
         finally
         {
@@ -112,12 +121,13 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
         }
     }
 
-    private async Task WriteAsync(SslStream tls, Queue<ReadOnlyMemory<byte>> again, CancellationToken cancel)
+    private async Task WriteAsync(SslStream tls, DomainNode edge, Queue<ReadOnlyMemory<byte>> again, CancellationToken cancel)
     {
         var frames = new ArrayBufferWriter<byte>();
         _resent.Add(again.Count);
         while (again.Count > 0 || await _unsent.Reader.WaitToReadAsync(cancel))
         {
+            RequireMember(edge);
             frames.ResetWrittenCount();
             while (frames.WrittenCount < CoalescedBytes)
             {
@@ -137,7 +147,7 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
         }
     }
 
-    private async Task ReadAsync(SslStream tls, string edge, CancellationTokenSource timeout)
+    private async Task ReadAsync(SslStream tls, DomainNode edge, CancellationTokenSource timeout)
     {
         var (bytes, first, progressed) = (new byte[sizeof(long)], _durable, Stopwatch.GetTimestamp());
         while (true)
@@ -145,6 +155,7 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
             timeout.CancelAfter(SilenceTimeout);
             await tls.ReadExactlyAsync(bytes, timeout.Token);
             timeout.CancelAfter(Timeout.Infinite); // A slow host is not the edge's fault.
+            RequireMember(edge);
             var more = BinaryPrimitives.ReadInt64LittleEndian(bytes) - (_durable - first);
             var waiting = Acknowledge(more);
             if (more > 0) await durable(_durable += more);
@@ -154,7 +165,7 @@ public sealed class EdgeLink(NodeConfig config, Func<long, ValueTask<bool>> dura
             }
             else if (Stopwatch.GetElapsedTime(progressed) > ProgressTimeout)
             {
-                _error = $"{edge} does not store published messages; its spool may be full";
+                _error = $"{edge.Id} does not store published messages; its spool may be full";
                 if (_edges.Count > 1) throw new IOException(_error);
             }
         }

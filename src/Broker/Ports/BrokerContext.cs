@@ -16,7 +16,7 @@ internal sealed class BrokerContext(BrokerParts parts)
     private readonly ExpiryClock _deadlines = new(); // Not saved: the deadline that a publisher has set also passes during downtime.
     private RateCredit _logLines = new(10);
 
-    public BrokerParts Parts => parts;
+    public BrokerParts Parts { get; set; } = parts;
 
     public TopicTable Table { get; set; } = TopicTable.Empty;
 
@@ -54,7 +54,7 @@ internal sealed class BrokerContext(BrokerParts parts)
     public void CountDropped(string reason, int count = 1)
     {
         if (!_drops.TryGetValue(reason, out var counter))
-            _drops[reason] = counter = parts.Counters.Of($"massif_mqtt_dropped_total{{reason=\"{reason}\"}}");
+            _drops[reason] = counter = Parts.Counters.Of($"massif_mqtt_dropped_total{{reason=\"{reason}\"}}");
         counter.Add(count);
     }
 
@@ -63,6 +63,6 @@ internal sealed class BrokerContext(BrokerParts parts)
         _logLines.Refill(Now);
         if (_logLines.Left <= 0) return;
         _logLines.Left--;
-        parts.Log?.Invoke(line);
+        Parts.Log?.Invoke(line);
     }
 }

@@ -9,7 +9,7 @@ using static System.FormattableString;
 namespace Massif.Broker.Queues;
 
 /// <summary>Turns what the cores sent, and what the queues store, into messages.</summary>
-internal sealed class BlockDecoder(BrokerParts parts)
+internal sealed class BlockDecoder(BrokerContext context)
 {
     private readonly BatchUnpacker _unpacker = new();
 
@@ -26,7 +26,7 @@ internal sealed class BlockDecoder(BrokerParts parts)
                 var indexBytes = 2 * BinaryPrimitives.ReadUInt16LittleEndian(payload.Span);
                 return OfBatch(end, head, payload[(2 + indexBytes)..], payload.Span.Slice(2, indexBytes));
             default:
-                var (id, json) = parts.Render(head, payload);
+                var (id, json) = context.Parts.Render(head, payload);
                 var alarm = head.Kind == OutputItemKind.Alarm ? Alarm.Read(payload.Span) : null;
                 var topic = alarm is not null ? Topic.Alarms : head.Kind == OutputItemKind.Decision ? Topic.Changes : Topic.Faults;
                 return new(end, id, json, [new() { Route = new(topic, "", ""), Payload = .., Qos = 1 }]) { Alarm = alarm };
@@ -40,8 +40,10 @@ internal sealed class BlockDecoder(BrokerParts parts)
         var messages = new List<Message>();
         var maker = new MessageMaker(frame.Span);
         while (PublishedMessage.TryRead(ref bundle, out var message)) messages.Add(maker.Make(message, messages.Count));
-        return new(end, Invariant($"{parts.Domain[origin.Gateway].Id}/{origin.Number}/"), frame, [.. messages]) { IsDirect = true };
+        return new(end, Invariant($"{IdOf(origin.Gateway.Value)}/{origin.Number}/"), frame, [.. messages]) { IsDirect = true };
     }
+
+    private string IdOf(int node) => context.Parts.Domain.Nodes[node].Id;
 
     private MessageBlock OfBatch(Place end, in OutputItemHead head, ReadOnlyMemory<byte> batch, ReadOnlySpan<byte> indexes)
     {
@@ -55,7 +57,7 @@ internal sealed class BlockDecoder(BrokerParts parts)
             messages[number++] = maker.Make(message, index);
         }
 
-        return new(end, Invariant($"{parts.Domain.Nodes[head.Source.Stream.Source].Id}/{head.Source.Number}/{head.Seq}/"), batch, messages);
+        return new(end, Invariant($"{IdOf(head.Source.Stream.Source)}/{head.Source.Number}/{head.Seq}/"), batch, messages);
     }
 
     /// <summary>Lets consecutive messages share their route.</summary>

@@ -12,7 +12,7 @@ internal sealed class MessageStore
 
     public MessageStore(BrokerContext context)
     {
-        var decoder = new BlockDecoder(context.Parts);
+        var decoder = new BlockDecoder(context);
         _context = context;
         Logs = [new(context, "mqtt_bulk", decoder.OfItem), new(context, "mqtt_urgent", decoder.OfItem),
             new(context, "mqtt_direct", decoder.OfDirect)];

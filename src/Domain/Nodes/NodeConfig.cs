@@ -123,6 +123,18 @@ public sealed class NodeConfig : IDisposable
             : $"{Options.Id} cannot continue in the next epoch: {string.Join("; ", errors)}");
     }
 
+    /// <summary>Stores the description of the next epoch, and returns this configuration with it. The two share their keys.</summary>
+    /// <returns>Null if the node or its settings have changed; <see cref="ContinueWith"/> then reads them again.</returns>
+    /// <exception cref="IOException">The description cannot be stored.</exception>
+    public NodeConfig? ContinueUnchanged(SignedText next)
+    {
+        Options.Descriptions.Store(next);
+        var (domain, _) = LoadDomain(Options);
+        if (domain?.Epoch != Domain.Epoch + 1 || domain.Find(Options.Id) is not { } self || !NextDomain.IsSame(Self, self)) return null;
+        if (!NodeOptions.IsPinned && YamlDocument.ReadText(Options.File, new()) != Text) return null;
+        return new(domain, Options, self, Identity, Keys) { Text = Text };
+    }
+
     /// <inheritdoc />
     public void Dispose()
     {

@@ -52,6 +52,8 @@ internal sealed class BrokerServices
         _runtime.Start(new("mqtt-sessions", DisconnectAtStopAsync)); // Last, so that it stops first.
     }
 
+    public void ChangeDomain(NodeConfig next) => _edge?.ChangeDomain(next);
+
     private async Task DisconnectAtStopAsync(CancellationToken cancel)
     {
         await Task.Delay(Timeout.Infinite, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -46,6 +46,12 @@ public sealed class GatewayBroker(BrokerHost host, RegisterClient registers) : I
 
     internal void Open(OutputProgress progress) => host.Feed.Open(progress.Position, progress.Mark);
 
+    internal void ChangeDomain(DomainDescription next)
+    {
+        host.ChangeDomain(next);
+        registers.ChangeDomain(next);
+    }
+
     internal bool OnFrame(ReplicaId from, ReadOnlyMemory<byte> frame) =>
         RegisterClient.Handles((FrameType)Frames.TypeOf(frame.Span)) ? registers.OnFrame(from, frame) : host.OnFrame(from, frame);
 

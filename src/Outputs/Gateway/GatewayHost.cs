@@ -15,7 +15,6 @@ public sealed class GatewayHost
 {
     private const uint ListEntry = 0; // Among the outputs in the log, which have numbers from 1 on.
 
-    private readonly DomainDescription _domain;
     private readonly NodeIndex _self;
     private readonly ILinks _links;
     private readonly IDisk _disk;
@@ -24,9 +23,10 @@ public sealed class GatewayHost
     private readonly ProgressLog _log;
     private readonly Counters _counters;
     private readonly VerdictCounters _onDigests, _onItem, _onGone;
-    private readonly Digest?[] _lists; // By replica: the digest of the list of outputs that it sent.
     private readonly Dictionary<uint, GatewayOutput> _outputs = [];
     private readonly Queue<(long Ticket, uint Output, int Run, ulong Position)> _unsynced = new();
+    private DomainDescription _domain;
+    private Digest?[] _lists; // By replica: the digest of the list of outputs that it sent.
     private Digest? _list;
     private (ulong Version, uint RestartEpoch) _known; // Of the last list that was used, also before this start.
     private long _ticket;
@@ -96,6 +96,16 @@ public sealed class GatewayHost
             case HostInputKind.Request: input.Request!.Answer(this); break;
             default: throw new InvariantViolationException($"No rule for input {input.Kind}.");
         }
+    }
+
+    /// <summary>Continues in the next epoch. Writers and MQTT clients stay, but all votes of the replicas are dropped.</summary>
+    public void ChangeDomain(DomainDescription next)
+    {
+        ArgumentNullException.ThrowIfNull(next);
+        _domain = next;
+        _lists = new Digest?[next.Replicas.Count];
+        _broker?.ChangeDomain(next);
+        foreach (var output in _outputs.Values) output.ChangeDomain(next);
     }
 
     /// <summary>A writer reports.</summary>

@@ -26,6 +26,7 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
         _runtime.Memory.Add("items per output waiting for their digests or for the destination", 2 * GatewayOutput.ItemBytesMax);
         if (config.Options.Mqtt is { } mqtt) _mqtt = new(_runtime, mqtt, disk, logger);
         _host = new(config.Domain, config.Index, _runtime.Links, disk, _writers, _runtime.Counters, _mqtt?.Broker);
+        _runtime.OnShown = new EpochChanger(_runtime, ChangeDomain, logger).OnShown;
     }
 
     /// <inheritdoc />
@@ -63,6 +64,13 @@ public sealed class GatewayNode : INode, ISynchronousHost<HostInput>
     {
         await _writers.DisposeAsync();
         await _runtime.DisposeAsync();
+    }
+
+    private void ChangeDomain(NodeConfig next)
+    {
+        _writers.ChangeDomain(next.Domain);
+        _mqtt?.ChangeDomain(next);
+        _host.ChangeDomain(next.Domain);
     }
 
     /// <summary>Returns why this gateway does not write what it should; null if it does.</summary>

@@ -13,12 +13,12 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
     /// <summary>Most bytes of items that wait for their digests: 48 MiB.</summary>
     public const long ItemBytesMax = 48 * 1024 * 1024;
 
-    private readonly DomainDescription _domain;
     private readonly ILinks _links;
     private readonly IOutputWriters _writers;
     private readonly Dictionary<ulong, List<HeldItem>> _items = []; // By position; more than one only if a replica lies.
-    private readonly OutputMemory?[] _memories;
     private readonly OutputHealth _health;
+    private DomainDescription _domain;
+    private OutputMemory?[] _memories;
     private ForwardingReceiver? _receiver; // Null until it is known where to continue.
     private string _error = "";
     private Instant _askAt;
@@ -63,6 +63,16 @@ internal sealed class GatewayOutput : IForwardingReceiverEffects
         _receiver = new(_domain.Quorums, _domain.Epoch, Key.Number, new(), progress.Position);
         for (byte i = 0; i < _memories.Length; i++) _receiver.OnLink(new(i), _links.IsUp(_domain.NodeOf(new(i))));
         if (!Definition.Paused) _writers.Open(Key.Number, run, Definition, progress);
+    }
+
+    /// <summary>Continues in the next epoch after what the writer already has. All links are down.</summary>
+    public void ChangeDomain(DomainDescription next)
+    {
+        _domain = next;
+        _memories = new OutputMemory?[next.Replicas.Count];
+        _receiver = _receiver?.InEpoch(next.Quorums, next.Epoch);
+        _health.ChangeDomain(next);
+        ForgetAll();
     }
 
     /// <summary>Ends the output.</summary>

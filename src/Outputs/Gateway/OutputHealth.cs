@@ -12,25 +12,34 @@ internal sealed class OutputHealth
 {
     private readonly string _name;
     private readonly Counters.Counter _records, _refused, _position, _stuck;
-    private readonly Counters.Counter[] _forwarders; // By replica.
+    private readonly Counters _counters;
     private readonly Standstill _standstill = new();
+    private Counters.Counter[] _forwarders = []; // By replica.
 
     /// <summary>Makes the metrics of an output.</summary>
     public OutputHealth(string name, DomainDescription domain, Counters counters)
     {
         _name = name;
+        _counters = counters;
         _records = counters.Of($"massif_output_records_total{{output=\"{name}\"}}");
         _refused = counters.Of($"massif_output_refused_records{{output=\"{name}\"}}");
         _position = counters.Of($"massif_output_position{{output=\"{name}\"}}");
         _stuck = counters.Of($"massif_output_stuck{{output=\"{name}\"}}");
-        _forwarders = [.. domain.Replicas.Select(
-            core => counters.Of($"massif_output_forwarder{{output=\"{name}\",core=\"{core.Id}\"}}"))];
+        ChangeDomain(domain);
     }
 
     /// <summary>
     /// Gets why nothing was written for <see cref="OutputDefinition.StuckAfter"/> although something waits; null if nothing is wrong.
     /// </summary>
     public string? Error { get; private set; }
+
+    /// <summary>Continues with the replicas of another epoch.</summary>
+    public void ChangeDomain(DomainDescription domain)
+    {
+        foreach (var forwarder in _forwarders) forwarder.Value = 0;
+        _forwarders = [.. domain.Replicas.Select(
+            core => _counters.Of($"massif_output_forwarder{{output=\"{_name}\",core=\"{core.Id}\"}}"))];
+    }
 
     /// <summary>Notes how the output stands at the end of a turn.</summary>
     /// <param name="now">The clocks.</param>

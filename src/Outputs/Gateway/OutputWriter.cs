@@ -57,6 +57,12 @@ internal sealed class OutputWriter : IAsyncDisposable
         _run = Task.Run(() => RunAsync(after));
     }
 
+    /// <summary>Continues with the nodes of the next epoch. Earlier items stay valid, because positions never change.</summary>
+    public void ChangeDomain(DomainDescription next)
+    {
+        foreach (var maker in _makers) maker.Domain = next;
+    }
+
     /// <summary>Hands on the next item.</summary>
     public void Write(in WriterItem item) => _items.Writer.TryWrite(item);
 

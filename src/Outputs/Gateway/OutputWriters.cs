@@ -37,6 +37,13 @@ internal sealed class OutputWriters(
             async (written, error) => await post(HostInput.OfRequest(new Report(new(output, run, written, error)))));
     }
 
+    /// <summary>Continues with the nodes of the next epoch.</summary>
+    public void ChangeDomain(DomainDescription next)
+    {
+        domain = next;
+        foreach (var writer in _writers.Values) writer.ChangeDomain(next);
+    }
+
     /// <inheritdoc />
     public void Write(uint output, in WriterItem item) => _writers.GetValueOrDefault(output)?.Write(item);
 

@@ -17,6 +17,9 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
     private readonly BatchUnpacker _unpacker = new();
     private readonly ArrayBufferWriter<byte> _bytes = new(64 * 1024);
 
+    /// <summary>Gets or sets the domain.</summary>
+    public DomainDescription Domain { get; set; } = domain;
+
     /// <summary>Gets the records since <see cref="Clear"/>.</summary>
     public List<OutputRecord> Records { get; } = [];
 
@@ -69,7 +72,7 @@ internal sealed class RecordMaker(DomainDescription domain, IOutputFormat format
     {
         // A faulty edge can make a batch that nobody can read. The cores count it.
         if (!BatchReader.TryOpen(batch, out var events, out _)) return;
-        var edge = domain.Nodes[head.Source.Stream.Source].Id;
+        var edge = Domain.Nodes[head.Source.Stream.Source].Id;
         var (number, cutoff) = (0, Lateness.CutoffOf(head.Time, head.DeadlineMilliseconds));
         foreach (var view in events)
         {

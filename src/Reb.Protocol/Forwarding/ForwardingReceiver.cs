@@ -50,6 +50,10 @@ public sealed partial class ForwardingReceiver
 
     private int OneCorrect => _quorums.OneCorrect;
 
+    /// <summary>Returns the receiver for the next epoch. It has the same positions, but no digests, items or links.</summary>
+    public ForwardingReceiver InEpoch(Quorums quorums, uint epoch) =>
+        new(quorums, epoch, _output, _options, Written) { Taken = Taken, _down = ReplicaSet.FirstOf(quorums.Replicas) };
+
     /// <summary>A replica names the digests of positions in a row.</summary>
     public Verdict OnDigests(ReplicaId from, ulong first, ReadOnlySpan<Digest> digests)
     {

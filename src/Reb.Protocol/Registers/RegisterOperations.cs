@@ -39,6 +39,15 @@ public sealed class RegisterOperations(Quorums quorums, ulong nonce, IRegisterCl
         Add(key, new(key, value with { Data = value.Data.ToArray() }), (outcome, _) => done(outcome));
     }
 
+    /// <summary>Fails all pending operations, and continues with the replicas of the next epoch.</summary>
+    public void ChangeEpoch(Quorums next)
+    {
+        quorums = next;
+        foreach (var operation in _inFlight.Values.Concat(_waiting).Concat(_new).ToArray()) Fail(operation, RegisterError.NoQuorum);
+        _waiting.Clear();
+        _new.Clear();
+    }
+
     /// <summary>Processes a response, and calls the operation's callback if that completes it.</summary>
     public void OnResponse(ReplicaId from, RegisterResponse response)
     {

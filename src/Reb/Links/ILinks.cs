@@ -14,6 +14,9 @@ public interface ILinks
     /// <summary>Returns whether the link to that neighbour is established.</summary>
     bool IsUp(NodeIndex to);
 
+    /// <summary>Returns whether the link is established, or its connection is being carried over into the next epoch.</summary>
+    bool IsConnected(NodeIndex to) => IsUp(to);
+
     /// <summary>Returns which machine of a paired edge has no link although the other one has one: 1 or 2; 0 if there is none.</summary>
     byte MissingMachine(NodeIndex edge) => 0;
 

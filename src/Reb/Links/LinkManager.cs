@@ -118,6 +118,9 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
         _slots[to.Value].Current is { IsClosed: false } || _seconds[to.Value]?.Current is { IsClosed: false };
 
     /// <inheritdoc />
+    public bool IsConnected(NodeIndex to) => Volatile.Read(ref _slots[to.Value].Counters.OpenConnections) > 0;
+
+    /// <inheritdoc />
     public byte MissingMachine(NodeIndex edge) => MissingMachineOf(OpenLinks(edge));
 
     /// <inheritdoc />
@@ -234,8 +237,22 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
 
     private Task ServeAcceptedAsync(AuthenticatedConnection connection, CancellationToken cancel) => ServeAsync(connection, new(), cancel);
 
+    private async Task ServeAsync(AuthenticatedConnection connection, LinkCounters ofUplink, CancellationToken cancel)
+    {
+        var counters = _slots[connection.Peer.Index.Value].Counters;
+        Interlocked.Increment(ref counters.OpenConnections);
+        try
+        {
+            await ServeEpochsAsync(connection, ofUplink, cancel);
+        }
+        finally
+        {
+            Interlocked.Decrement(ref counters.OpenConnections);
+        }
+    }
+
     /// <summary>Runs a link on a connection in each epoch, until the connection ends.</summary>
-    private async Task ServeAsync(AuthenticatedConnection first, LinkCounters ofUplink, CancellationToken cancel)
+    private async Task ServeEpochsAsync(AuthenticatedConnection first, LinkCounters ofUplink, CancellationToken cancel)
     {
         for (var connection = first; connection is not null;)
         {

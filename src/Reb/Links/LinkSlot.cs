@@ -13,6 +13,7 @@ internal sealed class LinkCounters
     public long Connects;
     public long PingsIn;
     public long Switches;
+    public int OpenConnections;
 }
 
 /// <summary>

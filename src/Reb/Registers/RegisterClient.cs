@@ -6,15 +6,16 @@ using Massif.Telemetry;
 
 namespace Massif.Reb.Registers;
 
-/// <summary>A gateway's access to the quorum registers in one epoch: frames and signatures for <see cref="RegisterOperations"/>.</summary>
+/// <summary>A gateway's access to the quorum registers: frames and signatures for <see cref="RegisterOperations"/>.</summary>
 /// <remarks>
 /// Callbacks run in <see cref="OnFrame"/> and <see cref="EndTurn"/>, and may start new operations. A read can return an expired value.
 /// </remarks>
 public sealed class RegisterClient : IRegisters
 {
-    private readonly DomainDescription _domain;
     private readonly ILinks _links;
+    private readonly Effects _effects;
     private readonly RegisterOperations _operations;
+    private DomainDescription _domain;
 
     /// <summary>Creates the client. The nonce must be random.</summary>
     public RegisterClient(
@@ -23,7 +24,8 @@ public sealed class RegisterClient : IRegisters
     {
         ArgumentNullException.ThrowIfNull(domain);
         (_domain, _links) = (domain, links);
-        _operations = new(domain.Quorums, nonce, new Effects(domain, self, links, signer, verifier, new(counters)));
+        _effects = new(domain, self, links, signer, verifier, new(counters));
+        _operations = new(domain.Quorums, nonce, _effects);
     }
 
     /// <summary>Gets when <see cref="EndTurn"/> is due; in the past while there is something to send.</summary>
@@ -37,6 +39,15 @@ public sealed class RegisterClient : IRegisters
 
     /// <inheritdoc />
     public void Write(Digest key, RegisterValue value, Action<RegisterOutcome> done) => _operations.Write(key, value, done);
+
+    /// <summary>Continues in the next epoch. Pending operations fail, so that responses of two epochs never add up.</summary>
+    public void ChangeDomain(DomainDescription next)
+    {
+        ArgumentNullException.ThrowIfNull(next);
+        _domain = next;
+        _effects.ChangeDomain(next);
+        _operations.ChangeEpoch(next.Quorums);
+    }
 
     /// <summary>Processes a whole frame, including its header. Returns false if it is malformed.</summary>
     public bool OnFrame(ReplicaId from, ReadOnlyMemory<byte> frame)
@@ -64,6 +75,12 @@ public sealed class RegisterClient : IRegisters
         DomainDescription domain, NodeIndex self, ILinks links, StatementSigner signer, StatementVerifier verifier, RegisterErrors errors)
         : IRegisterClientEffects
     {
+        public void ChangeDomain(DomainDescription next)
+        {
+            domain = next;
+            verifier = new(next); // The signer stays, because a register's signature is valid in every epoch.
+        }
+
         public SignedRegister Sign(SignedRegister value) => value with { Signer = self.Value, Signature = signer.SignRegister(value.Id) };
 
         public bool Verify(SignedRegister value) => verifier.VerifyRegister(new(value.Signer), value.Id, value.Signature.Span);

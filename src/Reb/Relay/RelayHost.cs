@@ -22,6 +22,9 @@ public sealed class RelayHost(NodeIndex self, int nodes, ILinks links, Counters 
     private readonly Counters.Counter _notMine = counters.Of("massif_relay_dropped_frames_total{reason=\"not_on_route\"}");
     private readonly Counters.Counter _unreachable = counters.Of("massif_relay_dropped_frames_total{reason=\"link_down_or_full\"}");
 
+    /// <summary>Continues in the next epoch, which has so many nodes.</summary>
+    public void ChangeDomain(int count) => nodes = count;
+
     /// <summary>Processes one input.</summary>
     public void Step(in HostInput input)
     {
