@@ -14,11 +14,16 @@ internal sealed class CorePair : IDisposable
     // Parsers allocate some hundred bytes for each byte of dense text. The constant covers buffers that grow once, and state.
     private const long MaxBytesPerInput = 24 << 20, MaxBytesPerByte = 2_000;
 
+    // Correlation holds a batch this long for earlier ones of other edges, so a later cut can do its work.
+    private const long HoldNanoseconds = 150_000_000;
+
     private readonly string _rules;
     private readonly HashSet<Type> _changed;
     private string _description;
     private CoreAdapter _restarted;
     private List<byte[]> _compared;
+    private long _time, _heldUntil;
+    private long _heldBudget; // What the batches that may be held have not used of their bound.
 
     /// <summary>Starts both cores. The types of the applications whose state changes are added to the set.</summary>
     public CorePair(string rules, string description, HashSet<Type> changed)
@@ -40,20 +45,35 @@ internal sealed class CorePair : IDisposable
 
     public ulong FeedHead => Steady.Host.Feed.Head;
 
-    public void BeginCut(long time) => Apply(0, core => core.BeginCut(time));
+    public void BeginCut(long time)
+    {
+        _time = time;
+        Apply(0, core => core.BeginCut(time));
+    }
 
-    public void EndCut() => Apply(0, core => core.EndCut());
+    public void EndCut()
+    {
+        var used = Apply((int)(_heldBudget / MaxBytesPerByte), core => core.EndCut());
+        _heldBudget = _time >= _heldUntil ? 0 : Math.Max(0, _heldBudget - used);
+    }
 
     public void Accuse(byte[] fault) => Apply(fault.Length, core => core.Accuse(fault));
 
     public void Confirm(byte[] statement, long time) => Apply(statement.Length, core => core.Confirm(statement, time));
 
-    public void Order(BatchHeader header, byte[] payload) => Apply(Math.Min(header.UnpackedLength, 16 * payload.Length), core =>
+    public void Order(BatchHeader header, byte[] payload)
     {
-        var next = header with { Instance = header.Instance with { Seq = core.Host.Deliveries.Applied(header.Instance.Incarnation) + 1 } };
-        foreach (var application in core.Applications.All.OfType<IApplication>()) application.Apply(next, next.PayloadHash, payload);
-        core.Applications.Order(header, payload);
-    });
+        var bytes = Math.Min(header.UnpackedLength, 16 * payload.Length);
+        var used = Apply(bytes, core =>
+        {
+            var seq = core.Host.Deliveries.Applied(header.Instance.Incarnation) + 1;
+            var next = header with { Instance = header.Instance with { Seq = seq } };
+            foreach (var application in core.Applications.All.OfType<IApplication>()) application.Apply(next, next.PayloadHash, payload);
+            core.Applications.Order(header, payload);
+        });
+        _heldBudget += Math.Max(0, (MaxBytesPerByte * bytes) - used);
+        _heldUntil = _time + HoldNanoseconds;
+    }
 
     /// <summary>Applies a decision if a correct core would vote for it. One core admits it, which must change nothing.</summary>
     public void Decide(byte[] decision, long time)
@@ -120,21 +140,23 @@ internal sealed class CorePair : IDisposable
         return [.. state.WrittenSpan];
     }
 
-    private static void Bound(int inputBytes, Action work)
+    private static long Bound(int inputBytes, Action work)
     {
         var before = GC.GetAllocatedBytesForCurrentThread();
         work();
         var allocated = GC.GetAllocatedBytesForCurrentThread() - before;
         if (allocated > MaxBytesPerInput + (MaxBytesPerByte * inputBytes))
             Assert.Fail($"{inputBytes} bytes of input made the core allocate {allocated >> 20} MiB.");
+        return allocated;
     }
 
     private CoreAdapter Start() => new(_description, _rules, new MemoryDisk());
 
-    private void Apply(int inputBytes, Action<CoreAdapter> input)
+    private long Apply(int inputBytes, Action<CoreAdapter> input)
     {
-        Bound(inputBytes, () => input(Steady));
+        var allocated = Bound(inputBytes, () => input(Steady));
         input(_restarted);
+        return allocated;
     }
 
     private void Compare(List<byte[]> restarted, string when)
