@@ -236,6 +236,9 @@ public sealed class DomainDescription
     /// <summary>Gets which releases wardens may start; null if the description allows none.</summary>
     public ReleasePolicy? Releases { get; init; }
 
+    /// <summary>Gets the CAs whose operator certificates count, newest first; empty until the first CA is replaced.</summary>
+    public IReadOnlyList<DomainAuthority> Authorities { get; init; } = [];
+
     /// <summary>Gets whether this is a demonstration, in which relays may misbehave on request.</summary>
     public bool Demo { get; }
 

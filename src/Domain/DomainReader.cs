@@ -64,6 +64,7 @@ internal static partial class DomainReader
         var protocol = Protocol(map);
         var recovery = RecoverySchedule.Read(Section(map, "recovery", Feature.Renewals, level));
         var releases = ReleasePolicy.Read(Section(map, "releases", Feature.Attestations, level));
+        var authorities = Feature.OwnCertificates.IsAt(level) ? DomainAuthority.Read(map) : [];
         map.End();
 
         // If one of two values is already wrong, a check of their relation would only report the same mistake again.
@@ -93,6 +94,7 @@ internal static partial class DomainReader
                 Approvals = approvals,
                 Recovery = recovery,
                 Releases = releases,
+                Authorities = authorities,
             };
     }
 

@@ -35,6 +35,8 @@ public static class DomainText
 
         if (domain.Recovery is { } recovery) text.Add($"recovery: {recovery}   # wardens renew each core once per period");
         if (domain.Releases is { } releases) text.Add($"releases: {releases}   # what wardens may start");
+        if (domain.Authorities.Count > 0) text.Add($"{DomainAuthority.Key}:   # the CAs of operators' certificates, newest first");
+        foreach (var authority in domain.Authorities) text.Add($"  - {authority.Text}");
         if (domain.Demo) text.Add($"demo: true      # relays may misbehave on request; never use this in a real domain");
         text.Add($"");
         text.Add($"# paths: one = the best path; copies = a copy over each of 2t + 1 node-disjoint paths.");

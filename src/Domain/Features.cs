@@ -134,6 +134,9 @@ public enum Feature
 
     /// <summary>Connections are carried over into the next epoch, and relays and gateways enter it without a restart.</summary>
     CarriedLinks,
+
+    /// <summary>The description can name the CA, and consoles and holders issue their own certificates.</summary>
+    OwnCertificates,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Domain;
 using Massif.Storage;
@@ -123,14 +122,18 @@ public sealed class DomainDirectory(string path)
     /// <param name="decision">The signed description.</param>
     /// <param name="made">The new nodes and operators.</param>
     /// <param name="rules">The rules for new cores.</param>
+    /// <param name="nextAuthority">The CA that the change introduces; null for none.</param>
     /// <exception cref="IOException">Something cannot be written, or <c>ca.key</c> is missing.</exception>
-    public void Prepare(DomainDescription domain, SignedText decision, IReadOnlyCollection<INewMember> made, string rules)
+    public void Prepare(
+        DomainDescription domain, SignedText decision, IReadOnlyCollection<INewMember> made, string rules,
+        CertificateAuthority? nextAuthority = null)
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(decision);
         ArgumentNullException.ThrowIfNull(made);
         PutAside();
         DomainFiles.MakeDirectory(Staged);
+        if (nextAuthority is not null) AuthorityFiles.Write(Staged, nextAuthority);
         var authorityPem = File.ReadAllText(Path.Combine(path, "ca.pem"));
         using var authority = made.Count == 0 ? null : OpenAuthority(domain.Name);
         foreach (var member in made.Concat(made.OfType<NewNode>().Select(node => node.Warden).OfType<INewMember>()))
@@ -211,6 +214,7 @@ public sealed class DomainDirectory(string path)
         }
 
         Update(decision);
+        foreach (var prepared in PreparedFor(decision)) AuthorityFiles.Install(prepared, path, domain);
         foreach (var old in Directory.EnumerateDirectories(path, "next*").ToList()) Directory.Delete(old, recursive: true);
     }
 
@@ -223,18 +227,7 @@ public sealed class DomainDirectory(string path)
 
     /// <summary>Reads the domain's certificate authority.</summary>
     /// <exception cref="IOException"><c>ca.key</c> is missing or does not match.</exception>
-    public CertificateAuthority OpenAuthority(string domain)
-    {
-        var key = Path.Combine(path, "ca.key");
-        try
-        {
-            return CertificateAuthority.FromPem(domain, File.ReadAllText(Path.Combine(path, "ca.pem")), File.ReadAllText(key));
-        }
-        catch (CryptographicException wrong)
-        {
-            throw new IOException($"{key} does not match ca.pem.", wrong);
-        }
-    }
+    public CertificateAuthority OpenAuthority(string domain) => AuthorityFiles.Open(path, domain);
 
     private void Update(IEnumerable<string> homes, SignedText decision)
     {

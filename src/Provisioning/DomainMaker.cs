@@ -99,10 +99,7 @@ public static class DomainMaker
         var certificateFile = Path.Combine(home, "cert.pem");
         try
         {
-            using var authority = CertificateAuthority.FromPem(
-                domain.Name,
-                File.ReadAllText(Path.Combine(directory, "ca.pem")),
-                File.ReadAllText(Path.Combine(directory, "ca.key")));
+            using var authority = AuthorityFiles.Open(directory, domain.Name);
 
             // The description pins the key of a node, so its old certificate, which may be on another machine, is not needed.
             var publicKey = node?.PublicKey.ToArray() ?? PublicKeyOf(certificateFile);

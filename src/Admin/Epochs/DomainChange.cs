@@ -20,6 +20,9 @@ internal sealed class DomainChange(DomainSession session, bool yes)
     /// <summary>Gets what stores further files beside a change that becomes a proposal; null for nothing.</summary>
     public Action? OnProposed { get; init; }
 
+    /// <summary>Gets the CA that the change introduces; null for none.</summary>
+    public CertificateAuthority? Authority { get; init; }
+
     /// <summary>Gets the change that an earlier command submitted and did not finish; null if there is none.</summary>
     public SignedText? Pending => session.Directory.Pending() is { } pending && pending.Verify(session.Domain) is null ? pending : null;
 
@@ -63,7 +66,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
             throw Failure.NotDone($"Nothing was changed: {error}.");
         var rules = await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);
         var members = new MemberFiles(session).All();
-        session.Directory.Prepare(next, decision, made, rules);
+        session.Directory.Prepare(next, decision, made, rules, Authority);
         if (decision.Expires is not null)
         {
             OnProposed?.Invoke();

@@ -19,6 +19,7 @@ internal static class DomainCommand
             "starts a new epoch. The other nodes pick it up automatically.")
         {
             Show(), Diff(), Apply(), HistoryCommand.Create(), Add(), Remove(), Replace(), Rotate(), Recover(),
+            DomainAuthorityCommand.Create(),
             DomainUpgradeCommand.Create(Help.YesOption()), DomainDrainCommand.Create(Help.YesOption()), DomainInviteCommand.Create(),
             DomainBackupCommands.CreateBackup(), DomainBackupCommands.CreateRestore(Help.YesOption()),
             DomainResetTimeCommand.Create(Help.YesOption()),

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Security.Cryptography.X509Certificates;
 using Massif.Domain;
 using Massif.Provisioning;
 
@@ -21,7 +22,7 @@ internal static class RenewCommand
         var command = new Command(
             "renew",
             "Renew the certificate of an operator, console, or node. The key does not change. Copy the new cert.pem to its owner. " +
-            "Running nodes renew their certificates automatically.")
+            "Nodes, consoles and holders renew their certificates themselves.")
         {
             directory, id, days,
         };
@@ -32,8 +33,11 @@ internal static class RenewCommand
                 .Select(error => error.Key == "certificate_days" ? error with { File = "--days", Key = "" } : error);
             if (Report.Errors([.. errors], parse) is { } code) return code;
             var home = Path.Combine(where, Directory.Exists(Path.Combine(where, "clients", who)) ? "clients" : "nodes", who);
+            using var issued = X509CertificateLoader.LoadCertificateFromFile(Path.Combine(home, "cert.pem"));
+            var granted = (int)Math.Round((issued.NotAfter.ToUniversalTime() - TimeProvider.System.GetUtcNow().UtcDateTime).TotalDays);
             parse.InvocationConfiguration.Output.WriteLine(
-                $"Created {Path.Combine(home, "cert.pem")}, valid for {parse.GetValue(days)} days.");
+                $"Created {Path.Combine(home, "cert.pem")}, valid for {granted} days."
+                + (granted < parse.GetValue(days) ? " The CA expires then. Replace it with: massif domain replace-ca" : ""));
             return ExitCodes.Ok;
         });
         return command.WithExamples("massif renew /etc/massif core2", "massif renew /etc/massif operator --days 90");

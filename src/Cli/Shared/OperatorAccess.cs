@@ -55,6 +55,7 @@ internal static class OperatorAccess
         }
 
         var certificate = Read(Path.Combine(home, "cert.pem"), file => X509Certificate2.CreateFromPemFile(file, key), errors);
+        if (certificate is not null && domain is not null) certificate = RenewIfUnattended(domain, certificate, key);
         if (certificate is not null && certificate.NotAfter < DateTime.Now)
         {
             var expired = $"expired on {certificate.NotAfter:yyyy-MM-dd}; create a new one with: massif renew";
@@ -130,6 +131,12 @@ internal static class OperatorAccess
         if (!TryOpen(path, parse, out var options)) return null;
         var (domain, _) = DomainDescription.Load(Path.Combine(path, "domain.yaml"));
         return new(new CommandTerminal(parse), path, options, domain!);
+    }
+
+    private static X509Certificate2 RenewIfUnattended(DomainDescription domain, X509Certificate2 issued, string keyFile)
+    {
+        if (!OperatorKeys.TryReadSignatureKey(File.ReadAllText(keyFile), out var key)) return issued;
+        using (key) return ServiceCertificate.Renew(domain, issued, key, TimeProvider.System.GetUtcNow()) ?? issued;
     }
 
     private static string IdIn(X509Certificate2 certificate) => DomainTrust.NameOf(certificate)?.Split('/')[^1] ?? "operator";

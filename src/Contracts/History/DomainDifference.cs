@@ -34,6 +34,7 @@ public static class DomainDifference
         changes.AddRange(OfChannels(before.Channels, after.Channels));
         Setting("recovery", before.Recovery?.ToString(), after.Recovery?.ToString());
         Setting("releases", before.Releases?.ToString(), after.Releases?.ToString());
+        Setting(DomainAuthority.Key, AuthoritiesOf(before), AuthoritiesOf(after));
         foreach (var node in after.Members)
         {
             var known = before.Find(node.Id);
@@ -49,6 +50,9 @@ public static class DomainDifference
         {
             if (from != to) changes.Add(Change.Of("domain.setting_changed", ("key", key), ("from", from ?? "none"), ("to", to ?? "none")));
         }
+
+        static string AuthoritiesOf(DomainDescription domain) =>
+            string.Join(", ", domain.Authorities.Select(one => one.Fingerprint).DefaultIfEmpty("ca.pem"));
 
         void Number(string key, int from, int to)
         {

@@ -75,6 +75,11 @@ public static class DomainEdit
         present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
         present.Protocol, present.Operators, releases: releases);
 
+    /// <summary>Returns the next description, which trusts other CAs.</summary>
+    public static DomainDescription Trust(DomainDescription present, IReadOnlyList<DomainAuthority> authorities) => Next(
+        present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
+        present.Protocol, present.Operators, authorities: authorities);
+
     /// <summary>Returns the next description with other operators.</summary>
     public static DomainDescription Next(DomainDescription present, IReadOnlyList<DomainOperator> operators)
     {
@@ -150,7 +155,8 @@ public static class DomainEdit
         uint renewals = 0,
         ReleasePolicy? releases = null,
         DomainDescription? policies = null,
-        bool resetsTime = false) =>
+        bool resetsTime = false,
+        IReadOnlyList<DomainAuthority>? authorities = null) =>
         new(
             present.Name, faults, recovering, pathFaults, present.Epoch + 1, present.Demo, nodes, channels, protocol,
             level ?? present.FeatureLevel)
@@ -165,5 +171,6 @@ public static class DomainEdit
             Approvals = (policies ?? present).Approvals,
             Recovery = (policies ?? present).Recovery,
             Releases = releases ?? (policies ?? present).Releases,
+            Authorities = authorities ?? (policies ?? present).Authorities,
         };
 }

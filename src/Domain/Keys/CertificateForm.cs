@@ -32,9 +32,11 @@ internal static class CertificateForm
     }
 
     /// <summary>Returns a certificate for a key that the description pins. It does not include the private key.</summary>
-    public static X509Certificate2 SelfSigned(ECDsa key, string domain, string role, string id, DateTimeOffset now)
+    public static X509Certificate2 SelfSigned(
+        ECDsa key, string domain, string role, string id, DateTimeOffset now, X509Extension? extension = null)
     {
         var request = Request(key.ExportSubjectPublicKeyInfo(), domain, role, id);
+        if (extension is not null) request.CertificateExtensions.Add(extension);
         var signer = X509SignatureGenerator.CreateForECDsa(key);
         return request.Create(request.SubjectName, signer, now - ClockSlack, now.AddDays(DefaultDays), NewSerial());
     }

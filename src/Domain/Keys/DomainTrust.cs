@@ -18,14 +18,14 @@ public sealed record PeerIdentity(string Role, string Id, DomainNode? Node);
 /// <item>A node is trusted by its key. TLS proves that the node has the private key, and the domain description pins the public one. So
 /// who signed the certificate and when it ends do not matter: nodes renew their certificates themselves (<see
 /// cref="CertificateRenewal"/>), and an expired one stops nothing.</item>
-/// <item>An operator, which may be a console for a team, is trusted by the signature of the CA of the domain and no other, within the dates
-/// of the certificate, as long as it stands in the domain description.</item>
+/// <item>An operator is trusted by the signature of a CA of the domain, within the dates of the certificate, as long as it stands in the
+/// domain description. A console or holder may show a <see cref="ServiceCertificate"/> instead.</item>
 /// </list>
 /// There are no revocation lists: who is removed from the domain description is refused, and no network access is needed.
 /// Thread-safe.
 /// </remarks>
 /// <param name="domain">The domain.</param>
-/// <param name="authority">Its CA.</param>
+/// <param name="authority">Its CA, unless the description names others.</param>
 /// <param name="time">The clock for the dates of operators' certificates; null for that of the system.</param>
 public sealed class DomainTrust(DomainDescription domain, X509Certificate2 authority, TimeProvider? time = null)
 {
@@ -102,7 +102,7 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
         if (certificate is null) return LinkRefusal.NoCertificate;
         if (CheckName(certificate, domain.Name, out var role, out var id) is { } unnamed) return unnamed;
         var node = domain.Find(id);
-        var refusal = IsOperator(role, id) ? CheckOperator(certificate, isServer)
+        var refusal = IsOperator(role, id) ? CheckOperator(certificate, id, isServer)
             : node is null ? LinkRefusal.UnknownNode
             : role == WardenRole && node.Warden is { } warden ? CheckKey(certificate, warden.PublicKey.Span, isServer)
             : role != YamlMap.Word(node.Role) ? LinkRefusal.WrongRole
@@ -180,10 +180,18 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     }
 
     // For an expired certificate of another domain, the other domain is the more important reason.
-    private LinkRefusal? CheckOperator(X509Certificate2 certificate, bool isServer) =>
-        !IsSignedByAuthority(certificate, out var isInTime) ? LinkRefusal.AnotherDomain
-        : !isInTime ? LinkRefusal.Expired
-        : IsFor(certificate, isServer) ? null : LinkRefusal.WrongUsage;
+    private LinkRefusal? CheckOperator(X509Certificate2 certificate, string id, bool isServer)
+    {
+        if (ServiceCertificate.Is(certificate))
+        {
+            if (!domain.Operators.Any(one => one.Id == id && ServiceCertificate.Verify(domain, one, certificate)))
+                return LinkRefusal.WrongKey;
+        }
+        else if (!IsSignedByAuthority(certificate, out var isInTime)) return LinkRefusal.AnotherDomain;
+        else if (!isInTime) return LinkRefusal.Expired;
+
+        return IsFor(certificate, isServer) ? null : LinkRefusal.WrongUsage;
+    }
 
     private bool IsSignedByAuthority(X509Certificate2 certificate, out bool isInTime)
     {
@@ -195,8 +203,10 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
             DisableCertificateDownloads = true,
             VerificationTime = (time ?? TimeProvider.System).GetUtcNow().LocalDateTime,
         };
-        chain.ChainPolicy.CustomTrustStore.Add(authority);
+        var named = domain.Authorities.Select(one => one.Load()).ToArray();
+        chain.ChainPolicy.CustomTrustStore.AddRange(named.Length > 0 ? named : [authority]);
         isInTime = chain.Build(certificate);
+        foreach (var one in named) one.Dispose();
         return isInTime || chain.ChainStatus.All(status => status.Status == X509ChainStatusFlags.NotTimeValid);
     }
 }

@@ -42,5 +42,5 @@ public static class KeyFingerprint
 
     private static byte[] Bytes(PublicKey key) => key.Export(KeyBlobFormat.PkixPublicKey);
 
-    private static string Of(byte[] keys) => string.Join('-', SHA256.HashData(keys)[..16].Chunk(2).Select(Convert.ToHexStringLower));
+    internal static string Of(byte[] keys) => string.Join('-', SHA256.HashData(keys)[..16].Chunk(2).Select(Convert.ToHexStringLower));
 }

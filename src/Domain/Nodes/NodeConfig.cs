@@ -271,7 +271,7 @@ public sealed class NodeConfig : IDisposable
         var refusal = trust.CheckNode(certificate, isServer: true, out var node);
         if (refusal is { } reason) errors.Add(options.CertificateFile, 0, "", $"every peer would reject it: {reason.Text()}");
         else if (node != self) errors.Add(options.CertificateFile, 0, "", $"is the certificate of \"{node!.Id}\", not of \"{self.Id}\"");
-        else if (certificate.Issuer != certificate.Subject && !trust.IsSignedByAuthority(certificate))
+        else if (domain.Authorities.Count == 0 && certificate.Issuer != certificate.Subject && !trust.IsSignedByAuthority(certificate))
             errors.Add(options.CaFile, 0, "", $"is not the CA that signed {options.CertificateFile}; operators would be rejected");
         return refusal is null && node == self;
     }

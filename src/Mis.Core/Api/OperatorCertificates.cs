@@ -17,6 +17,12 @@ public sealed class OperatorCertificates(TimeProvider time, Action<string> warn)
     /// <summary>An operator has connected with a valid certificate.</summary>
     public void Saw(string id, X509Certificate2 certificate)
     {
+        if (ServiceCertificate.Is(certificate))
+        {
+            lock (_seen) _seen.Remove(id); // Its dates do not count.
+            return;
+        }
+
         var now = time.GetUtcNow();
         var warning = OperatorCertificate.Warning(id, certificate, now);
         lock (_seen)

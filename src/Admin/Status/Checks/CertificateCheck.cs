@@ -20,6 +20,8 @@ internal sealed class CertificateCheck : StateCheck
         yield return left < OperatorCertificate.WarningDays
             ? Finding.Warning($"the certificate of {id} expires in {left} days", $"massif renew DIR {id}, where ca.key is kept")
             : Finding.Ok($"the certificate of {id} expires in {left} days; nodes renew theirs");
+        if (domain.Description.Authorities.Count > 1)
+            yield return Finding.Warning("a replaced CA is still trusted", "massif domain replace-ca --finish");
         foreach (var (core, report) in domain.Answers)
         {
             var days = DaysLeft(report.Measured!.CertificateEnds.UtcDateTime);

@@ -1,0 +1,51 @@
+using System.Security.Cryptography.X509Certificates;
+using Massif.Domain;
+
+namespace Massif.Admin;
+
+/// <summary>Replaces the CA in two epoch changes. Between them the cores trust both, so that nobody is locked out.</summary>
+internal static class AuthorityChange
+{
+    /// <summary>Creates a CA, makes the cores trust it too, and issues the certificates of this directory's operators with it.</summary>
+    public static async Task<ChangeResult> BeginAsync(DomainSession session, bool yes, CancellationToken cancel)
+    {
+        var domain = session.Domain;
+        if (!domain.Has(Feature.OwnCertificates)) throw Failure.NotDone(Feature.OwnCertificates.UpgradeMessage("A new CA requires"));
+        if (!Directory.Exists(Path.Combine(session.Home, "clients")))
+            throw Failure.Invalid($"{session.Home} has no clients directory. Run this in the directory that massif init created.");
+        if (domain.Authorities.Count == DomainAuthority.MaxCount)
+            throw Failure.NotDone("Earlier replacements are unfinished. Run: massif domain replace-ca --finish");
+        var change = new DomainChange(session, yes);
+        if (change.Pending is { } pending) return await change.FinishAsync(pending, null, cancel);
+
+        using var authority = CertificateAuthority.Create(domain.Name, TimeProvider.System.GetUtcNow());
+        var trusted = domain.Authorities.Count > 0 ? domain.Authorities : [Installed(session)];
+        var others = domain.Operators.Where(one => !ServiceCertificate.IsFor(one.Role)).Select(one => one.Id);
+        return await new DomainChange(session, yes) { Authority = authority }.RunAsync(
+            DomainEdit.Trust(domain, [DomainAuthority.Of(authority.Certificate), .. trusted]),
+            [],
+            $"ca.key and ca.pem are new. The old CA is still trusted.\nCopy the new clients/ID/cert.pem to its owner: " +
+            $"{string.Join(", ", others)}. Then run: massif domain replace-ca --finish",
+            cancel);
+    }
+
+    /// <summary>Makes the cores trust only the newest CA.</summary>
+    public static async Task<ChangeResult> FinishAsync(DomainSession session, bool yes, CancellationToken cancel)
+    {
+        if (session.Domain.Authorities is not [var newest, _, ..]) return new("The domain trusts only one CA.");
+        var next = DomainEdit.Trust(session.Domain, [newest]);
+        using var certificate = newest.Load();
+        if (new DomainTrust(next, certificate).Check(session.Client.Certificate, isServer: false, out _) is not null)
+            throw Failure.NotDone("Your own certificate is not from the new CA, so you would be locked out. Install your new cert.pem.");
+        return await new DomainChange(session, yes).RunAsync(next, [], "Certificates of the old CA are no longer accepted.", cancel);
+    }
+
+    private static DomainAuthority Installed(DomainSession session)
+    {
+        var file = Path.Combine(session.Home, "ca.pem");
+        using var certificate = X509Certificate2.CreateFromPem(File.ReadAllText(file));
+        return new DomainTrust(session.Domain, certificate).IsSignedByAuthority(session.Client.Certificate)
+            ? DomainAuthority.Of(certificate)
+            : throw Failure.Invalid($"{file} is not the CA that signed your certificate.");
+    }
+}
