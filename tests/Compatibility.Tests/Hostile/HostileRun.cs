@@ -216,6 +216,10 @@ internal sealed partial class HostileRun
             new CoreStatement(stated, subject, new((ulong)_random.Extreme(), (ulong)_random.Extreme(), 0, 0)).Write(statement);
             _cores.Confirm(statement, _time);
         }
+
+        var wrongTime = new byte[CoreStatement.Length];
+        new CoreStatement(StatementKind.WrongTime, 0, default).Write(wrongTime);
+        _cores.Confirm(wrongTime, _time);
     }
 
     private void Decide(byte[] decision) => Cut(Encoding.UTF8.GetString(decision), () => _cores.Decide(decision, _time));
