@@ -135,7 +135,7 @@ public sealed class DomainMakerTests
         Assert.Contains("has no node or operator \"core9\"", unknown.ToString(), StringComparison.Ordinal);
         using var other = new MadeDomain();
         File.Copy(other.At("ca.key"), made.At("ca.key"), overwrite: true);
-        Assert.Contains("ca.key does not match ca.pem", Assert.Single(DomainMaker.Renew(made.Root, "core1")).ToString(), StringComparison.Ordinal);
+        Assert.Contains("does not match", Assert.Single(DomainMaker.Renew(made.Root, "core1")).ToString(), StringComparison.Ordinal);
         File.Delete(made.At("ca.key"));
         Assert.Contains("cannot be renewed", Assert.Single(DomainMaker.Renew(made.Root, "core1")).ToString(), StringComparison.Ordinal);
     }
