@@ -91,7 +91,7 @@ public sealed class EpochChangeTests
         public async Task<StreamReader> FollowAsync() =>
             new(await _http.GetStreamAsync(new Uri("/v1/stream/feed?from=beginning", UriKind.Relative)));
 
-        public Task GetStatusAsync() => _http.GetStringAsync(new Uri("/v1/status", UriKind.Relative));
+        public Task<string> GetStatusAsync() => _http.GetStringAsync(new Uri("/v1/status", UriKind.Relative));
 
         public void Dispose()
         {
