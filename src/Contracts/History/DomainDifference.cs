@@ -52,7 +52,7 @@ public static class DomainDifference
         }
 
         static string AuthoritiesOf(DomainDescription domain) =>
-            string.Join(", ", domain.Authorities.Select(one => one.Fingerprint).DefaultIfEmpty("ca.pem"));
+            string.Join(", ", domain.Authorities.Select(KeyFingerprint.Of).DefaultIfEmpty("ca.pem"));
 
         void Number(string key, int from, int to)
         {

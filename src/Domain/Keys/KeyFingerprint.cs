@@ -40,7 +40,14 @@ public static class KeyFingerprint
         ];
     }
 
+    /// <summary>Returns the fingerprint of a CA's certificate.</summary>
+    public static string Of(DomainAuthority authority)
+    {
+        ArgumentNullException.ThrowIfNull(authority);
+        return Of(Convert.FromBase64String(authority.Text));
+    }
+
     private static byte[] Bytes(PublicKey key) => key.Export(KeyBlobFormat.PkixPublicKey);
 
-    internal static string Of(byte[] keys) => string.Join('-', SHA256.HashData(keys)[..16].Chunk(2).Select(Convert.ToHexStringLower));
+    private static string Of(byte[] keys) => string.Join('-', SHA256.HashData(keys)[..16].Chunk(2).Select(Convert.ToHexStringLower));
 }

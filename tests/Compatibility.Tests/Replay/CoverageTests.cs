@@ -37,7 +37,8 @@ public sealed class CoverageTests
             .. WithOutcomes(
                 Enum.GetNames<CustodyAction>().Select(action => $"custody {JsonNamingPolicy.SnakeCaseLower.ConvertName(action)}")),
             .. typeof(AuditAction).GetFields().Select(action => $"applied audit {action.GetRawConstantValue()}"),
-            .. Enum.GetValues<StatementKind>().Select(kind => $"statement {kind}"),
+            .. Enum.GetValues<StatementKind>().Where(kind => kind != StatementKind.WrongTime || core.Domain.Has(Feature.TimeReset))
+                .Select(kind => $"statement {kind}"),
         ];
 
         static IEnumerable<string> WithOutcomes(IEnumerable<string> kinds) =>

@@ -14,9 +14,6 @@ public sealed record DomainAuthority(string Text)
     /// <summary>The most CAs that are trusted at a time.</summary>
     public const int MaxCount = 4;
 
-    /// <summary>Gets a short hash of the certificate.</summary>
-    public string Fingerprint => KeyFingerprint.Of(Convert.FromBase64String(Text));
-
     /// <summary>Returns the entry for a certificate.</summary>
     public static DomainAuthority Of(X509Certificate2 certificate) => new(Convert.ToBase64String(certificate.RawData));
 
