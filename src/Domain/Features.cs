@@ -137,6 +137,9 @@ public enum Feature
 
     /// <summary>The description can name the CA, and consoles and holders issue their own certificates.</summary>
     OwnCertificates,
+
+    /// <summary>Cores exchange signed marks of their journals, which reveal a journal that was cut or reverted.</summary>
+    JournalMarks,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

@@ -111,6 +111,7 @@ public static class MetricHelp
             new("massif_renewals_finished", Core, [], "Finished renewals of the current cores. Only in a domain with wardens."),
             new("massif_renewals_running", Core, [], "Cores that are away for a renewal."),
             new("massif_renewals_overdue", Core, [], "Cores whose renewal has not started or finished in time."),
+            new("massif_replica_votes_lost", Core, [], "1 if this core has lost votes, and does not vote until the next epoch."),
             new("massif_replicas_accused", Core, [], "Cores with a warden that f + 1 cores suspect or have proven faulty."),
             new("massif_replicas_voting", Core, [], "Cores that can currently vote on new events, as seen by this core."),
             new("massif_replicas_voting_needed", Core, [], "Voting cores required for a quorum."),

@@ -137,4 +137,10 @@ public enum FrameType : byte
 
     /// <summary>A page of registers.</summary>
     RegisterPage = 67,
+
+    /// <summary>A signed mark of how far the sender's journal has got (R16). Requires feature level 3.</summary>
+    JournalMark = 74,
+
+    /// <summary>The highest mark that the sender has of the receiver.</summary>
+    JournalMarkResponse = 75,
 }

@@ -13,6 +13,7 @@ public sealed class StartProtocol : IProtocol, IStartEffects
     private readonly ReplicaStart _core;
     private readonly VerdictCounters _announcements;
     private readonly VerdictCounters _answers;
+    private readonly MarkExchange? _marks; // Null below feature level 3, and without peers.
 
     // The last two starts of each peer: the current one, and the earlier one that is shown in an answer.
     private readonly SignedStart[][] _proofs;
@@ -28,6 +29,7 @@ public sealed class StartProtocol : IProtocol, IStartEffects
         _proofs = [.. domain.Replicas.Select(_ => new SignedStart[2])];
         _announcements = kernel.VerdictsOn("start");
         _answers = kernel.VerdictsOn("start_answer");
+        if (domain.Has(Feature.JournalMarks) && domain.Replicas.Count > 1) _marks = new(kernel);
     }
 
     /// <summary>Raised immediately when a settled start is open again. From then on no vote may be made.</summary>
@@ -37,7 +39,8 @@ public sealed class StartProtocol : IProtocol, IStartEffects
     public string Name => "start";
 
     /// <inheritdoc />
-    public IReadOnlyCollection<byte> FrameTypes => [(byte)FrameType.Start, (byte)FrameType.StartAnswer];
+    public IReadOnlyCollection<byte> FrameTypes =>
+        [(byte)FrameType.Start, (byte)FrameType.StartAnswer, (byte)FrameType.JournalMark, (byte)FrameType.JournalMarkResponse];
 
     /// <inheritdoc />
     public IReadOnlyCollection<RecordKind> RecordKinds => [.. Enum.GetValues<StartRecord>().Select(kind => new RecordKind((byte)kind))];
@@ -59,7 +62,7 @@ public sealed class StartProtocol : IProtocol, IStartEffects
     public ulong Counter => _core.Mark.Counter;
 
     /// <inheritdoc />
-    public Instant? NextDeadline => _core.NextDeadline;
+    public Instant? NextDeadline => Instant.Earlier(_core.NextDeadline, _marks?.NextDeadline);
 
     /// <inheritdoc />
     public void Start(in ClockReading now)
@@ -81,6 +84,12 @@ public sealed class StartProtocol : IProtocol, IStartEffects
             case FrameType.StartAnswer when StartFrames.TryReadAnswer(body, out var mine, out var earlier, out var proof):
                 _answers.Count(OnAnswer(from, mine, earlier, proof, now.Now));
                 return true;
+            case FrameType.JournalMark when _marks is not null:
+                _marks.OnMark(from, body);
+                return true;
+            case FrameType.JournalMarkResponse when _marks is not null:
+                if (_marks.ProvesLoss(from, body)) OnLoss(now.Now);
+                return true;
             default: return false;
         }
     }
@@ -88,11 +97,16 @@ public sealed class StartProtocol : IProtocol, IStartEffects
     /// <inheritdoc />
     public void OnLink(NodeIndex node, bool isUp, in ClockReading now)
     {
-        if (isUp && _kernel.Parts.Domain.ReplicaOf(node) is { } peer) _core.OnPeerConnected(peer, this);
+        if (!isUp || _kernel.Parts.Domain.ReplicaOf(node) is not { } peer) return;
+        _marks?.Respond(peer); // A machine that resumes from a snapshot with its memory announces no start.
+        _core.OnPeerConnected(peer, this);
     }
 
     /// <inheritdoc />
     public void OnDeadline(in ClockReading now) => _core.OnDeadline(now.Now, this);
+
+    /// <inheritdoc />
+    public void EndTurn(in ClockReading now) => _marks?.EndTurn(now.Now);
 
     /// <inheritdoc />
     public void Restore(in JournalRecord record)
@@ -102,6 +116,8 @@ public sealed class StartProtocol : IProtocol, IStartEffects
             case StartRecord.Open: _core.RestoreStart(StartRecords.ReadStart(record.Body), settled: false); break;
             case StartRecord.Settled: _core.RestoreStart(StartRecords.ReadStart(record.Body), settled: true); break;
             case StartRecord.EchoForbidden: _core.RestoreEchoForbidden(); break;
+            case StartRecord.Mark: _marks?.RestoreOwn(record.Body); break;
+            case StartRecord.PeerMark: _marks?.RestorePeer(record.Body); break;
             case StartRecord.Peer:
                 var (peer, start, earlier) = StartRecords.ReadPeerStart(record.Body);
                 Remember(peer, earlier.Mark, earlier.Signature);
@@ -113,7 +129,11 @@ public sealed class StartProtocol : IProtocol, IStartEffects
     }
 
     /// <inheritdoc />
-    public void Snapshot(SnapshotWriter writer) => _core.Snapshot(this);
+    public void Snapshot(SnapshotWriter writer)
+    {
+        _core.Snapshot(this);
+        _marks?.Snapshot();
+    }
 
     void IStartEffects.SendStart(ReplicaSet to, StartMark mark)
     {
@@ -123,8 +143,11 @@ public sealed class StartProtocol : IProtocol, IStartEffects
         foreach (var peer in to) _kernel.Send(peer, frame);
     }
 
-    void IStartEffects.SendStartAnswer(ReplicaId to, StartMark answered, StartMark earlier) =>
+    void IStartEffects.SendStartAnswer(ReplicaId to, StartMark answered, StartMark earlier)
+    {
+        _marks?.Respond(to); // First, so that the peer knows of a loss before its start is settled.
         _kernel.Send(to, StartFrames.BuildAnswer(answered, earlier, ProofOf(to, earlier)));
+    }
 
     void IStartRecords.LogStart(StartMark mark, bool settled) =>
         Append(settled ? StartRecord.Settled : StartRecord.Open, StartRecords.Start(mark));
@@ -149,6 +172,14 @@ public sealed class StartProtocol : IProtocol, IStartEffects
         var verdict = _core.OnAnswer(peer, answer, valid, _kernel.Parts.NextNonce(), now, this);
         if (wasSettled && !_core.IsSettled) Reopened?.Invoke(); // Immediately, because the rest of this turn must not cause an ECHO.
         return verdict;
+    }
+
+    private void OnLoss(Instant now)
+    {
+        if (_core.EchoForbidden) return;
+        var wasSettled = _core.IsSettled;
+        _core.OnLoss(_kernel.Parts.NextNonce(), now, this);
+        if (wasSettled) Reopened?.Invoke();
     }
 
     private bool IsSignedBy(ReplicaId replica, StartMark mark, ReadOnlySpan<byte> signature)

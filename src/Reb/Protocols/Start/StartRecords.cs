@@ -19,6 +19,12 @@ internal enum StartRecord : byte
 
     /// <summary>This replica sends no more ECHO in this epoch.</summary>
     EchoForbidden = 35,
+
+    /// <summary>The counters of this replica's journal mark (R16).</summary>
+    Mark = 36,
+
+    /// <summary>The index of a peer, and its signed journal mark.</summary>
+    PeerMark = 37,
 }
 
 /// <summary>Encodes and decodes the records of the start.</summary>

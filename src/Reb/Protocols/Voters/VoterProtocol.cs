@@ -18,7 +18,7 @@ public sealed class VoterProtocol : IProtocol, IVoterEffects
     private readonly BroadcastProtocol _broadcast;
     private readonly VoterTable _table;
     private readonly VerdictCounters _onState;
-    private readonly Counters.Counter _voting, _needed;
+    private readonly Counters.Counter _voting, _needed, _lost;
     private readonly (string Id, VoterState State)[] _states;
     private volatile AgreementHealth _health;
 
@@ -33,6 +33,7 @@ public sealed class VoterProtocol : IProtocol, IVoterEffects
         _onState = kernel.VerdictsOn("voter_state");
         _voting = kernel.Parts.Counters.Of("massif_replicas_voting");
         _needed = kernel.Parts.Counters.Of("massif_replicas_voting_needed");
+        _lost = kernel.Parts.Counters.Of("massif_replica_votes_lost");
         _states = [.. domain.Replicas.Select(replica => (replica.Id, VoterState.Silent))];
         _health = AgreementHealth.Of(domain.Quorums, _states);
     }
@@ -78,6 +79,7 @@ public sealed class VoterProtocol : IProtocol, IVoterEffects
         _table.EndTurn(OwnState(), now.Now, this);
         if (NoteStates(now.Now)) _health = AgreementHealth.Of(_kernel.Parts.Domain.Quorums, _states);
         (_voting.Value, _needed.Value) = (_health.Voting, _health.Needed);
+        _lost.Value = Own == VoterState.VotesLost ? 1 : 0;
         _broadcast.TellSources(_health.Error is null); // An edge without new events cannot notice by itself.
     }
 

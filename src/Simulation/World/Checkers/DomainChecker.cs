@@ -277,6 +277,8 @@ internal sealed class DomainChecker(DomainWorld world)
             if (core.Host?.Replica.Start is not { IsSettled: true, EchoForbidden: var isForbidden }) return $"{core.Name} has not started";
             if (core.Host.Replica.Order.LacksStart) return $"{core.Name} lacks the state with which epoch {core.Domain.Epoch} began";
             if (isForbidden && !core.LostState) return $"{core.Name} does not vote";
+            if (!isForbidden && world.CorrectCores.FirstOrDefault(peer => peer.ProvesLossOf(core)) is { } witness)
+                return $"{core.Name} votes although {witness.Name} has a mark that its journal lacks";
         }
 
         return null;

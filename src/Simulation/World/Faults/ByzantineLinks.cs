@@ -62,6 +62,8 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
             FrameType.VoterState when Uses(Tactics.ForgeStatus) =>
                 _inner.TrySend(to, VoterFrame.Build(to.Value % 2 == 0 ? VoterState.Votes : VoterState.VotesLost)),
             FrameType.StartAnswer when Uses(Tactics.FalseStarts) => _prng.Chance(30) || _inner.TrySend(to, WithoutEarlierStart(frame)),
+            FrameType.JournalMarkResponse when Uses(Tactics.FalseStarts) && frame.Length > Frames.HeaderLength =>
+                _inner.TrySend(to, WithRaisedCounter(frame)),
             FrameType.Payload when Uses(Tactics.WithholdPayloads) && _prng.Chance(60) => true,
             FrameType.Payload or FrameType.CheckpointOffer or FrameType.CheckpointPart or FrameType.Digests
                 when Uses(Tactics.ChangePayloads) => _inner.TrySend(to, WithOneByteChanged(frame)),
@@ -151,6 +153,13 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
         _prng.Chance(50) && StartFrames.TryReadAnswer(Frames.BodyOf(frame.Span), out var answered, out _, out _)
             ? StartFrames.BuildAnswer(answered, default, [])
             : frame;
+
+    private static byte[] WithRaisedCounter(ReadOnlyMemory<byte> markResponse)
+    {
+        var forged = markResponse.ToArray();
+        forged[Frames.HeaderLength + sizeof(uint) + sizeof(ulong) - 1] = 1;
+        return forged;
+    }
 
     private bool SendLie(CommandLies lies, ReadOnlySpan<byte> frame)
     {

@@ -14,6 +14,7 @@ internal class CoreProcess : SimulatedNode
 {
     private readonly Vote[] _votes = new Vote[VotesFrame.MaxVotes];
     private readonly StreamStatus[] _statuses = new StreamStatus[StatusFrame.MaxStatuses];
+    private readonly Dictionary<NodeIndex, byte[]> _marks = [], _returnedMarks = []; // The last sent since its start, by receiver.
     private ulong _nonces;
     private uint _votesOf = 1; // The newest epoch in which it was. What it lost there does not matter in a later one.
 
@@ -66,6 +67,8 @@ internal class CoreProcess : SimulatedNode
     protected override void Open(in ClockReading now)
     {
         if (Domain.Epoch > _votesOf) (_votesOf, SettledStart, LostState, LostVotes) = (Domain.Epoch, 0, false, false);
+        _marks.Clear();
+        _returnedMarks.Clear();
         Links = new(World, this);
         var parts = new ReplicaParts(
             Domain,
@@ -110,6 +113,11 @@ internal class CoreProcess : SimulatedNode
 
     protected override void OnShown(ShownDescription shown) => Ask(host => host.Replica.Order.Epoch.OnShown(shown));
 
+    /// <summary>Returns whether it has returned a higher mark to a core than the last one that the core sent (R16).</summary>
+    public bool ProvesLossOf(CoreProcess core) =>
+        _returnedMarks.GetValueOrDefault(core.Node) is { Length: > 0 } returned && core._marks.GetValueOrDefault(Node) is { } sent
+        && CounterIn(returned) > CounterIn(sent);
+
     /// <summary>Runs a request in a turn of the host.</summary>
     public void Ask(Action<CoreHost> what)
     {
@@ -143,6 +151,9 @@ internal class CoreProcess : SimulatedNode
 
     private ulong NextNonce() => ((ulong)Index << 48) + ((ulong)Incarnation << 24) + ++_nonces;
 
+    private ulong CounterIn(byte[] mark) =>
+        BitConverter.ToUInt64(mark, sizeof(uint) + (sizeof(ulong) * Domain.ReplicaOf(Node)!.Value.Index));
+
     private void OnSent(NodeIndex to, ReadOnlyMemory<byte> frame)
     {
         switch ((FrameType)Frames.TypeOf(frame.Span))
@@ -154,6 +165,8 @@ internal class CoreProcess : SimulatedNode
             case FrameType.OrderVote:
                 World.Checker.Voted(this, OrderFrames.ReadVote(Frames.BodyOf(frame.Span))!);
                 break;
+            case FrameType.JournalMark: _marks[to] = Frames.BodyOf(frame.Span).ToArray(); break;
+            case FrameType.JournalMarkResponse: _returnedMarks[to] = Frames.BodyOf(frame.Span).ToArray(); break;
             case FrameType.Status:
                 var statuses = StatusFrame.Read(Frames.BodyOf(frame.Span), _statuses);
                 for (var i = 0; i < statuses; i++) World.Checker.Reported(this, _statuses[i]);
