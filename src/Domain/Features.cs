@@ -140,6 +140,9 @@ public enum Feature
 
     /// <summary>Cores exchange signed marks of their journals, which reveal a journal that was cut or reverted.</summary>
     JournalMarks,
+
+    /// <summary>A core whose state has diverged raises an alarm, and repairs itself from a checkpoint.</summary>
+    StateRepair,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

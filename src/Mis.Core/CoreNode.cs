@@ -42,6 +42,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private bool _isEnding;
     private CoreApi? _api;
     private VoterState _said = VoterState.Starting;
+    private bool _hadDiverged;
 
     private CoreNode(NodeConfig config, NodeSupervisor actors, RuleSet rules, ILogger logger)
     {
@@ -136,6 +137,9 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         }
 
         _epoch.AfterTurn();
+        var hasDiverged = Host.Replica.Divergence is { HasDiverged: true } or { IsSplit: true };
+        if (hasDiverged && !_hadDiverged) LogDiverged(_logger);
+        _hadDiverged = hasDiverged;
         var state = Host.Replica.Voters.Own;
         if (state == _said) return;
         if (state == VoterState.VotesLost) LogVotesLost(_logger);
@@ -297,6 +301,12 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         Message = "the votes of this replica are lost, damaged or old. It does not vote in this epoch, but still delivers batches and "
             + "serves queries. massif status shows what to do")]
     private static partial void LogVotesLost(ILogger logger);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "the state of this replica differs from that of f + 1 others. It repairs itself, at most every 10 minutes, unless "
+            + "massif status asks for an operator")]
+    private static partial void LogDiverged(ILogger logger);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning}")]
     private static partial void LogOperator(ILogger logger, string warning);

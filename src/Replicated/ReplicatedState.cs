@@ -62,6 +62,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedRules.Create(this));
         Add(ReplicatedOutages.Create(this));
         Add(ReplicatedTime.Create(this));
+        Add(ReplicatedOutages.CreateDivergence(this));
         Add(ReplicatedRenewals.Create(this));
         Add(ReplicatedDiversity.Create(this));
         Add(ReplicatedScans.Create(this));

@@ -48,6 +48,13 @@ public sealed record BuiltInRule(string Id, string Title, string Description)
         "This source, edge, rule or signer adds more to the ledger than its quota allows. Its further events and alarms are processed, "
         + "but get no entries of their own, and its decisions are rejected. Stop the flood, or run massif ledger quota.");
 
+    /// <summary>Gets the rule for a core whose state has diverged, from feature level 3 on. The key is the core's id.</summary>
+    public static BuiltInRule CoreDiverged { get; } = new(
+        "massif-core-diverged",
+        "The state of a Massif core has diverged",
+        "This core's replicated state differs from that of other cores. The cause is a different rules.yaml, a hardware fault, a bug or "
+        + "an intruder. The core repairs itself if it can. Run massif status, then inspect the core's log.");
+
     /// <summary>Gets all of them.</summary>
-    public static IReadOnlyList<BuiltInRule> All { get; } = [NodeDown, AgentDown, RenewalOverdue, WrongTime, LedgerQuota];
+    public static IReadOnlyList<BuiltInRule> All { get; } = [NodeDown, AgentDown, RenewalOverdue, WrongTime, LedgerQuota, CoreDiverged];
 }

@@ -32,6 +32,13 @@ public sealed class Feed : AgreedFeed
     /// <summary>Gets the feed as of the last cut. Safe on any thread.</summary>
     internal FeedView View => _view;
 
+    /// <summary>Deletes the stored entries, because it is unknown which of them came from a wrong state (T21).</summary>
+    internal void Withdraw()
+    {
+        Log.Clear();
+        OnHeadMoved();
+    }
+
     /// <inheritdoc />
     protected override void Store(FeedRecord record) => Log.Append(record);
 

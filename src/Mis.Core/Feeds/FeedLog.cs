@@ -101,6 +101,17 @@ internal sealed class FeedLog
         if (Index.Recent.Count > RecentMax || _recentBytes > RecentBytesMax) ForgetRecent((Index.Recent.Count + 1) / 2);
     }
 
+    /// <summary>Deletes all entries. The memory about gateways stays.</summary>
+    public void Clear()
+    {
+        _log.Roll(log => log.Append(MemoryKind, _memory()));
+        _log.DropBefore(_log.NewestFile);
+        Index = new(_log.Reader, [], [], 1);
+        _recentBytes = 0;
+        _replay = null;
+        _mustRoll = true;
+    }
+
     /// <summary>Writes what has changed in the memory about gateways.</summary>
     public void Note()
     {

@@ -53,6 +53,9 @@ public sealed class CoreHost
     // Clients show a warning only if f + 1 cores report it.
     private const string ArchivesLag = "the archives of several cores are behind, so the edges hold back bulk events in their spools";
 
+    private const string StateIsSplit = "two different states have f + 1 cores each, so the cores wait for an operator instead of "
+        + "repairing themselves. Stop the cores with the wrong state, then run: massif domain recover";
+
     private const string RestoreHint = ". If all cores have lost their data, run: massif domain restore DIR";
 
     private readonly DomainDescription _domain;
@@ -86,6 +89,7 @@ public sealed class CoreHost
         _admission = new(parts.Domain, State, parts.Counters);
         _staging = ledger as LedgerStaging;
         _replica = new(parts with { HasArchive = hasArchive }, Deliveries, State, Feed, now, ended);
+        if (_staging is not null) _replica.Divergence?.Withdraw += _staging.Withdraw;
         _span = new(_replica, Feed);
         Deliveries.Delivered += _edges.Take;
         if (hasArchive) Pacer = new(_replica, Feed, feedLimit);
@@ -251,6 +255,7 @@ public sealed class CoreHost
             Warnings =
             [
                 .. _replica.Voters.Health.Warnings,
+                .. _replica.Divergence?.IsSplit == true ? [StateIsSplit] : Array.Empty<string>(),
                 .. Correlation.Clocks.Warnings,
                 .. _domain.Edges.Select(PairWarning).OfType<string>(),
                 // The last report of a machine without a link is out of date.

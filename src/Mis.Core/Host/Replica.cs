@@ -15,6 +15,7 @@ using Massif.Reb.Protocols.Transfer;
 using Massif.Reb.Protocols.Voters;
 using Massif.Reb.Registers;
 using Massif.Replicated;
+using Massif.Replicated.Outages;
 using Massif.Replicated.Time;
 
 namespace Massif.Mis.Core;
@@ -40,6 +41,8 @@ public sealed class Replica
         Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
         Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
         if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));
+        if (state.Find<DivergenceAlarms>() is { } alarms && parts.Domain.Replicas.Count > 1)
+            Divergence = Kernel.Add(new DivergenceProtocol(Kernel, Order, alarms.LastAlarmOf) { Withdraw = feed.Withdraw });
         if (state.Renewals is { Current.Cores.Count: > 0 } renewals) Kernel.Add(new RenewalProtocol(Kernel, Order, Voters, renewals));
         if (parts.Domain.Has(Feature.AdaptivePaths)) Paths = Kernel.Add(new PathProtocol(Kernel));
         if (parts.Domain.Has(Feature.Registers)) Kernel.Add(new RegisterProtocol(Kernel, Start));
@@ -71,6 +74,9 @@ public sealed class Replica
 
     /// <summary>Gets the total order.</summary>
     public OrderProtocol Order { get; }
+
+    /// <summary>Gets the comparison of states; null below feature level 3, and in a single core.</summary>
+    public DivergenceProtocol? Divergence { get; }
 
     /// <summary>Gets which replicas can vote.</summary>
     public VoterProtocol Voters { get; }

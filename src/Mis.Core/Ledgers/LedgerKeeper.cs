@@ -55,7 +55,7 @@ internal sealed class LedgerKeeper(LedgerStaging staging, LedgerScrubber scrubbe
             }
 
             Flush();
-            if (_origin is null) continue;
+            if (string.IsNullOrEmpty(_origin)) continue; // It is empty while the replica repairs its state.
             var tree = CurrentTree();
             _published = new(new(tree, new([Files])), _sealedSize);
             scrubber.Follow(tree);

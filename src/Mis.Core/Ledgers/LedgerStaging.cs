@@ -66,6 +66,9 @@ public sealed class LedgerStaging(IDisk disk) : ILedgerStore
         if (Leaf.IsOf(leaf, LeafKind.Seal)) (_unannounced, _seals) = (end, _seals + 1);
     }
 
+    /// <summary>Ends the origin, so that the keeper serves nothing until the next edge, and checks its copy against that (T21).</summary>
+    internal void Withdraw() => Begin("", 0, new());
+
     /// <summary>Ends a turn. Returns the bytes that need a sync, before which they are neither readable nor deleted.</summary>
     internal long EndTurn()
     {

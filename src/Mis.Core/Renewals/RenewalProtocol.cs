@@ -44,7 +44,7 @@ internal sealed class RenewalProtocol : IProtocol
     public void Start(in ClockReading now)
     {
         (NextDeadline, _nextComparison, _wall) = (now.Now, now.Now.PlusMilliseconds(_timeoutMs), now.WallNanoseconds);
-        _order.CutApplied = time => _samples.OnCut(time, _wall, () => _order.Digests.HashState(out _));
+        _order.CutApplied += time => _samples.OnCut(time, _wall, () => _order.Digests.HashState(out _));
     }
 
     public bool OnFrame(ReplicaId from, ReadOnlyMemory<byte> frame, in ClockReading now)

@@ -20,6 +20,9 @@ public enum StatementKind : byte
 
     /// <summary>Why a core is suspected. It must sort after <see cref="Suspect"/>.</summary>
     SuspicionCause = 9,
+
+    /// <summary>The state of a core differs from an attested one (T20). The subject is its index in the domain description.</summary>
+    Diverged = 16,
 }
 
 /// <summary>An observation of a replica. Ordered applications get it when f + 1 reports of one cut contain it (T15).</summary>

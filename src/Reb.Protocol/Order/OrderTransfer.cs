@@ -44,11 +44,19 @@ public sealed class OrderTransfer(ReplicaId self, Quorums quorums, int timeOutMs
     /// <summary>Gets when <see cref="OnDeadline"/> is due; null while nothing is looked for.</summary>
     public Instant? NextDeadline { get; private set; }
 
+    /// <summary>Gets how many checkpoints were rejected because at most f peers offered them.</summary>
+    public long Unattested { get; private set; }
+
     /// <summary>Begins to look for a checkpoint; nothing when that is under way.</summary>
     public void Begin(Instant now, IOrderTransferEffects effects)
     {
         if (!IsActive) Query(now, effects);
     }
+
+    /// <summary>Returns whether f + 1 peers offer another state for the same cut.</summary>
+    public bool IsContested(CheckpointOffer offer) =>
+        _offers.Any(other => other.Key.Chain == offer.Chain && other.Key.Seq == offer.Seq && other.Key.State != offer.State
+            && other.Value.Count >= quorums.OneCorrect);
 
     /// <summary>Ends the search: the replica got on without.</summary>
     public void End() => (NextDeadline, Chosen) = (null, null);
@@ -113,6 +121,7 @@ public sealed class OrderTransfer(ReplicaId self, Quorums quorums, int timeOutMs
     /// <summary>Takes the newest checkpoint that enough peers name alike.</summary>
     private void Choose()
     {
+        Unattested += _offers.Count(one => one.Value.Count < quorums.OneCorrect && !IsTrue(one.Key, one.Value));
         foreach (var (offer, who) in _offers)
             if (IsTrue(offer, who) && !(offer.Seq <= Chosen?.Seq)) Chosen = offer;
     }

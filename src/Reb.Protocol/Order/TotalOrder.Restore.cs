@@ -44,6 +44,14 @@ public sealed partial class TotalOrder
         EndVotes();
     }
 
+    /// <summary>Applies nothing more until <see cref="Jump"/>, because the state is wrong (T21). Voting continues.</summary>
+    /// <returns>The height of the lowest checkpoint from which the decided cuts continue.</returns>
+    public ulong Strand()
+    {
+        IsStranded = true;
+        return _applied.Height;
+    }
+
     /// <summary>Hands the live state to a new journal segment.</summary>
     public void Snapshot(IOrderStateSink sink)
     {

@@ -143,4 +143,7 @@ public enum FrameType : byte
 
     /// <summary>The highest mark that the sender has of the receiver.</summary>
     JournalMarkResponse = 75,
+
+    /// <summary>The digests of the sender's state after recent cuts (T20).</summary>
+    StateSamples = 76,
 }

@@ -57,6 +57,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (Plan.EpochChanges > 0 || Plan.HasOutputs) Administration = new(this, Prng.Fork());
         if (Plan.HasCommands) Orders = new(this, Prng.Fork());
         if (Plan.Recovery is not null) Recovery = new(this, Prng.Fork());
+        if (Plan.Scenario == Scenario.Divergence) Divergence = new(this);
         if (Plan.HasOutages) Outages = new(this, Prng.Fork());
         if (Plan.IsTimely) Timeliness = new(this, Prng.Fork());
         if (Plan.HasOverload) Overload = new(this, Prng.Fork());
@@ -92,6 +93,8 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     /// <summary>Gets what stops nodes for minutes; null in other scenarios.</summary>
     internal OutageDriver? Outages { get; }
+
+    internal DivergenceDriver? Divergence { get; }
 
     /// <summary>Gets the checker of time order and latency; null in other scenarios.</summary>
     internal TimelinessChecker? Timeliness { get; }
@@ -360,7 +363,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
                 $"{edge.Name} is not drained: takes more {edge.CanTake}, released {source?.Released} of {source?.NextSeq - 1}");
         }
 
-        return Recovery?.Missing()
+        return Recovery?.Missing() ?? Divergence?.Missing()
             ?? Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing() ?? Overload?.Missing()
             ?? Paths?.Checker.Missing() ?? Brokers?.Missing() ?? Retention?.Missing() ?? _timeDriver?.Missing;
     }

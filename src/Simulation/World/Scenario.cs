@@ -96,6 +96,9 @@ public enum Scenario
 
     /// <summary>Ten years of agreed time pass, with decisions, expiry and epochs. No store may outgrow its bound.</summary>
     Decade,
+
+    /// <summary>The state of one core is falsified. The others must raise an alarm, and the core must repair itself.</summary>
+    Divergence,
 }
 
 /// <summary>One run of the simulated domain.</summary>

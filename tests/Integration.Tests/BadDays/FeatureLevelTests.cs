@@ -1,3 +1,4 @@
+using Massif.Cep;
 using Massif.Client;
 using Massif.Domain;
 using Massif.Integration.Tests.Cli;
@@ -10,7 +11,7 @@ namespace Massif.Integration.Tests.BadDays;
 public sealed class FeatureLevelTests
 {
     [Fact]
-    public async Task An_interrupted_upgrade_is_finished_and_a_diverged_core_is_named()
+    public async Task An_interrupted_upgrade_is_finished_and_a_diverged_core_is_named_and_repaired()
     {
         await using var domain = new LiveDomain(options => options with { FeatureLevel = 1, Relays = 0, PathFaults = 0 });
         var rulesFile = domain["core4"].Core!.RulesFile;
@@ -27,6 +28,10 @@ public sealed class FeatureLevelTests
         await domain.ReadyAsync("edge1");
         await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.7"));
         await UntilAsync(domain, status => status.FeatureLevel == 1 && status.Replicas.Count(core => core.Report?.Alarms > 0) == 3);
+        await Wait.UntilAsync(
+            async () => (await domain.CommandAsync("check")).Output.Contains(
+                "core4 differs from the others: its replicated state has diverged", StringComparison.Ordinal),
+            () => "massif check does not name core4");
 
         StageUpgrade(domain);
         Assert.Equal(0, (await UpgradeAsync(domain)).Code);
@@ -37,12 +42,10 @@ public sealed class FeatureLevelTests
 
         await domain.StopHereAsync("core3");
         await domain.StartHereAsync("core3");
-        await UntilAsync(domain, status => status.FeatureLevel == FeatureLevels.Newest
-            && status.Replicas.Take(3).All(core => core.State == ReplicaState.Agrees) && status.Replicas[3].State == ReplicaState.Differs);
         await Wait.UntilAsync(
-            async () => (await domain.CommandAsync("check")).Output.Contains(
-                "core4 differs from the others: its replicated state has diverged", StringComparison.Ordinal),
-            () => "massif check does not name core4");
+            async () => (await domain.Client.GetAlarmsAsync(default)).Alarms.Any(alarm => alarm.Rule == BuiltInRule.CoreDiverged.Id),
+            () => "no alarm about core4");
+        await domain.AgreeAsync(alarms: 2);
     }
 
     private static Task<(int Code, string Output, string Error)> UpgradeAsync(LiveDomain domain) =>

@@ -33,12 +33,16 @@ internal sealed class TestReplica
         }
 
         add(_kernel);
+        if (Order is not null && _kernel.Applications.All.OfType<DivergingApplication>().FirstOrDefault() is { } application)
+            Divergence = _kernel.Add(new DivergenceProtocol(_kernel, Order, application.LastAlarmOf));
         _kernel.Start(now);
     }
 
     public OrderProtocol? Order { get; }
 
     public VoterProtocol? Voters { get; }
+
+    public DivergenceProtocol? Divergence { get; }
 
     public ReliableBroadcast Core => _broadcast.Core;
 

@@ -19,10 +19,11 @@ internal sealed class CheckpointTransfer : IOrderTransferEffects
     private readonly OrderTransfer _transfer;
     private readonly RateCredit[] _serving; // Parts that each peer may have.
     private readonly VerdictCounters _onCheckpoint;
-    private readonly Counters.Counter _jumps;
+    private readonly Counters.Counter _jumps, _unattested;
     private ArrayBufferWriter<byte> _incoming = new();
     private ReplicaSet _gone; // Who has forgotten the cut that is next here.
     private ulong _goneHeight;
+    private ulong? _repairFrom; // While the state is wrong, the lowest height of a checkpoint that can replace it.
 
     public CheckpointTransfer(IKernel kernel, OrderProtocol order, OrderCheckpoints checkpoints)
     {
@@ -32,15 +33,29 @@ internal sealed class CheckpointTransfer : IOrderTransferEffects
         _serving = [.. _domain.Replicas.Select(_ => new RateCredit(Math.Max(2, partsPerSecond)))];
         _onCheckpoint = kernel.VerdictsOn("order_checkpoint");
         _jumps = kernel.Parts.Counters.Of("massif_order_state_transfers_total");
+        _unattested = kernel.Parts.Counters.Of("massif_order_checkpoints_unattested_total");
     }
 
     public Instant? NextDeadline => _transfer.NextDeadline;
+
+    public bool IsRepairing => _repairFrom is not null;
 
     private TotalOrder Core => _order.Core;
 
     public void Begin(Instant now) => _transfer.Begin(now, this);
 
-    public void OnDeadline(Instant now) => _transfer.OnDeadline(now, this);
+    public void BeginRepair(Instant now)
+    {
+        _repairFrom = Core.Strand();
+        Begin(now);
+    }
+
+    public void OnDeadline(Instant now)
+    {
+        var before = _transfer.Unattested;
+        _transfer.OnDeadline(now, this);
+        _unattested.Add(_transfer.Unattested - before);
+    }
 
     void IOrderTransferEffects.SendCheckpointQuery(ReplicaSet to)
     {
@@ -98,6 +113,8 @@ internal sealed class CheckpointTransfer : IOrderTransferEffects
     private bool IsTrue(CheckpointOffer offer, ReplicaSet who)
     {
         if (_order.LacksStart && !CheckpointNumber.IsBetweenEpochs(offer.Seq)) return false; // Later ones need the start.
+        if (IsRepairing && (CheckpointNumber.BatchesOf(offer.Seq) < Core.BatchesHandedOn || _transfer.IsContested(offer))) return false;
+        if (IsRepairing && CheckpointNumber.IsBetweenEpochs(offer.Seq)) return false;
         if (who.Count >= _domain.Quorums.OneCorrect || (_order.LacksStart && offer.State == _domain.RestartState)) return true;
         var stayed = 0;
         foreach (var replica in who)
@@ -157,9 +174,10 @@ internal sealed class CheckpointTransfer : IOrderTransferEffects
         var rest = state.Span;
         var agreed = AgreedOrder.Read(_domain.Quorums, ref rest);
         var isAhead = agreed.Batches > Core.BatchesHandedOn || agreed.Height >= Core.Position.Height;
-        if (!isAhead) return ReceivedState.Taken; // It got on without.
+        if (!isAhead && !(agreed.Height >= _repairFrom)) return ReceivedState.Taken; // It got on without.
         if (!_kernel.Applications.TryRestoreOrdered(rest)) return ReceivedState.NotUnderstood;
         Core.Jump(agreed);
+        _repairFrom = null;
         _checkpoints.ContinueAfter(agreed);
         _kernel.Journal.RequestSnapshot();
         _jumps.Add();

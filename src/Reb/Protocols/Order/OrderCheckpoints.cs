@@ -52,7 +52,7 @@ internal sealed class OrderCheckpoints(IKernel kernel, TotalOrder core, Checkpoi
     /// <remarks>The next regular one may be far away in an idle domain. Where the order rests, all replicas have the same state.</remarks>
     public IEnumerable<CheckpointOffer> OffersFor(ReplicaId peer, ulong batches, Instant now)
     {
-        if (core.Applied is { } state && state.Batches >= batches && core.WaitingCuts == 0)
+        if (core.Applied is { } state && state.Batches >= batches && core.WaitingCuts == 0 && !core.IsStranded)
         {
             if (_rest.Height != state.Height) _rest = (state.Height, now.PlusMilliseconds(RestMs));
             else if (now >= _rest.Since && store.Newest(RestKey)?.Offer.Chain != state.Chain)
@@ -63,6 +63,13 @@ internal sealed class OrderCheckpoints(IKernel kernel, TotalOrder core, Checkpoi
         var regular = store.OffersFrom(OrderKey, above).Where(offer => offer.Seq >= above).ToList();
         _demand?.OnQuery(peer, batches, core.Agreed.Height, regular.Count > 0);
         return regular.Concat(store.OffersFrom(RestKey, 0)).Concat(store.OffersFrom(PastEpoch.StartKey, 0));
+    }
+
+    /// <summary>Stops offering the checkpoints of a wrong state.</summary>
+    public void Withdraw()
+    {
+        store.Withdraw(OrderKey);
+        store.Withdraw(RestKey);
     }
 
     /// <summary>Returns the checkpoint that a peer fetches; null if it is gone.</summary>

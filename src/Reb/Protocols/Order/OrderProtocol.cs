@@ -114,6 +114,9 @@ public sealed partial class OrderProtocol : IProtocol
         Epoch.EndDeadline,
         _start.IsSettled || Core.Agreed.HasEnded ? Instant.Earlier(Core.NextDeadline, _transfer.NextDeadline) : null);
 
+    /// <summary>Gets whether it waits for a checkpoint that replaces a wrong state (T21).</summary>
+    public bool IsRepairing => _transfer.IsRepairing;
+
     private bool HasStatements => _kernel.Parts.Domain.Has(Feature.Statements);
 
     /// <summary>Accepts a signed decision for one of the next cuts. Returns why it is rejected, or null.</summary>
@@ -221,6 +224,14 @@ public sealed partial class OrderProtocol : IProtocol
         if (_notedHeight != Core.Agreed.Height) NoteOrdered();
         Epoch.WatchEnd(now.Now);
         Watch(now.Now);
+    }
+
+    /// <summary>Stops applying cuts and offering the wrong state, and fetches a checkpoint (T21).</summary>
+    internal void BeginRepair(Instant now)
+    {
+        _checkpoints.Withdraw();
+        Digests.Forget();
+        _transfer.BeginRepair(now);
     }
 
     /// <summary>Notes when batches are there and nothing is handed on: rules see no events then, whatever is delivered.</summary>

@@ -25,7 +25,8 @@ public sealed class StateDigests
     public IReadOnlyList<StateDigest> Recent(Instant now)
     {
         var core = _order.Core;
-        if (!core.HasWork && core.Agreed.Height != _hashedHeight && now >= _nextHash && HashState(out var bytes) is { } current)
+        var isIdle = !core.HasWork && !_order.IsRepairing;
+        if (isIdle && core.Agreed.Height != _hashedHeight && now >= _nextHash && HashState(out var bytes) is { } current)
         {
             (_hashedHeight, _nextHash) = (core.Agreed.Height, now.PlusMilliseconds(bytes * 1_000L / HashedBytesPerSecond));
             if (_idleDigests.Count == DigestsKept) _idleDigests.Dequeue();
@@ -45,5 +46,12 @@ public sealed class StateDigests
         if (_order.LacksStart || _order.Core.Applied is not { } applied) return null;
         var digest = PartWriter.DigestOf(destination => _checkpoints.Write(applied, destination), out bytes);
         return new(applied.Batches, applied.Chain.ToString(), digest.ToString());
+    }
+
+    /// <summary>Forgets the digests of a state that is being replaced.</summary>
+    internal void Forget()
+    {
+        _idleDigests.Clear();
+        _hashedHeight = null;
     }
 }

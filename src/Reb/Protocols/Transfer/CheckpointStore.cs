@@ -144,6 +144,9 @@ internal sealed class CheckpointStore(Journal journal, int interval)
         }
     }
 
+    /// <summary>Removes the checkpoints of an incarnation.</summary>
+    public void Withdraw(StreamIncarnation incarnation) => _incarnations.Remove(incarnation);
+
     /// <summary>Removes the checkpoints in files up to this one.</summary>
     public void Forget(long fileIndex)
     {

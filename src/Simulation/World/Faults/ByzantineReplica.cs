@@ -70,6 +70,7 @@ internal sealed class ByzantineReplica : CoreProcess
     protected override void Observe()
     {
         if (IsDormant) base.Observe();
+        else World.Divergence?.Observe(Host!);
     }
 
     protected override void Started()

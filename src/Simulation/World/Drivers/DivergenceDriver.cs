@@ -1,0 +1,38 @@
+using Massif.Cep;
+using Massif.Mis.Core;
+
+namespace Massif.Simulation;
+
+/// <summary>Gives one core an alarm that the others lack, and checks that it is named and repaired (T20, T21).</summary>
+internal sealed class DivergenceDriver(DomainWorld world)
+{
+    private bool _isFalsified;
+
+    /// <summary>Falsifies the state of a core once, after its first cut.</summary>
+    public void Observe(CoreHost host)
+    {
+        if (_isFalsified || host.Replica.Order.Core.Applied is not { Height: > 0, Time: var time }) return;
+        _isFalsified = true;
+        host.Correlation.OnAlarm(Alarm.Of(BuiltInRule.AgentDown, "invented", time));
+    }
+
+    /// <summary>Returns what has not happened yet; null if all has.</summary>
+    public string? Missing()
+    {
+        var (victim, correct) = (world.ByzantineCores.First(), world.CorrectCores.First().Host!);
+        var named = correct.Correlation.Store.After(0, int.MaxValue).Alarms.Select(stored => stored.Read())
+            .Where(alarm => alarm.RuleId == BuiltInRule.CoreDiverged.Id).Select(alarm => alarm.Key.Single().Value).ToList();
+        if (named.Count == 0) return $"no alarm names {victim.Name}";
+        Demand.That(named.SequenceEqual([victim.Name]), "OneDivergenceAlarm", $"the alarms name {string.Join(", ", named)}");
+        if (victim.Host!.Replica.Order.Digests.HashState(out _) is not { } state || state != correct.Replica.Order.Digests.HashState(out _))
+            return $"{victim.Name} has not repaired its state";
+        for (var position = 1UL; position <= correct.Feed.Head; position++)
+        {
+            var served = victim.Host.Feed.Log.Find(position, new())?[position].Head;
+            var isTrue = served is null || served == correct.Feed.Log.Find(position, new())?[position].Head;
+            Demand.That(isTrue, "NoWrongFeed", $"{victim.Name} serves a wrong entry at {position}");
+        }
+
+        return null;
+    }
+}
