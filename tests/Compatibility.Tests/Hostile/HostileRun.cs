@@ -209,7 +209,10 @@ internal sealed partial class HostileRun
         var kind = NodeFault.WordOf($"{_random.Pick(Enum.GetValues<EvidenceKind>())}");
         var node = _random.Pick(domain.Nodes);
         _cores.Accuse(new NodeFault(_time, domain.Epoch, node.Id, kind, [.. reporters], reporters.Count > 1).ToJson());
-        foreach (var stated in Enum.GetValues<StatementKind>())
+        var diverged = new byte[CoreStatement.Length]; // A random digest would never match.
+        DivergenceStatement.About(node.Index.Value, lastAlarm: 0).Write(diverged);
+        _cores.Confirm(diverged, _time);
+        foreach (var stated in Enum.GetValues<StatementKind>().Except([StatementKind.Diverged]))
         {
             var statement = new byte[CoreStatement.Length];
             var subject = _random.Next(4) == 0 ? (ulong)_random.Extreme() : node.Index.Value;
