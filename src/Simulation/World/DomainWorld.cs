@@ -57,7 +57,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (Plan.EpochChanges > 0 || Plan.HasOutputs) Administration = new(this, Prng.Fork());
         if (Plan.HasCommands) Orders = new(this, Prng.Fork());
         if (Plan.Recovery is not null) Recovery = new(this, Prng.Fork());
-        if (Plan.Scenario == Scenario.Divergence) Divergence = new(this);
+        if (_settings.Scenario == Scenario.Divergence) Divergence = new(this);
         if (Plan.HasOutages) Outages = new(this, Prng.Fork());
         if (Plan.IsTimely) Timeliness = new(this, Prng.Fork());
         if (Plan.HasOverload) Overload = new(this, Prng.Fork());

@@ -139,7 +139,7 @@ internal sealed record RunPlan
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
         if (settings.Scenario == Scenario.Retention) return DrawRetention(settings, prng);
         if (settings.Scenario is Scenario.WrongTime or Scenario.Decade) return TimeDriver.Draw(settings, prng);
-        if (settings.Scenario == Scenario.Divergence) return DrawDivergence(settings, prng);
+        if (settings.Scenario == Scenario.Divergence) return DivergenceDriver.Draw(settings, prng);
         if (settings.Scenario == Scenario.Recovery) return RecoveryPlan.Draw(settings, prng);
         if (settings.Scenario == Scenario.Custody)
             return Draw(settings with { Scenario = Scenario.Chains }, prng).WithEpochs(prng) with { HasCustody = true };
@@ -308,15 +308,6 @@ internal sealed record RunPlan
             _ => plan,
         };
     }
-
-    /// <summary>The diverged core counts as Byzantine, so that no checker is relaxed for the others.</summary>
-    private static RunPlan DrawDivergence(RunSettings settings, Prng prng) =>
-        DrawLines(settings with { Byzantine = 1 }, Quorums.ForGroupOf(settings.Replicas), prng).WithOutages() with
-        {
-            Scenario = Scenario.Divergence,
-            HasOutages = false,
-            FaultyPeriod = 10 * VirtualTime.Second,
-        };
 
     private RunPlan WithOldDecisions() => this with { HasOldDecisions = true, Tactics = Tactics & ~Tactics.Silent };
 

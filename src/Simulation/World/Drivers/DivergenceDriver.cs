@@ -8,6 +8,15 @@ internal sealed class DivergenceDriver(DomainWorld world)
 {
     private bool _isFalsified;
 
+    /// <summary>The diverged core counts as Byzantine, so that no checker is relaxed for the others.</summary>
+    public static RunPlan Draw(RunSettings settings, Prng prng) =>
+        RunPlan.Draw(settings with { Scenario = Scenario.Outages, Byzantine = 1 }, prng) with
+        {
+            HasOutages = false,
+            EpochChanges = 0,
+            FaultyPeriod = 10 * VirtualTime.Second,
+        };
+
     /// <summary>Falsifies the state of a core once, after its first cut.</summary>
     public void Observe(CoreHost host)
     {
