@@ -323,7 +323,7 @@ groups:
           severity: warning
         annotations:
           summary: "The journal of {{ $labels.instance }} is damaged"
-          description: "The core found damaged records when it started during the last hour."
+          description: "The core found damaged records during the last hour."
           runbook: docs/operate/runbook.md#massifjournaldamaged
 
       - alert: MassifLedgerIncomplete

@@ -73,9 +73,10 @@ public sealed class SegmentLog
     /// <param name="disk">The directory; no data of this log may be waiting to be written.</param>
     /// <param name="name">Name of the log, at most 32 of a-z, 0-9 and '_'.</param>
     /// <param name="segmentBytes">Size at which a file is full, from 4 KiB to 1 GiB.</param>
+    /// <param name="isComplete">Whether the newest file is known to end with a complete record. It is then not read.</param>
     /// <exception cref="StorageFormatException">A file has another format version.</exception>
     /// <exception cref="IOException">The disk cannot be read.</exception>
-    public static SegmentLog Open(IDisk disk, string name, int segmentBytes = SegmentBytesDefault)
+    public static SegmentLog Open(IDisk disk, string name, int segmentBytes = SegmentBytesDefault, bool isComplete = false)
     {
         ArgumentNullException.ThrowIfNull(disk);
         ArgumentOutOfRangeException.ThrowIfLessThan(segmentBytes, 4096);
@@ -86,7 +87,7 @@ public sealed class SegmentLog
 
         var log = new SegmentLog(disk, name, segmentBytes);
         log.FindFiles();
-        log.CutTornTail();
+        if (!isComplete) log.CutTornTail();
         log.CheckSequence();
         return log;
     }
@@ -123,6 +124,7 @@ public sealed class SegmentLog
             if (!second.IsEmpty) _disk.Append(segment.File, second);
         }
 
+        segment.LastRecord = (place.Offset, check);
         Grow(segment, recordBytes);
         return place;
     }
@@ -182,12 +184,16 @@ public sealed class SegmentLog
 
     /// <summary>Visits all records from an address on. Damaged bytes are skipped and added to <see cref="Damage"/>.</summary>
     /// <exception cref="IOException">The disk cannot be read.</exception>
-    public void Scan(RecordAddress from, RecordVisitor visit)
+    public void Scan(RecordAddress from, RecordVisitor visit) => Scan(from, long.MaxValue, visit);
+
+    /// <summary>Visits the records from an address on that are in files before the given one.</summary>
+    /// <exception cref="IOException">The disk cannot be read.</exception>
+    public void Scan(RecordAddress from, long beforeFile, RecordVisitor visit)
     {
         ArgumentNullException.ThrowIfNull(visit);
         foreach (var segment in _segments)
         {
-            if (segment.Index < from.FileIndex) continue;
+            if (segment.Index < from.FileIndex || segment.Index >= beforeFile) continue;
             var offset = segment.Index == from.FileIndex ? from.Offset : 0;
             Walk(segment, Math.Max(offset, SegmentFormat.FileHeaderBytes), visit);
         }
@@ -204,6 +210,9 @@ public sealed class SegmentLog
             ? Damaged(segment, address.Offset, bytes, reason)
             : LogReadResult.Read;
     }
+
+    /// <summary>Returns the offset and check value of a file's last record; null if none was appended to it or found in it.</summary>
+    internal (int Offset, uint Check)? LastRecordOf(long fileIndex) => Find(fileIndex)?.LastRecord;
 
     private void FindFiles()
     {
@@ -291,6 +300,7 @@ public sealed class SegmentLog
             switch (scanner.Next())
             {
                 case SegmentScanner.Piece.Record:
+                    segment.LastRecord = (scanner.Start, scanner.Check);
                     visit(new(segment.Index, scanner.Start), scanner.Kind, scanner.Body);
                     break;
                 case SegmentScanner.Piece.Damage:
@@ -366,6 +376,8 @@ public sealed class SegmentLog
         public string File { get; } = file;
 
         public int Length { get; set; }
+
+        public (int Offset, uint Check)? LastRecord { get; set; }
 
         public bool HeaderIsValid { get; set; }
 

@@ -47,6 +47,9 @@ internal sealed class SegmentScanner
 
     public byte Kind { get; private set; }
 
+    /// <summary>Gets the check value of the record's body.</summary>
+    public uint Check { get; private set; }
+
     /// <summary>Gets the body of the record; valid until the next call.</summary>
     public ReadOnlySpan<byte> Body => Window(Start + SegmentFormat.RecordHeaderBytes, _bodyBytes);
 
@@ -57,7 +60,7 @@ internal sealed class SegmentScanner
         switch (Look(Start, out var header))
         {
             case Sight.Record:
-                Kind = header.Kind;
+                (Kind, Check) = (header.Kind, header.CheckOfBody);
                 _bodyBytes = header.BodyBytes;
                 Position = EndOf(Start, header);
                 return Piece.Record;

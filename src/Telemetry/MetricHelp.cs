@@ -155,7 +155,7 @@ public static class MetricHelp
         [
             new("massif_journal_bytes", Core, [], "Size of the journal on disk."),
             new("massif_past_journals_bytes", Core, [], "Size of the journals of earlier epochs on disk."),
-            new("massif_journal_damage_total", Core, [], "Damaged regions found in the journal at startup."),
+            new("massif_journal_damage_total", Core, [], "Damaged regions found in the journal, at startup or by a read."),
             new("massif_journal_limit_bytes", Core, [], "Size limit of the journals of all epochs together."),
             new("massif_journal_span_seconds", Core, [], "Age of the oldest batch in the journal. Absent if there is none."),
             new("massif_disk_shortfall_bytes", Core, [], "Space that the disks lack for the journal and the archive at their size limits."),

@@ -31,6 +31,7 @@ public sealed class Journal
     private readonly long _limitBytes;
     private readonly int _stopAtFreePercent;
     private readonly long _newestAtStart;
+    private object? _suspect; // The address of a record that another thread could not read.
     private long? _ceiling; // While the journals shrink to a lowered limit, the size up to which they wait for the archive.
     private bool _mayTrim = true;
     private long _ticket;
@@ -43,12 +44,15 @@ public sealed class Journal
     private long _oldestKept; // ... but for what could not move, from this one on.
 
     /// <summary>Opens the journal of an epoch.</summary>
-    internal Journal(IDisk disk, long limitBytes, int stopAtFreePercent, Counters counters, uint epoch = 1)
+    internal Journal(IDisk disk, long limitBytes, int stopAtFreePercent, Counters counters, uint epoch = 1, int pageInterval = 0,
+        bool isPast = false)
     {
         (_disk, _limitBytes, _stopAtFreePercent) = (disk, limitBytes, stopAtFreePercent);
         Epoch = epoch;
         SegmentBytes = (int)Math.Clamp(_limitBytes / 8, 64 * 1024, SegmentLog.SegmentBytesDefault);
-        _log = SegmentLog.Open(_disk, NameOf(epoch), SegmentBytes);
+        Index = new(disk, NameOf(epoch), pageInterval);
+        _log = SegmentLog.Open(_disk, NameOf(epoch), SegmentBytes, isComplete: isPast);
+        if (isPast && !Index.Has(_log.NewestFile + 1)) _log = SegmentLog.Open(_disk, NameOf(epoch), SegmentBytes);
         _newestAtStart = _log.NewestFile;
         _bytes = counters.Of("massif_journal_bytes");
         _damage = counters.Of("massif_journal_damage_total");
@@ -74,6 +78,9 @@ public sealed class Journal
 
     /// <summary>Gets the size of the oldest file in bytes.</summary>
     internal long OldestFileBytes => TotalBytes - _log.BytesFrom(new(OldestFile + 1, 0));
+
+    /// <summary>Gets the index of the closed files.</summary>
+    internal JournalIndex Index { get; }
 
     /// <summary>Gets its epoch.</summary>
     public uint Epoch { get; }
@@ -144,21 +151,52 @@ public sealed class Journal
     }
 
     /// <summary>Reads the body of a durable record; null if retention has deleted it or the disk has damaged it.</summary>
-    public byte[]? Read(RecordAddress address) => _log.Read(address, out _, out var body) == LogReadResult.Read ? body : null;
+    public byte[]? Read(RecordAddress address)
+    {
+        var known = _log.Damage.Count;
+        if (_log.Read(address, out _, out var body) == LogReadResult.Read) return body;
+        if (_log.Damage.Count == known) return null;
+        _damage.Add();
+        Index.Delete();
+        return null;
+    }
+
+    /// <summary>Reads as <see cref="Read"/> does, but on any thread. Damage is recorded by <see cref="CheckSuspect"/>.</summary>
+    internal byte[]? ReadShared(RecordAddress address)
+    {
+        var body = _log.Reader.Read(address, out _);
+        if (body is null) Volatile.Write(ref _suspect, address);
+        return body;
+    }
+
+    /// <summary>Finds out whether the record that another thread could not read is damaged, or only deleted.</summary>
+    internal void CheckSuspect()
+    {
+        if (_suspect is not null && Interlocked.Exchange(ref _suspect, null) is RecordAddress address) Read(address);
+    }
 
     /// <summary>Returns the number of bytes in this journal at or after a place, which may be in another epoch.</summary>
     public long BytesFrom(JournalPlace place) => place.Epoch < Epoch ? TotalBytes : place.Epoch > Epoch ? 0 : _log.BytesFrom(place.Address);
 
-    /// <summary>Gets the reader for other threads.</summary>
-    public SegmentReader Reader => _log.Reader;
+    /// <summary>Loads the index of an earlier epoch's journal, and visits the records that it does not cover.</summary>
+    internal void RestorePast(RecordVisitor visit)
+    {
+        _ = Index.TryLoad(_log, NewestFile + 1) || Index.TryLoad(_log, NewestFile);
+        _log.Scan(new(Index.LoadedBefore, 0), visit);
+    }
 
-    /// <summary>Visits all records. Only for the start.</summary>
-    internal void Scan(RecordVisitor visit) => _log.Scan(visit);
+    /// <summary>All records are durable, and the journal is only read from here on.</summary>
+    internal void Close()
+    {
+        OnSynced(long.MaxValue);
+        Index.Close(_log);
+    }
 
     /// <summary>Deletes the oldest file of a journal that is only read; false if that was the last one.</summary>
     internal bool DropOldest()
     {
         if (_log.DropOldest()) return true;
+        Index.Delete();
         _log.DropNewest();
         return false;
     }
@@ -169,12 +207,13 @@ public sealed class Journal
     /// <summary>Passes all records to the protocols and the applications.</summary>
     internal void Restore(IReadOnlyList<IProtocol> protocols, Applications applications)
     {
-        var reader = new JournalReader(_log, protocols, applications);
+        var reader = new JournalReader(_log, Index, protocols, applications);
         reader.FindSnapshots();
         WasDamaged = _log.Damage.Count > 0;
         reader.Restore();
         WasDamaged = _log.Damage.Count > 0;
         _damage.Value = _log.Damage.Count;
+        if (WasDamaged) Index.Delete();
     }
 
     /// <summary>Counts bytes that another log on the same disk has appended, so that they are synced and cause backpressure.</summary>
@@ -185,6 +224,7 @@ public sealed class Journal
     /// </summary>
     internal long EndTurn()
     {
+        CheckSuspect();
         if (_turnBytes > 0)
         {
             _disk.Sync(++_ticket);
@@ -225,7 +265,10 @@ public sealed class Journal
         while (isTrim && _movedUpTo < _log.NewestFile && _log.BytesFrom(new(_movedUpTo + 1, 0)) > _limitBytes) _movedUpTo++;
         _closed.Enqueue((_log.NewestFile, _ticket + 1));
         var writer = new SnapshotWriter(this, _movedUpTo);
+        var index = Index.Capture(); // Before the snapshot, which copies records into the new file.
         _log.Roll(_ => writer.Write(protocols, applications));
+        Index.Write(_log, _log.NewestFile, index);
+        Index.Trim(_log.NewestFile);
         _oldestKept = writer.OldestKeptFile;
         _bytesSinceSnapshot = 0;
     }

@@ -4,22 +4,24 @@ namespace Massif.Reb.Kernel;
 
 /// <summary>
 /// Reads a journal at the start. The first pass builds the index and finds complete snapshots; the second restores the state from one
-/// of them.
+/// of them. Files before the second-newest snapshot are read only if they have no valid <see cref="JournalIndex"/>.
 /// </summary>
 /// <remarks>Each protocol decides how it uses the records of a damaged journal (<see cref="Journal.WasDamaged"/>).</remarks>
 internal sealed class JournalReader
 {
     private readonly SegmentLog _log;
+    private readonly JournalIndex _index;
     private readonly Applications _applications;
     private readonly IProtocol?[] _owners = new IProtocol?[256];
     private readonly bool[] _isHistory = new bool[256];
     private readonly List<(RecordAddress Begins, RecordAddress Ends)> _snapshots = [];
     private RecordAddress _base; // Begin of the snapshot with the application state to use; default if there is none.
+    private RecordAddress _indexed; // The protocols know the records before it; default if they know none.
     private bool _inBase;
 
-    public JournalReader(SegmentLog log, IReadOnlyList<IProtocol> protocols, Applications applications)
+    public JournalReader(SegmentLog log, JournalIndex index, IReadOnlyList<IProtocol> protocols, Applications applications)
     {
-        (_log, _applications) = (log, applications);
+        (_log, _index, _applications) = (log, index, applications);
         foreach (var protocol in protocols)
             foreach (var kind in protocol.RecordKinds)
                 (_owners[kind.Number], _isHistory[kind.Number]) = (protocol, kind.IsHistory);
@@ -27,8 +29,45 @@ internal sealed class JournalReader
 
     public void FindSnapshots()
     {
+        var recent = FileOfSecondNewestSnapshot();
+        if (recent > 0 && (_index.TryLoad(_log, recent) || _index.TryLoad(_log, recent - 1)))
+            _indexed = SegmentLog.FirstOf(recent = _index.LoadedBefore);
+        else if (recent > 0 && TryBuildIndex(recent)) _indexed = SegmentLog.FirstOf(recent);
+        FindSnapshots(new(recent, 0), long.MaxValue);
+    }
+
+    /// <summary>Returns 0 if no file is before that snapshot, or if there is damage from there on.</summary>
+    private long FileOfSecondNewestSnapshot()
+    {
+        var found = 0;
+        for (var file = _log.NewestFile; file + found > _log.OldestFile + 1 && _log.Damage.Count == 0; file--)
+        {
+            _log.Scan(new(file, 0), file + 1, (_, kind, _) => found += kind == (byte)KernelRecord.SnapshotEnds ? 1 : 0);
+            if (found > 1) return _log.Damage.Count == 0 ? file : 0;
+        }
+
+        return 0;
+    }
+
+    /// <summary>Makes both passes over the files before this one, and saves the result. False after the first if it finds damage.</summary>
+    private bool TryBuildIndex(long before)
+    {
+        FindSnapshots(default, before);
+        if (_log.Damage.Count > 0) return false;
+        _base = SegmentLog.FirstOf(before);
+        var history = _log.OldestFile <= 1 ? default : _snapshots.Count > 0 ? _snapshots[0].Begins : _base;
+        _log.Scan(history, before, (address, kind, body) =>
+        {
+            if (_isHistory[kind]) Take(kind, address, body);
+        });
+        _index.Write(_log, before, _index.Capture());
+        return true;
+    }
+
+    private void FindSnapshots(RecordAddress from, long beforeFile)
+    {
         var begins = default(RecordAddress);
-        _log.Scan((address, kind, body) =>
+        _log.Scan(from, beforeFile, (address, kind, body) =>
         {
             switch ((KernelRecord)kind)
             {
@@ -60,7 +99,7 @@ internal sealed class JournalReader
         // State is read from the second-newest snapshot, because the records that the newest one depends on may not have been
         // durable. Older records are needed only to help replicas that are behind (R9, R11).
         var state = !isDamaged && (isWhole || sound.Count > 1) ? sound.Count > 1 ? sound[^2].Begins : default : _base;
-        var history = isDamaged ? _base : isWhole ? default : sound[0].Begins;
+        var history = isDamaged ? _base : _indexed != default ? _indexed : isWhole ? default : sound[0].Begins;
         _log.Scan(history, (address, kind, body) =>
         {
             if (address >= state || _isHistory[kind]) Take(kind, address, body);

@@ -20,6 +20,16 @@ internal static class RecordFormat
         return buffer[..writer.Written].ToArray();
     }
 
+    /// <summary>Writes the address of a record, in 12 bytes.</summary>
+    public static void Write(ref WireWriter writer, RecordAddress address)
+    {
+        writer.Int64(address.FileIndex);
+        writer.UInt32((uint)address.Offset);
+    }
+
+    /// <summary>Reads the address of a record.</summary>
+    public static RecordAddress ReadAddress(ref WireReader reader) => new(reader.Int64(), (int)reader.UInt32());
+
     /// <summary>Returns the value if the whole record was read.</summary>
     /// <exception cref="StorageFormatException">The record is too short or too long.</exception>
     public static T Checked<T>(in WireReader reader, T value) => reader.OkAndEmpty

@@ -72,7 +72,7 @@ public sealed class DeliveredPagesTests : IDisposable
         var disk = _world.Replicas[0]!.Disk.Reopened();
         var damaged = AddressOf(
             disk, BroadcastRecord.Payload, body => ReplicaFrames.TryReadPayload(body, out var header) && header.Instance.Seq == 5);
-        disk.Medium.Flip(SegmentFormat.FileName("journal", damaged.FileIndex), damaged.Offset + 2000);
+        Damage(disk, damaged, 2000);
         _world.Kill(0);
         var replica = _world.Start(0, disk, journalLimit: 1024 * 1024);
         _world.Pass(1500);
@@ -97,7 +97,7 @@ public sealed class DeliveredPagesTests : IDisposable
         var damaged = AddressOf(
             disk, BroadcastRecord.Payload,
             body => ReplicaFrames.TryReadPayload(body, out var header) && header.PayloadHash == Digest.Of([2]));
-        disk.Medium.Flip(SegmentFormat.FileName("journal", damaged.FileIndex), damaged.Offset + 20);
+        Damage(disk, damaged, 20);
         _world.Kill(0);
         var replica = _world.Start(0, disk, journalLimit: 1024 * 1024);
         _world.Pass(1500);
@@ -113,7 +113,7 @@ public sealed class DeliveredPagesTests : IDisposable
         for (var i = 0; i < 10; i++) Publish(8);
         var disk = _world.Replicas[0]!.Disk.Reopened();
         var damaged = AddressOf(disk, BroadcastRecord.Page, body => BroadcastRecords.ReadPage(body).First == 17);
-        disk.Medium.Flip(SegmentFormat.FileName("journal", damaged.FileIndex), damaged.Offset + 200);
+        Damage(disk, damaged, 200);
         _world.Kill(0);
         var replica = _world.Start(0, disk, journalLimit: 1024 * 1024);
         _world.Pass(1500);
@@ -194,6 +194,13 @@ public sealed class DeliveredPagesTests : IDisposable
             .ToList();
         replica.Links.Sent.Clear();
         return answers.Contains(FrameType.Payload) ? FrameType.Payload : answers.Contains(FrameType.Gone) ? FrameType.Gone : null;
+    }
+
+    /// <summary>Damages a record, and deletes the index as the first read of that record does.</summary>
+    private static void Damage(HostDisk disk, RecordAddress record, int offset)
+    {
+        disk.Medium.Flip(SegmentFormat.FileName("journal", record.FileIndex), record.Offset + offset);
+        foreach (var index in disk.Files.Except(disk.JournalFiles).ToList()) disk.Delete(index);
     }
 
     private static RecordAddress AddressOf(HostDisk disk, BroadcastRecord wanted, Func<byte[], bool> isIt)

@@ -17,12 +17,17 @@ internal sealed class HostDisk(MemoryDisk medium) : IDisk
 
     public long BytesRead { get; private set; }
 
+    /// <summary>Gets the files of which more than the largest record of a test was read at once.</summary>
+    public HashSet<string> ScannedFiles { get; } = [];
+
     public int Asked => _asked.Count;
 
     /// <summary>Gets or sets whether no sync is answered.</summary>
     public bool IsStuck { get; set; }
 
     public IReadOnlyList<string> Files => medium.Files;
+
+    public IReadOnlyList<string> JournalFiles => [.. Files.Where(file => file.StartsWith("journal", StringComparison.Ordinal))];
 
     public string? Error => medium.Error;
 
@@ -36,6 +41,7 @@ internal sealed class HostDisk(MemoryDisk medium) : IDisk
     {
         var read = medium.Read(file, offset, destination);
         BytesRead += read;
+        if (read > 64 * 1024) ScannedFiles.Add(file);
         return read;
     }
 

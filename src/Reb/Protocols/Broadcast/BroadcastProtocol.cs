@@ -38,6 +38,7 @@ public sealed partial class BroadcastProtocol : IProtocol
         (_kernel, _domain, _start) = (kernel, kernel.Parts.Domain, start);
         Core = new(kernel.Self, _domain.Quorums, OptionsOf(_domain));
         _payloads = new(kernel.Journal, _domain.Protocol.CheckpointInterval, _domain.Protocol.PayloadMemoryMebibytes * 1024L * 1024);
+        kernel.Journal.Index.Add(_payloads);
         _intake = new(kernel, _payloads);
         _packer = new(kernel);
         _start.Reopened += Suspend;

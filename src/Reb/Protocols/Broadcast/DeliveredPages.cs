@@ -1,5 +1,7 @@
+using System.Buffers;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
 using Massif.Storage;
 
 namespace Massif.Reb.Protocols.Broadcast;
@@ -16,6 +18,7 @@ namespace Massif.Reb.Protocols.Broadcast;
 internal sealed class DeliveredPages(Journal journal, int interval)
 {
     private const int Cached = 8;
+    private const int IndexEntryBytes = 8 + 12 + 8 + 8;
 
     private const long NoFile = long.MaxValue;
 
@@ -104,6 +107,42 @@ internal sealed class DeliveredPages(Journal journal, int interval)
 
             pages.RemoveAll(page => page.LowestFile == NoFile);
             if (pages.Count == 0) _incarnations.Remove(incarnation);
+        }
+    }
+
+    /// <summary>Writes the positions of all pages into the index of the journal.</summary>
+    public void Save(IBufferWriter<byte> destination)
+    {
+        var writer = new WireWriter(destination.GetSpan(4 + _incarnations.Values.Sum(pages => 11 + 4 + (pages.Count * IndexEntryBytes))));
+        writer.UInt32((uint)_incarnations.Count);
+        foreach (var (incarnation, pages) in _incarnations)
+        {
+            writer.Incarnation(incarnation);
+            writer.UInt32((uint)pages.Count);
+            foreach (var page in pages)
+            {
+                writer.UInt64(page.First);
+                RecordFormat.Write(ref writer, page.Address);
+                writer.UInt64(page.HeldFrom);
+                writer.Int64(page.LowestFile);
+            }
+        }
+
+        destination.Advance(writer.Written);
+    }
+
+    /// <summary>Reads what <see cref="Save"/> wrote.</summary>
+    public void Load(ref WireReader reader)
+    {
+        for (var left = reader.UInt32(); left > 0; left--)
+        {
+            var pages = _incarnations[reader.Incarnation()] = [];
+            for (var count = reader.UInt32(); count > 0; count--)
+            {
+                var page = new Page(reader.UInt64(), RecordFormat.ReadAddress(ref reader));
+                (page.HeldFrom, page.LowestFile) = (reader.UInt64(), reader.Int64());
+                pages.Add(page);
+            }
         }
     }
 

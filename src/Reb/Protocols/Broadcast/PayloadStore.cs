@@ -1,3 +1,4 @@
+using System.Buffers;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
@@ -12,12 +13,14 @@ namespace Massif.Reb.Protocols.Broadcast;
 /// of one interval and of batches whose delivery is not durable. Above the memory limit, durable payloads are removed from memory
 /// early.
 /// </remarks>
-internal sealed class PayloadStore(Journal journal, int interval, long memoryBytesMax)
+internal sealed class PayloadStore(Journal journal, int interval, long memoryBytesMax) : IIndexPart
 {
     /// <summary>
     /// Most bytes of pages for one sync, 1 MiB, exceeded by at most one page. After damage, all pages may have to be written again.
     /// </summary>
     private const int PagesBytesMax = 1024 * 1024;
+
+    private const int IndexEntryBytes = 11 + 8 + Digest.Length + 12 + 1;
 
     private readonly Dictionary<StreamIncarnation, Dictionary<ulong, Entry>> _incarnations = [];
     private readonly DeliveredPages _pages = new(journal, interval);
@@ -27,6 +30,32 @@ internal sealed class PayloadStore(Journal journal, int interval, long memoryByt
 
     /// <summary>Gets how many bytes of payloads are in memory.</summary>
     public long HeldBytes => _heldBytes;
+
+    /// <inheritdoc />
+    public byte Number => (byte)BroadcastRecord.Payload;
+
+    /// <inheritdoc />
+    public void Save(IBufferWriter<byte> destination)
+    {
+        _pages.Save(destination);
+        foreach (var (incarnation, entries) in _incarnations)
+            foreach (var (seq, first) in entries) Save(incarnation, seq, first, destination);
+    }
+
+    /// <inheritdoc />
+    public void Load(ref WireReader reader, long droppedFile)
+    {
+        _pages.Load(ref reader);
+        while (reader.Ok && !reader.Rest.IsEmpty)
+        {
+            var (incarnation, seq) = (reader.Incarnation(), reader.UInt64());
+            var entry = new Entry(reader.Digest(), RecordFormat.ReadAddress(ref reader), record: 0);
+            Put(new(0, incarnation.Stream, incarnation.Number, seq), entry);
+            entry.IsDelivered = reader.Byte() != 0;
+        }
+
+        Forget(droppedFile);
+    }
 
     /// <summary>
     /// Appends a batch to the journal, or copies it to a new position. It stays in memory until it is durable there and delivered.
@@ -58,6 +87,11 @@ internal sealed class PayloadStore(Journal journal, int interval, long memoryByt
                 KeepOnly(delivered.Instance, delivered.Digest);
                 break;
             case BroadcastRecord.Page: AddStoredPage(body, address); break;
+            case BroadcastRecord.HeldPayload:
+                // A vote rests on this payload, so damage must be known before the votes are restored.
+                var held = BroadcastRecords.ReadHeldPayload(body).Address;
+                if (held.FileIndex < journal.Index.LoadedBefore) journal.Read(held);
+                break;
             default: break; // State records are read later, during restore.
         }
     }
@@ -274,6 +308,18 @@ internal sealed class PayloadStore(Journal journal, int interval, long memoryByt
         }
 
         return lost;
+    }
+
+    private static void Save(StreamIncarnation incarnation, ulong seq, Entry entry, IBufferWriter<byte> destination)
+    {
+        if (entry.Other is { } earlier) Save(incarnation, seq, earlier, destination);
+        var writer = new WireWriter(destination.GetSpan(IndexEntryBytes));
+        writer.Incarnation(incarnation);
+        writer.UInt64(seq);
+        writer.Digest(entry.Digest);
+        RecordFormat.Write(ref writer, entry.Address);
+        writer.Byte(entry.IsDelivered ? (byte)1 : (byte)0);
+        destination.Advance(writer.Written);
     }
 
     private bool TryRead(RecordAddress address, out EncodedBatch batch)

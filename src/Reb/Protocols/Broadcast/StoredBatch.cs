@@ -9,7 +9,7 @@ namespace Massif.Reb.Protocols.Broadcast;
 public sealed class StoredBatch
 {
     private readonly EncodedBatch _held;
-    private readonly SegmentReader? _journal;
+    private readonly Journal? _journal;
     private readonly JournalPlace _place;
     private readonly int? _indexInPage;
 
@@ -20,7 +20,7 @@ public sealed class StoredBatch
 
     /// <summary>Refers to a payload record or, with an index, to the entry of a page that has the payload's address.</summary>
     internal StoredBatch(Journal journal, RecordAddress address, int? indexInPage = null) =>
-        (_journal, _place, _indexInPage) = (journal.Reader, new(journal.Epoch, address), indexInPage);
+        (_journal, _place, _indexInPage) = (journal, new(journal.Epoch, address), indexInPage);
 
     /// <summary>Returns the batch; null if retention has deleted it in the meantime, or it is corrupt.</summary>
     /// <exception cref="IOException">The disk cannot be read.</exception>
@@ -34,11 +34,11 @@ public sealed class StoredBatch
         if (_journal is null) return _held;
         if (_indexInPage is { } index)
         {
-            if (_journal.Read(place.Address, out _) is not { } page) return null;
+            if (_journal.ReadShared(place.Address) is not { } page) return null;
             place = place with { Address = BroadcastRecords.ReadPage(page).Batches[index].Address };
         }
 
-        return _journal.Read(place.Address, out _) is { Length: > BatchHeader.Length } body
+        return _journal.ReadShared(place.Address) is { Length: > BatchHeader.Length } body
             ? new(body.AsMemory(0, BatchHeader.Length), body.AsMemory(BatchHeader.Length))
             : null;
     }

@@ -21,14 +21,18 @@ internal sealed class PastEpoch
     public PastEpoch(ReplicaParts parts, uint number)
     {
         Number = number;
-        _journal = new(parts.Disk, parts.JournalLimitBytes, parts.StopAtFreePercent, new(), number);
-        _payloads = new(_journal, parts.Domain.Protocol.CheckpointInterval, memoryBytesMax: 0);
-        _checkpoints = new(_journal, parts.Domain.Protocol.CheckpointInterval);
-        _journal.Scan((address, kind, body) =>
+        var interval = parts.Domain.Protocol.CheckpointInterval;
+        _journal = new(parts.Disk, parts.JournalLimitBytes, parts.StopAtFreePercent, parts.Counters, number, interval, isPast: true);
+        _payloads = new(_journal, interval, memoryBytesMax: 0);
+        _checkpoints = new(_journal, interval);
+        _journal.Index.Add(_payloads);
+        _journal.Index.Add(new CheckpointIndex(_checkpoints));
+        _journal.RestorePast((address, kind, body) =>
         {
             _payloads.Index((BroadcastRecord)kind, body, address);
             _checkpoints.Index((TransferRecord)kind, body, address);
         });
+        _journal.Close();
     }
 
     /// <summary>Adopts the journal of a stopped replica, whose records are all durable, with the index that is in memory.</summary>
@@ -36,7 +40,7 @@ internal sealed class PastEpoch
     {
         Number = journal.Epoch;
         (_journal, _payloads, _checkpoints) = (journal, payloads, checkpoints);
-        journal.OnSynced(long.MaxValue);
+        journal.Close();
         payloads.ReleaseMemory();
     }
 

@@ -2,6 +2,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
 using Massif.Reb.Protocols.Transfer;
+using Massif.Storage;
 using Massif.Telemetry;
 
 namespace Massif.Reb.Protocols.Epochs;
@@ -16,11 +17,12 @@ public sealed class PastEpochs : IProtocol
     private readonly List<PastEpoch> _epochs; // The newest first.
     private readonly Counters.Counter _bytes;
 
-    /// <summary>Reads the journals of earlier epochs that are on the disk.</summary>
+    /// <summary>Opens the journals of earlier epochs that are on the disk.</summary>
     public PastEpochs(IKernel kernel)
     {
         ArgumentNullException.ThrowIfNull(kernel);
         _kernel = kernel;
+        SegmentIndexFiles.DeleteOrphans(kernel.Parts.Disk);
         _epochs = [.. Journal.EpochsOn(kernel.Parts.Disk).Where(epoch => epoch < kernel.Parts.Domain.Epoch).OrderDescending()
             .Select(epoch => new PastEpoch(kernel.Parts, epoch))];
         _bytes = kernel.Parts.Counters.Of("massif_past_journals_bytes");
@@ -99,6 +101,7 @@ public sealed class PastEpochs : IProtocol
     public void EndTurn(in ClockReading now)
     {
         if (_epochs.Count == 0) return;
+        foreach (var epoch in _epochs) epoch.Journal.CheckSuspect();
         var journal = _kernel.Journal;
         while ((journal.PastBytes = TotalBytes) > 0 && journal.MayDrop(journal.PastBytes + journal.TotalBytes, _epochs[^1].Journal))
             if (!_epochs[^1].DropOldest()) _epochs.RemoveAt(_epochs.Count - 1);

@@ -52,6 +52,7 @@ public sealed partial class OrderProtocol : IProtocol
         (_kernel, _start, _broadcast, _past) = (kernel, start, broadcast, past);
         broadcast.HoldsUntilOrdered = true;
         broadcast.Core.AwaitOrder();
+        kernel.Journal.Index.Add(new DecisionIndex(_decisions));
         var domain = kernel.Parts.Domain;
         past.PresentStart = () => transfer.Checkpoints.Newest(PastEpoch.StartKey) is { } first ? transfer.Checkpoints.Read(first) : null;
         _requests = new(domain);

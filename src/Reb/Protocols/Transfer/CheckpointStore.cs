@@ -19,6 +19,9 @@ internal sealed class CheckpointStore(Journal journal, int interval)
     private readonly Dictionary<StreamIncarnation, List<KeptCheckpoint>> _incarnations = [];
     private readonly List<(RecordAddress Address, int Length)> _parts = []; // While records are read: of an unfinished checkpoint.
 
+    /// <summary>Gets all checkpoints; those of one incarnation in the order in which they were added.</summary>
+    public IEnumerable<KeptCheckpoint> All => _incarnations.Values.SelectMany(ofIncarnation => ofIncarnation);
+
     /// <summary>Writes a checkpoint into the journal while the applications write their state.</summary>
     /// <param name="incarnation">The incarnation.</param>
     /// <param name="seq">The last seq in the state.</param>
@@ -33,13 +36,11 @@ internal sealed class CheckpointStore(Journal journal, int interval)
         Add(record.End(incarnation, seq, chain));
     }
 
-    /// <summary>
-    /// Takes a record that was found in the journal. Returns a checkpoint that it completes, if its state can be read; else null.
-    /// </summary>
-    public KeptCheckpoint? Index(TransferRecord kind, ReadOnlySpan<byte> body, RecordAddress address)
+    /// <summary>Takes a record that was found in the journal. A checkpoint that it completes is kept if its state can be read.</summary>
+    public void Index(TransferRecord kind, ReadOnlySpan<byte> body, RecordAddress address)
     {
         if (kind == TransferRecord.CheckpointState) _parts.Add((address, body.Length));
-        if (kind != TransferRecord.Checkpoint) return null;
+        if (kind != TransferRecord.Checkpoint) return;
         var (incarnation, offer) = TransferRecords.ReadCheckpoint(body);
         var parts = new List<CheckpointPart>();
         for (var (i, end) = (_parts.Count - 1, offer.Length); i >= 0 && end > 0; i--) // Parts of an incomplete one may be before them.
@@ -50,16 +51,14 @@ internal sealed class CheckpointStore(Journal journal, int interval)
 
         _parts.Clear();
         var found = new KeptCheckpoint(incarnation, offer, parts, Record: 0);
-        if (parts.Count == 0 || parts[0].Offset != 0 || !IsIntact(found)) return null;
-        Add(found);
-        return found;
+        if (parts.Count > 0 && parts[0].Offset == 0 && IsIntact(found)) Add(found);
     }
 
     /// <summary>Returns the last checkpoint that was made of an incarnation; null if there is none.</summary>
     public KeptCheckpoint? Newest(StreamIncarnation incarnation) => _incarnations.GetValueOrDefault(incarnation)?.LastOrDefault();
 
     /// <summary>Adds a checkpoint that is already in the journal.</summary>
-    private void Add(KeptCheckpoint checkpoint)
+    public void Add(KeptCheckpoint checkpoint)
     {
         if (TryFind(checkpoint.Incarnation, checkpoint.Offer.Seq, out var same) && same.Offer == checkpoint.Offer) return;
         if (!_incarnations.TryGetValue(checkpoint.Incarnation, out var ofIncarnation))

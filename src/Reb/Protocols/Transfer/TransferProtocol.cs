@@ -39,6 +39,7 @@ public sealed class TransferProtocol : IProtocol, ITransferEffects
         ArgumentNullException.ThrowIfNull(broadcast);
         (_kernel, _broadcast, _core) = (kernel, broadcast, broadcast.Core);
         _checkpoints = new(kernel.Journal, kernel.Parts.Domain.Protocol.CheckpointInterval);
+        kernel.Journal.Index.Add(new CheckpointIndex(_checkpoints));
         (_onQuery, _onOffer) = (kernel.VerdictsOn("checkpoint_query"), kernel.VerdictsOn("checkpoint_offer"));
         (_onFetch, _onPart) = (kernel.VerdictsOn("checkpoint_fetch"), kernel.VerdictsOn("checkpoint_part"));
         (_onQuestion, _onDigests) = (kernel.VerdictsOn("digests_question"), kernel.VerdictsOn("digests"));
@@ -103,12 +104,17 @@ public sealed class TransferProtocol : IProtocol, ITransferEffects
         switch ((TransferRecord)record.Kind)
         {
             case TransferRecord.CheckpointState or TransferRecord.Checkpoint:
-                if (_checkpoints.Index((TransferRecord)record.Kind, record.Body, record.Address) is { } found)
-                    _core.RestoreCheckpoint(found.Incarnation, found.Offer.Seq);
+                _checkpoints.Index((TransferRecord)record.Kind, record.Body, record.Address);
                 break;
             case TransferRecord.Jump: RestoreJump(record); break;
             default: throw new InvariantViolationException($"No rule to restore a record of kind {record.Kind}.");
         }
+    }
+
+    /// <inheritdoc />
+    public void Start(in ClockReading now)
+    {
+        foreach (var kept in _checkpoints.All) _core.RestoreCheckpoint(kept.Incarnation, kept.Offer.Seq);
     }
 
     /// <inheritdoc />

@@ -40,8 +40,34 @@ public sealed class PastEpochsTests : IDisposable
         var adopted = ended.ContinueIn(next, replica.Host.Broadcast, replica.Host.Transfer);
 
         Assert.Equal(before, replica.Disk.BytesRead);
-        Assert.Equal(new PastEpochs(next).TotalBytes, adopted.TotalBytes);
-        Assert.True(replica.Disk.BytesRead >= before + adopted.TotalBytes); // A start reads all of it.
+        Assert.Equal(replica.Host.JournalBytes, adopted.TotalBytes);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_start_reads_an_earlier_epoch_at_most_once(bool isAdopted)
+    {
+        _world.StartAll();
+        for (var i = 0; i < 20; i++) _world.Source!.Publish(new string('x', 8000));
+        _world.Run();
+        var replica = _world.Replicas[0]!;
+        if (isAdopted) new PastEpochs(replica.Host.Kernel).ContinueIn(Next(replica.Disk), replica.Host.Broadcast, replica.Host.Transfer);
+        else _ = new PastEpochs(Next(replica.Disk));
+
+        var disk = replica.Disk.Reopened();
+        var past = new PastEpoch(Next(disk).Parts, 1);
+        Assert.InRange(disk.BytesRead, 1, past.TotalBytes / 4);
+        for (var seq = 1UL; seq <= 20; seq++) Assert.NotNull(past.Locate(replica.Tip().Incarnation, seq)?.Read());
+
+        foreach (var file in disk.JournalFiles) disk.Delete(file); // As a release without indexes does.
+        _ = new PastEpochs(Next(disk));
+        Assert.Empty(disk.Files);
+
+        ReplicaKernel Next(HostDisk on) => new(_world.PartsOf(0, replica.Links, on, new(), 64L * 1024 * 1024) with
+        {
+            Domain = DomainEdit.Next(_world.Domain, _world.Domain.Channels),
+        });
     }
 
     public void Dispose() => _world.Dispose();

@@ -183,6 +183,7 @@ public sealed class ReplicaRestartTests : IDisposable
         _world.StartAll(journalLimit: 4 * 1024 * 1024);
         for (var i = 0; i < 30; i++) PublishLong(8, 7000);
         var disk = _world.Replicas[0]!.Disk.Reopened();
+        foreach (var index in disk.Files.Except(disk.JournalFiles).ToList()) disk.Delete(index); // So the start reads every file.
         var files = disk.Files.Where(f => disk.LengthOf(f) > 1000).ToArray();
         Assert.True(files.Length > 2);
         var file = files[random.Next(files.Length - 1)]; // In the newest file it could be an incomplete write.

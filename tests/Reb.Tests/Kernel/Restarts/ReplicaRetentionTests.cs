@@ -66,16 +66,16 @@ public sealed class ReplicaRetentionTests : IDisposable
         var replica = _world.Replicas[0]!;
         for (var i = 0; i < 30; i++) PublishLong(1, 8000);
         replica.Disk.IsStuck = true;
-        var newest = replica.Disk.Files[^1];
+        var newest = replica.Disk.JournalFiles[^1];
         for (var i = 0; i < 30; i++) PublishLong(1, 8000);
-        Assert.Equal(newest, replica.Disk.Files[0]);
-        Assert.True(replica.Disk.Files.Count > 3);
+        Assert.Equal(newest, replica.Disk.JournalFiles[0]);
+        Assert.True(replica.Disk.JournalFiles.Count > 3);
         Assert.True(replica.Host.JournalBytes > Limit);
 
         replica.Disk.IsStuck = false;
         _world.Pass(30); // Nothing more is written, and no new segment begins.
-        Assert.DoesNotContain(newest, replica.Disk.Files);
-        Assert.Equal(2, replica.Disk.Files.Count);
+        Assert.DoesNotContain(newest, replica.Disk.JournalFiles);
+        Assert.Equal(2, replica.Disk.JournalFiles.Count);
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class ReplicaRetentionTests : IDisposable
         using var world = new HostWorld(constants: new() { CheckpointInterval = 16 });
         world.StartAll(journalLimit: 4 * 1024 * 1024);
         var replica = world.Replicas[0]!;
-        while (replica.Disk.Files.Count < 4)
+        while (replica.Disk.JournalFiles.Count < 4)
         {
             world.Source!.Publish(new string('x', 8000));
             world.Pass(30);
