@@ -22,8 +22,8 @@ namespace Massif.Mis.Edge;
 /// <summary>The synchronous part of an edge, between sockets and bus: framing, translation, trusted time, batches, spool.</summary>
 /// <remarks>
 /// Deterministic: production and simulation use this class. It reaches the outside only through the links, the disk and the clock of
-/// <see cref="SourceParts"/>. A batch is closed at its size limits, or <see cref="EdgeOptions.BatchDelayMilliseconds"/> after its
-/// first event. While <see cref="Accepts"/> is false, TCP senders must wait, except as <see cref="AcceptsUrgent"/> allows.
+/// <see cref="SourceParts"/>. A batch is closed at its size limits, or when its <see cref="BatchTimer"/> is due.
+/// While <see cref="Accepts"/> is false, TCP senders must wait, except as <see cref="AcceptsUrgent"/> allows.
 /// </remarks>
 public sealed class EdgeHost : IInputHost
 {

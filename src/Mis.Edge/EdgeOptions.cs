@@ -39,6 +39,9 @@ public sealed record EdgeOptions(
     /// <summary>Gets how long a busy bulk stream collects events while no sender waits for them (see <see cref="BatchTimer"/>).</summary>
     public int BusyBatchDelayMilliseconds { get; init; }
 
+    /// <summary>Gets the period of a quiet bulk stream's batches of routine events (see <see cref="BatchTimer"/>).</summary>
+    public int QuietBatchDelayMilliseconds { get; init; }
+
     /// <summary>Gets the security probes that watch the events of the inputs.</summary>
     public IReadOnlyList<ProbeOfFile> Probes { get; init; } = [];
 
@@ -86,6 +89,7 @@ public sealed record EdgeOptions(
             section.Integer("partial_frames_mib", 1, 4_096, PartialFrameBytesDefault / Mebibyte) * Mebibyte)
         {
             BusyBatchDelayMilliseconds = (int)section.Integer("busy_batch_delay_ms", 0, 1_000, 25),
+            QuietBatchDelayMilliseconds = (int)section.Integer("quiet_batch_delay_ms", 0, 1_000, 100),
             Parsers = parsers,
             Probes = ProbeSet.Read(section, parsers),
             Pipeline = PipelineSteps.Read(section),

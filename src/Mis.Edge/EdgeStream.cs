@@ -41,14 +41,14 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
     public void Add(EventDraft draft, long trusted, in ClockReading now)
     {
         while (!_batch.TryAdd(draft)) MakeRoom(trusted, now);
-        timer.OnEvent(now.Now);
+        timer.OnEvent(now.Now, RoutineEvents.Contains(draft.Category, draft.Outcome, draft.Severity, draft.Parser));
     }
 
     /// <summary>Adds an event that is encoded already, as <see cref="Add(EventDraft, long, in ClockReading)"/> adds a draft.</summary>
     public void Add(in EventView view, long trusted, in ClockReading now)
     {
         while (!_batch.TryAdd(view)) MakeRoom(trusted, now);
-        timer.OnEvent(now.Now);
+        timer.OnEvent(now.Now, RoutineEvents.Contains(view.Category, view.Outcome, view.Severity, view.Parser));
     }
 
     /// <inheritdoc cref="BatchTimer.OnAwaited" />
@@ -57,6 +57,7 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
     /// <summary>Like <see cref="OnAwaited"/>, unless the cores lag. Larger batches then cost them less per message.</summary>
     public void OnPublished()
     {
+        timer.Hurry();
         if (Source.NextSeq <= Source.Released + LaggingBatches) timer.OnAwaited();
     }
 

@@ -21,7 +21,8 @@ internal sealed class EdgeStreams
     public EdgeStreams(EdgeOptions options, SourceParts parts, in ClockReading now)
     {
         (_options, _parts) = (options, parts = parts with { EmptyPayload = Empty });
-        Bulk = new(parts, new(options.BatchDelayMilliseconds, options.BusyBatchDelayMilliseconds), now);
+        Bulk = new(parts, new(options.BatchDelayMilliseconds, options.BusyBatchDelayMilliseconds, options.QuietBatchDelayMilliseconds),
+            now);
         All = [Bulk];
         OpenUrgent(parts, now);
     }
