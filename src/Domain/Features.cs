@@ -143,6 +143,9 @@ public enum Feature
 
     /// <summary>A core whose state has diverged raises an alarm, and repairs itself from a checkpoint.</summary>
     StateRepair,
+
+    /// <summary>Checkpoints of a large state follow the bytes ordered, and the journal does not repeat unchanged state.</summary>
+    SparseCheckpoints,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

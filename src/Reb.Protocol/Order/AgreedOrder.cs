@@ -18,6 +18,7 @@ public sealed class AgreedOrder
     private const byte HasEndedBit = 1;
     private const byte HasFaultsBit = 2; // Without one the state is as it was before faults were reported.
     private const byte ResetsTimeBit = 4;
+    private const byte HasDebtBit = 8;
     private const int HeadBytes = (4 * 8) + Digest.Length + 2 + IncarnationBytes + 2;
     private const int LeadersAt = (3 * 8) + Digest.Length + 2 + IncarnationBytes; // Where their number is.
 
@@ -48,6 +49,9 @@ public sealed class AgreedOrder
 
     /// <summary>Gets or sets whether the next cut takes its time from the clocks even if that is earlier (T18).</summary>
     public bool ResetsTime { get; set; }
+
+    /// <summary>Gets or sets the bytes that must be applied before the next regular checkpoint (<see cref="CheckpointPace"/>).</summary>
+    public long CheckpointDebt { get; set; }
 
     /// <summary>Gets whether the last cut was the last of its epoch (T13).</summary>
     public bool HasEnded { get; private set; }
@@ -120,14 +124,15 @@ public sealed class AgreedOrder
     {
         ArgumentNullException.ThrowIfNull(destination);
         var bytes = destination.GetSpan(HeadBytes + _leaders.Length + (SkippedBytes * _skipped.Count) + (TipBytes * _ordered.Count)
-            + sizeof(ulong) + (FaultBytes * _faults.Count));
+            + (2 * sizeof(ulong)) + (FaultBytes * _faults.Count));
         var at = 0;
         Put(bytes, ref at, Height);
         Put(bytes, ref at, Batches);
         Put(bytes, ref at, (ulong)Time);
         Chain.Write(bytes[at..]);
         at += Digest.Length;
-        bytes[at++] = (byte)((HasEnded ? HasEndedBit : 0) | (_faults.Count > 0 ? HasFaultsBit : 0) | (ResetsTime ? ResetsTimeBit : 0));
+        bytes[at++] = (byte)((HasEnded ? HasEndedBit : 0) | (_faults.Count > 0 ? HasFaultsBit : 0) | (ResetsTime ? ResetsTimeBit : 0)
+            | (CheckpointDebt > 0 ? HasDebtBit : 0));
         bytes[at++] = LastMoved is null ? (byte)0 : (byte)1;
         PutIncarnation(bytes, ref at, LastMoved ?? default);
         bytes[at++] = (byte)_leaders.Length;
@@ -146,6 +151,7 @@ public sealed class AgreedOrder
             Put(bytes, ref at, seq);
         }
 
+        if (CheckpointDebt > 0) Put(bytes, ref at, (ulong)CheckpointDebt);
         if (_faults.Count > 0) Put(bytes, ref at, (ulong)_faults.Count);
         foreach (var (fault, reporters) in _faults)
         {
@@ -179,6 +185,7 @@ public sealed class AgreedOrder
             state._leaders = leaders.ToImmutable();
             for (var left = TakeByte(ref bytes); left > 0; left--) state._skipped.Add((new(TakeByte(ref bytes)), Take(ref bytes)));
             for (var left = Take(ref bytes); left > 0; left--) state._ordered.Add(TakeIncarnation(ref bytes), Take(ref bytes));
+            if ((bits & HasDebtBit) != 0) state.CheckpointDebt = (long)Take(ref bytes);
             if ((bits & HasFaultsBit) == 0) return state;
             for (var left = Take(ref bytes); left > 0; left--) state._faults.Add(TakeFault(ref bytes), new(Take(ref bytes)));
             return state;

@@ -52,6 +52,10 @@ public sealed partial class TotalOrder
         return _applied.Height;
     }
 
+    /// <summary>A batch was applied, which brings the next regular checkpoint nearer (T11).</summary>
+    public void CountApplied(long payloadBytes, long unpackedBytes) =>
+        _applied.CheckpointDebt = Math.Max(0, _applied.CheckpointDebt - CheckpointPace.BytesOf(payloadBytes, unpackedBytes));
+
     /// <summary>Hands the live state to a new journal segment.</summary>
     public void Snapshot(IOrderStateSink sink)
     {

@@ -203,9 +203,7 @@ public sealed class Applications
             var title = new ArrayBufferWriter<byte>();
             WriteTitle(application, title);
             writer.Append((byte)KernelRecord.Application, title.WrittenMemory);
-            var state = new PartWriter(part => writer.Append((byte)KernelRecord.ApplicationState, part));
-            application.Snapshot(state);
-            state.End();
+            writer.AppendState(application.Snapshot);
         }
     }
 

@@ -26,6 +26,7 @@ public sealed class Journal
     private readonly SegmentLog _log;
     private readonly Queue<(long Ticket, long Record, long Bytes)> _tickets = new();
     private readonly Queue<(long File, long Ticket)> _closed = new(); // Files closed since this start, with the sync that completes each.
+    private readonly SharedState?[] _snapshots = new SharedState?[2]; // Used in turn, so that damage never takes two in a row.
     private readonly Counters.Counter _bytes;
     private readonly Counters.Counter _damage;
     private readonly long _limitBytes;
@@ -78,6 +79,9 @@ public sealed class Journal
 
     /// <summary>Gets the size of the oldest file in bytes.</summary>
     internal long OldestFileBytes => TotalBytes - _log.BytesFrom(new(OldestFile + 1, 0));
+
+    /// <summary>Gets whether a state may refer to the records of an earlier one.</summary>
+    internal bool SharesState { get; init; }
 
     /// <summary>Gets the index of the closed files.</summary>
     internal JournalIndex Index { get; }
@@ -201,6 +205,13 @@ public sealed class Journal
         return false;
     }
 
+    /// <summary>Returns a writer for the versions of a state; null if each must be written in full.</summary>
+    internal SharedState? Share(byte partKind, byte referenceKind) => SharesState ? new(this, partKind, referenceKind) : null;
+
+    /// <summary>Returns whether a record stays at least until the next snapshot, in a file without known damage.</summary>
+    internal bool MayReferTo(RecordAddress address) =>
+        address.FileIndex > _movedUpTo && address.FileIndex >= OldestFile && !Damage.Any(damage => damage.FileIndex == address.FileIndex);
+
     /// <summary>Asks for a snapshot at the end of this turn: state has changed that no record tells.</summary>
     internal void RequestSnapshot() => _wantsSnapshot = true;
 
@@ -264,7 +275,8 @@ public sealed class Journal
         // A trim frees all files above the limit at once. Other snapshots must not: each would copy the same records again.
         while (isTrim && _movedUpTo < _log.NewestFile && _log.BytesFrom(new(_movedUpTo + 1, 0)) > _limitBytes) _movedUpTo++;
         _closed.Enqueue((_log.NewestFile, _ticket + 1));
-        var writer = new SnapshotWriter(this, _movedUpTo);
+        var shared = _snapshots[NewestFile % 2] ??= Share((byte)KernelRecord.ApplicationState, (byte)KernelRecord.SharedState);
+        var writer = new SnapshotWriter(this, _movedUpTo, shared);
         var index = Index.Capture(); // Before the snapshot, which copies records into the new file.
         _log.Roll(_ => writer.Write(protocols, applications));
         Index.Write(_log, _log.NewestFile, index);

@@ -15,6 +15,7 @@ internal sealed class JournalReader
     private readonly IProtocol?[] _owners = new IProtocol?[256];
     private readonly bool[] _isHistory = new bool[256];
     private readonly List<(RecordAddress Begins, RecordAddress Ends)> _snapshots = [];
+    private readonly List<(RecordAddress From, RecordAddress To)> _references = [];
     private RecordAddress _base; // Begin of the snapshot with the application state to use; default if there is none.
     private RecordAddress _indexed; // The protocols know the records before it; default if they know none.
     private bool _inBase;
@@ -34,7 +35,13 @@ internal sealed class JournalReader
             _indexed = SegmentLog.FirstOf(recent = _index.LoadedBefore);
         else if (recent > 0 && TryBuildIndex(recent)) _indexed = SegmentLog.FirstOf(recent);
         FindSnapshots(new(recent, 0), long.MaxValue);
+        while (_snapshots is [.., var newest] && (IsDamaged(newest) || !HasSharedState(newest))) _snapshots.RemoveAt(_snapshots.Count - 1);
+        if (_log.Damage.Count > 0) _index.Delete(); // Also if no snapshot is left: the next start may find an older one.
     }
+
+    private bool HasSharedState((RecordAddress Begins, RecordAddress Ends) snapshot) => _references
+        .Where(reference => reference.From > snapshot.Begins && reference.From < snapshot.Ends)
+        .All(reference => _log.Read(reference.To, out _, out _) == LogReadResult.Read);
 
     /// <summary>Returns 0 if no file is before that snapshot, or if there is damage from there on.</summary>
     private long FileOfSecondNewestSnapshot()
@@ -76,6 +83,7 @@ internal sealed class JournalReader
                     _snapshots.Add((begins, address));
                     begins = default;
                     break;
+                case KernelRecord.SharedState: _references.Add((address, SharedState.ReadReference(body).Address)); break;
                 default: _owners[kind]?.Index(new(kind, address, body, RecordPlace.Before)); break;
             }
         });
@@ -127,7 +135,12 @@ internal sealed class JournalReader
                 _inBase = false;
                 _applications.EndRestore();
                 break;
-            case KernelRecord.SnapshotEnds: break;
+            case KernelRecord.SharedState when _inBase:
+                if (_log.Read(SharedState.ReadReference(body).Address, out _, out var part) != LogReadResult.Read)
+                    throw DiskFailedException.Changed(_log.Damage[^1]);
+                _applications.Restore(KernelRecord.ApplicationState, part);
+                break;
+            case KernelRecord.SnapshotEnds or KernelRecord.SharedState: break;
             case KernelRecord.Applied or KernelRecord.Application or KernelRecord.ApplicationState:
                 if (_inBase) _applications.Restore((KernelRecord)kind, body);
                 break;

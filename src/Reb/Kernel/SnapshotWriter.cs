@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace Massif.Reb.Kernel;
 
 /// <summary>Writes the state of all protocols and applications as the first records of a journal segment.</summary>
@@ -9,8 +11,10 @@ public sealed class SnapshotWriter
 {
     private readonly Journal _journal;
     private readonly long _dueFile;
+    private readonly SharedState? _shared;
 
-    internal SnapshotWriter(Journal journal, long dueFile) => (_journal, _dueFile) = (journal, dueFile);
+    internal SnapshotWriter(Journal journal, long dueFile, SharedState? shared) =>
+        (_journal, _dueFile, _shared) = (journal, dueFile, shared);
 
     internal long OldestKeptFile { get; private set; } = long.MaxValue;
 
@@ -23,11 +27,26 @@ public sealed class SnapshotWriter
     /// <summary>Keeps a file and all later ones until the next snapshot, because a record in it is still needed.</summary>
     public void Keep(long file) => OldestKeptFile = Math.Min(OldestKeptFile, file);
 
+    /// <summary>Appends the state of an application.</summary>
+    internal void AppendState(Action<IBufferWriter<byte>> write)
+    {
+        if (_shared is not null)
+        {
+            _shared.Write(write);
+            return;
+        }
+
+        var state = new PartWriter(part => Append((byte)KernelRecord.ApplicationState, part));
+        write(state);
+        state.End();
+    }
+
     internal void Write(IReadOnlyList<IProtocol> protocols, Applications applications)
     {
         Append((byte)KernelRecord.SnapshotBegins, default);
         foreach (var protocol in protocols) protocol.Snapshot(this);
         applications.Snapshot(this);
+        _shared?.EndVersion();
         Append((byte)KernelRecord.SnapshotEnds, default);
     }
 }
@@ -49,4 +68,7 @@ internal enum KernelRecord : byte
 
     /// <summary>Last record of a snapshot. The snapshot is complete, and the segment continues from it.</summary>
     SnapshotEnds = 5,
+
+    /// <summary>Refers to an earlier <see cref="ApplicationState"/>, and stands for a copy of it. Feature level 3.</summary>
+    SharedState = 6,
 }

@@ -22,6 +22,7 @@ internal sealed class OrderCheckpoints(IKernel kernel, TotalOrder core, Checkpoi
     private readonly ulong _interval = (ulong)kernel.Parts.Domain.Protocol.CheckpointInterval * IntervalsPerCheckpoint; // In batches.
     private readonly CheckpointDemand? _demand =
         kernel.Parts.Domain.Has(Feature.Statements) ? new(kernel.Parts.Domain.Replicas.Count) : null;
+    private readonly SharedState? _shared = kernel.Journal.Share((byte)TransferRecord.CheckpointState, (byte)TransferRecord.SharedState);
     private ulong _lastRegular;
     private (ulong Height, Instant Since) _rest; // Where the order stood when a peer asked, and since when that counts as rest.
 
@@ -33,19 +34,27 @@ internal sealed class OrderCheckpoints(IKernel kernel, TotalOrder core, Checkpoi
         kernel.Applications.CheckpointOrdered(destination);
     }
 
+    /// <remarks>The states at both ends of an epoch share nothing, because they must outlast the older files.</remarks>
     public void Make(StreamIncarnation key, ulong seq, AgreedOrder state) =>
-        store.Make(key, seq, state.Chain, destination => Write(state, destination));
+        store.Make(key, seq, state.Chain, destination => Write(state, destination), key == OrderKey || key == RestKey ? _shared : null);
 
     public void ContinueAfter(AgreedOrder restored) => _lastRegular = restored.Batches / _interval;
 
     /// <summary>Creates the checkpoints that are due after a cut: one that a peer waits for, and the regular one.</summary>
     public void OnCut(long time, AgreedOrder state)
     {
-        if (!state.HasEnded && _demand?.OnCut(time) == true) Make(RestKey, CheckpointNumber.AtRest(state.Batches), state);
         var number = state.Batches / _interval;
-        if (number == _lastRegular) return;
+        var isDue = number != _lastRegular && state.CheckpointDebt == 0;
         _lastRegular = number;
-        Make(OrderKey, CheckpointNumber.Regular(number * _interval), state);
+        if (isDue && kernel.Parts.Domain.Has(Feature.SparseCheckpoints))
+        {
+            // The debt is a part of the state, so it is set before any checkpoint of this cut is written.
+            PartWriter.DigestOf(destination => Write(state, destination), out var stateBytes);
+            state.CheckpointDebt = CheckpointPace.DebtOf(stateBytes, _interval);
+        }
+
+        if (!state.HasEnded && _demand?.OnCut(time) == true) Make(RestKey, CheckpointNumber.AtRest(state.Batches), state);
+        if (isDue) Make(OrderKey, CheckpointNumber.Regular(number * _interval), state);
     }
 
     /// <summary>Returns the checkpoints for a peer that has applied so many batches.</summary>

@@ -80,6 +80,7 @@ public sealed partial class OrderProtocol : IOrderEffects
         _broadcast.Ordered(incarnation, seq);
         _ordered.Add();
         _cutBytes += header.UnpackedLength;
+        Core.CountApplied(header.PayloadLength, header.UnpackedLength);
         if (_isNewCut && header.WallNanoseconds > 0) _delay.Add(_wall - header.WallNanoseconds);
         return true;
     }

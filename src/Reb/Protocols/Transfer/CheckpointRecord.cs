@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
+using Massif.Storage;
 
 namespace Massif.Reb.Protocols.Transfer;
 
@@ -12,10 +13,13 @@ internal sealed class CheckpointRecord(Journal journal) : IDisposable
     private int _length;
 
     /// <summary>Appends the next part of the state. The journal owns the bytes from then on.</summary>
-    public void Add(ReadOnlyMemory<byte> part)
+    public void Add(ReadOnlyMemory<byte> part) => AddStored(part.Span, journal.Append((byte)TransferRecord.CheckpointState, part));
+
+    /// <summary>Adds the next part, which the caller has appended or referred to.</summary>
+    public void AddStored(ReadOnlySpan<byte> part, RecordAddress address)
     {
-        _parts.Add(new(_length, part.Length, journal.Append((byte)TransferRecord.CheckpointState, part)));
-        _hash.AppendData(part.Span);
+        _parts.Add(new(_length, part.Length, address));
+        _hash.AppendData(part);
         _length += part.Length;
     }
 

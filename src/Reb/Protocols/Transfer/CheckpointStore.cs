@@ -27,12 +27,23 @@ internal sealed class CheckpointStore(Journal journal, int interval)
     /// <param name="seq">The last seq in the state.</param>
     /// <param name="chain">The chained digest up to that seq.</param>
     /// <param name="write">Writes the state.</param>
-    public void Make(StreamIncarnation incarnation, ulong seq, in Digest chain, Action<IBufferWriter<byte>> write)
+    /// <param name="shared">Leaves out what the last checkpoint made with it has too; null to write everything.</param>
+    public void Make(StreamIncarnation incarnation, ulong seq, in Digest chain, Action<IBufferWriter<byte>> write,
+        SharedState? shared = null)
     {
         using var record = new CheckpointRecord(journal);
-        var parts = new PartWriter(record.Add);
-        write(parts);
-        parts.End();
+        if (shared is null)
+        {
+            var parts = new PartWriter(record.Add);
+            write(parts);
+            parts.End();
+        }
+        else
+        {
+            shared.Write(write, record.AddStored);
+            shared.EndVersion();
+        }
+
         Add(record.End(incarnation, seq, chain));
     }
 
@@ -40,6 +51,7 @@ internal sealed class CheckpointStore(Journal journal, int interval)
     public void Index(TransferRecord kind, ReadOnlySpan<byte> body, RecordAddress address)
     {
         if (kind == TransferRecord.CheckpointState) _parts.Add((address, body.Length));
+        if (kind == TransferRecord.SharedState) _parts.Add(SharedState.ReadReference(body));
         if (kind != TransferRecord.Checkpoint) return;
         var (incarnation, offer) = TransferRecords.ReadCheckpoint(body);
         var parts = new List<CheckpointPart>();
@@ -51,7 +63,10 @@ internal sealed class CheckpointStore(Journal journal, int interval)
 
         _parts.Clear();
         var found = new KeptCheckpoint(incarnation, offer, parts, Record: 0);
-        if (parts.Count > 0 && parts[0].Offset == 0 && IsIntact(found)) Add(found);
+        if (parts.Count == 0 || parts[0].Offset != 0 || found.OldestFile < journal.OldestFile) return;
+
+        // The scan has checked every record. A file can have many checkpoints that share a large state, so they are not all read again.
+        if (journal.Damage.Count == 0 || IsIntact(found)) Add(found);
     }
 
     /// <summary>Returns the last checkpoint that was made of an incarnation; null if there is none.</summary>
@@ -135,10 +150,10 @@ internal sealed class CheckpointStore(Journal journal, int interval)
             var newest = Newest(ofIncarnation);
             for (var i = 0; i < ofIncarnation.Count; i++)
             {
-                var file = ofIncarnation[i].Parts[0].Address.FileIndex;
+                var file = ofIncarnation[i].OldestFile;
                 if (!writer.IsDue(file) || !IsLast(ofIncarnation[i], newest)) continue;
                 if (!IsDurable(ofIncarnation[i])) writer.Keep(file);
-                else if (Moved(ofIncarnation[i]) is { } there) ofIncarnation[i] = there;
+                else if (Moved(ofIncarnation[i], writer) is { } there) ofIncarnation[i] = there;
             }
         }
     }
@@ -151,7 +166,7 @@ internal sealed class CheckpointStore(Journal journal, int interval)
     {
         foreach (var (incarnation, ofIncarnation) in _incarnations)
         {
-            ofIncarnation.RemoveAll(kept => kept.Parts[0].Address.FileIndex <= fileIndex);
+            ofIncarnation.RemoveAll(kept => kept.OldestFile <= fileIndex);
             if (ofIncarnation.Count == 0) _incarnations.Remove(incarnation);
         }
     }
@@ -190,14 +205,22 @@ internal sealed class CheckpointStore(Journal journal, int interval)
         return newest;
     }
 
-    /// <summary>Writes a checkpoint again. Null if a part is damaged; the old record is then deleted with its file.</summary>
-    private KeptCheckpoint? Moved(KeptCheckpoint kept)
+    /// <summary>Writes a checkpoint again, with copies of the parts that are due. Null if one is damaged.</summary>
+    /// <remarks>Below feature level 3 all parts are in one file, so all are due.</remarks>
+    private KeptCheckpoint? Moved(KeptCheckpoint kept, SnapshotWriter writer)
     {
-        var bodies = kept.Parts.Select(part => ReadRecord(kept, part)).ToList();
-        if (bodies.Contains(null)) return null;
-        using var record = new CheckpointRecord(journal);
-        foreach (var body in bodies) record.Add(body);
-        return record.End(kept.Incarnation, kept.Offer.Seq, kept.Offer.Chain);
+        var due = kept.Parts.Where(part => writer.IsDue(part.Address.FileIndex)).ToDictionary(part => part, part => ReadRecord(kept, part));
+        if (due.ContainsValue(null)) return null;
+        var parts = kept.Parts.ToArray();
+        foreach (ref var part in parts.AsSpan())
+        {
+            if (due.GetValueOrDefault(part) is { } body)
+                part = part with { Address = journal.Append((byte)TransferRecord.CheckpointState, body) };
+            else journal.Append((byte)TransferRecord.SharedState, SharedState.Reference(part.Address, part.Length));
+        }
+
+        journal.Append((byte)TransferRecord.Checkpoint, TransferRecords.Checkpoint(kept.Incarnation, kept.Offer));
+        return new(kept.Incarnation, kept.Offer, parts, journal.LastRecord);
     }
 }
 
@@ -213,4 +236,8 @@ internal readonly record struct CheckpointPart(int Offset, int Length, RecordAdd
 /// <param name="Parts">The parts of its state, in order.</param>
 /// <param name="Record">The number of its last journal record; 0 if it was found at the start.</param>
 internal sealed record KeptCheckpoint(StreamIncarnation Incarnation, CheckpointOffer Offer, IReadOnlyList<CheckpointPart> Parts,
-    long Record);
+    long Record)
+{
+    /// <summary>Gets the oldest file with one of its parts.</summary>
+    public long OldestFile => Parts.Min(part => part.Address.FileIndex);
+}

@@ -15,6 +15,9 @@ internal enum TransferRecord : byte
 
     /// <summary>An incarnation jumped to a checkpoint; the records of the checkpoint are before it.</summary>
     Jump = 50,
+
+    /// <summary>Refers to an earlier <see cref="CheckpointState"/>, and stands for a copy of it. Feature level 3.</summary>
+    SharedState = 51,
 }
 
 /// <summary>Encodes and decodes the small records of state transfer.</summary>
