@@ -7,6 +7,7 @@ namespace Massif.Reb.Tests.Kernel;
 internal sealed class HostDisk(MemoryDisk medium) : IDisk
 {
     private readonly Queue<long> _asked = new();
+    private readonly System.Collections.Concurrent.ConcurrentDictionary<string, long> _read = [];
 
     public HostDisk()
         : this(new MemoryDisk { ForbidsUnsyncedReads = true })
@@ -17,8 +18,8 @@ internal sealed class HostDisk(MemoryDisk medium) : IDisk
 
     public long BytesRead { get; private set; }
 
-    /// <summary>Gets the files of which more than the largest record of a test was read at once.</summary>
-    public HashSet<string> ScannedFiles { get; } = [];
+    /// <summary>Gets the files of which more than half was read.</summary>
+    public IEnumerable<string> ScannedFiles => _read.Keys.Where(file => _read[file] > LengthOf(file) / 2);
 
     public int Asked => _asked.Count;
 
@@ -41,7 +42,7 @@ internal sealed class HostDisk(MemoryDisk medium) : IDisk
     {
         var read = medium.Read(file, offset, destination);
         BytesRead += read;
-        if (read > 64 * 1024) ScannedFiles.Add(file);
+        _read[file] = _read.GetValueOrDefault(file) + read;
         return read;
     }
 

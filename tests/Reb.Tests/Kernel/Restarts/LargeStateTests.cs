@@ -133,7 +133,7 @@ public sealed class LargeStateTests : IDisposable
     private List<KeptCheckpoint> Checkpoints(int replica) =>
         [.. _world.Replicas[replica]!.Host.Transfer.Checkpoints.All.Where(kept => kept.Incarnation == OrderCheckpoints.OrderKey)];
 
-    /// <summary>A full queue of random bytes. Each batch removes some at the front and adds as many at the end, so all others shift.</summary>
+    /// <summary>A full queue of random bytes. Each batch removes some and adds as many, so all others shift.</summary>
     private sealed class QueueApplication : IOrderedApplication
     {
         private const int BytesPerBatch = 37;
