@@ -22,14 +22,11 @@ public sealed class BatchTimerTests
     }
 
     [Theory]
-    [InlineData(4, 100)]
-    [InlineData(1, 312)] // A batch with 32 events is worth its cost.
-    [InlineData(200, 50)]
-    public void A_trickle_makes_one_batch_per_period_after_a_burst(int everyMilliseconds, int batches)
-    {
-        var timer = Quiet();
-        Assert.InRange(Trickle(timer, everyMilliseconds, 10_000), batches - 1, batches + BatchTimer.BurstBatches + 1);
-    }
+    [InlineData(4, 100, 100 + BatchTimer.BurstBatches + 1)]
+    [InlineData(1, 312, 312 + 100 + BatchTimer.BurstBatches)] // Batches of 32 events do not wait for the period.
+    [InlineData(200, 50, 50)]
+    public void A_trickle_makes_one_batch_per_period_after_a_burst(int everyMilliseconds, int least, int most) =>
+        Assert.InRange(Trickle(Quiet(), everyMilliseconds, 10_000), least, most);
 
     [Theory]
     [InlineData("routine", 10_050, 10_105)]
