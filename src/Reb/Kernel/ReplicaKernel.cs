@@ -46,7 +46,10 @@ public sealed class ReplicaKernel : IKernel
         _receiver = new(_domain, parts.Self, parts.Keys, parts.Counters);
         _refusedFrames = parts.Counters.Of("massif_frames_refused_total{reason=\"malformed_or_not_entitled\"}");
         Journal = new(parts.Disk, parts.JournalLimitBytes, parts.StopAtFreePercent, parts.Counters, _domain.Epoch,
-            _domain.Protocol.CheckpointInterval) { SharesState = _domain.Has(Feature.SparseCheckpoints) };
+            _domain.Protocol.CheckpointInterval)
+        {
+            SharesState = _domain.Has(Feature.SparseCheckpoints),
+        };
         if (parts.HasArchive) Journal.UnarchivedBytes = long.MaxValue;
         Evidence = new(_domain, parts.Counters);
         Applications = new();
