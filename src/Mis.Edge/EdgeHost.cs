@@ -106,6 +106,9 @@ public sealed class EdgeHost : IInputHost
     public bool AcceptsUrgent { get; private set; }
 
     /// <inheritdoc />
+    public bool HasUrgentEvents => _streams.HasUrgentEvents;
+
+    /// <inheritdoc />
     public bool Overflowed => _path.Overflowed;
 
     /// <summary>Gets the commands of the cores that this edge accepted last.</summary>

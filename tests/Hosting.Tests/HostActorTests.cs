@@ -44,6 +44,20 @@ public sealed class HostActorTests : TestKit
         Assert.Equal(64 + 1 + 36, _host.Log.IndexOf(RecordingHost.TurnEnd, 65));
     }
 
+    [Theory]
+    [InlineData(true, "0 1 end 2 3 end 4 end")]
+    [InlineData(false, "0 1 2 3 4 end")]
+    public async Task A_host_with_urgent_work_ends_a_turn_after_2_ms(bool isUrgent, string expected)
+    {
+        (_host.KeepsTurnsShort, _host.OnStep) = (isUrgent, _ => _now += 1_000_000);
+        var inbox = _handle.AddInbox("bulk", 5);
+        for (var i = 0; i < 5; i++) Assert.True(inbox.TryPost(i));
+
+        await RunToEndAsync();
+
+        Assert.StartsWith(expected, string.Join(' ', _host.Log), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task The_next_turn_goes_on_with_the_sender_that_is_next()
     {

@@ -19,6 +19,8 @@ internal sealed class RecordingHost : ISynchronousHost<int>
 
     public long? NextDeadlineNanoseconds { get; set; }
 
+    public bool KeepsTurnsShort { get; set; }
+
     void ISynchronousHost<int>.Step(in int input)
     {
         Log.Add(input.ToString(CultureInfo.InvariantCulture));

@@ -12,12 +12,15 @@ internal sealed record StopHost
 /// <summary>Runs a host: passes it the inputs from the mailbox, ends each turn, and handles its deadline.</summary>
 internal sealed class HostActor<TInput> : UntypedActor
 {
+    private const long ShortTurnNanoseconds = 2_000_000;
+
     private readonly ISynchronousHost<TInput> _host;
     private readonly Func<long> _clock;
     private readonly HostHandle<TInput> _handle;
     private readonly Action _tellDeadline;
     private Exception? _failure;
     private bool _stopping;
+    private long? _turnEnds;
 
     public HostActor(ISynchronousHost<TInput> host, Func<long> clock, HostHandle<TInput> handle)
     {
@@ -57,7 +60,7 @@ internal sealed class HostActor<TInput> : UntypedActor
         {
             case Input<TInput> input:
                 input.Inbox.Took();
-                _host.Step(in input.Value);
+                Step(in input.Value);
                 break;
             case TurnEnd:
                 EndTurn();
@@ -74,8 +77,16 @@ internal sealed class HostActor<TInput> : UntypedActor
         }
     }
 
+    private void Step(in TInput input)
+    {
+        if (_host.KeepsTurnsShort) _turnEnds ??= _clock() + ShortTurnNanoseconds;
+        _host.Step(in input);
+        if (_turnEnds is { } end && end <= _clock()) EndTurn();
+    }
+
     private void EndTurn()
     {
+        _turnEnds = null;
         if (_host.NextDeadlineNanoseconds is { } deadline && deadline <= _clock()) _host.OnDeadline();
         _host.EndTurn();
         if (_stopping) StopWhenDrained();

@@ -21,12 +21,6 @@ public sealed class HostDispatcherConfigurator(Config config, IDispatcherPrerequ
 /// </remarks>
 public sealed class HostDispatcher : MessageDispatcher
 {
-    /// <summary>
-    /// How often the thread checks an empty queue before it sleeps; the later checks yield the processor. This takes some
-    /// microseconds. A busy sender then needs a system call to wake the thread only once per several hundred inputs.
-    /// </summary>
-    private const int SpinsBeforeSleep = 20;
-
     private static long _busyTicks;
 
     private readonly ConcurrentQueue<IRunnable> _work = new();
@@ -104,9 +98,11 @@ public sealed class HostDispatcher : MessageDispatcher
             {
                 return;
             }
-            else if (spins.Count < SpinsBeforeSleep)
+            else if (!spins.NextSpinWillYield)
             {
-                spins.SpinOnce(sleep1Threshold: -1);
+                // A short spin saves a busy sender the system call that wakes this thread. Yielding would cost more: on a busy
+                // machine, a thread that has yielded waits for all others, while one that is woken runs first.
+                spins.SpinOnce();
             }
             else
             {

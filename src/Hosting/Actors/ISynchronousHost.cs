@@ -16,6 +16,9 @@ public interface ISynchronousHost<TInput>
     /// </summary>
     void EndTurn();
 
+    /// <summary>Gets whether a turn also ends after 2 ms, because urgent work must not wait behind a whole turn of bulk work.</summary>
+    bool KeepsTurnsShort => false;
+
     /// <summary>
     /// Gets when <see cref="OnDeadline"/> is due, in nanoseconds of the actor's clock; null if there is no deadline. It is read after
     /// each turn. If it stays in the past, the thread is always busy.

@@ -32,6 +32,9 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     /// <inheritdoc />
     public long? NextDeadlineNanoseconds => host.NextDeadline?.Nanoseconds;
 
+    /// <inheritdoc />
+    public bool KeepsTurnsShort => host.HasUrgentEvents;
+
     /// <summary>Opens all inputs, or none, and returns the services that run them.</summary>
     /// <param name="options">Their settings.</param>
     /// <param name="directory">Here each input has a directory for its state.</param>

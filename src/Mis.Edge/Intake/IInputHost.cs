@@ -15,6 +15,9 @@ internal interface IInputHost
     /// <summary>Gets whether the last <see cref="Step"/> added an event to a full bulk spool, so that its sender must wait.</summary>
     bool Overflowed => false;
 
+    /// <summary>Gets whether inputs may contain urgent events.</summary>
+    bool HasUrgentEvents => false;
+
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     Instant? NextDeadline { get; }
 
