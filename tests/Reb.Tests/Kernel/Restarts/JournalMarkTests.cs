@@ -29,6 +29,7 @@ public sealed class JournalMarkTests : IDisposable
         var old = DiskOf(0);
         Publish();
         _world.Kill(0);
+        _world.Loses = (from, _, frame) => from.Value == 0 && Frames.TypeOf(frame) == (byte)FrameType.JournalMark;
         var linked = _world.Start(0, old);
         foreach (var peer in _world.Replicas[1..]) peer!.Host.EndTurn(_world.Now);
         foreach (var peer in _world.Replicas[1..]) peer!.Links.Take(); // Only the responses to its start remain.
@@ -36,6 +37,7 @@ public sealed class JournalMarkTests : IDisposable
         Assert.True(linked.Host is { IsSettled: true, EchoForbidden: true });
         Assert.Equal(1, linked.Count("massif_replica_votes_lost"));
 
+        _world.Loses = null;
         Restart(0, DiskOf(0));
         ExpectLost(0);
         Assert.Equal(["core1 lost its votes: run massif domain replace core1"], _world.Replicas[1]!.Host.Voters!.Health.Warnings);

@@ -75,6 +75,18 @@ public sealed class HostTestMutants
             Find: "_order.CutApplied += OnCut;",
             Replace: "_order.CutApplied -= OnCut;",
             Replicas: 4, KilledBy: "DivergenceTests.In_a_domain_that_never_rests_it_is_repaired_too"),
+        new("A state that f cores have is attested (T20)", "src/Reb.Protocol/Order/StateComparison.cs",
+            Find: "if (sizes[0] < quorums.OneCorrect) return false;",
+            Replace: "",
+            Replicas: 4, KilledBy: "DivergenceTests.One_liar_neither_starts_a_repair_nor_accuses_a_correct_core"),
+        new("An absent core ends a split (T21)", "src/Reb.Protocol/Order/StateComparison.cs",
+            Find: " || (IsSplit && !_isConclusive)",
+            Replace: "",
+            Replicas: 4, KilledBy: "DivergenceTests.Two_attested_states_wait_for_an_operator_also_while_a_core_is_stopped"),
+        new("A repair does not wait for a second state (T21)", "src/Reb.Protocol/Order/StateComparison.cs",
+            Find: "_isConclusive ? since : since.PlusMilliseconds(GraceMs)",
+            Replace: "since",
+            Replicas: 4, KilledBy: "DivergenceTests.Two_attested_states_wait_for_an_operator_also_while_a_core_is_stopped"),
         new("Every comparison raises an alarm (T20)", "src/Reb/Protocols/Order/DivergenceProtocol.cs",
             Find: "if (!isRecent) _statements",
             Replace: "_statements",
@@ -107,7 +119,7 @@ public sealed class HostTestMutants
     /// <summary>Gets the hosts and their tests, as one assembly.</summary>
     private static CSharpCompilation Sources => MutantCompiler.Of(
         "src/Reb", Tests, "tests/Domain.Tests/MadeDomain.cs", "tests/Domain.Tests/TestDomain.cs", "tests/Storage.Tests/MemoryDisk.cs",
-        "tests/Domain.Tests/Approvals/SharedDomain.cs", "tests/Support");
+        "tests/Domain.Tests/Approvals/SharedDomain.cs", "tests/Support", "src/Reb.Protocol/Order/StateComparison.cs");
 
     [Theory]
     [MemberData(nameof(Names))]
