@@ -48,6 +48,7 @@ public static class Bench
         ($"{Scale}-keys", KeysBenchmark.RunAsync),
         ($"{Scale}-archive", ArchiveScaleBenchmark.RunAsync),
         (Soak, SoakBenchmark.RunAsync),
+        (AgedBenchmark.Name, AgedBenchmark.RunAsync),
     ];
 
     /// <summary>Gets the names of the benchmarks, and <c>scale</c>, which selects all that start with it.</summary>
@@ -90,7 +91,7 @@ public static class Bench
     internal static bool IsSelected(IReadOnlyList<string> only, string name)
     {
         var group = name.StartsWith(Scale, StringComparison.Ordinal) ? Scale : name;
-        return only.Count == 0 ? group is not (Scale or Soak) : only.Contains(name) || only.Contains(group);
+        return only.Count == 0 ? group is not (Scale or Soak or AgedBenchmark.Name) : only.Contains(name) || only.Contains(group);
     }
 }
 

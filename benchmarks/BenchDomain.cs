@@ -30,7 +30,7 @@ internal sealed class BenchDomain : IDisposable
         (_launch, _directory, Domain) = (launch, directory, domain);
 
     /// <summary>Gets the domain description.</summary>
-    public DomainDescription Domain { get; }
+    public DomainDescription Domain { get; private set; }
 
     /// <summary>Gets the settings of the first edge.</summary>
     public NodeOptions Edge => _options[Domain.Edges[0].Id];
@@ -175,7 +175,7 @@ internal sealed class BenchDomain : IDisposable
         return Stopwatch.GetElapsedTime(began);
     }
 
-    /// <summary>Starts nodes, also after a kill, and waits until each answers or is ready.</summary>
+    /// <summary>Starts the nodes that do not run, and waits until each answers or is ready.</summary>
     public async Task StartAsync(IEnumerable<string> nodes, bool untilReady, CancellationToken cancel)
     {
         var started = nodes.ToList();
@@ -183,7 +183,7 @@ internal sealed class BenchDomain : IDisposable
         {
             if (!_processes.ContainsKey(id))
                 _processes.Add(id, _launch(id, ArgumentsOf(id), Path.Combine(_directory, "nodes", id, "output.log")));
-            _processes[id].Start();
+            if (_processes[id].ProcessId is null) _processes[id].Start();
         }
 
         var watch = Stopwatch.StartNew();
@@ -197,6 +197,25 @@ internal sealed class BenchDomain : IDisposable
                 await Task.Delay(50, cancel);
             }
         }
+    }
+
+    /// <summary>Reads the description that a command has changed.</summary>
+    public void ReadDescription() => Domain = DomainDescription.Load(Path.Combine(_directory, "domain.yaml")).Domain!;
+
+    /// <summary>Stops nodes, and waits for their end.</summary>
+    public void Stop(IReadOnlyList<string> nodes)
+    {
+        foreach (var id in nodes) _processes[id].AskToStop();
+        if (nodes.FirstOrDefault(id => !_processes[id].WaitForEnd(StartTime)) is { } running)
+            throw new BenchException($"{running} did not stop: {_processes[running].LastWords()}");
+    }
+
+    /// <summary>Lets the warden of a stopped node start it.</summary>
+    public void UseWarden(string id)
+    {
+        var home = Path.Combine(_directory, NewWarden.FolderName, id);
+        _processes[id].Dispose();
+        _processes[id] = _launch(id, ["warden", "-c", Path.Combine(home, NewWarden.FileName)], Path.Combine(_directory, "warden.log"));
     }
 
     /// <summary>Runs a command as the operator, and returns the end of its output.</summary>

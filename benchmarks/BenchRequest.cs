@@ -15,7 +15,7 @@ public sealed record BenchRequest
     /// <summary>Default duration of <c>soak</c> in seconds.</summary>
     public const int SoakSecondsDefault = 30 * 60;
 
-    /// <summary>Gets the names of the benchmarks to run; empty for all but <c>scale</c> and <c>soak</c>.</summary>
+    /// <summary>Gets the names of the benchmarks to run; empty for all but <c>scale</c>, <c>soak</c> and <c>aged</c>.</summary>
     public IReadOnlyList<string> Only { get; init; } = [];
 
     /// <summary>Gets the names of installed programs to measure too; see <see cref="Bench.Peers"/>.</summary>

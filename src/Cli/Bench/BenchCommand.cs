@@ -14,7 +14,7 @@ internal static class BenchCommand
         var only = new Option<string[]>("--only")
         {
             Description = $"Run only this benchmark: {string.Join(", ", Bench.Names)}. Repeatable. scale selects all scale-* " +
-                "benchmarks; they and soak run only when selected.",
+                "benchmarks; they, soak and aged run only when selected.",
             HelpName = "NAME",
             AllowMultipleArgumentsPerToken = true,
         };
@@ -33,7 +33,8 @@ internal static class BenchCommand
         var seconds = new Option<int>("--seconds")
         {
             Description = "Duration of each measurement in seconds, after a warm-up. sustained sends 500,000 events for each second. " +
-                "soak runs for this time, or for 30 minutes without this option.",
+                "soak runs for this time, or for 30 minutes without this option. aged writes 10 GiB of journal and 10 million " +
+                "ledger entries, and an eighth of that for each halving below the default.",
             HelpName = "N",
             DefaultValueFactory = _ => BenchRequest.SecondsDefault,
         };
@@ -45,7 +46,7 @@ internal static class BenchCommand
         var noArchive = new Option<bool>("--no-archive")
         {
             Description = "Disable the cores' search archive. In a benchmark all cores share one disk, which is slower than one disk " +
-                "per core. Does not apply to sustained, relay-faults, paths, urgent, forwarding, broker, scale, and soak.",
+                "per core. Does not apply to sustained, relay-faults, paths, urgent, forwarding, broker, scale, soak, and aged.",
         };
         var archiveLines = new Option<FileInfo>("--archive-lines")
         {
@@ -109,7 +110,7 @@ internal static class BenchCommand
             return RunAsync(parse, request, parse.GetValue(json), cancel);
         });
         return command.WithExamples(
-            "massif bench  # run all benchmarks but scale and soak (about 20 minutes)",
+            "massif bench  # run all benchmarks but scale, soak and aged (about 20 minutes)",
             "massif bench --only sustained --peer rsyslog --peer opensearch  # the default domain compared with installed programs",
             "massif bench --only parse --only ingest  # measure only the edge",
             "massif bench --only ingest --peer rsyslog  # compare the edge with an installed rsyslog",

@@ -1,7 +1,10 @@
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text.Json;
 using Massif.Reb.Protocol;
 using Massif.Storage;
+
+[assembly: InternalsVisibleTo("Massif.Benchmarks")]
 
 namespace Massif.Ledger;
 

@@ -1,7 +1,10 @@
+using System.Runtime.CompilerServices;
 using Massif.Domain;
 using Massif.Reb.Links;
 using Massif.Storage;
 using Massif.Telemetry;
+
+[assembly: InternalsVisibleTo("Massif.Benchmarks")]
 
 namespace Massif.Reb.Kernel;
 

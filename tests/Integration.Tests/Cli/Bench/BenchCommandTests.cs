@@ -68,6 +68,16 @@ public sealed class BenchCommandTests
         Assert.All(values, one => Assert.True(one.Value > 0, one.Key));
     }
 
+    [Fact]
+    public async Task Aged_builds_a_domain_that_the_cores_accept_and_compares_it_with_an_empty_one()
+    {
+        var values = await MeasureAsync("aged");
+        Assert.Equal(13, values.Count);
+        Assert.InRange(values["aged: journal"], 20, 25);
+        Assert.InRange(values["aged: ledger"], 19_531, 25_000);
+        Assert.Contains("aged: pause at a renewal, aged compared with empty", values);
+    }
+
     [ToolFact("mosquitto")]
     public async Task Broker_measures_both_classes_and_the_installed_peers()
     {
