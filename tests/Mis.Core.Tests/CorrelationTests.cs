@@ -76,6 +76,18 @@ public sealed class CorrelationTests : IDisposable
     }
 
     [Fact]
+    public void The_next_epoch_reuses_compiled_rules_only_for_the_same_text()
+    {
+        Correlation ended = Make(), other = Make(), next = Make();
+        ended.Replace(RuleSet.Empty, "text that does not compile", 1);
+        other.Replace(RuleSet.Empty, "other text that does not compile", 2);
+        next.ReuseRulesOf(ended);
+        next.Restore(Snapshot(ended));
+        Assert.Same(ended.Rules, next.Rules);
+        Assert.Throws<FormatException>(() => next.Restore(Snapshot(other)));
+    }
+
+    [Fact]
     public void The_feed_is_told_each_alarm_once()
     {
         var counters = new Counters();

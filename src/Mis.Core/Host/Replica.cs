@@ -23,6 +23,8 @@ namespace Massif.Mis.Core;
 /// <summary>The parts of a core replica: its kernel, and one line for each protocol and application.</summary>
 public sealed class Replica
 {
+    private readonly ReplicatedState _state;
+
     /// <summary>Restores the replica from its journal and starts it.</summary>
     /// <exception cref="Storage.StorageFormatException">The journal is damaged in the middle or has another format version.</exception>
     public Replica(
@@ -30,6 +32,8 @@ public sealed class Replica
     {
         ArgumentNullException.ThrowIfNull(deliveries);
         ArgumentNullException.ThrowIfNull(state);
+        _state = state;
+        if (ended is not null) state.Correlation.ReuseRulesOf(ended._state.Correlation);
         Kernel = new(parts);
         Start = Kernel.Add(new StartProtocol(Kernel) { HasHistory = () => Order!.Core.Agreed.Height > 0 });
         Broadcast = Kernel.Add(new BroadcastProtocol(Kernel, Start));

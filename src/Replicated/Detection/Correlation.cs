@@ -24,6 +24,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private readonly ImmutableArray<string> _channels;
     private CorrelationEngine _engine;
     private string _rulesText = ""; // As an operator decided them; empty while those of the node's own file hold.
+    private (string Text, RuleSet Rules) _compiled; // A state with this text needs no compilation.
     private long _rulesSigned; // When, by the operator's clock, in seconds since 1970 UTC.
     private long _eventsBefore, _forgottenBefore; // Of earlier rules.
     private readonly TimeOrder _inTime;
@@ -54,6 +55,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _channels = [.. domain.Channels.Select(channel => channel.Name)];
         _engine = new(AtLevel(rules)) { Channels = _channels };
         Rules = rules;
+        _compiled = ("", rules);
         _delivered = counters.Of("massif_events_delivered_total");
         _correlated = counters.Of("massif_events_correlated_total");
         _alarmsMade = counters.Of("massif_alarms_total");
@@ -166,6 +168,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _early.Clear(); // A replica that restarts has no early matches, and must get the same result.
     }
 
+    /// <summary>Takes the compiled rules of the previous epoch, for the state that is restored next.</summary>
+    internal void ReuseRulesOf(Correlation ended) => _compiled = ended._compiled;
+
     /// <summary>Replaces the rules at this position of the total order. Unchanged rules keep their state.</summary>
     internal void Replace(RuleSet rules, string text, long version)
     {
@@ -219,7 +224,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _rulesText = Encoding.UTF8.GetString(TakePart(ref state));
         if (_rulesText.Length > 0)
         {
-            Use(RuleFile.Parse("rules", _rulesText, new())
+            Use(_compiled.Text == _rulesText ? _compiled.Rules : RuleFile.Parse("rules", _rulesText, new())
                 ?? throw new FormatException("This version cannot read the rules of the domain."));
         }
         else
@@ -273,6 +278,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         var lists = _engine.Matcher.Lists;
         _engine = new(AtLevel(rules)) { LatestTime = _engine.LatestTime, Channels = _channels, Matcher = { Lists = lists } };
         Rules = rules;
+        _compiled = (_rulesText, rules);
         Ahead?.Use(rules, _rulesText);
     }
 
