@@ -33,7 +33,7 @@ public sealed class EpochContinuityTests : IAsyncLifetime
     {
         using var client = await SubscribeAsync();
         await LinkedAsync(except: null);
-        var before = await ConnectsAsync();
+        var before = await ConnectsAsync(except: "relay1");
 
         await RunAsync("domain", "rotate", "--yes");
         await EchoAsync(client, "after a rotation");
@@ -44,7 +44,28 @@ public sealed class EpochContinuityTests : IAsyncLifetime
         foreach (var id in It.Cores.Append("edge1"))
             await It.MetricAsync(id, metrics => metrics.Sum("massif_link_up", ("peer", "relay1")) == 0, "has a link to the old key");
         await LinkedAsync(except: "relay1");
-        Assert.Equal(before, await ConnectsAsync());
+        Assert.Equal(before, await ConnectsAsync(except: "relay1"));
+    }
+
+    [Fact]
+    public async Task New_uplinks_of_an_edge_apply_at_its_restart_which_drops_no_other_link()
+    {
+        using var client = await SubscribeAsync();
+        await LinkedAsync(except: null);
+        var (all, others) = (await ConnectsAsync(except: null), await ConnectsAsync("edge1", exceptPeer: "edge1"));
+        await File.AppendAllTextAsync(It.NodeFile("edge1"), "\nuplinks:\n  - {name: fiber, address: 127.0.0.1}\n");
+
+        await RunAsync("domain", "rotate", "--yes");
+        await EchoAsync(client, "after a rotation");
+        await LinkedAsync(except: null);
+        Assert.Equal(all, await ConnectsAsync(except: null));
+
+        await It.StopHereAsync("edge1");
+        await It.StartHereAsync("edge1");
+        await It.MetricAsync("edge1", metrics => metrics.Sum("massif_uplink_up") > 0, "does not use its uplink");
+        await LinkedAsync(except: null);
+        Assert.True(client.IsConnected);
+        Assert.Equal(others, await ConnectsAsync("edge1", exceptPeer: "edge1"));
     }
 
     private async Task<IMqttClient> SubscribeAsync()
@@ -74,9 +95,10 @@ public sealed class EpochContinuityTests : IAsyncLifetime
     private Task LinkedAsync(string? except) => Task.WhenAll(Nodes.Where(id => id != except).Select(id => It.MetricAsync(
         id, metrics => metrics.By("massif_link_up", "peer").All(link => link.Value == 1 || link.Label == except), "lacks a link")));
 
-    /// <summary>Returns the number of handshakes with each peer, for every node but the one that is replaced.</summary>
-    private async Task<string> ConnectsAsync() => string.Join("; ", await Task.WhenAll(Nodes.Where(id => id != "relay1").Select(async id =>
-        $"{id}: {string.Join(", ", (await It.MetricsAsync(id)).By("massif_link_connects_total", "peer"))}")));
+    /// <summary>Returns the number of handshakes with each peer, for every node but one.</summary>
+    private async Task<string> ConnectsAsync(string? except, string? exceptPeer = null) => string.Join("; ", await Task.WhenAll(
+        Nodes.Where(id => id != except).Select(async id => $"{id}: " + string.Join(
+            ", ", (await It.MetricsAsync(id)).By("massif_link_connects_total", "peer").Where(link => link.Label != exceptPeer)))));
 
     private async Task<string> RunAsync(params string[] arguments)
     {
