@@ -47,7 +47,7 @@ internal sealed class CoreEpoch : IDisposable
 
     public CoreHost Host { get; }
 
-    public CoreModule[] Modules { get; } = CoreModules.Create();
+    public required CoreModule[] Modules { get; init; }
 
     public IReadOnlyList<Service> Services => _context!.Services;
 

@@ -1,9 +1,11 @@
+using Massif.Mis.Core.Search;
+
 namespace Massif.Mis.Core;
 
 /// <summary>The features of a core, one line each, in the order of the API reference.</summary>
 internal static class CoreModules
 {
-    public static CoreModule[] Create()
+    public static CoreModule[] Create(OpenArchive? archive = null)
     {
         var ledger = new LedgerModule();
         var evidence = new EvidenceModule(ledger);
@@ -11,7 +13,7 @@ internal static class CoreModules
         return
         [
             new FeedModule(ledger),
-            new SearchModule(ledger),
+            new SearchModule(ledger, archive),
             ledger,
             evidence,
             new StatusModule(),

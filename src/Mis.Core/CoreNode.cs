@@ -6,6 +6,7 @@ using Massif.Hosting;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Members;
+using Massif.Mis.Core.Search;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
@@ -15,7 +16,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core;
 
-/// <summary>A core: its disk, links, members and read API, which outlast an epoch, and the current <see cref="CoreEpoch"/>.</summary>
+/// <summary>A core: its disk, links, members, archive and API, which outlast an epoch, and the current <see cref="CoreEpoch"/>.</summary>
 public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
 {
     private const long DrainTicket = long.MaxValue;
@@ -32,6 +33,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private readonly FileDisk _disk;
     private readonly CoreReadModel _model;
     private readonly EpochServices _services;
+    private readonly OpenArchive _archive = new();
 
     [SuppressMessage("Usage", "CA2213:Dispose fields", Justification = "It has no timer or wait handle.")]
     private readonly CancellationTokenSource _stopping = new();
@@ -105,6 +107,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         await _stopping.CancelAsync();
         await _change;
         await _runtime.DisposeAsync();
+        _archive.Dispose();
         _epoch.Dispose();
         if (_epoch.Config != _first) _epoch.Config.Dispose();
     }
@@ -181,7 +184,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
 
     private CoreEpoch CreateEpoch(NodeConfig config, ILinks links, CoreEpoch? ended)
     {
-        var epoch = new CoreEpoch(config, _rules, _runtime, links, _disk, ended?.Host.Replica);
+        var epoch = new CoreEpoch(config, _rules, _runtime, links, _disk, ended?.Host.Replica) { Modules = CoreModules.Create(_archive) };
         epoch.Host.Correlation.Ahead = new MatchByMembers(config.Domain, _files.Rules, _members);
         return epoch;
     }

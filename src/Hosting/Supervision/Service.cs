@@ -26,6 +26,9 @@ public sealed record Service(string Name, Func<CancellationToken, Task> RunAsync
     /// </summary>
     public bool ShowsInHealth { get; init; } = true;
 
+    /// <summary>Gets whether a core begins the next epoch before it has stopped. Only its successor waits for it then.</summary>
+    public bool MayOutlastEpoch { get; init; }
+
     /// <summary>Creates a service that must be opened, and opens it now. If that fails, the start of the node fails.</summary>
     /// <param name="name">Its name.</param>
     /// <param name="open">Opens it, and returns a function that runs until cancelled and then closes it. Called before each run.</param>

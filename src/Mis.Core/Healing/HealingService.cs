@@ -90,6 +90,7 @@ internal sealed partial class HealingService(
                 }
                 catch (Exception failure) when (failure is not OperationCanceledException)
                 {
+                    if (cancel.IsCancellationRequested) return; // The client for the other cores has ended with its epoch.
                     if (_lastFailure != failure.Message) LogFailure(logger, _lastFailure = failure.Message);
                 }
             }

@@ -8,7 +8,7 @@ internal sealed class EpochServices(Action<Service> start)
 {
     private readonly Lock _gate = new();
     private readonly HashSet<string> _started = [];
-    private readonly Dictionary<string, (CancellationTokenSource End, Task Task)> _runs = [];
+    private readonly Dictionary<string, (CancellationTokenSource End, Task Awaited)> _runs = [];
     private TaskCompletionSource _next = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private IReadOnlyList<Service> _current = [];
 
@@ -29,7 +29,7 @@ internal sealed class EpochServices(Action<Service> start)
         }
     }
 
-    /// <summary>Stops them, and waits until none runs.</summary>
+    /// <summary>Stops them, and waits for those that must not outlast the epoch.</summary>
     public async Task EndAsync()
     {
         var tasks = new List<Task>();
@@ -56,7 +56,8 @@ internal sealed class EpochServices(Action<Service> start)
         {
             next = _next.Task;
             if (_current.FirstOrDefault(one => one.Name == name) is not { } service) return next;
-            _runs[name] = (end, run = Task.Run(() => service.RunAsync(end.Token), CancellationToken.None));
+            run = Task.Run(() => service.RunAsync(end.Token), CancellationToken.None);
+            _runs[name] = (end, service.MayOutlastEpoch ? Task.CompletedTask : run);
         }
 
         await run.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

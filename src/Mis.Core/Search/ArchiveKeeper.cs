@@ -36,13 +36,15 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     private readonly Lock _gapGate = new(); // A gap is recorded and skipped in one step, so that back-fill cannot take it for filled.
     private readonly Lock _tidyGate = new(); // Back-fill tidies too, and each eviction is logged once.
-    private volatile EventArchive? _archive;
-    private volatile ArchiveGaps? _gaps;
+    private ulong? _uncommitted; // The next position, while the archive has taken others since its last commit.
     private long _skipped;
     private bool _hasExplainedLevel;
 
     /// <inheritdoc cref="ArchiveOptions.IsColumnar"/>
     public bool IsColumnar { get; init; }
+
+    /// <summary>Gets where the archive stays open for the keeper of the next epoch; null to close it after each run.</summary>
+    public OpenArchive? Shared { get; init; }
 
     /// <summary>Gets the members of the core; null if it cannot have any.</summary>
     public IMembers? Members { get; init; }
@@ -66,19 +68,21 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     internal HealingService? Healing { get; init; }
 
     /// <summary>Gets the gaps, oldest first.</summary>
-    public IReadOnlyList<ArchiveGap> Gaps => _gaps?.All ?? [];
+    public IReadOnlyList<ArchiveGap> Gaps => Open.Gaps?.All ?? [];
 
     /// <summary>Gets the archive; null while it is being opened.</summary>
-    public EventArchive? Archive => _archive;
+    public EventArchive? Archive => Open.Archive;
 
     /// <summary>Gets why it does not work; null if it does.</summary>
     public string? Error { get; private set; }
+
+    private OpenArchive Open { get => Shared ?? field; } = new();
 
     /// <summary>Adds to the reports of the members how much of the archive depends on each, and lists removed holders.</summary>
     /// <remarks>While the archive is not open, that is unknown. It is then 1, because 0 would allow the removal of the member.</remarks>
     public IEnumerable<MemberReport> WithStoredBytes(IEnumerable<MemberReport> members)
     {
-        var archive = _archive;
+        var archive = Archive;
         var removed = archive?.RemovedHolders() ?? [];
         return members
             .Select(member => member.Mode is null ? member : member with
@@ -111,7 +115,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     private void Run(CancellationToken cancel)
     {
-        using var archive = new EventArchive(new(settings.Directory, settings.Days)
+        var archive = Open.Archive ?? new EventArchive(new(settings.Directory, settings.Days)
         {
             Channels = [.. settings.Channels.Select(one => new KeptChannel(one.Name, one.Days, one.LimitBytes))],
             IsColumnar = IsColumnar,
@@ -120,23 +124,27 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             Space = () => ArchiveSpace.Of(settings.Directory, StopAtFreePercent),
         });
         using var closing = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var healing = default(Task);
+        var (healing, staysOpen) = (default(Task), false);
         try
         {
-            var gaps = _gaps = new(settings.Directory);
-            Rewind(archive, cancel);
-            _archive = archive;
+            var gaps = Open.Gaps = new(settings.Directory);
+            if (Open.Archive is null) Rewind(archive, cancel);
+            Open.Archive = archive;
             Keep(archive, gaps, () => healing ??= HealAsync(archive, gaps, closing.Token), cancel);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
         {
-            // The node stops. What is not committed is read again at the next start.
+            if (Shared?.Archive is null) return; // What is not committed is read again at the next start.
+            if (_uncommitted is { } next) archive.Commit(next);
+            staysOpen = true;
         }
         finally
         {
-            _archive = null;
+            _uncommitted = null;
+            if (!staysOpen) Open.Archive = null;
             closing.Cancel();
             healing?.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
+            if (!staysOpen) archive.Dispose();
         }
     }
 
@@ -170,7 +178,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         yield return Metric.Of("massif_archive_gap_events", Gaps.Sum(gap => gap.Events ?? 0));
         yield return Metric.Of("massif_archive_skipped_positions_total", Interlocked.Read(ref _skipped));
         foreach (var metric in Healing?.Metrics() ?? []) yield return metric;
-        if (_archive is not { Range: var range } archive) yield break;
+        if (Archive is not { Range: var range } archive) yield break;
         yield return Metric.Of("massif_archive_position", range.Last);
         yield return Metric.Of("massif_archive_events", range.Events);
         yield return Metric.Of("massif_archive_bytes", range.Bytes);
@@ -234,7 +242,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
             var isNew = part.Next > next;
             next = part.Next;
-            if (isNew) reading ??= time.GetTimestamp();
+            if (isNew) (reading, _uncommitted) = (reading ?? time.GetTimestamp(), next);
             if (reading is not { } began)
             {
                 WaitForMore(feed, next, PauseOf(archive), cancel);
@@ -243,7 +251,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             else if (IsCommitDue(isNew, idle, began))
             {
                 archive.Commit(next);
-                (idle, reading, Error) = (time.GetTimestamp(), null, null);
+                (idle, reading, _uncommitted, Error) = (time.GetTimestamp(), null, null, null);
                 Wait(OnProgress(next, last, cancel));
             }
             else if (!isNew)

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core;
 
-internal sealed partial class SearchModule(LedgerModule ledger) : CoreModule, IHostModule
+internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? shared) : CoreModule, IHostModule
 {
     /// <summary>Gets or sets the function that returns the archive, or null while it is not open. Null for a core without one.</summary>
     public Func<EventArchive?>? Archive { get; set; }
@@ -43,6 +43,7 @@ internal sealed partial class SearchModule(LedgerModule ledger) : CoreModule, IH
             LogSmallJournal(core.Logger, (long)Math.Ceiling(pacer.Budget.SafeJournalBytes / (1024.0 * 1024)));
         var keeper = new ArchiveKeeper(model, settings, TimeProvider.System, core.Logger)
         {
+            Shared = shared,
             IsColumnar = isColumnar,
             Members = members,
             OnProgress = model.ReportArchivedAsync,
@@ -58,7 +59,7 @@ internal sealed partial class SearchModule(LedgerModule ledger) : CoreModule, IH
         model.ArchiveTrouble = () => keeper.Error;
         model.Members = () => [.. keeper.WithStoredBytes(members.Reports)];
         // Whether events are agreed on does not depend on it, so it is told in the status of the replica.
-        core.Services.Add(new("archive", keeper.RunAsync) { ShowsInHealth = false });
+        core.Services.Add(new("archive", keeper.RunAsync) { ShowsInHealth = false, MayOutlastEpoch = true });
         core.Metrics.Add(() => keeper.Metrics().Concat(LagMetrics(Report())));
 
         ArchiveReport Report() => keeper.Complete(pacer.Report(TimeProvider.System.GetUtcNow()));

@@ -28,6 +28,37 @@ public sealed class ArchiveKeeperTests
     }
 
     [Fact]
+    public async Task The_archive_stays_open_for_the_keeper_of_the_next_epoch_and_has_each_event_once()
+    {
+        var (directory, replica) = (Directory.CreateTempSubdirectory("massif-epochs-").FullName, new FakeReplica("core1"));
+        using (var shared = new OpenArchive())
+        {
+            var archives = new HashSet<Archive.EventArchive?>();
+            for (var epoch = 1; epoch <= 3; epoch++)
+            {
+                replica.Deliver((ulong)epoch, FakeReplica.Logins(10 * epoch, 2));
+                using var end = new CancellationTokenSource();
+                var keeper = new ArchiveKeeper(replica, new(directory, 36_500, long.MaxValue), TimeProvider.System, NullLogger.Instance)
+                {
+                    Shared = shared,
+                    IsLimiting = () => // It is asked between reading and committing.
+                    {
+                        end.Cancel();
+                        return false;
+                    },
+                };
+                await keeper.RunAsync(end.Token).WaitAsync(Wait.Hang);
+                Assert.Equal(2 * epoch, keeper.Archive?.Range.Events);
+                archives.Add(keeper.Archive);
+            }
+
+            Assert.Single(archives);
+        }
+
+        Directory.Delete(directory, recursive: true);
+    }
+
+    [Fact]
     public void Gaps_are_merged_cut_bounded_and_expired()
     {
         var (directory, time) = (Directory.CreateTempSubdirectory("massif-gaps-").FullName, DateTimeOffset.UnixEpoch);
