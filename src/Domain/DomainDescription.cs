@@ -278,9 +278,7 @@ public sealed class DomainDescription
     public static (DomainDescription? Domain, IReadOnlyList<ConfigError> Errors) Load(string path)
     {
         var errors = new ConfigErrors();
-        var map = YamlDocument.Load(path, errors);
-        var domain = map is null ? null : DomainReader.Read(map, errors);
-        return (errors.None ? domain : null, errors.Items);
+        return YamlDocument.ReadText(path, errors) is { } text ? Parse(text, path) : (null, errors.Items);
     }
 
     /// <summary>Reads and checks the text of a description; the domain is null exactly when there are errors.</summary>

@@ -24,7 +24,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private static readonly Dictionary<string, long> NoRefusals = [];
 
     private readonly NodeRuntime<HostInput> _runtime;
-    private readonly NodeConfig _first; // Belongs to the caller.
+    private readonly NodeConfig _first; // Belongs to the caller. Later epochs share its keys.
     private readonly RuleSet _rules;
     private readonly (string Node, string Rules) _files;
     private readonly ILogger _logger;
@@ -109,7 +109,6 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         await _runtime.DisposeAsync();
         _archive.Dispose();
         _epoch.Dispose();
-        if (_epoch.Config != _first) _epoch.Config.Dispose();
     }
 
     long? ISynchronousHost<HostInput>.NextDeadlineNanoseconds => _drained is null ? Host.NextDeadline?.Nanoseconds : null;
@@ -206,7 +205,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         {
             await before;
             cancel.ThrowIfCancellationRequested();
-            if (!CanContinueWith(next))
+            if (!CanContinueWith(next) || _epoch.Config.ContinueUnchanged(next) is not { } config)
             {
                 _runtime.GoOnWith(next);
                 return;
@@ -216,13 +215,11 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             _api!.Pause();
             await _services.EndAsync().WaitAsync(cancel);
             await DrainAsync(cancel);
-            var config = ended.Config.ContinueWith(next, static _ => throw new InvalidOperationException("A core has no edge section."));
             ended.Dispose();
             await _runtime.ChangeDomainAsync(config, links => BeginEpoch(config, links)).WaitAsync(cancel);
             if (_epoch == ended) return; // The node stops.
             _services.Begin(_epoch.Services);
             _api.Resume();
-            if (ended.Config != _first) ended.Config.Dispose();
             NodeEpoch.Log(_logger, config.Domain.Epoch, next.Operator);
         }
         catch (Exception failure)

@@ -189,7 +189,8 @@ public sealed partial class EdgeNode : INode
         if (Interlocked.Exchange(ref _changes, 1) == 1) return; // More cores show the same description.
         try
         {
-            var config = _runtime.Config.ContinueWith(next, section => EdgeOptions.Read(section, InputKinds.All, _parsers.Current));
+            var config = _runtime.Config.ContinueUnchanged(next)
+                ?? _runtime.Config.ContinueWith(next, section => EdgeOptions.Read(section, InputKinds.All, _parsers.Current));
             using var before = _keys;
             await _runtime.ChangeDomainAsync(config, links =>
             {
