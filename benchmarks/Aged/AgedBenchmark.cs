@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Massif.Client;
+using Massif.Domain;
 
 namespace Massif.Benchmarks;
 
@@ -46,7 +46,7 @@ internal static class AgedBenchmark
         using var domain = BenchDomain.CreateDefault(run.Request, options => options with { Gateways = 1 });
         var renewed = domain.Replicas[^1];
         await domain.StartAsync(domain.Replicas, untilReady: true, cancel);
-        await ChangeEpochAsync(domain, ["domain", "add", "warden", renewed, "--yes"], cancel);
+        await ChangeEpochAsync(domain, () => Task.FromResult(domain.Run("domain", "add", "warden", renewed, "--yes")), cancel);
         await UntilAsync(async () => await domain.LowestAsync("massif_ledger_entries", cancel) > 0, "the ledger is empty", cancel);
         domain.Stop(age is null ? [renewed] : domain.Replicas);
         if (age is not null) AgedFiles.Write(domain, age, run.Request.RulesText, cancel);
@@ -63,10 +63,12 @@ internal static class AgedBenchmark
         {
             await Task.Delay(run.WarmUp, cancel);
             var sizes = age is null ? await GrowthAsync(run, domain, sender, cancel) : await SizesAsync(domain, age, cancel);
-            var change = await MedianAsync(() => PauseAsync(() => ChangeEpochAsync(domain, ["domain", "rotate", "--yes"], cancel)));
+            using var client = new OperatorClient(domain);
+            var change = await MedianAsync(
+                () => PauseAsync(() => ChangeEpochAsync(domain, () => RotateAsync(domain, client, cancel), cancel)));
             var renewal = await PauseAsync(async () =>
             {
-                await ChangeEpochAsync(domain, ["warden", "renew", renewed], cancel);
+                await ChangeEpochAsync(domain, () => Task.FromResult(domain.Run("warden", "renew", renewed)), cancel);
                 await domain.StartAsync([renewed], untilReady: true, cancel);
             });
             return new(sizes, change, renewal, start);
@@ -109,16 +111,29 @@ internal static class AgedBenchmark
         ];
     }
 
-    /// <summary>Runs a command, and waits until a core is in a later epoch.</summary>
-    private static async Task ChangeEpochAsync(BenchDomain domain, string[] command, CancellationToken cancel)
+    /// <summary>Does what <c>massif domain rotate</c> does, without a process that would take processor time from the nodes.</summary>
+    private static async Task<string> RotateAsync(BenchDomain domain, OperatorClient client, CancellationToken cancel)
     {
-        using var client = new OperatorClient(domain);
-        var before = await EpochAsync();
-        var message = domain.Run(command);
-        await UntilAsync(async () => await EpochAsync() > before, $"the epoch did not change: {message}", cancel);
-
-        async Task<uint> EpochAsync() => (await client.Voting.GetStatusAsync(cancel)).Replicas.Max(core => core.Report?.Epoch ?? 0);
+        var present = DomainDescription.Load(DescriptionsOf(domain).Newest()!).Domain!;
+        if (!OperatorKeys.TryReadSignatureKey(await File.ReadAllTextAsync(domain.OperatorFile("key.pem"), cancel), out var key))
+            throw new BenchException("the operator of the benchmark has no signing key");
+        using var owned = key;
+        var text = DomainText.Of(DomainEdit.Next(present, present.Nodes));
+        var decision = SignedText.Sign(present, DecisionKind.Domain, present.Operators[0].Id, key, TimeProvider.System.GetUtcNow(), text);
+        await client.Voting.DecideAsync(decision.ToBytes(), cancel);
+        return "the cores did not order the description";
     }
+
+    /// <summary>Requests a change, and waits until the first core has stored the next description.</summary>
+    private static async Task ChangeEpochAsync(BenchDomain domain, Func<Task<string>> request, CancellationToken cancel)
+    {
+        var files = DescriptionsOf(domain);
+        var before = files.Newest();
+        var message = await request();
+        await UntilAsync(() => Task.FromResult(files.Newest() != before), $"the epoch did not change: {message}", cancel);
+    }
+
+    private static DescriptionFiles DescriptionsOf(BenchDomain domain) => new(domain.DataDirectoryOf(domain.Replicas[0]));
 
     private static async Task UntilAsync(Func<Task<bool>> holds, string failure, CancellationToken cancel)
     {
