@@ -1,3 +1,4 @@
+using Massif.Events;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge;
@@ -26,7 +27,8 @@ internal sealed class BatchTimer(int delayMilliseconds, int busyDelayMillisecond
     /// <summary>Gets when the open batch is closed; null while it is empty.</summary>
     public Instant? Due => _earliest is { } earliest ? Later(Later(earliest, _busyUntil), MayWait ? _quietUntil : null) : null;
 
-    private bool MayWait => !_isHurried && _events is > 0 and < BusyEvents;
+    // A batch that is packed as columns is worth its cost.
+    private bool MayWait => !_isHurried && _events < BatchPacker.ColumnEventsMin;
 
     /// <summary>An event was added.</summary>
     public void OnEvent(Instant now, bool isRoutine = true)
@@ -49,7 +51,7 @@ internal sealed class BatchTimer(int delayMilliseconds, int busyDelayMillisecond
     /// <summary>A batch was closed.</summary>
     public void OnClosed(int events, Instant now)
     {
-        if (MayWait)
+        if (!_isHurried && _events > 0)
         {
             var used = Later(now.PlusMilliseconds(-(long)BurstBatches * quietDelayMilliseconds), _quietUntil);
             _quietUntil = (used < now ? used : now).PlusMilliseconds(quietDelayMilliseconds);

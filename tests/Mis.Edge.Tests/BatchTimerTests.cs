@@ -22,14 +22,14 @@ public sealed class BatchTimerTests
     }
 
     [Theory]
-    [InlineData(4, 100, 100 + BatchTimer.BurstBatches + 1)]
-    [InlineData(1, 312, 312 + 100 + BatchTimer.BurstBatches)] // Batches of 32 events do not wait for the period.
-    [InlineData(200, 50, 50)]
+    [InlineData(4, 40, 40 + BatchTimer.BurstBatches + 1)]
+    [InlineData(1, 78, 78 + BatchTimer.BurstBatches + 1)] // Batches of 128 events do not wait for the period.
+    [InlineData(500, 20, 20)]
     public void A_trickle_makes_one_batch_per_period_after_a_burst(int everyMilliseconds, int least, int most) =>
         Assert.InRange(Trickle(Quiet(), everyMilliseconds, 10_000), least, most);
 
     [Theory]
-    [InlineData("routine", 10_050, 10_105)]
+    [InlineData("routine", 10_050, 10_255)]
     [InlineData("notable", 10_005, 10_005)]
     [InlineData("awaited", 10_005, 10_005)]
     public void Only_routine_events_that_no_sender_waits_for_are_held(string second, int from, int to)
@@ -67,7 +67,7 @@ public sealed class BatchTimerTests
     public void Routine_events(EventCategory category, EventOutcome outcome, int severity, EventParser parser, bool isRoutine) =>
         Assert.Equal(isRoutine, RoutineEvents.Contains(category, outcome, severity, parser));
 
-    private static BatchTimer Quiet() => new(delayMilliseconds: 5, busyDelayMilliseconds: 25, quietDelayMilliseconds: 100);
+    private static BatchTimer Quiet() => new(delayMilliseconds: 5, busyDelayMilliseconds: 25, quietDelayMilliseconds: 250);
 
     /// <summary>Adds routine events at an even rate, and returns the number of batches.</summary>
     private static int Trickle(BatchTimer timer, int everyMilliseconds, int until)

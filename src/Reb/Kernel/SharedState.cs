@@ -26,7 +26,7 @@ internal sealed class SharedState(Journal journal, byte partKind, byte reference
     private ulong _hash;
 
     /// <summary>Receives a part of a state and the address of the record that has it.</summary>
-    public delegate void PartVisitor(ReadOnlySpan<byte> part, RecordAddress address);
+    public delegate void PartCallback(ReadOnlySpan<byte> part, RecordAddress address);
 
     /// <summary>Returns the body of a record that refers to a part.</summary>
     public static byte[] Reference(RecordAddress address, int length) =>
@@ -45,7 +45,7 @@ internal sealed class SharedState(Journal journal, byte partKind, byte reference
     }
 
     /// <summary>Appends a state, or one section of it. An empty one is one empty part.</summary>
-    public void Write(Action<IBufferWriter<byte>> write, PartVisitor? visit = null)
+    public void Write(Action<IBufferWriter<byte>> write, PartCallback? visit = null)
     {
         var pieces = new PartWriter(piece => Split(piece.Span, visit));
         var before = journal.LastRecord;
@@ -59,7 +59,7 @@ internal sealed class SharedState(Journal journal, byte partKind, byte reference
 
     private static byte[] Hash(byte value) => System.Security.Cryptography.SHA256.HashData([value]);
 
-    private void Split(ReadOnlySpan<byte> bytes, PartVisitor? visit)
+    private void Split(ReadOnlySpan<byte> bytes, PartCallback? visit)
     {
         while (!bytes.IsEmpty)
         {
@@ -79,7 +79,7 @@ internal sealed class SharedState(Journal journal, byte partKind, byte reference
         }
     }
 
-    private void EndPart(PartVisitor? visit)
+    private void EndPart(PartCallback? visit)
     {
         var part = _part.WrittenSpan;
         var digest = Digest.Of(part);
