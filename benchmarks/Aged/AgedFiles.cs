@@ -33,9 +33,9 @@ internal static class AgedFiles
     public static void Write(BenchDomain domain, Age age, string rules, CancellationToken cancel)
     {
         var directories = domain.Replicas.Select(domain.DataDirectoryOf).ToList();
-        foreach (var directory in directories) Delete(directory, "journal2*", "ledger-*");
+        foreach (var directory in directories) Delete(directory, "*journal2*", "ledger-*");
         Extend(domain, age, rules, cancel);
-        string[] shared = ["journal*", "ledger", IncrementalCheck.KeyName];
+        string[] shared = ["*journal*", "ledger", IncrementalCheck.KeyName];
         foreach (var directory in directories.Skip(1))
         {
             Delete(directory, shared);
