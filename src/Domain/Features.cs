@@ -146,6 +146,9 @@ public enum Feature
 
     /// <summary>Checkpoints of a large state follow the bytes ordered, and the journal does not repeat unchanged state.</summary>
     SparseCheckpoints,
+
+    /// <summary>The feed's records form a hash chain, along which a core fetches those that it skipped.</summary>
+    FeedChain,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

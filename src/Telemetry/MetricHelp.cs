@@ -130,6 +130,8 @@ public static class MetricHelp
             new("massif_state_diverged", Core, [], "1 while this core's state differs from one that f + 1 other cores have."),
             new("massif_state_repairs_total", Core, [], "Times this core began to replace its diverged state with a checkpoint."),
             new("massif_order_checkpoints_unattested_total", Core, [], "Checkpoints rejected because at most f cores offered them."),
+            new("massif_feed_refilled_entries_total", Core, [], "Entries of the feed that this core skipped and fetched from its peers."),
+            new("massif_feed_refills_abandoned_total", Core, [], "Times this core stopped fetching skipped entries or their batches."),
             new("massif_order_state_transfers_total", Core, [], "Times this core skipped ahead to a checkpoint of the total order."),
             new("massif_state_transfers_total", Core, [], "Times this core skipped ahead to a stream checkpoint of its peers."),
             new("massif_state_transfers_refused_total", Core, ["reason"],

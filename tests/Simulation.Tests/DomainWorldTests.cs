@@ -11,7 +11,7 @@ public sealed class DomainWorldTests
     {
         // Some scenarios have much longer runs.
         var seeds = scenario is Scenario.Commands or Scenario.CommandsInEpochs or Scenario.Outages or Scenario.Overload or Scenario.Paths
-            or Scenario.Recovery or Scenario.Retention or Scenario.Decade
+            or Scenario.Recovery or Scenario.Retention or Scenario.Decade or Scenario.Handover
             ? 1
             : 3;
         var outcome = SeedRunner.Run(seed => DomainWorld.Run(new(seed, 4, scenario)), from: 10_000, count: seeds);
@@ -71,6 +71,7 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Paths, 7, 10)]
     [InlineData(Scenario.Broker, 4, 30)]
     [InlineData(Scenario.Broker, 7, 3)]
+    [InlineData(Scenario.Handover, 4, 30)]
     [Trait(Tier.Name, Tier.Deep)]
     public void Every_promise_holds_in_each_scenario(Scenario scenario, int replicas, int seeds)
     {

@@ -7,6 +7,7 @@ namespace Massif.Mis.Core.Feeds;
 public sealed class Feed : AgreedFeed
 {
     private volatile FeedView _view;
+    private int? _withdrawnAt; // The value of Restores at that time.
 
     /// <summary>Opens the feed on the disk of a replica.</summary>
     /// <param name="disk">The disk.</param>
@@ -16,6 +17,7 @@ public sealed class Feed : AgreedFeed
         : base(restartedIn)
     {
         Log = new(disk, limitBytes, Gateways.ToBytes);
+        Refilled = new(disk, 4 * limitBytes);
         Gateways.Restore(Log.Remembered.Span);
         _view = new(Log.Index, Head, Events);
     }
@@ -32,9 +34,23 @@ public sealed class Feed : AgreedFeed
     /// <summary>Gets the feed as of the last cut. Safe on any thread.</summary>
     internal FeedView View => _view;
 
+    /// <summary>Gets the records and batches that this replica skipped and then fetched from its peers.</summary>
+    internal RefillStore Refilled { get; }
+
+    /// <summary>Gets or sets what is told that a gateway needs a missing position, and returns whether it may still come.</summary>
+    internal Func<ulong, bool> Await { get; set; } = static _ => false;
+
+    /// <summary>Gets whether the state is known to be wrong, and is not replaced yet.</summary>
+    internal bool IsWithdrawn => _withdrawnAt == Restores;
+
+    /// <summary>Returns the record with a position, whether it was written here or fetched; null if it is not here.</summary>
+    internal FeedRecord? Find(ulong position, FeedCursor cursor) =>
+        IsWithdrawn ? null : Refilled.Find(position) ?? Log.Find(position, cursor);
+
     /// <summary>Deletes the stored entries, because it is unknown which of them came from a wrong state (T21).</summary>
     internal void Withdraw()
     {
+        _withdrawnAt = Restores;
         Log.Clear();
         OnHeadMoved();
     }

@@ -15,6 +15,9 @@ internal sealed record FeedIndex(
     /// <summary>The kind of log records that hold entries.</summary>
     public const byte EntriesKind = 1;
 
+    /// <summary>Gets a number that changes when the log is cleared. What a cursor holds from before is void.</summary>
+    public long Generation { get; init; }
+
     /// <summary>Gets the lowest position whose entry is here; that of the next one if there is none.</summary>
     public ulong Low => Files.Count > 0 ? Files[0].First : Next;
 
@@ -23,6 +26,7 @@ internal sealed record FeedIndex(
     /// <param name="cursor">Where the last record of the same reader ended, so that reading on is quick.</param>
     public FeedRecord? Find(ulong position, FeedCursor cursor)
     {
+        if (cursor.Generation != Generation) (cursor.Record, cursor.Generation) = (null, Generation);
         if (cursor.Record is { } last && last.First <= position && position <= last.Last) return last;
         if (position >= Next) return null;
         if (Recent.Count > 0 && Recent[0].First <= position) return cursor.Record = FindRecent(position);
@@ -112,4 +116,7 @@ internal sealed class FeedCursor
 
     /// <summary>Gets or sets the address behind it in the log.</summary>
     public RecordAddress Next { get; set; }
+
+    /// <summary>Gets or sets the <see cref="FeedIndex.Generation"/> of that record.</summary>
+    public long Generation { get; set; }
 }

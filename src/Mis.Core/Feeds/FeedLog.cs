@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using Massif.Replicated.Feeds;
 using Massif.Storage;
 
@@ -16,6 +17,8 @@ internal sealed class FeedLog
 
     private const int RecentMax = 8_192; // Records in memory. What is not among them is surely written.
     private const byte MemoryKind = 2;
+    private const byte HoleKind = 3; // Where the file before ends, if this one follows a hole. Only before a chained record.
+    private const byte ClearedKind = 4; // The files before this one are void, and it was not retention that deleted them.
 
     /// <summary>Most bytes of alarms and decisions in memory: 32 MiB.</summary>
     public const long RecentBytesMax = 32 * 1024 * 1024;
@@ -27,6 +30,7 @@ internal sealed class FeedLog
     private FeedCursor? _replay = new(); // Null once this start has written a record.
     private bool _mustRoll;
     private long _recentBytes;
+    private long _firstFile = 1; // Retention has deleted nothing while this file exists.
 
     /// <summary>Opens the log.</summary>
     /// <param name="disk">The disk of the replica.</param>
@@ -40,19 +44,24 @@ internal sealed class FeedLog
         for (var file = _log.OldestFile; file > 0 && file <= _log.NewestFile; file++)
         {
             var place = SegmentLog.FirstOf(file);
+            ulong? end = null;
             while (Index.ReadAt(ref place, out var kind) is { } body)
             {
+                if (kind == HoleKind) end = BinaryPrimitives.ReadUInt64LittleEndian(body);
+                if (kind == ClearedKind) BeginAgain(file);
                 if (kind != FeedIndex.EntriesKind) continue;
+                if (end is not null) EndFile(end.Value);
                 Begin(file, FeedRecord.FirstOf(body));
                 break;
             }
         }
 
         if (_log.NewestFile == 0) return;
+        _mustRoll = Index.Files.Count == 0 || Index.Files[^1].File != _log.NewestFile; // A crash left it without entries.
         _log.Scan(SegmentLog.FirstOf(Index.Files.Count > 0 ? Index.Files[^1].File : _log.NewestFile), (_, kind, body) =>
         {
             if (kind == MemoryKind) Remembered = body.ToArray();
-            else Index = Index with { Next = FeedRecord.Read(body).Last + 1 };
+            else if (kind == FeedIndex.EntriesKind) Index = Index with { Next = FeedRecord.Read(body).Last + 1 };
         });
     }
 
@@ -67,6 +76,9 @@ internal sealed class FeedLog
 
     /// <summary>Gets the lowest position whose entry is here; that of the next one if there is none.</summary>
     public ulong Low => Index.Low;
+
+    /// <summary>Gets the position below which retention has deleted everything.</summary>
+    public ulong Retained => _log.OldestFile > _firstFile ? Low : 1;
 
     /// <summary>Gets or sets the first position that the archive has not stored. A lowered limit does not delete it.</summary>
     public ulong Unarchived { get; set; } = ulong.MaxValue;
@@ -88,7 +100,8 @@ internal sealed class FeedLog
         if (_mustRoll || _log.NeedsRoll || _log.NewestFile == 0)
         {
             _log.Roll(log => log.Append(MemoryKind, _memory()));
-            if (Index.Files is [.., var last]) Index = Index with { Files = Index.Files.Replace(last, last with { End = Next }) };
+            if (record.First > Next && record.Previous is not null) NoteHole();
+            EndFile(Next);
             Begin(_log.NewestFile, record.First);
             _mustRoll = false;
             while (_log.TotalBytes > _limitBytes && Index.Files.Count > 1 && !IsOldestNeeded && _log.DropOldest())
@@ -105,8 +118,9 @@ internal sealed class FeedLog
     public void Clear()
     {
         _log.Roll(log => log.Append(MemoryKind, _memory()));
+        _log.Append(ClearedKind, new byte[1]);
         _log.DropBefore(_log.NewestFile);
-        Index = new(_log.Reader, [], [], 1);
+        BeginAgain(_log.NewestFile);
         _recentBytes = 0;
         _replay = null;
         _mustRoll = true;
@@ -135,6 +149,38 @@ internal sealed class FeedLog
         return before;
     }
 
+    /// <summary>Returns the ranges up to a head that were skipped, newest first, each with the link to its last record.</summary>
+    public IEnumerable<FeedHole> FindHoles(ulong head, FeedLink link)
+    {
+        if (Next <= head) yield return new(Next, head, link);
+        for (var i = Index.Files.Count - 1; i >= 0; i--)
+        {
+            var after = Index.Files[i].First;
+            var first = i == 0 ? Retained : Index.Files[i - 1].End ?? after;
+            if (first >= after || first > head) continue;
+            if (after > head) yield return new(first, head, link);
+            else if (Find(after, new())?.Previous is { } previous) yield return new(first, after - 1, previous);
+        }
+    }
+
+    private void BeginAgain(long file)
+    {
+        _firstFile = file;
+        Index = new(_log.Reader, [], [], 1) { Generation = file };
+    }
+
+    private void NoteHole()
+    {
+        var end = new byte[sizeof(ulong)];
+        BinaryPrimitives.WriteUInt64LittleEndian(end, Next);
+        _log.Append(HoleKind, end);
+    }
+
+    private void EndFile(ulong end)
+    {
+        if (Index.Files is [.., var last]) Index = Index with { Files = Index.Files.Replace(last, last with { End = end }) };
+    }
+
     private void ForgetRecent(int count)
     {
         foreach (var record in Index.Recent.Take(count)) _recentBytes -= BytesOf(record);
@@ -143,8 +189,19 @@ internal sealed class FeedLog
 
     private static bool IsSame(ReadOnlyMemory<byte> one, ReadOnlyMemory<byte> other) => one.Span.SequenceEqual(other.Span);
 
-    private static long BytesOf(FeedRecord record) => record.Entries.Sum(entry => (long)entry.Data.Length);
+    /// <summary>Returns the bytes of data in the entries of a record.</summary>
+    public static long BytesOf(FeedRecord record) => record.Entries.Sum(entry => (long)entry.Data.Length);
 
     private void Begin(long file, ulong first) =>
         Index = Index with { Files = Index.Files.RemoveAll(older => older.First >= first).Add(new(file, first)) };
+}
+
+/// <summary>Positions that a replica skipped when it continued from a checkpoint.</summary>
+/// <param name="First">The first one.</param>
+/// <param name="Last">The last one.</param>
+/// <param name="Link">The link to the record that ends there.</param>
+internal readonly record struct FeedHole(ulong First, ulong Last, FeedLink Link)
+{
+    /// <summary>Returns what remains once its last record is here.</summary>
+    public FeedHole Before(ulong first, FeedLink previous) => new(First, first - 1, previous);
 }

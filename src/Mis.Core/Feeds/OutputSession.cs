@@ -148,7 +148,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
     private (long Events, DateTimeOffset? Since) Waiting()
     {
         var next = Math.Max(Position + 1, _feed.Log.Low);
-        if (next > _feed.Head || _feed.Log.Find(next, _forStatus) is not { } record) return (0, null);
+        if (next > _feed.Head || _feed.Find(next, _forStatus) is not { } record) return (0, null);
         var before = record.EventsBefore + record.Entries.Take((int)(next - record.First)).Sum(entry => entry.Events);
         return (_feed.Events - before, DateTimeOffset.UnixEpoch.AddTicks(record[next].Head.Time / TimeSpan.NanosecondsPerTick));
     }
@@ -165,12 +165,13 @@ internal sealed class OutputSession : IForwardingSenderEffects
     private bool Make(ulong position, FeedCursor cursor, bool needsPayload, out OutputItem? item)
     {
         item = null;
-        return _feed.Log.Find(position, cursor) is { } record && _maker.TryMake(record[position], needsPayload, out item);
+        return _feed.Find(position, cursor) is { } record && _maker.TryMake(record[position], needsPayload, out item);
     }
 
     /// <summary>Says from which position on this replica has items, if the gateway needs it next or has asked for it.</summary>
     private bool SendGone(ulong position) =>
         (position > Sender.Acked + 1 && position != Wanted)
+        || _feed.Await(position) // A liar needs only one more such report to cause a gap (F10).
         || _kernel.Parts.Links.TrySend(_gateway, OutputFrames.Build(FrameType.OutputGone, Key, LowAbove(position)));
 
     /// <summary>Returns the lowest position above one from which on this replica still has the entries.</summary>
@@ -199,7 +200,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
         var cursor = new FeedCursor();
         for (; position <= _feed.Head; position++)
         {
-            if (_feed.Log.Find(position, cursor) is not { } record) return false;
+            if (_feed.Find(position, cursor) is not { } record) return false;
             if (Definition.Content is not (OutputContent.Events or OutputContent.Gaps)) return true;
             if (record[position].Head.Kind == OutputItemKind.Batch) return _maker.HasPayload(record[position].Head);
         }

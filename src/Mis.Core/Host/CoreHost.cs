@@ -32,7 +32,7 @@ public sealed class CoreHost
         .. new[] { "accepted", "duplicate", "old", "early", "unknown_incarnation", "not_wanted" }
             .Select(verdict => $"verdict=\"{verdict}\""),
         // After restarts, peers ask again and again for what is not here yet, or more often than they get answers.
-        .. new[] { "fetch", "order_position", "order_checkpoint", "checkpoint_query", "checkpoint_fetch" }
+        .. new[] { "fetch", "order_position", "order_checkpoint", "checkpoint_query", "checkpoint_fetch", "refill_request" }
             .Select(question => $"input=\"{question}\",verdict=\"refused\""),
         "reason=\"journal_behind\"", // Under load batches wait for the disk. If it fails or is full, the status says so.
         "reason=\"not_ready\"", // Register requests arrive while a core starts, and are repeated.

@@ -24,6 +24,7 @@ namespace Massif.Mis.Core;
 public sealed class Replica
 {
     private readonly ReplicatedState _state;
+    private readonly Feed _feed;
 
     /// <summary>Restores the replica from its journal and starts it.</summary>
     /// <exception cref="Storage.StorageFormatException">The journal is damaged in the middle or has another format version.</exception>
@@ -39,7 +40,11 @@ public sealed class Replica
         Broadcast = Kernel.Add(new BroadcastProtocol(Kernel, Start));
         Transfer = Kernel.Add(new TransferProtocol(Kernel, Broadcast));
         Past = Kernel.Add(ended?.Past.ContinueIn(Kernel, ended.Broadcast, ended.Transfer) ?? new PastEpochs(Kernel));
+        _feed = feed;
+        // It precedes the order, which then sees in the same turn that nothing is missing any more.
+        var refill = parts.Domain.Has(Feature.FeedChain) ? Kernel.Add(new RefillProtocol(Kernel, feed, ReadPayload)) : null;
         Order = Kernel.Add(new OrderProtocol(Kernel, Start, Broadcast, Transfer, Past));
+        if (refill is not null) Order.Epoch.HasHistory = () => refill.MaySignEnd;
         Voters = Kernel.Add(new VoterProtocol(Kernel, Start, Broadcast) { LacksState = () => Order!.LacksStart });
         if (state.Topics is { } topics) Kernel.Add(new TopicProtocol(Kernel, topics));
         Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
@@ -115,7 +120,7 @@ public sealed class Replica
     public ReadOnlyMemory<byte>? ReadPayload(StreamIncarnation incarnation, ulong seq)
     {
         if (TryRead(incarnation, seq, out var batch)) return batch.Payload;
-        return null; // Not in one expression with the payload: there null would become an empty payload.
+        return _feed.Refilled.ReadPayload(incarnation, seq);
     }
 
     /// <summary>Reads a batch that this replica has, delivered or not; false if it was never here or retention has deleted it.</summary>

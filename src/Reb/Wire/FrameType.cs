@@ -146,4 +146,16 @@ public enum FrameType : byte
 
     /// <summary>The digests of the sender's state after recent cuts (T20).</summary>
     StateSamples = 76,
+
+    /// <summary>A replica asks another for records of the feed that it skipped (F8). Requires feature level 3.</summary>
+    RefillRequest = 68,
+
+    /// <summary>A record of the feed.</summary>
+    RefillRecord = 69,
+
+    /// <summary>The payload of a batch in that record.</summary>
+    RefillBatch = 70,
+
+    /// <summary>The replica lacks the requested record or one of its batches (F10).</summary>
+    RefillLack = 71,
 }

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Text.Json.Serialization;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
@@ -25,7 +26,7 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
     private const int BytesPerRecord = 256 * 1024;
 
     private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)
-        .With<FeedState>("next events time text signed number_next restart_epoch restart_position outputs cut")
+        .With<FeedState>("next events time text signed number_next restart_epoch restart_position outputs cut link")
         .With<NumberedOutput>("name number revision start");
 
     private readonly List<FeedEntry> _cut = []; // Of the cut under way.
@@ -50,6 +51,15 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
 
     /// <summary>Gets or sets the handler for each unpacked columnar batch. Rules may read other batches only in part.</summary>
     internal Action<BatchHeader, ReadOnlySpan<byte>>? Unpacked { get; set; }
+
+    /// <summary>Gets or sets the epoch that new links of the hash chain name; null below feature level 3.</summary>
+    internal uint? ChainEpoch { get; set; }
+
+    /// <summary>Gets the link to the record that ends at <see cref="Head"/> (F8).</summary>
+    public FeedLink Link => _state.Link is { } link ? FeedLink.Read(link) : default;
+
+    /// <summary>Gets how often the state was replaced, which may skip records.</summary>
+    public int Restores { get; private set; }
 
     /// <summary>Gets the position of the last entry, including those of the cut under way.</summary>
     internal ulong Position => Head + (ulong)_cut.Count;
@@ -176,7 +186,11 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
         {
             var (count, bytes) = (0, 0L);
             while (at + count < _cut.Count && count < EntriesPerRecord && bytes < BytesPerRecord) bytes += _cut[at + count++].Data.Length;
-            var record = new FeedRecord(_state.Next, _state.Events, _cut.GetRange(at, count));
+            var record = new FeedRecord(_state.Next, _state.Events, _cut.GetRange(at, count))
+            {
+                Previous = ChainEpoch is null ? null : Link,
+            };
+            if (ChainEpoch is { } epoch) _state.Link = new FeedLink(epoch, Digest.Of(record.ToBytes())).ToBytes();
             Store(record);
             _state.Next += (ulong)count;
             _state.Events += record.Entries.Sum(entry => entry.Events);
@@ -203,6 +217,7 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
         Outputs = OutputList.Parse("outputs", _state.Text, new()) ?? throw new FormatException("This version cannot read the outputs.");
         _cut.Clear();
         if (_state.Cut.Length > 0) _cut.AddRange(FeedRecord.Read(_state.Cut).Entries);
+        Restores++;
         OnHeadMoved();
     }
 
@@ -245,4 +260,7 @@ internal sealed class FeedState
     public IReadOnlyList<NumberedOutput> Outputs { get; set; } = [];
 
     public byte[] Cut { get; set; } = [];
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public byte[]? Link { get; set; }
 }

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using Massif.Contracts;
+using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 
 namespace Massif.Replicated.Feeds;
@@ -22,6 +23,25 @@ public readonly record struct FeedEntry(OutputItemHead Head, int Events, ReadOnl
     };
 }
 
+/// <summary>A link of the feed's hash chain, which names a record. The default precedes the first record of the chain.</summary>
+/// <param name="Epoch">The epoch that ordered the record.</param>
+/// <param name="Digest">The hash of the record's bytes, which include the link before it.</param>
+public readonly record struct FeedLink(uint Epoch, Digest Digest)
+{
+    internal const int Length = sizeof(uint) + Digest.Length;
+
+    internal static FeedLink Read(ReadOnlySpan<byte> bytes) =>
+        new(BinaryPrimitives.ReadUInt32LittleEndian(bytes), Digest.Read(bytes[sizeof(uint)..]));
+
+    internal byte[] ToBytes()
+    {
+        var bytes = new byte[Length];
+        BinaryPrimitives.WriteUInt32LittleEndian(bytes, Epoch);
+        Digest.Write(bytes.AsSpan(sizeof(uint)));
+        return bytes;
+    }
+}
+
 /// <summary>Entries of the feed in a row, from one cut: what the log of the feed stores as one record.</summary>
 /// <param name="First">The position of the first entry.</param>
 /// <param name="EventsBefore">How many events all entries before it have.</param>
@@ -30,6 +50,9 @@ public sealed record FeedRecord(ulong First, long EventsBefore, IReadOnlyList<Fe
 {
     private const int HeadBytes = 8 + 8 + 4;
     private const int EntryBytes = 2 + 4; // Behind its head.
+
+    /// <summary>Gets the link to the record before it; null below feature level 3.</summary>
+    public FeedLink? Previous { get; init; }
 
     /// <summary>Gets the position of the last entry.</summary>
     public ulong Last => First + (ulong)Entries.Count - 1;
@@ -43,7 +66,8 @@ public sealed record FeedRecord(ulong First, long EventsBefore, IReadOnlyList<Fe
     /// <summary>Returns the bytes of the record.</summary>
     public byte[] ToBytes()
     {
-        var bytes = new byte[HeadBytes + Entries.Sum(entry => entry.Head.Length + EntryBytes + entry.Data.Length)];
+        var link = Previous?.ToBytes() ?? [];
+        var bytes = new byte[HeadBytes + Entries.Sum(entry => entry.Head.Length + EntryBytes + entry.Data.Length) + link.Length];
         BinaryPrimitives.WriteUInt64LittleEndian(bytes, First);
         BinaryPrimitives.WriteInt64LittleEndian(bytes.AsSpan(8), EventsBefore);
         BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(16), Entries.Count);
@@ -58,6 +82,7 @@ public sealed record FeedRecord(ulong First, long EventsBefore, IReadOnlyList<Fe
             rest = rest[(EntryBytes + entry.Data.Length)..];
         }
 
+        link.CopyTo(rest);
         return bytes;
     }
 
@@ -75,7 +100,8 @@ public sealed record FeedRecord(ulong First, long EventsBefore, IReadOnlyList<Fe
             rest = rest[(EntryBytes + length)..];
         }
 
-        return new(FirstOf(bytes), BinaryPrimitives.ReadInt64LittleEndian(bytes[8..]), entries);
+        var previous = rest.IsEmpty ? default(FeedLink?) : FeedLink.Read(rest);
+        return new(FirstOf(bytes), BinaryPrimitives.ReadInt64LittleEndian(bytes[8..]), entries) { Previous = previous };
     }
 
     /// <summary>Returns the position of the first entry without reading the others.</summary>

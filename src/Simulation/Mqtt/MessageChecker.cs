@@ -7,13 +7,11 @@ internal readonly record struct Publication(string Client, string Topic, string 
 internal readonly record struct ReceivedMessage(Publication Message, string Id, ulong Position);
 
 /// <summary>Compares what subscribers receive with what was published, and with each other.</summary>
-/// <param name="trace">The trace of the run.</param>
-/// <param name="isGapPossible">Returns whether the correct cores are unable to attest some position of the feed (F7).</param>
-internal sealed class MessageChecker(Trace trace, Func<bool> isGapPossible)
+internal sealed class MessageChecker(Trace trace)
 {
     private readonly HashSet<Publication> _published = [], _acknowledged = [];
     private readonly List<ReceivedMessage> _sequence = [];
-    private readonly HashSet<string> _lackDirect = [.. TopicPlan.Subscribers], _toldOfGap = [];
+    private readonly HashSet<string> _lackDirect = [.. TopicPlan.Subscribers];
     private readonly Dictionary<string, OrderedDictionary<string, ReceivedMessage>> _received =
         TopicPlan.Subscribers.ToDictionary(name => name, _ => new OrderedDictionary<string, ReceivedMessage>());
 
@@ -28,14 +26,6 @@ internal sealed class MessageChecker(Trace trace, Func<bool> isGapPossible)
     public void OnPublished(Publication message) => _published.Add(message);
 
     public void OnAcknowledged(Publication message) => _acknowledged.Add(message);
-
-    /// <summary>A subscriber is told of a gap. Its sequence is not compared from here on.</summary>
-    public void OnGap(string subscriber)
-    {
-        trace.Write($"{subscriber} is told of a gap");
-        Demand.That(isGapPossible(), "NoGap", $"{subscriber} is told of a gap, and the correct cores can attest everything");
-        _toldOfGap.Add(subscriber);
-    }
 
     public void OnReceived(string subscriber, ReceivedMessage next)
     {
@@ -56,7 +46,7 @@ internal sealed class MessageChecker(Trace trace, Func<bool> isGapPossible)
             var isForbidden = next.Message.Topic == TopicPlan.Bulk && next.Position > RevokedAt;
             Demand.That(!isForbidden, "Revocation", $"{subscriber} receives {next}, and lost the right at {RevokedAt}");
         }
-        else if (!_toldOfGap.Contains(subscriber))
+        else
         {
             if (received.Count > _sequence.Count) _sequence.Add(next);
             var expected = _sequence[received.Count - 1];
@@ -67,11 +57,9 @@ internal sealed class MessageChecker(Trace trace, Func<bool> isGapPossible)
     /// <summary>Returns what has not arrived yet; null if everything has.</summary>
     public string? Missing()
     {
-        var complete = _received.Where(one => !_toldOfGap.Contains(one.Key)).ToList();
-        if (complete.TrueForAll(one => one.Key == TopicPlan.Revoked)) return null;
         if (_acknowledged.Except(_sequence.Select(one => one.Message)).ToList() is [var lost, ..])
             return $"{lost} was acknowledged, and no subscriber has it";
-        foreach (var (subscriber, received) in complete)
+        foreach (var (subscriber, received) in _received)
         {
             bool IsDue(ReceivedMessage one) => subscriber != TopicPlan.Revoked || one.Message.Topic != TopicPlan.Bulk;
             if (!received.Values.Where(IsDue).SequenceEqual(_sequence.Where(IsDue)))

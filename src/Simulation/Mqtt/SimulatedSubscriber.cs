@@ -32,7 +32,7 @@ internal sealed class SimulatedSubscriber(string name, Func<SimulatedConnection?
         var properties = packet.UserProperties.ToDictionary(one => one.Name, one => Encoding.UTF8.GetString(one.ValueBuffer.Span));
         var position = ulong.Parse(properties.GetValueOrDefault("massif-position", "0").Split('/')[0], CultureInfo.InvariantCulture);
         var message = new Publication(properties["massif-publisher"], packet.Topic, Encoding.UTF8.GetString(packet.Payload));
-        if (properties.ContainsKey("massif-gaps")) checker.OnGap(Name);
+        Demand.That(!properties.ContainsKey("massif-gaps"), "NoGap", $"{Name} is told of a gap before position {position}");
         checker.OnReceived(Name, new(message, properties["massif-id"], position));
         Write(new MqttPubAckPacket { PacketIdentifier = packet.PacketIdentifier });
     }

@@ -65,6 +65,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (Plan.Scenario is Scenario.WrongTime or Scenario.Decade) _timeDriver = new(this);
         if (Plan.HasPathAttacks) Paths = new(this, Prng.Fork());
         if (Plan.HasBrokers) Brokers = new(this, Prng.Fork());
+        if (Plan.Scenario == Scenario.Handover) Handover = new(this, Prng.Fork());
     }
 
     internal RunPlan Plan { get; }
@@ -113,6 +114,8 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     /// <summary>Gets the driver of MQTT clients; null in other scenarios.</summary>
     internal BrokerDriver? Brokers { get; }
+
+    internal HandoverDriver? Handover { get; }
 
     internal Prng Prng { get; }
 
@@ -176,7 +179,8 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     void INetworkUser<ReadOnlyMemory<byte>>.Receive(int from, int to, ReadOnlyMemory<byte> frame)
     {
         Trace.Add(1, (from << 8) + to, FrameTrace.SumOf(frame.Span), 0);
-        _atNode[to]?.Receive(from, frame);
+        if (Handover is null) _atNode[to]?.Receive(from, frame);
+        else if (Handover.Intercept(NodeAt(from), NodeAt(to), frame.ToArray()) is { } arrived) NodeAt(to).Receive(from, arrived);
     }
 
     void INetworkUser<ReadOnlyMemory<byte>>.LinkChanged(int one, int other, bool up)
@@ -346,8 +350,8 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
         Checker.CheckEnd();
         Outputs.CheckEnd();
-        Checker.States.CheckEnd();
         Checker.Forks.CheckEnd();
+        Checker.States.CheckEnd();
         Timeliness?.CheckEnd();
         Retention?.CheckEnd();
     }

@@ -100,7 +100,7 @@ internal sealed record RunPlan
     public bool HasPathAttacks => Scenario == Scenario.Paths;
 
     /// <summary>Whether two gateways serve the MQTT clients of <see cref="BrokerDriver"/>.</summary>
-    public bool HasBrokers => Scenario == Scenario.Broker;
+    public bool HasBrokers => Scenario is Scenario.Broker or Scenario.Handover;
 
     /// <summary>The attack on a domain with wardens; null without wardens.</summary>
     public RecoveryCase? Recovery { get; init; }
@@ -145,6 +145,8 @@ internal sealed record RunPlan
             return Draw(settings with { Scenario = Scenario.Chains }, prng).WithEpochs(prng) with { HasCustody = true };
         if (settings.Scenario == Scenario.Paths) return DrawPaths(settings, prng);
         if (settings.Scenario == Scenario.Broker) return DrawBroker(settings, prng);
+        if (settings.Scenario == Scenario.Handover)
+            return HandoverDriver.Adapt(DrawBroker(settings with { Byzantine = settings.Byzantine ?? 1 }, prng));
         if (settings.Scenario == Scenario.Chains) return DrawAtNewestLevel(settings with { Scenario = Scenario.Lines }, prng).WithChains();
         if (settings.Scenario == Scenario.Evidence)
             return Draw(settings with { Scenario = Scenario.Chains }, prng).WithEpochs(prng) with { HasEvidence = true };

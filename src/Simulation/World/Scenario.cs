@@ -99,6 +99,9 @@ public enum Scenario
 
     /// <summary>The state of one core is falsified. The others must raise an alarm, and the core must repair itself.</summary>
     Divergence,
+
+    /// <summary>As <see cref="Broker"/>, and the epoch ends while one correct core lags and another has skipped messages.</summary>
+    Handover,
 }
 
 /// <summary>One run of the simulated domain.</summary>

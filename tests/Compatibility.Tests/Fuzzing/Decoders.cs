@@ -93,6 +93,8 @@ internal static class Decoders
         body => RegisterFrames.ReadResponse(body),
         body => RegisterFrames.ReadPageRequest(body),
         body => RegisterFrames.ReadPage(body),
+        body => RefillFrames.ReadRequest(body),
+        body => RefillFrames.TryRead(body, out _, out _),
     ];
 
     /// <summary>The input is the unpacked length in two bytes, then the payload. The length 0 stands for that of the payload.</summary>

@@ -66,6 +66,41 @@ public sealed class FeedLogTests
     }
 
     [Fact]
+    public void A_search_in_a_hole_reads_nothing_that_is_not_durable()
+    {
+        Append(Open(), 1, 100);
+        _disk.Sync(1);
+        _disk.ForbidsUnsyncedReads = true;
+        var log = Open();
+        log.Note();
+        Append(log, 5_001, 5_100);
+        Assert.Null(log.Find(101, new()));
+    }
+
+    [Fact]
+    public void After_a_power_cut_each_position_is_either_stored_or_in_a_hole()
+    {
+        var log = Open();
+        Append(log, 1, 10);
+        _disk.Sync(1);
+        Append(log, 21, 30);
+        Append(log, 41, 50);
+        for (var seed = 0; seed < 200; seed++)
+        {
+            var disk = _disk.Crash(new(seed));
+            log = new(disk, 64 * 1024 * 1024, () => default);
+            if (seed % 2 == 0) Append(log, 36, 50); // It continues from another checkpoint.
+            disk.Sync(2);
+            foreach (var reader in (FeedLog[])[log, new(disk, 64 * 1024 * 1024, () => default)])
+            {
+                var holes = reader.FindHoles(50, default).ToList();
+                for (ulong position = 1; position <= 50; position++)
+                    Assert.Equal(reader.Find(position, new()) is null, holes.Exists(one => one.First <= position && position <= one.Last));
+            }
+        }
+    }
+
+    [Fact]
     public void The_oldest_entries_go_at_the_size_limit_and_the_memory_of_gateways_stays()
     {
         var gateways = new GatewayMemory();
@@ -92,7 +127,7 @@ public sealed class FeedLogTests
         {
             var count = Math.Min(last - position + 1, 1 + (position % 3));
             var entries = Enumerable.Range(0, (int)count).Select(i => Entry(position + (ulong)i + shift)).ToList();
-            log.Append(new(position, 0, entries));
+            log.Append(new(position, 0, entries) { Previous = default(FeedLink) });
             position += count;
         }
     }

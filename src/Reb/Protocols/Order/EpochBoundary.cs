@@ -54,6 +54,9 @@ public sealed class EpochBoundary
     /// <summary>Gets whether this replica still lacks the state with which the epoch began.</summary>
     public bool LacksStart => _domain.Epoch > 1 && _core.Agreed.Height == 0;
 
+    /// <summary>Gets or sets what returns false while this replica fetches what it skipped. It signs no end until then (F9).</summary>
+    public Func<bool> HasHistory { get; set; } = static () => true;
+
     /// <summary>Gets when <see cref="WatchEnd"/> has to look again although nothing arrives.</summary>
     internal Instant? EndDeadline { get; private set; }
 
@@ -205,7 +208,7 @@ public sealed class EpochBoundary
 
     /// <summary>Gets whether everything of the epoch is handed on here, and the state behind it is durable.</summary>
     private bool HasEnd => _core.Agreed.HasEnded && _core.Applied is not null && _core.WaitingCuts == 0
-        && EndState is { } end && end.Record <= _kernel.Journal.DurableRecord;
+        && EndState is { } end && end.Record <= _kernel.Journal.DurableRecord && HasHistory();
 
     /// <summary>Returns whether peers of this epoch are here that lack the end, or could give it to this replica.</summary>
     private bool AwaitsOthers()

@@ -146,11 +146,8 @@ internal sealed class OutputChecker(DomainWorld world)
         return null;
     }
 
-    /// <summary>
-    /// Returns whether fewer than f + 1 correct replicas can serve an entry, as when the others entered an epoch through its checkpoint.
-    /// </summary>
-    public bool HasUnattestedEntry() => _feed.Keys.Any(position => world.Domain.Quorums.OneCorrect
-        > world.CorrectCores.Count(core => core.Alive && (core.Host!.Feed.Head < position || Has(core, position, needsPayload: true))));
+    /// <summary>Returns whether the entry at a position is a batch with messages for subscribers.</summary>
+    public bool HasMessages(ulong position) => _feed.GetValueOrDefault(position) is { Head.Kind: OutputItemKind.Batch, Data.Length: > 0 };
 
     /// <summary>Every record stands at its destination once.</summary>
     public void CheckEnd()
@@ -200,9 +197,9 @@ internal sealed class OutputChecker(DomainWorld world)
 
     private static bool Has(CoreProcess core, ulong position, bool needsPayload)
     {
-        if (core.Host!.Feed.Log.Find(position, new()) is not { } record) return false;
+        if (core.Host!.Feed.Find(position, new()) is not { } record) return false;
         var head = record[position].Head;
-        return !needsPayload || head.Kind != OutputItemKind.Batch || core.Host.Replica.TryRead(head.Source, head.Seq, out _);
+        return !needsPayload || head.Kind != OutputItemKind.Batch || core.Host.Replica.ReadPayload(head.Source, head.Seq) is not null;
     }
 
     /// <summary>An output gets the first revision of an alarm; none here asks for more.</summary>

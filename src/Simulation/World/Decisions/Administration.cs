@@ -59,7 +59,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
         if (world.Plan.UpgradeStep > 0) Upgrade();
         var isAllowed = world.Outages?.AllowsEpochChange != false && world.Overload?.AllowsEpochChange != false;
         if (_custody is { IsSettled: false } && _left == 1) isAllowed = false; // The last change is saved for a resharing.
-        var isDue = world.Brokers?.IsMidway ?? !world.HasHealed;
+        var isDue = world.Handover?.HasJumped ?? world.Brokers?.IsMidway ?? !world.HasHealed;
         if (_evidence is not null) isDue = _evidence.Missing() is null; // E11
         if (_pending.Count == 0 && _left > 0 && isDue && isAllowed && prng.Chance(40)) Sign();
         if (world.Plan.HasGivenUpRestart) GiveUp();
@@ -154,6 +154,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
     private IReadOnlyList<DomainNode> Changed(DomainDescription present)
     {
         if (world.Edges.FirstOrDefault(edge => edge.IsStolen) is { } edge) return WithNewKeys(present, edge.Index, NodeRole.Edge);
+        if (world.Handover is { } handover) return handover.Replaced is { } holder ? WithNewKeys(present, holder.Index) : present.Nodes;
         var lost = world.CorrectCores.Where(core => core.LostState).ToArray();
         if (lost.Length > 0 && prng.Chance(80)) return WithNewKeys(present, prng.Pick(lost).Index);
         if (present.Nodes.Count < world.Kit.Nodes.Count + 1 && prng.Chance(25)) return WithNewKeys(present, world.Kit.Nodes.Count);

@@ -7,8 +7,6 @@ namespace Massif.Simulation;
 /// <summary>Runs the clients, the topic decisions and the forging edge of the broker scenario.</summary>
 internal sealed class BrokerDriver
 {
-    private const int Messages = 90;
-
     private readonly DomainWorld _world;
     private readonly Prng _prng;
     private readonly MessageChecker _checker;
@@ -22,7 +20,7 @@ internal sealed class BrokerDriver
 
     public BrokerDriver(DomainWorld world, Prng prng)
     {
-        (_world, _prng, _checker) = (world, prng, new(world.Trace, world.Outputs.HasUnattestedEntry));
+        (_world, _prng, _checker) = (world, prng, new(world.Trace));
         _edges = [.. world.Nodes.OfType<BrokerEdge>()];
         _gateways = [.. world.Nodes.OfType<BrokerProcess>()];
         _publishers = [.. TopicPlan.Publishers.Select(name => new SimulatedPublisher(name, () => Connect(name, null), _checker))];
@@ -36,6 +34,10 @@ internal sealed class BrokerDriver
 
     /// <summary>Gets whether it is time for the revocation and the epoch change.</summary>
     public bool IsMidway => _checker.Published >= Messages / 3;
+
+    public int Published => _checker.Published;
+
+    private int Messages => _world.Plan.Scenario == Scenario.Handover ? 30 : 90;
 
     public void PlanNext() =>
         _world.Schedule(_prng.Between(1, 20 * VirtualTime.Millisecond), new(WorldEventKind.Clients, 0, 0, 0, default));

@@ -37,9 +37,9 @@ internal sealed class DivergenceDriver(DomainWorld world)
             return $"{victim.Name} has not repaired its state";
         for (var position = 1UL; position <= correct.Feed.Head; position++)
         {
-            var served = victim.Host.Feed.Log.Find(position, new())?[position].Head;
-            var isTrue = served is null || served == correct.Feed.Log.Find(position, new())?[position].Head;
-            Demand.That(isTrue, "NoWrongFeed", $"{victim.Name} serves a wrong entry at {position}");
+            if (correct.Feed.Find(position, new())?[position].Head is not { } agreed) continue;
+            if (victim.Host.Feed.Find(position, new())?[position].Head is not { } served) return $"{victim.Name} lacks entry {position}";
+            Demand.That(served == agreed, "NoWrongFeed", $"{victim.Name} serves a wrong entry at {position}");
         }
 
         return null;
