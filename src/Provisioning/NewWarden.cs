@@ -34,14 +34,16 @@ public sealed class NewWarden(string id, string? coreText) : INewMember
     public byte[] CertificateKey => _keys.Tls.ExportSubjectPublicKeyInfo();
 
     /// <inheritdoc />
-    public (string Name, string Text)? Settings => (FileName, $"""
+    public (string Name, string Text)? Settings => (FileName, SettingsOf(id));
+
+    private static string SettingsOf(string id) => $"""
         # Settings of the warden of "{id}" (docs/operate/wardens.md). Paths are relative to this file.
         # Start it instead of the node: massif warden -c warden.yaml
         id: {id}
         node: ../../nodes/{id}
         # driver: process   # process, systemd or program. The unit massif-warden@{id} defaults to systemd.
 
-        """);
+        """;
 
     /// <summary>Returns the path of a warden's settings in the directory of a domain.</summary>
     public static string FileIn(string directory, string id) => Path.Combine(directory, FolderName, id, FileName);
@@ -51,6 +53,44 @@ public sealed class NewWarden(string id, string? coreText) : INewMember
 
     /// <inheritdoc />
     public void Dispose() => _keys.Dispose();
+
+    /// <summary>Returns the signed lists that a new warden gets from the directory of a domain.</summary>
+    public static IReadOnlyList<SignedRelease> ReleasesIn(string domainDirectory)
+    {
+        var home = Directory.CreateTempSubdirectory("massif-warden-");
+        try
+        {
+            var lists = home.CreateSubdirectory(ReleaseSigner.Folder);
+            AddReleases(home.FullName, domainDirectory);
+            return
+            [
+                .. lists.GetDirectories().Select(list => new SignedRelease(
+                    Read(list, ReleaseList.FileName), Read(list, ReleaseList.SignatureName), Read(list, ReleaseList.SignerName))),
+            ];
+        }
+        finally
+        {
+            home.Delete(recursive: true);
+        }
+
+        static byte[] Read(DirectoryInfo list, string name) => File.ReadAllBytes(Path.Combine(list.FullName, name));
+    }
+
+    /// <summary>Writes the settings, template and releases of a warden that joins by token.</summary>
+    internal static void WriteJoined(string home, string id, JoinFiles files)
+    {
+        File.WriteAllText(Path.Combine(home, FileName), SettingsOf(id));
+        DomainFiles.MakeDirectory(Path.Combine(home, "data"));
+        WriteTemplate(home, files.Settings, files.Rules ?? "");
+        foreach (var (number, release) in (files.Releases ?? []).Index())
+        {
+            var list = Path.Combine(home, ReleaseSigner.Folder, FormattableString.Invariant($"joined-{number}"));
+            Directory.CreateDirectory(list);
+            File.WriteAllBytes(Path.Combine(list, ReleaseList.FileName), release.List);
+            File.WriteAllBytes(Path.Combine(list, ReleaseList.SignatureName), release.Signature);
+            File.WriteAllBytes(Path.Combine(list, ReleaseList.SignerName), release.Signer);
+        }
+    }
 
     /// <summary>Gives a new warden the signed lists of the others, and one for this program if the domain's release key is here.</summary>
     internal static void AddReleases(string home, string domainDirectory)
@@ -71,7 +111,9 @@ public sealed class NewWarden(string id, string? coreText) : INewMember
         if (File.Exists(key)) ReleaseSigner.AllowRunningProgram(key, [home]);
     }
 
-    internal void WriteTemplate(string home, string rules)
+    internal void WriteTemplate(string home, string rules) => WriteTemplate(home, coreText, rules);
+
+    private static void WriteTemplate(string home, string? coreText, string rules)
     {
         if (coreText is null) return;
         var template = Path.Combine(home, Template);

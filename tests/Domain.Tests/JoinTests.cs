@@ -112,6 +112,27 @@ public sealed class JoinTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task A_warden_gets_a_template_and_releases_for_keys_of_its_own()
+    {
+        await using var invitation = new Invitation(
+            _authority, new(OwnAddress.Value.ToString(), 0), ("warden", "core2"), TimeSpan.FromMinutes(15), _time, _ => { });
+        var joining = JoinAsync(invitation.Token, "guard");
+        var keys = (await invitation.WaitAsync(default))!;
+        var warden = new WardenKeys(keys.Tls, new(
+            NSec.Cryptography.PublicKey.Import(KeyAgreementAlgorithm.X25519, keys.Agreement, KeyBlobFormat.PkixPublicKey),
+            NSec.Cryptography.PublicKey.Import(SignatureAlgorithm.Ed25519, keys.Signature, KeyBlobFormat.PkixPublicKey)));
+        var domain = DomainDescription.Load(_made.At("domain.yaml")).Domain!;
+        var next = DomainEdit.Next(domain, DomainEdit.Add(domain.Nodes, domain.Find("core2")! with { Warden = warden }));
+        Assert.True(await invitation.DeliverAsync(new("", DomainText.Of(next), "settings", "rules", [new([1], [2], [3])])));
+        await invitation.FinishAsync(JoinOutcome.InForce);
+
+        Assert.Equal(KeyFingerprint.Of(warden), (await joining).Fingerprint);
+        Assert.Equal("settings", await File.ReadAllTextAsync(_made.At("guard/template/node.yaml")));
+        Assert.Equal([2], await File.ReadAllBytesAsync(_made.At($"guard/releases/joined-0/{ReleaseList.SignatureName}")));
+        Assert.Contains("id: core2", await File.ReadAllTextAsync(_made.At("guard/warden.yaml")), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Every_changed_or_missing_character_is_detected()
     {
         var text = Token.ToString();

@@ -16,6 +16,9 @@ namespace Massif.Admin;
 /// <param name="Validity">How long it waits.</param>
 internal sealed record InviteOptions(string Id, NodeRole? Role, HostPort Listen, TimeSpan Validity)
 {
+    /// <summary>Gets whether the warden of the node with this ID is invited. <see cref="Role"/> is null then.</summary>
+    public bool IsWarden { get; init; }
+
     /// <summary>Gets the role of an operator.</summary>
     public OperatorRole Rights { get; init; }
 
@@ -46,7 +49,8 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
 {
     private string Id => options.Id;
 
-    private string Role => options.Role is { } role ? YamlMap.Word(role) : DomainTrust.OperatorRole;
+    private string Role =>
+        options.IsWarden ? DomainTrust.WardenRole : options.Role is { } role ? YamlMap.Word(role) : DomainTrust.OperatorRole;
 
     /// <summary>Prints a token, waits for the machine, and changes the domain.</summary>
     public async Task<ChangeResult> RunAsync(CancellationToken cancel)
@@ -110,7 +114,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         var agreement = Import(KeyAgreementAlgorithm.X25519, keys.Agreement);
         var signature = Import(SignatureAlgorithm.Ed25519, keys.Signature);
         var error = "The public keys are malformed.";
-        if (!IsTlsKey(keys.Tls) || signature is null || (agreement is null && options.Role is not null)
+        if (!IsTlsKey(keys.Tls) || signature is null || (agreement is null && Role != DomainTrust.OperatorRole)
             || Plan(keys.Tls, new(agreement!, signature), out error) is not var (next, settings))
         {
             await invitation.RejectAsync(error);
@@ -119,22 +123,24 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
 
         // The files come first, so that a broken connection never leaves the domain with a member that cannot start.
         using var certificate = authority.Issue(keys.Tls, Role, Id, TimeProvider.System.GetUtcNow());
-        var rules = options.Role == NodeRole.Core
+        var rules = next.Find(Id)?.Role == NodeRole.Core
             ? await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel)
             : null;
-        if (!await invitation.DeliverAsync(new(certificate.ExportCertificatePem() + "\n", DomainText.Of(next), settings, rules)))
+        var releases = options.IsWarden ? NewWarden.ReleasesIn(session.Home) : null;
+        if (!await invitation.DeliverAsync(new(certificate.ExportCertificatePem() + "\n", DomainText.Of(next), settings, rules, releases)))
             throw Failure.NotDone($"{Id} did not confirm that it stored its files. Nothing was changed. Invite it again.");
-        var fingerprint = options.Role is null
-            ? KeyFingerprint.Of(next.Operators.First(one => one.Id == Id))
+        var fingerprint = options.IsWarden ? KeyFingerprint.Of(next.Find(Id)!.Warden!)
+            : options.Role is null ? KeyFingerprint.Of(next.Operators.First(one => one.Id == Id))
             : KeyFingerprint.Of(next.Find(Id)!);
         session.Say($"{Id} used the token. Key fingerprint: {fingerprint}");
         using var member = new JoinedMember(Id, Role, keys.Tls, settings);
         var note = options is { Replace: true, Role: not null } ? $"Stop the old {Id} permanently." : "";
+        if (options.IsWarden) note = $"Stop {Id}, and start its warden instead.";
         if (session.Domain.Find(Id)?.Warden is not null || (options.Role == NodeRole.Core && next.Recovery is not null))
-            note = $"{note} The new {Id} has no warden. Add one with: massif domain add warden {Id}".TrimStart();
+            note = $"{note} The new {Id} has no warden. Add one with: massif domain invite warden {Id}".TrimStart();
         try
         {
-            var result = await new DomainChange(session, yes: true).RunAsync(next, [member], note, cancel);
+            var result = await new DomainChange(session, yes: true).RunAsync(next, options.IsWarden ? [] : [member], note, cancel);
             await invitation.FinishAsync(JoinOutcome.InForce);
             return result;
         }
@@ -148,6 +154,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
     /// <summary>Returns the next description with these keys, and a node's settings; null if there is an error.</summary>
     private (DomainDescription Next, string? Settings)? Plan(byte[] tls, NodePublicKeys keys, out string error)
     {
+        if (options.IsWarden) return PlanWarden(new(tls, keys), out error);
         var domain = session.Domain;
         var (node, owner) = (domain.Members.FirstOrDefault(one => one.Id == Id), domain.Operators.FirstOrDefault(one => one.Id == Id));
         error = !DomainNames.IsValid(Id) ? $"\"{Id}\" is not a valid ID. Allowed: {DomainNames.Format}."
@@ -158,6 +165,22 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         var plan = options.Role is { } role ? PlanNode(role, node, tls, keys, ref error) : PlanOperator(keys.Signature, ref error);
         if (plan is var (next, _)) error = string.Join(" ", DomainChange.Errors(domain, next));
         return error.Length > 0 ? null : plan;
+    }
+
+    private (DomainDescription, string?)? PlanWarden(WardenKeys keys, out string error)
+    {
+        try
+        {
+            var settings = WardenChange.Check(session, Id);
+            var next = WardenChange.Next(session, Id, keys);
+            error = string.Join(" ", DomainChange.Errors(session.Domain, next));
+            return error.Length > 0 ? null : (next, settings);
+        }
+        catch (OperationException failure)
+        {
+            error = failure.Message;
+            return null;
+        }
     }
 
     private (DomainDescription, string?)? PlanOperator(PublicKey key, ref string error)

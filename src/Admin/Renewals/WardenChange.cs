@@ -10,6 +10,16 @@ internal static class WardenChange
     public static async Task<ChangeResult> AddAsync(DomainSession session, string[] ids, bool yes, CancellationToken cancel)
     {
         if (ids is not [var id]) throw Failure.Invalid("Add one warden at a time: massif domain add warden NODE");
+        using var warden = new NewWarden(id, Check(session, id));
+        var next = Next(session, id, warden.Keys);
+        var start = LocalNodes.StartCommand(session.Home, next.Find(id)!);
+        var note = $"Unless massif up runs {id}, stop it and start its warden instead: {start}";
+        return await new DomainChange(session, yes).RunAsync(next, [warden], note, cancel);
+    }
+
+    /// <summary>Fails unless a node can get a warden. Returns the <c>node.yaml</c> of a core, and null for other roles.</summary>
+    public static string? Check(DomainSession session, string id)
+    {
         session.Require(Feature.Renewals, "Wardens require", FailureKind.Invalid);
         if (session.Domain.Find(id) is not { Role: not NodeRole.Retired } node) throw Failure.Invalid($"The domain has no node {id}.");
         if (node.Warden is not null) throw Failure.Invalid($"{id} already has a warden. To remove it: massif domain remove {id} --warden");
@@ -19,9 +29,13 @@ internal static class WardenChange
             throw Failure.Invalid($"Remove the members of {id} first: {MemberList.NoWarden}.");
         var text = isCore ? session.Directory.NodeText(id) : null;
         if (isCore && text is null) throw Failure.Invalid($"nodes/{id}/node.yaml is missing. The warden needs a copy to renew the core.");
+        return text;
+    }
 
-        using var warden = new NewWarden(id, text);
-        node = node with { Warden = warden.Keys };
+    /// <summary>Returns the next description, in which a node has a warden. If no release is allowed yet, it allows this one.</summary>
+    public static DomainDescription Next(DomainSession session, string id, WardenKeys keys)
+    {
+        var node = session.Domain.Find(id)! with { Warden = keys };
         var next = DomainEdit.Next(session.Domain, DomainEdit.Add(session.Domain.Nodes, node));
         if (next.Releases is null)
         {
@@ -32,8 +46,7 @@ internal static class WardenChange
             next = DomainEdit.Next(session.Domain, DomainEdit.Allow(next, releases));
         }
 
-        var note = $"Unless massif up runs {id}, stop it and start its warden instead: {LocalNodes.StartCommand(session.Home, node)}";
-        return await new DomainChange(session, yes).RunAsync(next, [warden], note, cancel);
+        return next;
     }
 
     /// <summary>Removes a warden, and keeps its node.</summary>

@@ -31,7 +31,7 @@ internal static class DomainInviteCommand
     public static Command Create()
     {
         var role = new Argument<string>("ROLE") { Description = "What to invite." };
-        role.AcceptOnlyFromAmong("edge", "relay", "gateway", "core", "operator");
+        role.AcceptOnlyFromAmong("edge", "relay", "gateway", "core", "operator", "warden");
         var id = new Argument<string>("ID") { Description = "ID of the node or operator." };
         var address = new Option<string?>("--address") { Description = "Host name or IP address of the node.", HelpName = "HOST" };
         var rights = new Option<string?>("--role") { Description = "Role of an operator." };
@@ -72,7 +72,8 @@ internal static class DomainInviteCommand
         command.Validators.Add(result =>
         {
             if (result.GetResult(role)?.Tokens is not [{ Value: var word }]) return;
-            Option[] others = word == "operator" ? [address, replace, force] : [rights, channels];
+            Option[] others = word == "warden" ? [.. command.Options.Except([listen, valid, domain])]
+                : word == "operator" ? [address, replace, force] : [rights, channels];
             foreach (var option in others.Where(option => result.GetResult(option) is { Implicit: false }))
                 result.AddError($"{option.Name} does not apply to {word}.");
             if (word == "operator" && result.GetResult(rights) is null) result.AddError("An operator needs --role.");
@@ -86,6 +87,7 @@ internal static class DomainInviteCommand
             NodeRole? nodeRole = Enum.TryParse<NodeRole>(parse.GetValue(role), ignoreCase: true, out var known) ? known : null;
             var options = new InviteOptions(parse.GetValue(id)!, nodeRole, place, validity)
             {
+                IsWarden = parse.GetValue(role) == "warden",
                 Rights = Enum.Parse<OperatorRole>(parse.GetValue(rights) ?? "analyst", ignoreCase: true),
                 Channels = [.. (parse.GetValue(channels) ?? []).Distinct()],
                 Organization = parse.GetValue(organization),

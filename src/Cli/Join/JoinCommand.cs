@@ -45,6 +45,8 @@ internal static class JoinCommand
         var isHolder = domain?.Operators.Any(one => one.Id == token.Id && one.Role == OperatorRole.Holder) is true;
         var use = token.Role == DomainTrust.OperatorRole
             ? $"use it with: massif {(isHolder ? "ledger keep DIR" : "status")} --domain {home}"
+            : token.Role == DomainTrust.WardenRole
+            ? $"review the files in {home}, stop {token.Id}, and run: massif warden -c {Path.Combine(home, NewWarden.FileName)}"
             : $"review {Path.Combine(home, "node.yaml")} and run: massif {token.Role} -c {Path.Combine(home, "node.yaml")}";
         var (line, code) = result.Outcome switch
         {

@@ -16,7 +16,15 @@ public sealed record JoinKeys(byte[] Tls, byte[] Agreement, byte[] Signature);
 /// <param name="Description">The description of the epoch in which it becomes a member.</param>
 /// <param name="Settings">A node's <c>node.yaml</c>.</param>
 /// <param name="Rules">A core's <c>rules.yaml</c>.</param>
-public sealed record JoinFiles(string Certificate, string Description, string? Settings, string? Rules);
+/// <param name="Releases">The releases that a warden may start. It gets the settings and rules of its core as its template.</param>
+public sealed record JoinFiles(
+    string Certificate, string Description, string? Settings, string? Rules, IReadOnlyList<SignedRelease>? Releases = null);
+
+/// <summary>The files of a signed release list.</summary>
+/// <param name="List">The list.</param>
+/// <param name="Signature">Its signature.</param>
+/// <param name="Signer">The public key as PEM.</param>
+public sealed record SignedRelease(byte[] List, byte[] Signature, byte[] Signer);
 
 /// <summary>What became of the domain change that adds the machine.</summary>
 public enum JoinOutcome

@@ -136,9 +136,10 @@ public static class Joiner
             ?? throw new JoinException($"The inviter sent a description in which {token.Id} does not have this machine's keys.");
         File.WriteAllText(Path.Combine(directory, "cert.pem"), files.Certificate);
         DomainFiles.WriteShared(directory, files.Description, authority.ExportCertificatePem() + "\n");
-        if (files.Rules is { } rules) File.WriteAllText(Path.Combine(directory, "rules.yaml"), rules);
-        if (files.Settings is { } settings)
+        if (token.Role == DomainTrust.WardenRole) NewWarden.WriteJoined(directory, token.Id, files);
+        else if (files.Settings is { } settings)
         {
+            if (files.Rules is { } rules) File.WriteAllText(Path.Combine(directory, "rules.yaml"), rules);
             File.WriteAllText(Path.Combine(directory, "node.yaml"), settings);
             DomainFiles.MakeDirectory(Path.Combine(directory, "data"));
             new DescriptionFiles(Path.Combine(directory, "data")).KeepInstalled(domain);
@@ -151,6 +152,7 @@ public static class Joiner
 
     private static void Sync(string directory)
     {
+        foreach (var below in Directory.GetDirectories(directory)) Sync(below);
         foreach (var path in Directory.GetFiles(directory))
         {
             using var file = File.OpenHandle(path, access: FileAccess.Write);
@@ -169,10 +171,12 @@ public static class Joiner
             return own is null ? null : KeyFingerprint.Of(own);
         }
 
-        var node = domain.Members.FirstOrDefault(one => one.Id == token.Id && one.PublicKey.Span.SequenceEqual(keys.Tls)
-            && Bytes(one.EndToEndKeys.Agreement).SequenceEqual(keys.Agreement)
-            && Bytes(one.EndToEndKeys.Signature).SequenceEqual(keys.Signature));
-        return node is null ? null : KeyFingerprint.Of(node);
+        if (domain.Members.FirstOrDefault(one => one.Id == token.Id) is not { } node) return null;
+        if (token.Role != DomainTrust.WardenRole) return AreOwn(node.PublicKey, node.EndToEndKeys) ? KeyFingerprint.Of(node) : null;
+        return node.Warden is { } warden && AreOwn(warden.PublicKey, warden.EndToEndKeys) ? KeyFingerprint.Of(warden) : null;
+
+        bool AreOwn(ReadOnlyMemory<byte> tls, NodePublicKeys others) => tls.Span.SequenceEqual(keys.Tls)
+            && Bytes(others.Agreement).SequenceEqual(keys.Agreement) && Bytes(others.Signature).SequenceEqual(keys.Signature);
     }
 
     private static byte[] Bytes(NSec.Cryptography.PublicKey key) => key.Export(KeyBlobFormat.PkixPublicKey);

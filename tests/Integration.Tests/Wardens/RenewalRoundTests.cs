@@ -9,7 +9,7 @@ using Xunit.Abstractions;
 
 namespace Massif.Integration.Tests.Wardens;
 
-/// <summary>Renews six cores under load, and prints the pauses and renewal times. MASSIF_TEST_ROUNDS sets the number of rounds.</summary>
+/// <summary>Renews six cores under load, and prints the pauses and renewal times. MASSIF_TEST_ROUNDS sets 1 to 3 rounds.</summary>
 [Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class RenewalRoundTests(ITestOutputHelper output)
