@@ -24,6 +24,9 @@ internal sealed record CheckedDomain(
     IReadOnlyDictionary<string, HostPort> Edges,
     TimeSpan Timeout)
 {
+    /// <summary>Gets the operator's <c>ca.pem</c>, which counts while the description names no CA.</summary>
+    public string AuthorityFile { get; init; } = "ca.pem";
+
     /// <summary>Gets the events that were sent through edges, and that f+1 replicas have shown.</summary>
     public List<EventId> Arrived { get; } = [];
 

@@ -68,7 +68,10 @@ internal static class CheckCommand
             client.Options.Certificate,
             LocalNodes.In(DomainLocation.Of(parse)),
             named,
-            TimeSpan.FromSeconds(timeout ?? TimeoutSecondsDefault));
+            TimeSpan.FromSeconds(timeout ?? TimeoutSecondsDefault))
+        {
+            AuthorityFile = Path.Combine(DomainLocation.Of(parse), "ca.pem"),
+        };
         var report = await CheckReport.MakeAsync(CheckList.All, domain, cancel);
         if (json) await parse.InvocationConfiguration.Output.WriteLineAsync(report.ToJson());
         else Print(parse, report);

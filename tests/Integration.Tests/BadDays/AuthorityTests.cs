@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
@@ -11,13 +13,18 @@ public sealed class AuthorityTests
     {
         await using var domain = new LiveDomain(options => options with { Replicas = 1, Relays = 0, PathFaults = 0 });
         foreach (var core in domain.Cores) domain.StartProcess(core);
+        await domain.StartHereAsync("edge1");
         await domain.ReadyAsync(domain.Cores);
         await RunAsync("domain", "add", "operator", "bob", "--role", "analyst", "--yes");
         await RunAsync("domain", "add", "operator", "bank", "--role", "holder", "--yes");
         var (bob, bank) = (CopyOf("bob"), CopyOf("bank"));
+        Assert.Matches(@"ok +the CA expires in 36\d\d days", await CheckAsync());
+        Shorten(domain.Home, days: 300);
+        Assert.Matches("warning +the CA expires in 299 days.*\n.*massif domain replace-ca\n", await CheckAsync());
         File.Delete(Path.Combine(domain.Home, "ca.key"));
 
         await RunAsync("domain", "replace-ca", "--yes");
+        Assert.Matches(@"ok +the CA expires in 36\d\d days", await CheckAsync());
         Assert.Equal(0, (await CommandLineTests.Run("history", "--domain", bob)).Code);
         await RunAsync("domain", "replace-ca", "--finish", "--yes");
         Assert.NotEqual(0, (await CommandLineTests.Run("history", "--domain", bob)).Code);
@@ -28,6 +35,8 @@ public sealed class AuthorityTests
         Assert.True(kept.Code == 0, kept.Output + kept.Error);
         await RunAsync("domain", "add", "operator", "eve", "--role", "analyst", "--yes");
         Assert.Equal(0, (await CommandLineTests.Run("history", "--domain", CopyOf("eve"))).Code);
+
+        async Task<string> CheckAsync() => (await domain.CommandAsync("check")).Output;
 
         async Task RunAsync(params string[] arguments)
         {
@@ -42,5 +51,15 @@ public sealed class AuthorityTests
                 File.Copy(file, Path.Combine(copy, Path.GetFileName(file)));
             return copy;
         }
+    }
+
+    private static void Shorten(string home, int days)
+    {
+        using var authority = X509Certificate2.CreateFromPemFile(Path.Combine(home, "ca.pem"), Path.Combine(home, "ca.key"));
+        using var key = authority.GetECDsaPrivateKey()!;
+        var request = new CertificateRequest(authority.SubjectName, key, HashAlgorithmName.SHA256);
+        foreach (var extension in authority.Extensions) request.CertificateExtensions.Add(extension);
+        using var shorter = request.CreateSelfSigned(authority.NotBefore, DateTimeOffset.UtcNow.AddDays(days));
+        File.WriteAllText(Path.Combine(home, "ca.pem"), shorter.ExportCertificatePem());
     }
 }
