@@ -15,7 +15,8 @@ namespace Massif.Archive;
 /// </remarks>
 internal sealed class ChannelStarts
 {
-    private const string FileName = "channels";
+    public const string FileName = "channels";
+
     private const int RunsMax = 256; // Per channel. Positions of a run that is forgotten are compared with other archives again.
 
     private readonly string _path;

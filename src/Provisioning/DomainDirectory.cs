@@ -94,10 +94,9 @@ public sealed class DomainDirectory(string path)
     public string? Rules()
     {
         var home = Path.Combine(path, "nodes");
+        var inNodes = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 1 }; // Skips hidden ones.
         return Directory.Exists(home)
-            ? Directory.EnumerateFiles(home, "rules.yaml", new EnumerationOptions { RecurseSubdirectories = true }) // Skips hidden ones.
-                .Order(StringComparer.Ordinal)
-                .Select(File.ReadAllText).FirstOrDefault()
+            ? Directory.EnumerateFiles(home, "rules.yaml", inNodes).Order(StringComparer.Ordinal).Select(File.ReadAllText).FirstOrDefault()
             : null;
     }
 

@@ -29,6 +29,8 @@ internal sealed class ColumnBody
         for (var i = 0; i < Int(body, 0); i++)
         {
             var chunk = new ColumnChunk(body.Slice(at + ChunkHeadBytes, Int(body, at + 8)), Int(body, at + 4), i);
+            if (Int(body, at) > (placesLength / PlacedBatch.HeadBytes) - inChunks.Count)
+                throw new IOException("A block of the archive has more batches than places.");
             for (var number = 0; number < Int(body, at); number++) inChunks.Enqueue((chunk, number));
             at += ChunkHeadBytes + chunk.Encoded.Length;
         }

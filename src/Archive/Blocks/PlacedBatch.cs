@@ -15,7 +15,8 @@ namespace Massif.Archive.Blocks;
 /// <param name="Batch">The batch as agreed on, or unpacked.</param>
 public readonly record struct PlacedBatch(ulong Position, long Time, string Edge, ulong Incarnation, ulong Seq, PackedBatch Batch)
 {
-    private const int HeadBytes = 8 + 8 + 8 + 8 + 4 + 4 + 1;
+    internal const int HeadBytes = 8 + 8 + 8 + 8 + 4 + 4 + 1;
+
     private const byte IsPart = 0x80; // In the length of the edge's name, which is at most 63.
     private const byte IsArranged = 0x40;
     private const int HasDeadline = int.MinValue; // In the length of the bytes. The deadline then follows them.

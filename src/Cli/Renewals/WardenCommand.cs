@@ -17,7 +17,7 @@ internal static class WardenCommand
         var command = new Command(
             "warden",
             "Run the warden of a node, or manage renewals. A warden starts its node from a verified release and restarts it if it " +
-            "dies. The warden of a core also renews it with new keys and an empty directory.\n\n" +
+            "dies. The warden of a core also renews it with new keys and a fresh directory.\n\n" +
             "Exit status:\n0: Stopped on request.\n1: An internal error occurred.\n2: Invalid arguments or configuration, or the " +
             "release was rejected.\n3: The disk of an edge, relay, or gateway failed.\n4: The warden's directory or a port of its " +
             "node is in use.\n5: The warden was removed from the domain or replaced.")

@@ -39,7 +39,11 @@ public sealed class LedgerSources(IReadOnlyList<ILedgerSource> sources)
     /// <summary>Gets the clock that measures the sources.</summary>
     public TimeProvider Clock { get; init; } = TimeProvider.System;
 
-    private IEnumerable<ILedgerSource> InOrder => sources.OrderBy(DelayOf).ThenBy(source => source != _preferred);
+    /// <summary>Gets a further source on this machine. It is asked before all others, unless it was slow.</summary>
+    public ILedgerSource? Local { get; init; }
+
+    private IEnumerable<ILedgerSource> InOrder => (Local is null ? sources : sources.Append(Local))
+        .OrderBy(DelayOf).ThenBy(source => source != Local).ThenBy(source => source != _preferred);
 
     /// <summary>Returns the tree of a trusted head.</summary>
     /// <exception cref="LedgerGapException">No source has its partial tiles.</exception>

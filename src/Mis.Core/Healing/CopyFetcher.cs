@@ -22,6 +22,9 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
     /// <summary>Gets whether a copy that cannot be verified ends the fetch with an exception, which tells the cause.</summary>
     public bool Throws { get; init; }
 
+    /// <summary>Gets the archive of the core's old instance. It is asked first, and never counts as a witness.</summary>
+    public PreviousArchive? Previous { get; init; }
+
     /// <summary>Reads from the ledger who can be the only witness of old events. Returns the last position of a single core.</summary>
     /// <exception cref="Ledger.LedgerGapException">The ledger is not available.</exception>
     public ulong ReadHistory(CancellationToken cancel)
@@ -35,6 +38,8 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
     /// <exception cref="Ledger.LedgerGapException">The ledger is not available.</exception>
     public ArchiveCopy? Fetch(ArchiveSpan span, CancellationToken cancel)
     {
+        if (Previous?.Take(span, cancel) is { } adopted) return adopted;
+        span = Previous?.After(span) ?? span;
         var (candidates, absent) = (new List<Candidate>(), 0);
         // In turns, and those that have failed last, so that a slow or stingy source delays only a share of the requests.
         _turn++;

@@ -45,6 +45,9 @@ internal sealed partial class HealingService(
     /// <summary>Gets or sets the core's own journal, as a source for the next <see cref="Run"/>.</summary>
     public CopySource? Journal { get; set; }
 
+    /// <summary>Gets the core's old instance, whose archive is asked before all other sources.</summary>
+    public PreviousInstance? Previous { get; init; }
+
     /// <summary>Returns the metrics.</summary>
     public IEnumerable<Metric> Metrics() =>
     [
@@ -64,7 +67,10 @@ internal sealed partial class HealingService(
     {
         var seals = new SealCheck(ledger);
         CopySource[] own = Journal is null ? [] : [Journal];
-        var fetcher = new CopyFetcher([.. OpenBackup(), .. peers, .. own], domain.Quorums.Faults, seals, OnRejected);
+        var fetcher = new CopyFetcher([.. OpenBackup(), .. peers, .. own], domain.Quorums.Faults, seals, OnRejected)
+        {
+            Previous = Previous is null ? null : new(Previous, seals),
+        };
         var healer = new ArchiveHealer(archive, fetcher, tidy, _time) { OnStored = patch => OnStored(patch, onProgress) };
         var scrubber = new ArchiveScrubber(archive, seals, OnDamaged);
         var (needs, pause, healed, knowsHistory) = (default((ulong, int)?), Tick, _time.GetTimestamp(), domain.Quorums.Faults == 0);

@@ -18,6 +18,7 @@ public sealed class CoreLedger : IDisposable
     private readonly VotingClient _client;
     private readonly LedgerKeeper _keeper;
     private readonly ExpiryClockFile _expiry;
+    private readonly PreviousInstance _previous;
 
     internal CoreLedger(NodeConfig config, LedgerStaging staging, ILogger logger)
     {
@@ -26,8 +27,10 @@ public sealed class CoreLedger : IDisposable
         var peers = new LedgerClient(_client, config.Domain).Cores.Where(core => core.Name != config.Self.Id);
         var files = new LedgerFiles(Path.Combine(config.Options.DataDirectory, "ledger"));
         _expiry = new(files.PathOf(ExpiryClockFile.Name), TimeProvider.System);
+        _previous = new(config.Options.DataDirectory, logger);
         Scrubber = new(files, [.. peers], Path.Combine(config.Options.DataDirectory, IncrementalCheck.KeyName), logger)
         {
+            Previous = new(_previous),
             Retention = FindNeededSeals,
             OnNewest = _expiry.Note,
         };
@@ -84,7 +87,10 @@ public sealed class CoreLedger : IDisposable
         [.. CopySource.OfCores(_client, _config.Domain).Where(core => core.Name != _config.Self.Id)],
         () => Scrubber.IsChecked ? Current.Reader : throw new LedgerGapException("this core is checking its copy"),
         _config.Options.Core!.Archive?.RestoreFrom,
-        logger);
+        logger)
+    {
+        Previous = _previous,
+    };
 
     /// <summary>Returns the metrics.</summary>
     internal IEnumerable<Metric> Metrics() =>
@@ -96,6 +102,7 @@ public sealed class CoreLedger : IDisposable
         Metric.Of("massif_ledger_incomplete_files", Scrubber.Incomplete),
         Metric.Of("massif_ledger_bytes", Scrubber.Bytes.Permanent + Scrubber.Bytes.Seals),
         Metric.Of("massif_ledger_seal_bytes", Scrubber.Bytes.Seals),
+        .. _previous.Metrics(),
     ];
 
     private SealRetention FindNeededSeals()

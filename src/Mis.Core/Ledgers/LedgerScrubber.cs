@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Massif.Ledger;
+using Massif.Mis.Core.Healing;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core.Ledgers;
@@ -31,6 +32,9 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
 
     /// <summary>Gets the function that returns which seals are needed. It is called before each round.</summary>
     public Func<SealRetention> Retention { get; init; } = static () => SealRetention.All;
+
+    /// <summary>Gets the copy of the core's old instance, which is asked before the peers.</summary>
+    public PreviousLedger? Previous { get; init; }
 
     /// <summary>Gets the callback for the time of the tree's last leaf.</summary>
     public Action<DateTimeOffset> OnNewest { get; init; } = static _ => { };
@@ -68,7 +72,7 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
         {
             _abortPass?.Invoke();
             (_tree, _isChecked, _mayKeepErased) = (null, false, _mayKeepErased || hasSkipped);
-            _repair = new(files, new(peers) { OnFalseData = (peer, what) => LogFalseData(logger, peer, what) }, Report)
+            _repair = new(files, new(peers) { Local = Previous, OnFalseData = OnFalseData }, Report)
             {
                 Keeps = leaf => _retention.Keeps(leaf),
                 FetchesSeal = seal => _retention.Needs(seal),
@@ -205,6 +209,12 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
         var incomplete = repair.Incomplete.Count;
         if (Interlocked.Exchange(ref _incomplete, incomplete) == 0 && incomplete > 0) LogIncomplete(logger, incomplete);
         _bytes = check.Bytes;
+    }
+
+    private void OnFalseData(string source, string what)
+    {
+        if (source == Previous?.Name) Previous.Reject(what);
+        else LogFalseData(logger, source, what);
     }
 
     private void Report(RepairStep step, string file)

@@ -60,7 +60,8 @@ internal sealed class InstanceDirectories(WardenOptions options)
     }
 
     /// <summary>Puts the staged directory in the place of the node's.</summary>
-    public void Switch()
+    /// <param name="lends">Whether it gets the old archive and ledger beside its data. The core verifies what it takes from them.</param>
+    public void Switch(bool lends)
     {
         if (!Directory.Exists(Next)) return;
         if (!IsRealDirectory(options.NodeDirectory)) File.Delete(options.NodeDirectory);
@@ -70,6 +71,7 @@ internal sealed class InstanceDirectories(WardenOptions options)
             Directory.Move(options.NodeDirectory, Old);
         }
 
+        if (lends) MoveLent(Next, isBack: false);
         Directory.Move(Next, options.NodeDirectory);
         SyncNames();
     }
@@ -77,6 +79,7 @@ internal sealed class InstanceDirectories(WardenOptions options)
     /// <summary>Deletes the old directory, or keeps it among the newest few. Returns where it is kept, or null.</summary>
     public string? Retire(Instance old, bool keep)
     {
+        MoveLent(options.NodeDirectory, isBack: true);
         var kept = Path.Combine(Workspace, FormattableString.Invariant($"kept-{old.Since:D10}"));
         if (keep && IsRealDirectory(Old) && !Path.Exists(kept)) Directory.Move(Old, kept);
         Delete(Old);
@@ -91,6 +94,7 @@ internal sealed class InstanceDirectories(WardenOptions options)
     /// <summary>Deletes the old instance's data, except for its pieces of records and its ledger.</summary>
     public void ShrinkOld()
     {
+        MoveLent(options.NodeDirectory, isBack: true);
         foreach (var entry in List(Old, "data").Where(entry => Path.GetFileName(entry) is not (Piece.DirectoryName or "ledger")))
             Delete(entry);
     }
@@ -118,6 +122,24 @@ internal sealed class InstanceDirectories(WardenOptions options)
         foreach (var file in Directory.GetFiles(from))
             File.WriteAllBytes(Path.Combine(to, Path.GetFileName(file)), File.ReadAllBytes(file));
         foreach (var directory in Directory.GetDirectories(from)) Copy(directory, Path.Combine(to, Path.GetFileName(directory)));
+    }
+
+    // No core can replace a directory above these names, so a rename cannot be redirected.
+    private void MoveLent(string instance, bool isBack)
+    {
+        if (!IsRealDirectory(Old) || !IsRealDirectory(Path.Combine(Old, "data"))) return;
+        foreach (var part in new[] { LentDirectories.Archive, LentDirectories.Ledger })
+        {
+            var (own, lent) = (Path.Combine(Old, "data", part), Path.Combine(instance, LentDirectories.NameOf(part)));
+            try
+            {
+                if (IsRealDirectory(isBack ? lent : own)) Directory.Move(isBack ? lent : own, isBack ? own : lent);
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            {
+                // A core must not block its renewal with permissions. The directory is deleted with the instance that has it.
+            }
+        }
     }
 
     private void SyncNames()

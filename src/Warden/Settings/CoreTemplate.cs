@@ -43,7 +43,7 @@ internal static class CoreTemplate
         }
 
         if (node.Core?.Archive is { } archive && !WardenOptions.Contains(node.DataDirectory, archive.Directory))
-            errors.Add(node.File, 0, "core.archive.directory", "must be below data, because a renewal keeps nothing of the old instance");
+            errors.Add(node.File, 0, "core.archive.directory", "must be below data, because the new instance must not trust old files");
         return errors.None ? node : null;
     }
 

@@ -20,10 +20,10 @@ internal sealed class WardedDomain(LiveDomain domain) : IAsyncDisposable
 
     public int ChildOf(string id) => int.Parse(File.ReadAllText(PathOf(id, "data/child.pid")).Split(' ')[0], CultureInfo.InvariantCulture);
 
-    public void Start(string id)
+    public void Start(string id, string? home = null)
     {
         if (_wardens.Remove(id, out var old)) old.Dispose();
-        _wardens[id] = new(domain.At($"warden-{id}.log"), ["warden", "-c", PathOf(id, NewWarden.FileName)]);
+        _wardens[id] = new(domain.At($"warden-{id}.log"), ["warden", "-c", Path.Combine(home ?? PathOf(id, ""), NewWarden.FileName)]);
     }
 
     public async Task<string> RunAsync(params string[] arguments)

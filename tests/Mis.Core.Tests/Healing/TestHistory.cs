@@ -174,8 +174,16 @@ internal sealed class TestCore(TestHistory history, ArchiveOptions options)
         if (Archive.Next <= TestHistory.Last) Archive.SkipTo(TestHistory.Last + 1);
     }
 
-    public void Heal(params CopySource[] sources) => new ArchiveHealer(
-        Archive, new(sources, 1, history.Seals(), (name, _) => history.Rejected.Add(name)), Tidy, history.Clock).Heal(default);
+    public void Heal(params CopySource[] sources) => Adopt(null, sources);
+
+    public void Adopt(PreviousInstance? previous, params CopySource[] sources)
+    {
+        var fetcher = new CopyFetcher(sources, 1, history.Seals(), (name, _) => history.Rejected.Add(name))
+        {
+            Previous = previous is null ? null : new(previous, history.Seals()),
+        };
+        new ArchiveHealer(Archive, fetcher, Tidy, history.Clock).Heal(default);
+    }
 
     /// <summary>Verifies everything, and returns what failed.</summary>
     public List<string> Scrub()

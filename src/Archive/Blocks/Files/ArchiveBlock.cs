@@ -56,8 +56,21 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
     public List<PlacedBatch> ReadBatches(bool keepsColumns = false)
     {
         var body = ReadBody(GC.AllocateUninitializedArray<byte>(ContentLength));
-        if (Head.UnpackedLength == 0) return PlacedBatch.ReadAll(body, []);
-        if (Head.Version == BlockHead.ColumnVersion) return new ColumnBody(body, Head.UnpackedLength).Restore(keepsColumns);
+        if (Head.UnpackedLength == 0)
+        {
+            var batches = PlacedBatch.ReadAll(body, []);
+            File.Charge(batches.Sum(UnpackedLengthOf));
+            return batches;
+        }
+
+        if (Head.Version == BlockHead.ColumnVersion)
+        {
+            var columns = new ColumnBody(body, Head.UnpackedLength);
+            File.Charge(Head.UnpackedLength + columns.Batches.Sum(
+                one => UnpackedLengthOf(one.Placed) + (one is { Number: 0, Chunk: { } chunk } ? (uint)chunk.BatchBytes : 0)));
+            return columns.Restore(keepsColumns);
+        }
+
         var buffer = ArrayPool<byte>.Shared.Rent(Head.UnpackedLength); // New memory of this length takes time each time.
         try
         {
@@ -89,6 +102,8 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
         Head.Write(bytes);
         return bytes;
     }
+
+    private static long UnpackedLengthOf(PlacedBatch placed) => Math.Clamp(placed.Batch.UnpackedLength, 0, BatchBuilder.BytesMax);
 
     private IOException Damaged() => File.DamagedAt(Offset);
 }

@@ -65,6 +65,11 @@ internal abstract class ArchiveFile(string channel)
         return Task.CompletedTask;
     }
 
+    /// <summary>Announces that some bytes will be unpacked. An untrusted file throws if they are too many.</summary>
+    public virtual void Charge(long bytes)
+    {
+    }
+
     /// <summary>Records whether the block at an offset is damaged. For any thread.</summary>
     public void MarkDamaged(long offset, bool isDamaged = true) =>
         ImmutableInterlocked.Update(ref _damaged, all => isDamaged ? all.Add(offset) : all.Remove(offset));

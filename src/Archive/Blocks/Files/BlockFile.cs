@@ -13,8 +13,7 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
     private readonly SafeFileHandle _file;
 
     private BlockFile(string path, SafeFileHandle file)
-        : base(System.IO.Path.GetFileName(path).Split('.') is [_, var channel, _] ? channel : ChannelSplitter.Others) =>
-        (Path, _file) = (path, file);
+        : base(ChannelOf(path)) => (Path, _file) = (path, file);
 
     /// <inheritdoc />
     public override string Path { get; }
@@ -24,6 +23,13 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
 
     /// <summary>Gets whether its blocks are packed.</summary>
     public bool IsPacked => Path.EndsWith(Packed, StringComparison.Ordinal);
+
+    /// <summary>Returns whether a name is that of a packed or a new file.</summary>
+    public static bool IsName(string name) => name is ['0', ..] && System.IO.Path.GetExtension(name) is Packed or Fresh;
+
+    /// <summary>Returns the channel whose events a file has.</summary>
+    public static string ChannelOf(string path) =>
+        System.IO.Path.GetFileName(path).Split('.') is [_, var channel, _] ? channel : ChannelSplitter.Others;
 
     /// <summary>Returns the files of a directory, packed ones or new ones, in the order of the first positions.</summary>
     public static IEnumerable<BlockFile> OpenAll(string directory, bool arePacked) =>
