@@ -36,7 +36,7 @@ public sealed class AuthorityTests
         await RunAsync("domain", "add", "operator", "eve", "--role", "analyst", "--yes");
         Assert.Equal(0, (await CommandLineTests.Run("history", "--domain", CopyOf("eve"))).Code);
 
-        async Task<string> CheckAsync() => (await domain.CommandAsync("check")).Output;
+        async Task<string> CheckAsync() => (await CommandLineTests.Run("check", "--timeout", "1", "--domain", domain.Home)).Output;
 
         async Task RunAsync(params string[] arguments)
         {

@@ -40,7 +40,7 @@ public sealed class JoinedWardenTests
 
         await wardens.RunAsync("warden", "renew", "core1");
         await wardens.UntilAsync("core1", core => core.Renewals == 1);
-        var metrics = (await domain.AskAsync("core1", "/metrics")).Text;
+        var metrics = (await domain.AskAsync("core1", "metrics")).Text;
         Assert.Matches(@"\nmassif_adopted_events_total [1-9]\d\d", metrics);
         Assert.Contains("massif_adoption_drops_total{reason=\"irregular\"} 1\n", metrics, StringComparison.Ordinal);
         await Wait.UntilAsync(() => Directory.GetDirectories(node, "previous-*").Length == 0);
