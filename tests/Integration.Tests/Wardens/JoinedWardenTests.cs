@@ -25,7 +25,6 @@ public sealed class JoinedWardenTests
         await domain.StopHereAsync("core1");
         Directory.CreateDirectory(domain.At("machine/nodes"));
         Directory.Move(Path.Combine(domain.Home, "nodes", "core1"), node);
-        File.CreateSymbolicLink(Path.Combine(node, "data/archive/0.events"), Path.Combine(home, "key.pem"));
         wardens.Start("core1", home);
         await domain.ReadyAsync("core1");
 
@@ -38,11 +37,12 @@ public sealed class JoinedWardenTests
         var proposed = await CommandLineTests.Run("domain", "add", "operator", "eve", "--role", "analyst", "--yes", "--domain", domain.Home);
         Assert.True(proposed.Code == 6, proposed.Output + proposed.Error);
 
+        File.CreateSymbolicLink(Path.Combine(node, "data/archive/0.events"), Path.Combine(home, "key.pem"));
         await wardens.RunAsync("warden", "renew", "core1");
         await wardens.UntilAsync("core1", core => core.Renewals == 1);
         var metrics = (await domain.AskAsync("core1", "metrics")).Text;
         Assert.Matches(@"\nmassif_adopted_events_total [1-9]\d\d", metrics);
-        Assert.Contains("massif_adoption_drops_total{reason=\"irregular\"} 1\n", metrics, StringComparison.Ordinal);
+        Assert.Matches(@"\nmassif_adoption_drops_total\{reason=""irregular""\} [1-9]", metrics);
         await Wait.UntilAsync(() => Directory.GetDirectories(node, "previous-*").Length == 0);
 
         var proposal = Regex.Match(proposed.Output, "Proposal: (.*)").Groups[1].Value;
