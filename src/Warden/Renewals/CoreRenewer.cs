@@ -27,7 +27,7 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
     {
         await driver.StopAsync(Progress.Current);
         if (Progress is not { Step: RenewalStep.Switching, Other: { } fresh } progress) return Progress.Current;
-        _directories.Switch(lends: !progress.KeepOld); // Evidence stays out of any core's reach.
+        _directories.Switch();
         new ConfigurationPins(config.Options.NodeFile).Accept(config.Options.Home);
         File.Delete(journal.KeysFile);
         journal.Save(progress with { Step = RenewalStep.CatchingUp, Current = fresh, Other = progress.Current });

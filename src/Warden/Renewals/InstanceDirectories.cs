@@ -60,8 +60,8 @@ internal sealed class InstanceDirectories(WardenOptions options)
     }
 
     /// <summary>Puts the staged directory in the place of the node's.</summary>
-    /// <param name="lends">Whether it gets the old archive and ledger beside its data. The core verifies what it takes from them.</param>
-    public void Switch(bool lends)
+    /// <remarks>It gets the old archive and ledger beside its data, where its unit cannot write. The core verifies them.</remarks>
+    public void Switch()
     {
         if (!Directory.Exists(Next)) return;
         if (!IsRealDirectory(options.NodeDirectory)) File.Delete(options.NodeDirectory);
@@ -71,7 +71,7 @@ internal sealed class InstanceDirectories(WardenOptions options)
             Directory.Move(options.NodeDirectory, Old);
         }
 
-        if (lends) MoveLent(Next, isBack: false);
+        MoveLent(Next, isBack: false);
         Directory.Move(Next, options.NodeDirectory);
         SyncNames();
     }

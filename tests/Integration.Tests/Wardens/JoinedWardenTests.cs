@@ -34,7 +34,8 @@ public sealed class JoinedWardenTests
         var bob = Directory.CreateDirectory(domain.At("bob")).FullName;
         foreach (var file in Directory.GetFiles(Path.Combine(domain.Home, "clients", "bob")))
             File.Copy(file, Path.Combine(bob, Path.GetFileName(file)));
-        var proposed = await CommandLineTests.Run("domain", "add", "operator", "eve", "--role", "analyst", "--yes", "--domain", domain.Home);
+        var proposed = await CommandLineTests.Run(
+            "domain", "add", "operator", "eve", "--role", "analyst", "--yes", "--domain", domain.Home);
         Assert.True(proposed.Code == 6, proposed.Output + proposed.Error);
 
         File.CreateSymbolicLink(Path.Combine(node, "data/archive/0.events"), Path.Combine(home, "key.pem"));

@@ -46,8 +46,8 @@ public sealed class WardenPartTests
         for (var since = 7u; since <= 10; since++)
         {
             Directory.CreateDirectory(directories.Next);
-            directories.Switch(lends: true);
-            directories.Switch(lends: true);
+            directories.Switch();
+            directories.Switch();
             directories.Retire(new(since, null), keep: true);
             Directory.CreateSymbolicLink(root["core1/data"], root["warden"]);
         }
@@ -57,10 +57,8 @@ public sealed class WardenPartTests
         Assert.True(Directory.Exists(root["warden/secret"]));
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void Only_a_real_archive_or_ledger_is_lent_and_a_kept_instance_gets_it_back(bool lends)
+    [Fact]
+    public void Only_a_real_archive_or_ledger_is_lent_and_a_kept_instance_gets_it_back()
     {
         using var root = new TemporaryDirectory();
         var directories = new InstanceDirectories(new(root["warden"], "core1", root["core1"], default, null, "", [], 2));
@@ -70,8 +68,8 @@ public sealed class WardenPartTests
             File.WriteAllText(root[$"core1/{name}"], "old");
         Directory.CreateSymbolicLink(root["core1/data/ledger"], root["warden"]);
 
-        directories.Switch(lends);
-        Assert.Equal(lends ? [root["core1/previous-archive"]] : [], Directory.GetFileSystemEntries(root["core1"]));
+        directories.Switch();
+        Assert.Equal([root["core1/previous-archive"]], Directory.GetFileSystemEntries(root["core1"]));
         var kept = directories.Retire(new(1, null), keep: true)!;
         Assert.Empty(Directory.GetFileSystemEntries(root["core1"]));
         Assert.Equal("old", File.ReadAllText(Path.Combine(kept, "data/archive/01.events")));
