@@ -41,7 +41,10 @@ public sealed class JoinedWardenTests
         File.CreateSymbolicLink(Path.Combine(node, "data/archive/0.events"), Path.Combine(home, "key.pem"));
         await wardens.RunAsync("warden", "renew", "core1");
         await wardens.UntilAsync("core1", core => core.Renewals == 1);
-        var metrics = (await domain.AskAsync("core1", "metrics")).Text;
+        var metrics = "";
+        await Wait.UntilAsync(
+            async () => (metrics = (await domain.AskAsync("core1", "metrics")).Text).Contains("# HELP", StringComparison.Ordinal),
+            () => metrics);
         Assert.Matches(@"\nmassif_adopted_events_total [1-9]\d\d", metrics);
         Assert.Matches(@"\nmassif_adoption_drops_total\{reason=""irregular""\} [1-9]", metrics);
         await Wait.UntilAsync(() => Directory.GetDirectories(node, "previous-*").Length == 0);
