@@ -52,7 +52,7 @@ public sealed class JoinedWardenTests
         var proposal = Regex.Match(proposed.Output, "Proposal: (.*)").Groups[1].Value;
         var signed = await CommandLineTests.Run("proposal", "sign", proposal, "--yes", "--domain", bob);
         Assert.True(signed.Code == 0, signed.Output + signed.Error);
-        Assert.DoesNotContain("core1", signed.Output, StringComparison.Ordinal);
+        Assert.Matches("Changes:\n.*eve", signed.Output);
         await wardens.RunAsync("proposal", "submit", proposal);
         Assert.Contains("applied earlier", await wardens.RunAsync("proposal", "submit", proposal), StringComparison.Ordinal);
         domain.ReadDescription();
