@@ -57,7 +57,6 @@ public sealed class JoinedWardenTests
         Assert.Contains("applied earlier", await wardens.RunAsync("proposal", "submit", proposal), StringComparison.Ordinal);
         domain.ReadDescription();
         await domain.InEpochAsync();
-        await domain.DeliveredAsync("earlier", 100, "core1");
         Assert.Equal(0, (await CommandLineTests.Run("history", "--domain", Path.Combine(domain.Home, "clients", "eve"))).Code);
     }
 
