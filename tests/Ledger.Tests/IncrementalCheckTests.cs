@@ -83,6 +83,26 @@ public sealed class IncrementalCheckTests : IDisposable
         Assert.Equal(BytesIn("seals"), check.Bytes.Seals);
     }
 
+    [Fact]
+    public async Task Leaves_from_a_wrong_time_mislead_neither_expiry_nor_a_search_by_time()
+    {
+        const long Second = 1_000_000_000;
+        _ledger = TestLedger.Of(256);
+        foreach (var (leaves, ahead) in new[] { (1_024, 9_999), (256, 10), (300, 20) })
+        {
+            _ledger.Ahead = ahead * Second;
+            _ledger.Grow(leaves);
+        }
+
+        var check = await StartAsync();
+        _keptFrom = TestLedger.Time + (15 * Second);
+        await check.ExpireAsync(_ledger.Tree, default);
+        Assert.Equal([1, 2, 3, 4, 6, 7], _copy.Files.NamesIn("seals").Select(name => name[^1] - '0').Order());
+        var (reader, start) = (new LedgerReader(_ledger.Tree, new([])), _ledger.Leaves[0].When);
+        Assert.Equal(256, await reader.FindSinceAsync(start.AddSeconds(5), default));
+        Assert.Equal(1_536, await reader.FindSinceAsync(start.AddSeconds(15), default));
+    }
+
     private long BytesIn(string folder) => _copy.Files.NamesIn(folder).Sum(name => _copy.Files.Read(name)!.Length);
 
     private async Task<IncrementalCheck> StartAsync()

@@ -19,6 +19,9 @@ internal sealed class TestLedger : ILedgerSource
 
     public string Name => "good";
 
+    /// <summary>Gets or sets by how many nanoseconds the time of new leaves is wrong.</summary>
+    public long Ahead { get; set; }
+
     public List<Leaf> Leaves { get; } = [];
 
     public SortedDictionary<long, Body> Bodies { get; } = [];
@@ -82,7 +85,7 @@ internal sealed class TestLedger : ILedgerSource
     {
         byte[]? salted = data is null ? null : [.. NextSalt(), .. data];
         if (salted is not null) Bodies[_edge.Size] = new(_edge.Size, salted);
-        Leaves.Add(new(kind, Time + _edge.Size, _position, fields, salted is null ? null : Digest.Of(salted)));
+        Leaves.Add(new(kind, Time + Ahead + _edge.Size, _position, fields, salted is null ? null : Digest.Of(salted)));
         _edge.Add(Leaves[^1].ToBytes(), _full.Add);
         _tree = null;
         return _edge.Size - 1;

@@ -137,7 +137,7 @@ internal sealed class Delivery(BrokerContext context, MessageStore store, Client
 
     private void SetProperties(MessageBlock block, in Message message, LossCounts lost)
     {
-        message.Checked!.CopyTo(_packet, context.WaitedSince(block.End.Time, message.Checked.ExpirySeconds ?? 0));
+        message.Checked!.CopyTo(_packet, context.WaitedSince(store.TimeOf(block), message.Checked.ExpirySeconds ?? 0));
         var (properties, isRecord) = (_packet.UserProperties, message.Route.Client.Length == 0);
         Utf8.TryWrite(_id, CultureInfo.InvariantCulture, $"{block.Id.AsSpan()}{message.Index}", out var length);
         properties.Add(new("massif-id", isRecord ? block.Id.AsMemory() : _id.AsMemory(0, length)));

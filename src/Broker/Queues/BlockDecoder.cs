@@ -18,19 +18,9 @@ internal sealed class BlockDecoder(BrokerContext context)
     {
         var isHead = OutputItemHead.TryRead(item.Span, out var head);
         Reb.Protocol.Invariant.Holds(isHead);
-        var payload = item[head.Length..];
-        switch (head.Kind)
-        {
-            case OutputItemKind.Batch: return OfBatch(end, head, _unpacker.Unpack(payload.Span, head.UnpackedLength).ToArray(), []);
-            case OutputItemKind.Selection:
-                var indexBytes = 2 * BinaryPrimitives.ReadUInt16LittleEndian(payload.Span);
-                return OfBatch(end, head, payload[(2 + indexBytes)..], payload.Span.Slice(2, indexBytes));
-            default:
-                var (id, json) = context.Parts.Render(head, payload);
-                var alarm = head.Kind == OutputItemKind.Alarm ? Alarm.Read(payload.Span) : null;
-                var topic = alarm is not null ? Topic.Alarms : head.Kind == OutputItemKind.Decision ? Topic.Changes : Topic.Faults;
-                return new(end, id, json, [new() { Route = new(topic, "", ""), Payload = .., Qos = 1 }]) { Alarm = alarm };
-        }
+        var block = OfPayload(end, head, item[head.Length..]);
+        block.Time = head.Time;
+        return block;
     }
 
     /// <summary>Decodes a frame of crash-tolerant messages that has been checked.</summary>
@@ -44,6 +34,22 @@ internal sealed class BlockDecoder(BrokerContext context)
     }
 
     private string IdOf(int node) => context.Parts.Domain.Nodes[node].Id;
+
+    private MessageBlock OfPayload(Place end, in OutputItemHead head, ReadOnlyMemory<byte> payload)
+    {
+        switch (head.Kind)
+        {
+            case OutputItemKind.Batch: return OfBatch(end, head, _unpacker.Unpack(payload.Span, head.UnpackedLength).ToArray(), []);
+            case OutputItemKind.Selection:
+                var indexBytes = 2 * BinaryPrimitives.ReadUInt16LittleEndian(payload.Span);
+                return OfBatch(end, head, payload[(2 + indexBytes)..], payload.Span.Slice(2, indexBytes));
+            default:
+                var (id, json) = context.Parts.Render(head, payload);
+                var alarm = head.Kind == OutputItemKind.Alarm ? Alarm.Read(payload.Span) : null;
+                var topic = alarm is not null ? Topic.Alarms : head.Kind == OutputItemKind.Decision ? Topic.Changes : Topic.Faults;
+                return new(end, id, json, [new() { Route = new(topic, "", ""), Payload = .., Qos = 1 }]) { Alarm = alarm };
+        }
+    }
 
     private MessageBlock OfBatch(Place end, in OutputItemHead head, ReadOnlyMemory<byte> batch, ReadOnlySpan<byte> indexes)
     {

@@ -39,6 +39,9 @@ internal sealed class MessageBlock(Place end, string id, ReadOnlyMemory<byte> by
 
     public Place End => end;
 
+    /// <summary>Gets or sets when it was ordered. The time of its place is later after a reset of agreed time.</summary>
+    public long Time { get; set; } = end.Time;
+
     public byte[] Id { get; } = Encoding.UTF8.GetBytes(id);
 
     public Message[] Messages => messages;

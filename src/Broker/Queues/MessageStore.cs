@@ -1,5 +1,6 @@
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Storage;
 
 namespace Massif.Broker.Queues;
 
@@ -8,7 +9,8 @@ internal sealed class MessageStore
 {
     private readonly BrokerContext _context;
     private Place _head;
-    private long _directTime;
+    private long _directTime, _newest;
+    private Place _reset; // The first item that was seen after a reset of agreed time, with its own time.
 
     public MessageStore(BrokerContext context)
     {
@@ -46,6 +48,16 @@ internal sealed class MessageStore
 
     /// <summary>Returns whether appending must wait until old files are deleted.</summary>
     public bool IsFull(int lane) => ExcessOf(lane) > 4 * MessageLog.FileBytes;
+
+    /// <summary>Returns the time from which a block ages. What was ordered before a reset is no newer than the reset (T18).</summary>
+    public long TimeOf(MessageBlock block) => block.End.Position < _reset.Position ? Math.Min(block.Time, _reset.Time) : block.Time;
+
+    /// <summary>Returns the time from which everything up to a place ages.</summary>
+    public long TimeUpTo(MessageLog log, Place end)
+    {
+        var address = default(RecordAddress);
+        return _reset.Time > 0 && end.Time > _newest && log.Find(end, ref address) is { } next ? TimeOf(next) : end.Time;
+    }
 
     /// <summary>Crash-tolerant messages may have been missed up to this moment.</summary>
     public void AddDirectGap() => Logs[Lane.Direct].CompleteAfter = (ulong)(_directTime = Math.Max(_directTime + 1, _context.Wall));
@@ -90,6 +102,8 @@ internal sealed class MessageStore
         var before = position > _head.Position ? _head : position > log.Last.Position ? log.Last : default;
         var end = new Place(Math.Max(head.Time, before.Time), position, Place.End);
         if (!end.IsAfter(log.Last)) return; // It was stored just before a restart.
+        if (head.Time < end.Time && (_reset.Time == 0 || head.Time < _newest)) _reset = new(head.Time, position, 0);
+        _newest = head.Time;
         var item = new byte[head.Length + payload.Length];
         head.Write(item);
         payload.CopyTo(item.AsSpan(head.Length));

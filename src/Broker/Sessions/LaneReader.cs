@@ -101,14 +101,14 @@ internal sealed class LaneReader(BrokerContext context, MessageStore store, int 
 
     private bool IsDeliverable(MessageBlock block, ref Message message, bool discards, ref int budget)
     {
-        var topic = context.Table.Topics[message.Topic];
-        var waited = (context.ExpiryTime(topic.KeepSeconds * BrokerContext.Second) - block.End.Time) / BrokerContext.Second;
+        var (topic, time) = (context.Table.Topics[message.Topic], store.TimeOf(block));
+        var waited = (context.ExpiryTime(topic.KeepSeconds * BrokerContext.Second) - time) / BrokerContext.Second;
         if (!discards && !message.IsChecked && topic.Protect >= Contracts.TopicProtection.Signature) budget -= SignatureCost;
         if (waited >= topic.KeepSeconds) losses.AddExpired();
         else if (discards || (!IsLive(block) && _log.CountOf(topic.Name) - message.Number >= topic.Queue)) losses.AddOverflow();
         else if (Qos == SubscriptionSet.Undecidable) losses.AddRejected("not_parsed");
         else if (block.Check(ref message, context) is not { } properties) losses.AddRejected("protection");
-        else if (properties.ExpirySeconds is { } expiry && context.WaitedSince(block.End.Time, expiry) >= expiry) losses.AddExpired();
+        else if (properties.ExpirySeconds is { } expiry && context.WaitedSince(time, expiry) >= expiry) losses.AddExpired();
         else return true;
         return false;
     }

@@ -15,7 +15,7 @@ internal sealed class Retention(BrokerContext context, MessageStore store, Sessi
         for (var lane = 0; lane < Lane.Count; lane++)
         {
             var log = store.Logs[lane];
-            while (log.EndOfOldest is { } end && (end.Time <= cutoff || MustMakeRoom(log)))
+            while (log.EndOfOldest is { } end && (store.TimeUpTo(log, end) <= cutoff || MustMakeRoom(log)))
             {
                 if (!Discard(lane, end, ref budget)) return true;
                 log.DropOldest();

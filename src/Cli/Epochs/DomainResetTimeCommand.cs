@@ -39,6 +39,10 @@ internal static class DomainResetTimeCommand
         if (!domain.Has(Feature.TimeReset))
             throw Failure.NotDone($"The {WrongTime.Describe(offset)}. {Feature.TimeReset.UpgradeMessage("A reset requires")}");
         session.Show($"The {WrongTime.Describe(offset)}.");
+        var (commands, now) = (await session.Cores.GetCommandsAsync(null, cancel), TimeProvider.System.GetUtcNow());
+        var early = commands.Commands.Values.Where(command => command.WasEndedEarly(now)).OrderBy(command => command.From).ToList();
+        if (early.Count > 0) session.Say("Warning: a reset revives no command. Issue these again if you still need them:");
+        foreach (var command in early) session.Say($"  {ChangeWording.Of(command.DescribeEarlyEnd())}");
         return await new DomainChange(session, yes).RunAsync(
             DomainEdit.ResetTime(domain), [], "Agreed time follows the clocks of the cores.", cancel);
     }

@@ -84,7 +84,7 @@ internal static class RecordChoice
         var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
         foreach (var record in records)
         {
-            var first = await reader.FindFirstAsync(leaf => leaf.When >= record.Requested, cancel);
+            var first = await reader.FindSinceAsync(record.Requested, cancel);
             await foreach (var (index, leaf) in reader.ReadLeavesAsync(first, cancel))
             {
                 if (leaf.When > record.Requested.AddSeconds(1)) break;

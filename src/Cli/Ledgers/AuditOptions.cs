@@ -24,7 +24,7 @@ internal sealed class AuditOptions
 
     /// <summary>Returns the index at which to start reading.</summary>
     public async Task<long> FirstAsync(ParseResult parse, LedgerReader reader, CancellationToken cancel) =>
-        parse.GetValue(Since) is { } since ? await reader.FindFirstAsync(leaf => leaf.When >= since, cancel) : 0;
+        parse.GetValue(Since) is { } since ? await reader.FindSinceAsync(since, cancel) : 0;
 
     /// <summary>Returns whether an entry from that index on is shown.</summary>
     public bool Accepts(ParseResult parse, LedgerEntry entry) => !(entry.Leaf.When >= parse.GetValue(Until))

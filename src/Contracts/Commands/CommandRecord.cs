@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Massif.Configuration;
 using Massif.Reb.Protocol;
 
 namespace Massif.Contracts;
@@ -150,6 +151,15 @@ public sealed record CommandRecord(
     /// <remarks>An edge that is away ends it at its time. One whose enforcer fails says so after each attempt, at least hourly.</remarks>
     public bool IsNotLiftedAt(DateTimeOffset now) => !IsOpen && Edges.Any(place =>
         place.IsNotLifted && (Until > now || (place.Detail != CommandFollower.NotLifted && now - place.Since < TimeSpan.FromDays(1))));
+
+    /// <summary>Returns whether an agreed time that was ahead has ended it, although it still has time left at the right time.</summary>
+    public bool WasEndedEarly(DateTimeOffset now) => !IsOpen && From <= now && Until > now
+        && Edges.Any(place => place.State == CommandStage.Expired && place.Since > now);
+
+    /// <summary>Returns the line that reports such an end.</summary>
+    public Change DescribeEarlyEnd() => Contracts.Change.Of(
+        "command.ended_early", ("command", Id), ("action", YamlMap.Word(Action)), ("target", Target), ("until", Until),
+        ("context", Context));
 
     /// <summary>Returns it with one more step.</summary>
     public CommandRecord With(CommandStep step)

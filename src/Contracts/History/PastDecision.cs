@@ -41,6 +41,9 @@ public sealed record PastDecision(
         Renewal.CoreOf(one.Kind, one.Operator) is not null || one is { Kind: DecisionKind.Renewal, Proof: null } ||
         IsOfRule(one) || one is { Kind: DecisionKind.Commands or DecisionKind.Contexts, Details: not null, Proof: null };
 
+    /// <summary>Returns whether an entry is a reset of agreed time.</summary>
+    public static bool ResetsTime(PastDecision one) => one.Details?.Any(change => change.Code == "domain.time_reset") == true;
+
     /// <summary>Returns whether a rule caused an entry. No operator has a name with a space.</summary>
     public static bool IsOfRule(PastDecision one) => one.Operator.StartsWith("rule ", StringComparison.Ordinal);
 

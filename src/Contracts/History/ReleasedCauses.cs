@@ -50,6 +50,7 @@ internal static class ReleasedCauses
         "cause.no_edge" => "the domain has none of the edges that the rule names",
         "cause.exempt" => "the policy of the domain exempts it",
         "cause.policy_changed" => "the policy exempts it now",
+        "cause.wrong_time" => $"a wrong time ended it before {c["until"]}",
         "cause.not_approved" => "nobody approved it",
         "cause.not_lifted" => CommandFollower.NotLifted,
         "cause.never_confirmed" => NeverConfirmed,

@@ -111,6 +111,8 @@ public static class ReleasedWording
             Part(" (alarm ", c["alarm"], ")"),
         "address.not_denied" => $"{c["address"]} not denied: {ReleasedCauses.Of(CauseOf(c)) ?? c["cause"]} (alarm {c["alarm"]})",
         "address.denied_again" => $"{c["address"]} denied at {c["edges"]} again: it refused the block that replaced {c["command"]}",
+        "command.ended_early" => $"command {c["command"]} ({c["action"]} {c["target"]}{Part(", context ", c["context"])}) was ended by " +
+            $"the wrong time instead of at {c["until"]}",
         "command.undone" or "command.approved" => $"command {c["command"]} {c.Code["command.".Length..]}{Reason(c)}",
         "edge.setting_changed" => $"{c["setting"]} set to \"{c["value"]}\" at {Edges(c)} for {Length(c)}{Reason(c)}",
         "edge.queried" => $"{c["query"]} asked of {Edges(c)}{Reason(c)}",

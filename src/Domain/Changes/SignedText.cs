@@ -196,7 +196,10 @@ public sealed record SignedText(
     /// other the latest one counts, and one from next year would keep out all others.
     /// </summary>
     /// <param name="agreed">Agreed time, nanoseconds since 1970 UTC.</param>
-    public bool IsAhead(long agreed) => Time > DateTimeOffset.UnixEpoch.AddTicks(agreed / 100).AddMinutes(5);
+    public bool IsAhead(long agreed) => Time > DateTimeOffset.UnixEpoch.AddTicks(agreed / 100) + AheadMax;
+
+    /// <summary>Gets how far a signing time may be ahead of agreed time.</summary>
+    public static TimeSpan AheadMax => TimeSpan.FromMinutes(5);
 
     /// <summary>Returns the bytes of the decision, as it is ordered.</summary>
     public byte[] ToBytes() => Encoding.UTF8.GetBytes(ToString());

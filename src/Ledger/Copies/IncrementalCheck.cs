@@ -99,7 +99,7 @@ public sealed class IncrementalCheck(LedgerFiles files, LedgerRepair repair, str
         if (tree.Bundles == 0) return 0;
         var reader = new LedgerReader(tree, new([]));
         var newest = (await reader.ReadLeafAsync(tree.Head.Size - 1, cancel)).When;
-        var group = await reader.FindFirstAsync(leaf => leaf.When >= newest.AddDays(-7), cancel) / Tile.FullWidth / GroupBundles;
+        var group = await reader.FindSinceAsync(newest.AddDays(-7), cancel) / Tile.FullWidth / GroupBundles;
         var span = newest - (await reader.ReadLeafAsync(group * GroupBundles * Tile.FullWidth, cancel)).When;
         return (long)(_sizes.Skip((int)group).Sum(size => size.Permanent) / Math.Max(1, span.TotalDays));
     }

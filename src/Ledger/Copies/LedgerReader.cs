@@ -56,19 +56,22 @@ public sealed class LedgerReader(TileTree tree, LedgerSources sources)
     public async Task<IReadOnlySet<long>> ReadErasedAsync(long first, CancellationToken cancel) =>
         await ReadLeavesAsync(first, cancel).SelectMany(one => one.Leaf.Erases).ToHashSetAsync(cancellationToken: cancel);
 
-    /// <summary>Finds the first leaf that has reached a position or a time, by bisection; the size of the tree if none has.</summary>
-    public async Task<long> FindFirstAsync(Func<Leaf, bool> hasReached, CancellationToken cancel)
-    {
-        ArgumentNullException.ThrowIfNull(hasReached);
-        var (low, high) = (0L, tree.Bundles);
-        while (low < high)
-        {
-            var middle = (low + high) / 2;
-            if (hasReached(Leaf.Parse((await tree.ReadBundleAsync(middle, cancel))[^1]))) high = middle;
-            else low = middle + 1;
-        }
+    /// <summary>Finds the first leaf that has reached a position, by bisection; the size of the tree if none has.</summary>
+    public Task<long> FindFirstAsync(Func<Leaf, bool> hasReached, CancellationToken cancel) => FindFirstAsync(0, hasReached, cancel);
 
-        return (await ParseAsync(low, cancel)).Where(one => hasReached(one.Leaf)).Select(one => one.Index).FirstOrDefault(tree.Head.Size);
+    /// <summary>Finds the first leaf since a time. Leaves from a wrong time are no newer than the first one after the reset.</summary>
+    public async Task<long> FindSinceAsync(DateTimeOffset time, CancellationToken cancel)
+    {
+        var size = tree.Head.Size;
+        if (size == 0) return 0;
+        var newest = (await ReadLeafAsync(size - 1, cancel)).When;
+        for (var from = 0L; ;)
+        {
+            var first = await FindFirstAsync(from, leaf => leaf.When >= time, cancel);
+            if (first == size || (await ReadLeafAsync(first, cancel)).When <= newest) return first;
+            from = await FindFirstAsync(first, leaf => leaf.When <= newest, cancel);
+            if ((await ReadLeafAsync(from, cancel)).When >= time) return first;
+        }
     }
 
     /// <summary>Returns the seals from the one that covers a position of the feed on, each with its batches if available.</summary>
@@ -79,6 +82,20 @@ public sealed class LedgerReader(TileTree tree, LedgerSources sources)
         var first = await FindFirstAsync(leaf => leaf.Position >= position, cancel);
         await foreach (var (index, leaf, body) in ReadAsync(first, leaf => leaf.Kind == LeafKind.Seal, cancel))
             yield return (new(index, leaf), body is { } found ? Seal.BatchesOf(found.Data.Span) : null);
+    }
+
+    private async Task<long> FindFirstAsync(long from, Func<Leaf, bool> hasReached, CancellationToken cancel)
+    {
+        var (low, high) = (from / Tile.FullWidth, tree.Bundles);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            if (hasReached(Leaf.Parse((await tree.ReadBundleAsync(middle, cancel))[^1]))) high = middle;
+            else low = middle + 1;
+        }
+
+        return (await ParseAsync(low, cancel)).Where(one => one.Index >= from && hasReached(one.Leaf)).Select(one => one.Index)
+            .FirstOrDefault(tree.Head.Size);
     }
 
     private async Task<IEnumerable<LedgerEntry>> ReadBundleAsync(long bundle, long first, Func<Leaf, bool> filter, CancellationToken cancel)

@@ -132,12 +132,19 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
         lock (files.Gate) return [.. _erased];
     }
 
-    /// <summary>Deletes the seals of a full bundle. Returns false if one of them is still kept.</summary>
+    /// <summary>Deletes the seals of a full bundle. Returns false if the later bundles must wait, because one is kept.</summary>
     /// <exception cref="LedgerGapException">The bundle is not available.</exception>
     internal async Task<bool> TryExpireAsync(TileTree tree, long bundle, CancellationToken cancel)
     {
         var leaves = await tree.With(FetchAsync).ReadBundleAsync(bundle, cancel);
-        if (leaves.Any(leaf => Leaf.IsOf(leaf, LeafKind.Seal) && Keeps(Leaf.Parse(leaf)))) return false;
+        var kept = leaves.Where(leaf => Leaf.IsOf(leaf, LeafKind.Seal)).Select(leaf => Leaf.Parse(leaf)).Where(Keeps).ToList();
+        if (kept.Count > 0)
+        {
+            // Seals from a wrong time must not hold up those after the reset. The rolling pass deletes them.
+            var newest = Leaf.Parse((await tree.With(FetchAsync).ReadBundleAsync(tree.Bundles - 1, cancel))[^1]).Time;
+            return kept.TrueForAll(seal => seal.Time > newest);
+        }
+
         lock (files.Gate)
         {
             cancel.ThrowIfCancellationRequested();

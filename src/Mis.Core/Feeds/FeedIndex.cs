@@ -56,24 +56,40 @@ internal sealed record FeedIndex(
     }
 
     /// <summary>Returns the first position whose agreed time is not before a time; that of the next entry if there is none.</summary>
+    /// <remarks>Entries from a wrong time are no newer than the first one after the reset (T18).</remarks>
     /// <param name="time">Nanoseconds since 1970 UTC.</param>
     public ulong FirstSince(long time)
     {
-        // The last file that begins before the time.
-        var (low, high) = (0, Files.Count - 1);
+        var newest = TimeAt(Next - 1);
+        for (var from = Low; ;)
+        {
+            var first = FindFirst(from, at => at >= time);
+            if (!(TimeAt(first) > newest)) return first;
+            from = FindFirst(first, at => at <= newest);
+            if (!(TimeAt(from) < time)) return first;
+        }
+    }
+
+    // A record is from one cut, so it has one time.
+    private long? TimeAt(ulong position) => Find(position, new())?.Entries[0].Head.Time;
+
+    private ulong FindFirst(ulong from, Func<long, bool> hasReached)
+    {
+        // The last file that begins before it.
+        var (low, high) = (Math.Max(0, Files.FindLastIndex(file => file.First <= from)), Files.Count - 1);
         while (low < high)
         {
             var middle = (low + high + 1) / 2;
-            if (Find(Files[middle].First, new()) is { } first && first.Entries[0].Head.Time < time) low = middle;
+            if (TimeAt(Files[middle].First) is { } first && !hasReached(first)) low = middle;
             else high = middle - 1;
         }
 
         var cursor = new FeedCursor();
-        var position = Files.Count > 0 ? Files[low].First : Next;
+        var position = Files.Count > 0 ? Math.Max(from, Files[low].First) : Next;
         while (position < Next)
         {
             var record = Find(position, cursor);
-            if (record?.Entries[0].Head.Time >= time) break; // A record is from one cut, so it has one time.
+            if (record is not null && hasReached(record.Entries[0].Head.Time)) break;
             position = record is null ? NextAbove(position) ?? Next : record.Last + 1;
         }
 

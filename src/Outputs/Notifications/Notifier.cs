@@ -97,8 +97,9 @@ internal sealed class Notifier
     }
 
     /// <summary>Takes what somebody did with alarms. A decision that comes again changes nothing.</summary>
-    public void Add(PastDecision decision)
+    public void Add(PastDecision decision, long now)
     {
+        if (PastDecision.ResetsTime(decision)) ResetTime(now);
         var time = TimeOf(decision.Time);
         foreach (var (alarm, isClosed, until) in AlarmStateChange.In(decision))
         {
@@ -170,6 +171,13 @@ internal sealed class Notifier
             _alarms[alarm.Id] = _alarms[alarm.Id] with { Due = HourEnd, Waits = true };
         if (hasMissing) _state = _state with { MissingDue = HourEnd };
         return null;
+    }
+
+    /// <summary>Agreed time was reset (T18). What was closed during the wrong time counts as closed now.</summary>
+    private void ResetTime(long now)
+    {
+        foreach (var known in _alarms.Values.Where(known => known.ClosedAt > now).ToList())
+            _alarms[known.Alarm.Id] = known with { ClosedAt = now, ClosedUntil = known.ClosedUntil - (known.ClosedAt - now) };
     }
 
     private void Withdraw(string id, long now)

@@ -53,7 +53,7 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
     private readonly SortedDictionary<long, KeptCase> _byChange = [];
     private readonly SortedSet<long> _withdrawn = []; // The changes of cases that hold nothing but a withdrawal.
     private readonly List<KeptException> _exceptions = [];
-    private readonly bool _hasCodes;
+    private readonly bool _hasCodes, _keepsEnded;
     private DateTimeOffset _now;
     private long _change;
     private long _exceptionNext = 1;
@@ -69,6 +69,7 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
         ArgumentNullException.ThrowIfNull(counters);
         (_dropped, _held) = (counters.Of("massif_alarm_cases_dropped_total"), counters.Of("massif_alarms_excepted_total"));
         _hasCodes = domain?.Has(Feature.CodedHistory) is not false;
+        _keepsEnded = domain?.Has(Feature.TimeReset) is not false;
         Store = new(alarmsKept) { IsInWork = IsInWork };
     }
 
@@ -88,19 +89,20 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
     public void BeginCut(long time)
     {
         _now = TimeOf(time);
-        if (_exceptions.Count > 0) _exceptions.RemoveAll(one => one.Exception.Until + AlarmException.KeptAfterEnd <= _now);
+        // The time may be wrong (T18), so only the limit deletes an exception.
+        if (_exceptions.Count > 0 && !_keepsEnded) _exceptions.RemoveAll(IsOld);
     }
 
     /// <inheritdoc />
     public void ResetTime(TimeReset reset)
     {
+        if (_exceptions.Count > 0) _change++; // Those that the wrong time has passed hold again.
         for (var i = 0; i < _exceptions.Count; i++)
         {
             var one = _exceptions[i].Exception;
             if (one.Until <= _now || (one.Since <= _now && one.EndedBy is null)) continue;
             var until = one.EndedBy is null ? reset.Move(one.Until) : _now;
             _exceptions[i] = _exceptions[i] with { Exception = one with { Since = reset.Clamp(one.Since), Until = until } };
-            _change++;
         }
 
         foreach (var later in _byChange.Values.Select(one => one.Case).Where(one => one.Since > _now).ToList())
@@ -128,7 +130,8 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
 
     /// <summary>Returns what changed after a number; 0 returns all.</summary>
     public AlarmCasesPage After(long change) => new(
-        _change, [.. _byChange.SkipWhile(one => one.Key <= change).Select(one => one.Value.Json)], [.. _exceptions]);
+        _change, [.. _byChange.SkipWhile(one => one.Key <= change).Select(one => one.Value.Json)],
+        [.. _exceptions.Where(one => !_keepsEnded || !IsOld(one))]);
 
     /// <summary>
     /// Takes a revision of an alarm, in the order of the cores. Returns false if an exception holds it back. It reopens a closed alarm if
@@ -252,10 +255,15 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
 
     private static DateTimeOffset TimeOf(long nanoseconds) => DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / 100);
 
+    private bool HasEnded(KeptException one) => !one.Exception.HoldsAt(_now);
+
+    private bool IsOld(KeptException one) => one.Exception.Until + AlarmException.KeptAfterEnd <= _now;
+
     private void Add(AlarmAction action, string who)
     {
         // There is one that has ended; otherwise the action does not count.
-        if (_exceptions.Count == ExceptionsMax) _exceptions.RemoveAt(_exceptions.FindIndex(one => !one.Exception.HoldsAt(_now)));
+        if (_exceptions.Count == ExceptionsMax)
+            _exceptions.Remove(_keepsEnded ? _exceptions.MinBy(one => one.Exception.Until) : _exceptions.Find(HasEnded));
         var (until, reason) = (action.Until!.Value, action.Text!);
         var exception = new AlarmException(_exceptionNext++, action.Rule!, [.. action.Key], _now, until, who, reason, action.Alarms[0]);
         _exceptions.Add(new(exception with { IsExact = action.IsExact }, 0, null));

@@ -44,6 +44,7 @@ public sealed class CommandBook : StoredState, IOrderedApplication
     public const int EndedMax = 2_000;
 
     private readonly DomainDescription _domain;
+    private readonly DecisionHistory _history;
     private readonly CommandTable _table;
     private readonly CommandSteps _steps;
     private readonly CommandChecks _checks;
@@ -55,7 +56,7 @@ public sealed class CommandBook : StoredState, IOrderedApplication
     internal CommandBook(DomainDescription domain, Authorizer authorizer, DecisionHistory history, Counters counters)
         : base("commands", StoredCommands.Format, domain.FeatureLevel)
     {
-        _domain = domain;
+        (_domain, _history) = (domain, history);
         _hasUrgent = domain.Channels.Any(channel => channel.Class == StreamClass.Urgent);
         _table = new(domain, Json.Parts);
         _steps = new(domain, _table, counters);
@@ -162,7 +163,10 @@ public sealed class CommandBook : StoredState, IOrderedApplication
     /// <inheritdoc />
     public void ResetTime(TimeReset reset)
     {
-        foreach (var command in _table.All.Where(one => one.Until > reset.Now).ToList()) _steps.ResetTime(command, reset);
+        _table.Addresses.Clamp(reset.Now.ToUnixTimeSeconds());
+        List<Change> early = [.. _table.All.Where(one => one.WasEndedEarly(reset.Now)).Select(one => one.DescribeEarlyEnd())];
+        foreach (var command in _table.All.ToList()) _steps.ResetTime(command, reset);
+        foreach (var lines in early.Chunk(DecisionHistory.LinesMax)) _history.RecordAutomatic("reset of time", reset.To, lines);
     }
 
     /// <inheritdoc />

@@ -78,9 +78,17 @@ internal sealed class CommandSteps(DomainDescription domain, CommandTable table,
         table.Put((command with { State = state, Edges = [.. places] }).With(why.Step(table.Now, YamlMap.Word(state), by)));
     }
 
-    /// <summary>Moves the end of a command that was issued or approved during the wrong time. Its state stays (T18).</summary>
+    /// <summary>Moves the times of a command that changed during the wrong time. Its state stays (T18).</summary>
     public void ResetTime(CommandRecord command, TimeReset reset)
     {
+        if (command.WasEndedEarly(reset.Now))
+        {
+            var why = Explanation.Of("cause.wrong_time", ("until", command.Until));
+            command = (command with { Until = reset.Now }).With(why.Step(reset.Now, YamlMap.Word(command.State), null));
+        }
+
+        if (command.Edges.Any(place => place.Since > reset.Now))
+            table.Put(command = command with { Edges = [.. command.Edges.Select(one => one with { Since = reset.Clamp(one.Since) })] });
         var length = command.State == CommandStage.Proposed ? ApprovalMax : TimeSpan.FromSeconds(command.Seconds + 1);
         if (command.From <= reset.Now && command.Until <= reset.Now + length) return;
         command = command with { From = reset.Clamp(command.From), Until = reset.Move(command.Until) };

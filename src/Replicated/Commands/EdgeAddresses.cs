@@ -60,6 +60,13 @@ internal sealed class EdgeAddresses
         foreach (var edge in _named.Keys.Where(edge => !isEdge(edge)).ToList()) _named.Remove(edge);
     }
 
+    /// <summary>Lets no address be gone later than at the second of a reset, or it would count against the limit until then.</summary>
+    public void Clamp(long second)
+    {
+        foreach (var (edge, named) in _named.ToList())
+            _named[edge] = named.ConvertAll(one => one.Gone > second ? one with { Gone = second } : one);
+    }
+
     /// <summary>Forgets everything.</summary>
     public void Clear() => _named.Clear();
 

@@ -74,7 +74,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
     public Rejection? Admit(SignedText decision, long time)
     {
         ArgumentNullException.ThrowIfNull(decision);
-        var (context, handler) = (new DecisionContext(decision, time, IsStrict: true), _handlers.GetValueOrDefault(decision.Kind));
+        var (context, handler) = (ContextOf(decision, time, isStrict: true), _handlers.GetValueOrDefault(decision.Kind));
         return CheckReplay(context, handler) ?? Prepare(context, handler, checksAll: true, out _);
     }
 
@@ -83,7 +83,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
     {
         ArgumentNullException.ThrowIfNull(decision);
         if (decision.Kind is Claim.Kind or Post.Kind) return; // Claims have no receipts.
-        var (context, handler) = (new DecisionContext(decision, time, !_isLevel1), _handlers.GetValueOrDefault(decision.Kind));
+        var (context, handler) = (ContextOf(decision, time, !_isLevel1), _handlers.GetValueOrDefault(decision.Kind));
         if (!NextDomain.ExpiresByClocks(decision) && CheckReplay(context, handler) is not null) // The order has checked those (T18).
         {
             CountRejection(handler?.Application);
@@ -119,6 +119,9 @@ public sealed class DecisionDispatcher : IOrderedApplication
 
     /// <inheritdoc />
     public void Restore(ReadOnlySpan<byte> state, byte storedVersion) => _receipts.Restore(state, storedVersion);
+
+    private DecisionContext ContextOf(SignedText decision, long time, bool isStrict) =>
+        new(decision, time, isStrict) { History = _authorizer.Domain.Has(Feature.TimeReset) ? _history.Decisions : null };
 
     // A domain decision ends the epoch for which it was signed, so it cannot be replayed. An expired one does not end it.
     private Rejection? CheckReplay(DecisionContext context, DecisionHandler? handler)

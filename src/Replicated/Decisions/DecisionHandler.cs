@@ -12,6 +12,9 @@ namespace Massif.Replicated.Decisions;
 /// </param>
 public readonly record struct DecisionContext(SignedText Decision, long Time, bool IsStrict)
 {
+    /// <summary>Gets the recent decisions; null without <see cref="Feature.TimeReset"/>.</summary>
+    internal IReadOnlyList<PastDecision>? History { get; init; }
+
     /// <summary>Returns the version that replaced state gets: the signing time in seconds, but above the current version.</summary>
     public long VersionAfter(long version) => Math.Max(version + 1, Decision.Time.ToUnixTimeSeconds());
 
@@ -28,9 +31,18 @@ public readonly record struct DecisionContext(SignedText Decision, long Time, bo
     }
 
     /// <summary>Checks that the decision was signed after the current state.</summary>
-    public Rejection? CheckNewer(long version) => Decision.Time.ToUnixTimeSeconds() > version
+    public Rejection? CheckNewer(long version) => Decision.Time.ToUnixTimeSeconds() > SignedAt(version)
         ? null
         : new(RejectionCodes.Superseded, $"the {Decision.Kind} were decided at the same time or later; sign it again");
+
+    // A version from a wrong time stays in the future, because gateways and consoles accept only higher ones (T18).
+    private long SignedAt(long version)
+    {
+        var (kind, latest) = (Decision.Kind, (Time / 1_000_000_000) + (long)SignedText.AheadMax.TotalSeconds);
+        return History is null || version <= latest
+            ? version
+            : History.Where(one => one.Kind == kind).Select(one => one.DecidedAt.ToUnixTimeSeconds()).LastOrDefault(at => at <= latest);
+    }
 }
 
 /// <summary>One kind of decision. Derive from <see cref="DecisionHandler{T}"/>.</summary>

@@ -26,8 +26,6 @@ public sealed class OutputCondition
         new("massif.fault.proved", FieldKind.Word, fault => [fault.IsProved ? "true" : "false"]) { Words = ["false", "true"] },
     ];
 
-    private static readonly string AlarmWork = DecisionKind.Alarms;
-
     private readonly OutputContent _content;
     private readonly Predicate<ReadOnlyMemory<byte>>? _holds;
 
@@ -59,7 +57,10 @@ public sealed class OutputCondition
 
     /// <summary>Returns whether an entry can belong to the output. Of a batch, its events have to be looked at.</summary>
     internal bool Accepts(in FeedEntry entry) => (entry.IsFor(_content) && _holds?.Invoke(entry.Data) != false)
-        || (HasAlarmWork && entry.Head.Kind == OutputItemKind.Decision && PastDecision.FromJson(entry.Data.Span).Kind == AlarmWork);
+        || (HasAlarmWork && entry.Head.Kind == OutputItemKind.Decision && IsAlarmWork(PastDecision.FromJson(entry.Data.Span)));
+
+    // A reset of time moves the times at which alarms were closed.
+    private static bool IsAlarmWork(PastDecision decision) => decision.Kind == DecisionKind.Alarms || PastDecision.ResetsTime(decision);
 
     private static OutputCondition? TryRead(OutputDefinition output, out string? error)
     {

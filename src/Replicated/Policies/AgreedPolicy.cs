@@ -72,10 +72,16 @@ public sealed class AgreedPolicy : StoredState, IOrderedApplication
         foreach (var running in _state.Contexts)
         {
             if (running.Until is { } until) running.Until = reset.Move(until);
-            running.RetryAt = null;
+            (running.Since, running.RetryAt) = (reset.Clamp(running.Since), null);
         }
 
-        foreach (var issued in _state.Commands) issued.Until = reset.Move(issued.Until);
+        foreach (var issued in _state.Commands)
+        {
+            issued.Until = reset.Move(issued.Until);
+            issued.Owners = issued.Owners.ConvertAll(owner => owner with { Since = reset.Clamp(owner.Since) });
+        }
+
+        _compiled = null; // Its plans have the earlier times.
         _state.Starts.RemoveAll(start => start.Time > reset.Now);
         _state.Skipped.RemoveAll(skipped => skipped.Time > reset.Now);
         _state.Invalidate();

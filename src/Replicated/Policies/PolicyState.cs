@@ -47,7 +47,7 @@ internal sealed class RunningContext
 {
     public required ActiveContext Key { get; init; }
 
-    public required DateTimeOffset Since { get; init; }
+    public required DateTimeOffset Since { get; set; }
 
     public required string By { get; set; }
 

@@ -82,6 +82,21 @@ public sealed class LossTests
     }
 
     [Fact]
+    public void Messages_from_a_wrong_time_and_after_its_reset_expire_on_time()
+    {
+        _broker.LagSeconds = -365 * 86_400;
+        _broker.Order("a", "wrong");
+        Fill(40);
+        _broker.LagSeconds = 0;
+        _broker.Order("a", "right");
+        Fill(40);
+        _broker.Pass(10);
+        Assert.InRange(_broker.Disk.UsedBytes, 0, 2_300_000);
+        _broker.Order("b", "new");
+        Assert.Equal([Notice(expired: 82), "new"], _broker.Connect("sub", "s").Payloads);
+    }
+
+    [Fact]
     public void What_the_cores_or_another_gateway_lack_is_a_gap()
     {
         Assert.Equal([Notice(gaps: 1)], new TestBroker(_broker.Registers, start: 50).Connect("sub", "s").Payloads);

@@ -36,6 +36,18 @@ public sealed class FeedReaderTests
     }
 
     [Fact]
+    public void Entries_from_a_wrong_time_count_only_for_times_up_to_the_reset()
+    {
+        var feed = Open(_disk);
+        Deliver(feed, 1, 1_000);
+        Deliver(feed, 1_001, 20_000, ahead: 1_000_000);
+        Deliver(feed, 20_001, 21_000);
+        _disk.Sync(1);
+        long[] seconds = [500, 5_000, 20_002, 21_001];
+        Assert.Equal([500UL, 1_001, 20_002, 21_001], seconds.Select(second => ReaderOf(feed).FindTime(second * Second).Position));
+    }
+
+    [Fact]
     public async Task What_a_replica_skipped_with_the_state_of_others_is_one_gap_of_known_size()
     {
         var (ahead, feed) = (Open(new()), Open(_disk));
@@ -138,12 +150,12 @@ public sealed class FeedReaderTests
     }
 
     /// <summary>Delivers one batch a second, each with two events.</summary>
-    private static void Deliver(Feed feed, ulong first, ulong last)
+    private static void Deliver(Feed feed, ulong first, ulong last, long ahead = 0)
     {
         for (var seq = first; seq <= last; seq++)
         {
             var instance = new InstanceId(1, new(4, StreamClass.Bulk), 7, seq);
-            feed.BeginCut((long)seq * Second);
+            feed.BeginCut(((long)seq + ahead) * Second);
             feed.Apply(new(instance, 0, Batch.Length, Batch.Length, Digest.Of(Batch), 0, 0, default), Batch);
             feed.EndCut();
         }

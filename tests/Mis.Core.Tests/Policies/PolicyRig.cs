@@ -129,6 +129,21 @@ internal sealed class PolicyRig
         Cut(_ => { });
     }
 
+    /// <summary>Moves agreed time ahead in one cut.</summary>
+    public void Jump(long seconds)
+    {
+        _time += seconds * Second;
+        Cut(_ => { });
+    }
+
+    /// <summary>Sets agreed time back in one cut.</summary>
+    public void Reset(long seconds)
+    {
+        var from = _time;
+        _time -= seconds * Second;
+        Cut(application => application.ResetTime(new(from, _time)));
+    }
+
     private static RuleSet Compile()
     {
         var errors = new ConfigErrors();

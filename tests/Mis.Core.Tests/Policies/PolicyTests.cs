@@ -400,7 +400,7 @@ public sealed class PolicyTests
         AssertNothing();
     }
 
-    private static string Text(string a, string b, string rules, string settings) => $$$"""
+    internal static string Text(string a, string b, string rules, string settings) => $$$"""
         organization: test
         roles: {web: {addresses: [10.0.1.0/24]}, staff: {accounts: [alice]}, core: {addresses: [10.0.7.1]}}
         activities: {sql: [tcp/5432]}

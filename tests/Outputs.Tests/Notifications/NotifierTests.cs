@@ -63,7 +63,7 @@ public sealed class NotifierTests
 
         Add(Id, "10.0.0.1", AlarmSeverity.Critical, count: 9);
         _notifier = Start(NotifierState.FromJson(_notifier.State.ToJson())!);
-        _notifier.Add(close); // It comes again after a restart.
+        _notifier.Add(close, _now); // It comes again after a restart.
         Pass(5 * Second);
         var second = Sent();
         Assert.Contains("this incident was closed, but the attack continues.", second.Text, StringComparison.Ordinal);
@@ -71,6 +71,22 @@ public sealed class NotifierTests
         Add(Id, "10.0.0.1", AlarmSeverity.Critical, count: 10);
         Pass(10 * Second);
         Assert.Null(Next());
+    }
+
+    [Fact]
+    public void An_incident_that_was_closed_during_a_wrong_time_comes_again_after_the_reset()
+    {
+        const string Id = "0123456789abcdef0123456789abcdef";
+        Add(Id, "10.0.0.1", AlarmSeverity.Critical);
+        Pass(5 * Second);
+        Sent();
+        Pass(999 * Hour);
+        var close = Do(new(AlarmVerb.Close) { Alarms = [Id] });
+        Pass(-999 * Hour);
+        _notifier.Add(close with { Kind = "domain", Changes = [], Details = [Change.Of("domain.time_reset")] }, _now);
+        Add(Id, "10.0.0.1", AlarmSeverity.Critical, count: 9);
+        Pass(5 * Second);
+        Assert.Contains("this incident was closed, but the attack continues.", Sent().Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -292,7 +308,7 @@ public sealed class NotifierTests
         var time = DateTimeOffset.UnixEpoch.AddTicks(_now / 100);
         var decision = new PastDecision(1, time, time, "alice", "alarms", 1, [.. action.Describe().Select(ReleasedWording.Of)]);
         if (hasCodes) decision = decision with { Changes = [], Details = action.Describe() };
-        _notifier.Add(decision);
+        _notifier.Add(decision, _now);
         return decision;
     }
 
