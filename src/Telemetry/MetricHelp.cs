@@ -150,6 +150,7 @@ public static class MetricHelp
                 "Peer requests for a payload or state that the journal could not serve."),
             new("massif_decisions_refused_total", Core, ["by"],
                 "Operator decisions rejected after ordering: outdated, based on another state, or not authorized."),
+            new("massif_decisions_rejected_total", Core, ["reason"], "Operator decisions that this core rejected before ordering."),
             new("massif_submissions_limited_total", Core, ["kind"],
                 "Decisions and claims that were not checked, because too many of their signer were rejected."),
         ]),

@@ -35,6 +35,8 @@ internal static class DomainResetTimeCommand
             throw Failure.NotDone(Invariant($"Only {reports.Count} cores reported their time, which is too few. See: massif status"));
         if (reports.Count(report => WrongTime.Is((long)(report!.Measured?.ClockAheadSeconds ?? 0))) > domain.Quorums.Faults)
             session.Say("Warning: the clocks of the cores differ from this machine's. If theirs are wrong, correct them first.");
+        // The cores reject and count the attempt of a key without the right, whatever the time is.
+        if (session.FindOperator() is not { Role: OperatorRole.Admin }) return await ResetAsync(session, yes, cancel);
         if (status.TimeOffsetSeconds is not { } offset) return new("Agreed time matches the clocks of the cores. Nothing was changed.");
         if (!domain.Has(Feature.TimeReset))
             throw Failure.NotDone($"The {WrongTime.Describe(offset)}. {Feature.TimeReset.UpgradeMessage("A reset requires")}");
@@ -43,7 +45,10 @@ internal static class DomainResetTimeCommand
         var early = commands.Commands.Values.Where(command => command.WasEndedEarly(now)).OrderBy(command => command.From).ToList();
         if (early.Count > 0) session.Say("Warning: a reset revives no command. Issue these again if you still need them:");
         foreach (var command in early) session.Say($"  {ChangeWording.Of(command.DescribeEarlyEnd())}");
-        return await new DomainChange(session, yes).RunAsync(
-            DomainEdit.ResetTime(domain), [], "Agreed time follows the clocks of the cores.", cancel);
+        return await ResetAsync(session, yes, cancel);
     }
+
+    private static Task<ChangeResult> ResetAsync(DomainSession session, bool yes, CancellationToken cancel) =>
+        new DomainChange(session, yes).RunAsync(
+            DomainEdit.ResetTime(session.Domain), [], "Agreed time follows the clocks of the cores.", cancel);
 }

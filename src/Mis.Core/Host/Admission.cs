@@ -44,6 +44,13 @@ internal sealed class Admission(DomainDescription domain, ReplicatedState state,
         return rejection;
     }
 
+    /// <summary>Counts the rejection of a decision, and returns it.</summary>
+    public Rejection Count(Rejection rejection)
+    {
+        counters.Of($"massif_decisions_rejected_total{{reason=\"{rejection.Code}\"}}").Add();
+        return rejection;
+    }
+
     private Rejection Limit(string kind, string code, string message)
     {
         counters.Of($"massif_submissions_limited_total{{kind=\"{kind}\"}}").Add();

@@ -182,10 +182,11 @@ public sealed class CoreHost
             return new(RejectionCodes.Malformed, "it is not a signed decision, or exceeds 512 KiB");
         var time = (now - DateTimeOffset.UnixEpoch).Ticks * 100;
         if (Claim.Is(text, _domain)) return _admission.CheckClaim(text, sender, time) ?? _replica.Order.Submit(decision);
-        if (text.Verify(_domain) is { } rejection) return rejection; // First: whoever can only read must not cause long work.
+        // First: whoever can only read must not cause long work.
+        if (text.Verify(_domain) is { } rejection) return _admission.Count(rejection);
         if (State.Decisions.WasApplied(text)) return null; // The client sent it to all cores, and the others were faster.
-        if (_replica.Time.Check(text) is { } late) return late;
-        if ((_admission.CheckDecision(text, sender, time) ?? _replica.Order.Submit(decision)) is { } rejected) return rejected;
+        if ((_replica.Time.Check(text) ?? _admission.CheckDecision(text, sender, time) ?? _replica.Order.Submit(decision)) is { } rejected)
+            return _admission.Count(rejected);
         // An administrator goes on without a backup. Anybody else could replay a description that the lost domain had ordered.
         if (text.Kind == DecisionKind.Domain && sender.EndsWith($"/{DomainTrust.OperatorRole}/{text.Operator}", StringComparison.Ordinal))
             _replica.Start.IsHeld = false;
