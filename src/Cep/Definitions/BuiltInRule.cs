@@ -46,7 +46,8 @@ public sealed record BuiltInRule(string Id, string Title, string Description)
         "massif-ledger-quota",
         "A quota of the ledger is used up",
         "This source, edge, rule or signer adds more to the ledger than its quota allows. Its further events and alarms are processed, "
-        + "but get no entries of their own, and its decisions are rejected. Stop the flood, or run massif ledger quota.");
+        + "but get no entries of their own. Its decisions and new evidence are rejected, and its audit records wait. Stop the flood, or "
+        + "run massif ledger quota.");
 
     /// <summary>Gets the rule for a core whose state has diverged, from feature level 3 on. The key is the core's id.</summary>
     public static BuiltInRule CoreDiverged { get; } = new(

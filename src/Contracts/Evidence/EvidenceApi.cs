@@ -93,7 +93,7 @@ public sealed record LackingPieces(string Core, int Records);
 
 /// <summary>Counts what a quota has rejected.</summary>
 /// <param name="Owner">The rule or operator.</param>
-/// <param name="Reason"><c>store_full</c>, <c>rules_full</c>, <c>owner_full</c> or <c>backlog</c>.</param>
+/// <param name="Reason"><c>store_full</c>, <c>rules_full</c>, <c>owner_full</c>, <c>ledger_quota</c> or <c>backlog</c>.</param>
 /// <param name="Count">How often.</param>
 /// <param name="Last">The last time.</param>
 public sealed record RejectedKeeps(string Owner, string Reason, long Count, DateTimeOffset Last)
@@ -104,6 +104,7 @@ public sealed record RejectedKeeps(string Owner, string Reason, long Count, Date
         "store_full" => "the evidence store is full",
         "rules_full" => "the rules have used up their share of the evidence store",
         "owner_full" => "its evidence quota is used up",
+        "ledger_quota" => "its quota in the ledger is used up",
         "backlog" => "too many records are waiting to be sealed",
         _ => reason,
     };

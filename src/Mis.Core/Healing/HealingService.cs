@@ -48,6 +48,9 @@ internal sealed partial class HealingService(
     /// <summary>Gets the core's old instance, whose archive is asked before all other sources.</summary>
     public PreviousInstance? Previous { get; init; }
 
+    /// <inheritdoc cref="SealCheck.HistoryFile"/>
+    public string? HistoryFile { get; init; }
+
     /// <summary>Returns the metrics.</summary>
     public IEnumerable<Metric> Metrics() =>
     [
@@ -65,7 +68,7 @@ internal sealed partial class HealingService(
     /// <param name="cancel">Ends it.</param>
     public void Run(EventArchive archive, Action tidy, Action onProgress, CancellationToken cancel)
     {
-        var seals = new SealCheck(ledger);
+        var seals = new SealCheck(ledger) { HistoryFile = HistoryFile };
         CopySource[] own = Journal is null ? [] : [Journal];
         var fetcher = new CopyFetcher([.. OpenBackup(), .. peers, .. own], domain.Quorums.Faults, seals, OnRejected)
         {

@@ -1,8 +1,10 @@
 using System.Buffers;
+using System.Globalization;
 using Massif.Archive.Blocks;
 using Massif.Archive.Copies;
 using Massif.Events;
 using Massif.Ledger;
+using Massif.Storage;
 
 namespace Massif.Mis.Core.Healing;
 
@@ -14,6 +16,9 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     private readonly ContentSplitter _splitter = new();
     private readonly ArrayBufferWriter<byte> _unpacked = new();
     private readonly HashSet<ulong> _eventless = [];
+
+    /// <summary>Gets the file that remembers where the first epoch with several cores is; null for none.</summary>
+    public string? HistoryFile { get; init; }
 
     /// <summary>Returns the position from which the seals confirm a copy; the one after the span if they confirm nothing.</summary>
     /// <param name="span">The channels and the last position of the copy.</param>
@@ -84,16 +89,26 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     /// <exception cref="LedgerGapException">The ledger is not available, or does not have the epoch with more cores yet.</exception>
     public (uint FirstEpoch, ulong EndOfSingleCore) ReadHistory(CancellationToken cancel)
     {
-        var first = default(uint?);
-        foreach (var (index, leaf, body) in ledger().ReadAsync(0, leaf => leaf.Kind == LeafKind.Epoch, cancel).ToBlockingEnumerable(cancel))
+        var reader = ledger();
+        var first = EpochsFrom(0).FirstOrDefault();
+        if (first.Record is { F: > 0 }) return (first.Record.Epoch, first.Entry.Index == 0 ? 0 : first.Entry.Leaf.Position);
+
+        // The years of a single core are read once. A stored index counts only if it is that of an epoch with several cores.
+        var stored = ReadIndex();
+        var isKnown = stored < reader.Tree.Head.Size && reader.ReadLeafAsync(stored, cancel).GetAwaiter().GetResult().Kind == LeafKind.Epoch
+            && EpochsFrom(stored).FirstOrDefault().Record is { F: > 0 };
+        foreach (var (entry, record) in EpochsFrom(isKnown ? stored : 0))
         {
-            if (body is null) break;
-            var record = EpochRecord.Read(body.Value.Data.Span);
-            first ??= record.Epoch;
-            if (record.F > 0) return (first.Value, index == 0 ? 0 : leaf.Position);
+            if (record.F == 0) continue;
+            if (!isKnown && HistoryFile is not null) AtomicFile.Write(HistoryFile, FormattableString.Invariant($"{entry.Index}\n"));
+            return (first.Record.Epoch, entry.Leaf.Position);
         }
 
         throw new LedgerGapException("the ledger lacks the record of an epoch");
+
+        IEnumerable<(LedgerEntry Entry, EpochRecord Record)> EpochsFrom(long index) =>
+            reader.ReadAsync(index, leaf => leaf.Kind == LeafKind.Epoch, cancel).ToBlockingEnumerable(cancel)
+                .TakeWhile(entry => entry.Body is not null).Select(entry => (entry, EpochRecord.Read(entry.Body!.Value.Data.Span)));
     }
 
     /// <summary>Returns whether the ledger has sealed a position, or began after it.</summary>
@@ -111,6 +126,11 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
 
     private static InvalidDataException Mismatch(ulong position) =>
         new(FormattableString.Invariant($"the events at position {position} are not those that the cores ordered"));
+
+    private long ReadIndex() =>
+        File.Exists(HistoryFile) && long.TryParse(File.ReadAllText(HistoryFile), CultureInfo.InvariantCulture, out var index) && index > 0
+            ? index
+            : long.MaxValue;
 
     private bool Matches(SealedBatch item, PlacedBatch[] parts, ChannelSelection channels, bool allowsOthers)
     {

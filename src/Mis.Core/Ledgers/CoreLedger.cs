@@ -90,6 +90,7 @@ public sealed class CoreLedger : IDisposable
         logger)
     {
         Previous = _previous,
+        HistoryFile = Path.Combine(_config.Options.DataDirectory, "ledger-history"),
     };
 
     /// <summary>Returns the metrics.</summary>

@@ -30,6 +30,8 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
     /// <summary>How many claims of one claimant are remembered. Older ones are rejected as a whole.</summary>
     public const int ClaimsKept = 32;
 
+    private const int LargestClaimBytes = 5 * Claim.BytesMax; // A record has more than 50 bytes.
+
     private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls).With<ClaimAccount>("claimant full_at floor times");
 
     private List<ClaimAccount> _accounts = []; // In the order of their last claims.
@@ -63,6 +65,8 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
         long[] times = [.. account.Times.Append(decision.Time.UtcTicks).Order()];
         account = times.Length > ClaimsKept ? account with { Floor = times[0], Times = times[1..] } : account with { Times = times };
         _accounts = [.. _accounts.Where(other => other.Claimant != account.Claimant && Claim.IsKnown(other.Claimant, domain)), account];
+        // A claim over the quota is never ordered, so the alarm comes as soon as the next one may not fit.
+        if (account.FullAt - time > (BurstBytes - LargestClaimBytes) * NanosecondsPerByte) Quotas?.ReportClaimant(account.Claimant);
         // An operator's ID can be the name of a person, which a leaf must not contain.
         var field = Claim.IsCore(account.Claimant) ? account.Claimant : "console";
         foreach (var record in records) ledger.Add(LeafKind.Audit, [field], (record with { Claimant = account.Claimant }).ToJson());

@@ -52,6 +52,9 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
         set => Use(value.In(domain));
     }
 
+    /// <summary>Gets the quotas of the ledger; null if the domain has none.</summary>
+    public LedgerQuotas? Quotas { get; init; }
+
     /// <summary>Gets or sets what is called when the state has changed.</summary>
     public Action<EvidenceTable>? Changed { get; set; }
 
@@ -89,7 +92,13 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
         new([], [], request.Events ?? [], []));
 
     /// <summary>Returns why a new or changed record exceeds a quota, or null.</summary>
-    public string? CheckQuota(StoredRecord record) => _table.Usage.Check(_table.Find(record.Info.Id), record, _table.Head.Limits);
+    public string? CheckQuota(StoredRecord record)
+    {
+        var before = _table.Find(record.Info.Id);
+        return before is null && Quotas?.AdmitsManifest(record.Info.Owner, record.Info.Requested) == false
+            ? "ledger_quota"
+            : _table.Usage.Check(before, record, _table.Head.Limits);
+    }
 
     /// <summary>Stores a draft. A new one gets its salt (E2).</summary>
     public void Put(StoredRecord record)
@@ -207,6 +216,7 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
             return;
         }
 
+        Quotas?.ChargeManifest(info.Owner, header.ManifestBytes().Length);
         ledger.Add(LeafKind.Evidence, [info.Id], header.ManifestBytes());
         Table = Table.With(done);
     }

@@ -12,7 +12,7 @@ internal static class ReplicatedEvidence
     public static StateModule Create(ModuleSet state)
     {
         var custody = state.Get<AgreedCustody>();
-        var evidence = new AgreedEvidence(state.Domain, state.Get<AgreedLedger>(), custody);
+        var evidence = new AgreedEvidence(state.Domain, state.Get<AgreedLedger>(), custody) { Quotas = state.Find<LedgerQuotas>() };
         return new(
             Feature.Evidence, [evidence],
             [new EvidenceHandler(evidence, state.Get<AlarmCases>().Store, custody), new RetentionHandler(state.Domain, evidence)],

@@ -26,6 +26,7 @@ public sealed class LedgerQuotas(DomainDescription domain, AgreedLedger ledger, 
 
     private const long Second = 1_000_000_000;
     private const int MaxAlarmsPerDay = 256;
+    private const string Manifests = $"{QuotaAccount.Evidence}/";
 
     private static readonly StateFormat Format = new StateFormat()
         .With<State>("limits refilled summary_at accounts omitted alarms")
@@ -105,12 +106,17 @@ public sealed class LedgerQuotas(DomainDescription domain, AgreedLedger ledger, 
     /// <summary>Charges a decision that is applied. The next one may never be ordered, so the last that fits raises the alarm.</summary>
     internal void Charge(SignedText decision, int bytes)
     {
-        if (AccountOf(decision) is not { } account) return;
-        Refill();
-        var member = decision.PersonName ?? "";
-        Charge(account, member, bytes);
-        if (!Admits(account, member, 0)) OmissionOf(account, member);
+        if (AccountOf(decision) is { } account) ChargeAccepted(account, decision.PersonName ?? "", bytes);
     }
+
+    /// <summary>Returns whether the owner of a new record of evidence has quota left for its manifest. Changes nothing.</summary>
+    internal bool AdmitsManifest(string owner, DateTimeOffset time) => Admits(Manifests, owner, SecondsUntil(time.ToUnixTimeSeconds()));
+
+    /// <summary>Charges a manifest. It is never left out, because the proof of its record needs it.</summary>
+    internal void ChargeManifest(string owner, int bytes) => ChargeAccepted(Manifests, owner, bytes);
+
+    /// <summary>Raises the alarm for a claimant, whose quota the audit trail keeps.</summary>
+    internal void ReportClaimant(string claimant) => OmissionOf($"audit/{claimant}", "");
 
     /// <inheritdoc />
     protected override void Read(ReadOnlySpan<byte> state, StateJson json)
@@ -141,6 +147,13 @@ public sealed class LedgerQuotas(DomainDescription domain, AgreedLedger ledger, 
     {
         if (!_state.Accounts.TryGetValue(name, out var account)) _state.Accounts[name] = account = new();
         account.Charge(account.BucketOf(member), EntryBytes + bytes);
+    }
+
+    private void ChargeAccepted(string account, string member, int bytes)
+    {
+        Refill();
+        Charge(account, member, bytes);
+        if (!Admits(account, member, 0)) OmissionOf(account, member);
     }
 
     private Omission OmissionOf(string account, string member)

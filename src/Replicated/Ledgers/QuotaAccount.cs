@@ -7,7 +7,7 @@ namespace Massif.Replicated.Ledgers;
 internal sealed class QuotaAccount
 {
     /// <summary>The kinds of accounts, with which their names begin.</summary>
-    public const string Events = "events", Records = "records", Alarms = "alarms", Changes = "changes";
+    public const string Events = "events", Records = "records", Alarms = "alarms", Changes = "changes", Evidence = "evidence";
 
     /// <summary>The kinds of accounts for what a key signs.</summary>
     public const string Decisions = "decisions", Users = "users";
@@ -32,7 +32,7 @@ internal sealed class QuotaAccount
         {
             Events => limits.Source,
             Records => limits.Records,
-            Alarms or Changes => limits.Alarms,
+            Alarms or Changes or Evidence => limits.Alarms,
             _ => limits.Signer,
         };
         return (kind is Events ? Mebibyte * limits.Edge : 2 * share, share);

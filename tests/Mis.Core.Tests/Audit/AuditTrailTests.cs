@@ -4,6 +4,7 @@ using Massif.Domain;
 using Massif.Ledger;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Audit;
+using Massif.Replicated.Ledgers;
 using NSec.Cryptography;
 
 namespace Massif.Mis.Core.Tests.Audit;
@@ -70,6 +71,18 @@ public sealed class AuditTrailTests : IDisposable
         var later = (cost / AuditTrail.BytesPerSecond) + 1;
         Assert.Null(Order(Sign(Core, lines), later));
         Assert.Equal(RejectionCodes.Busy, Order(Sign(Core, lines), later));
+    }
+
+    [Fact]
+    public void A_flood_raises_an_alarm_that_names_its_claimant()
+    {
+        _test = new(_domain = DomainIn(1, FeatureLevels.Newest), ledger: _ledger);
+        var lines = string.Concat(Enumerable.Repeat(Line(AuditAction.Read), 500));
+        while (Order(Sign(Core, lines)) is null) Assert.InRange(_ledger.Records.Count, 0, AuditTrail.BurstBytes / AuditTrail.RecordBytes);
+        foreach (var second in new[] { 0, LedgerQuotas.SummarySeconds })
+            Assert.Null(Order(Sign(Console, Line(AuditAction.SignIn)), second));
+        Assert.Equal(["audit/core/core1"], _test.State.Get<LedgerQuotas>().Report.Exceeded);
+        Assert.Single(_ledger.Leaves, leaf => leaf.Kind == LeafKind.Alarm);
     }
 
     [Fact]

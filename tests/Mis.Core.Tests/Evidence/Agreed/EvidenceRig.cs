@@ -12,12 +12,12 @@ internal sealed class EvidenceRig
     private static readonly RuleSet Rules = RuleSet.Of(Rule("one"), Rule("two"));
     private static readonly NodeKeys Keys = NodeKeys.Create();
 
-    private DomainDescription _domain = DomainOf(1, [1, 1, 1, 1], 0);
+    private DomainDescription _domain;
     private long _second = 1_000_000;
 
-    public EvidenceRig()
+    public EvidenceRig(int level = FeatureLevels.Level2)
     {
-        Test = new(_domain, Rules);
+        Test = new(_domain = DomainOf(1, [1, 1, 1, 1], 0, level), Rules);
         Wait(1);
     }
 
@@ -31,7 +31,7 @@ internal sealed class EvidenceRig
     public void NextEpoch(uint[] since, int admins = 0)
     {
         var snapshot = Test.Snapshot();
-        Test = new(_domain = DomainOf(_domain.Epoch + 1, since, admins), Rules);
+        Test = new(_domain = DomainOf(_domain.Epoch + 1, since, admins, _domain.FeatureLevel), Rules);
         Test.Restore(snapshot);
         Assert.Equal(snapshot.Single(part => part.Name == "evidence").Bytes, Test.Snapshot().Single(part => part.Name == "evidence").Bytes);
         Wait(1);
@@ -83,13 +83,14 @@ internal sealed class EvidenceRig
     private static RuleDefinition Rule(string id) =>
         new() { Id = id, Version = 1, Title = id, Where = "exists source.ip", Key = ["source.ip"], Keep = "7y" };
 
-    private static DomainDescription DomainOf(uint epoch, uint[] since, int admins)
+    private static DomainDescription DomainOf(uint epoch, uint[] since, int admins, int level)
     {
         static DomainNode Node(int index, string id, NodeRole role) =>
             new(new((ushort)index), id, role, [], null, default, Keys.Public);
         DomainNode[] nodes =
             [Node(0, "edge1", NodeRole.Edge), .. since.Select((at, i) => Node(i + 1, $"core{i + 1}", NodeRole.Core) with { Since = at })];
-        return new("test", (since.Length - 1) / 3, 0, 0, epoch, false, nodes, [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), 2)
+        DomainChannel[] channels = [new("events", StreamClass.Bulk, ChannelPaths.One)];
+        return new("test", (since.Length - 1) / 3, 0, 0, epoch, false, nodes, channels, new(), level)
         {
             Approvals = admins == 0 ? ApprovalRules.None : new(new Dictionary<string, ApprovalRule> { ["domain"] = new(admins, 0) }),
             Operators =
