@@ -334,6 +334,7 @@ public sealed class CoreHost
         && counter.Name.Contains('{', StringComparison.Ordinal)
         && !WithoutSuspicion.Any(verdict => counter.Name.Contains(verdict, StringComparison.Ordinal))
         && !counter.Name.StartsWith("massif_events_late_total", StringComparison.Ordinal) // The result of any outage; nothing is lost.
+        && !counter.Name.StartsWith("massif_decisions_rejected_total", StringComparison.Ordinal) // Correct clients repeat theirs.
         && !counter.Name.StartsWith("massif_posts_rejected_total", StringComparison.Ordinal) // Correct senders race each other.
         && !Sending.Any(name => counter.Name.StartsWith(name, StringComparison.Ordinal));
 }

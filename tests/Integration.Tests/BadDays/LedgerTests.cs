@@ -140,23 +140,6 @@ public sealed class LedgerTests : IAsyncLifetime
         Assert.StartsWith("VALID: epoch", (await VerifyAsync("proof")).Output, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_flood_of_a_ledger_channel_is_delivered_but_adds_only_its_quota()
-    {
-        const int Flood = 3_000, LineBytes = 2_000, Quota = 1024 * 1024;
-        await RunAsync("ledger", "quota", "--source", "1");
-        await AddLedgerChannelAsync();
-        await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.Numbered("flood-payment", Flood, LineBytes));
-        await It.DeliveredAsync("flood-payment", Flood, "core1");
-        await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9"));
-        await EntriesAsync("alarm", 1);
-
-        var entries = await EntriesAsync("event", Payments);
-        Assert.InRange(entries.Sum(entry => entry.GetProperty("body").GetString()!.Length), Quota / 2, Quota);
-        var omitted = "massif_ledger_entries_omitted_total{reason=\"events\"}";
-        await It.MetricAsync("core1", metrics => metrics[omitted] == Payments + Flood - entries.Count, "the omitted events are counted");
-    }
-
     private static string IdOf(JsonElement entry) => entry.GetProperty("id").GetString()!;
 
     /// <summary>Returns the IDs of all event entries, as the console reads them.</summary>

@@ -1,6 +1,5 @@
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Core.Tests.Policies;
 
@@ -61,7 +60,8 @@ public sealed class TimeResetTests
     {
         _rig.Jump(Year);
         var policy = PolicyTests.Text("alarm: taken, about: web, for: 10m", "", "", "mode: enforced");
-        Assert.Null(_rig.Decide(DecisionKind.Assets, "assets: [{name: Db, worth: 5, addresses: [10.0.0.5]}]\n"));
+        var none = RulesDecision.HashOf(_rig.State.Assets.Source.Text);
+        Assert.Null(_rig.Decide(DecisionKind.Assets, new RulesDecision("assets: [{name: Db, worth: 5, addresses: [10.0.0.5]}]\n", none)));
         Assert.Null(_rig.Decide(DecisionKind.Policy, new PolicyDecision(0, policy)));
         _rig.Send("taken", "10.0.1.11");
         var command = _rig.Command;

@@ -29,7 +29,7 @@ public sealed class MutantListTests
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
             .. RestrictionMutants.Mutants, .. RenewalMutants.Mutants,
             .. TimingMutants.Mutants, .. ChainMutants.Mutants, .. OnDemandMutants.Mutants, .. LedgerMutants.Mutants,
-            .. LedgerQuotaMutants.Mutants,
+            .. LedgerQuotaMutants.Mutants, .. TimeResetMutants.Mutants,
             .. AttestationMutants.Mutants, .. CatchUpMutants.Mutants, .. SigningMutants.Mutants,
             .. AuditMutants.Mutants, .. BrokerMutants.Mutants, .. RegisterMutants.Mutants, .. ProcessMutants.Mutants,
         ];
