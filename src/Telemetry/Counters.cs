@@ -33,9 +33,10 @@ public sealed class Counters
         return counter;
     }
 
-    /// <summary>Returns a new histogram. Call it once for each name.</summary>
+    /// <summary>Returns the histogram with this name, and creates it if necessary.</summary>
     public Histogram HistogramOf(string name)
     {
+        if (Array.Find(_histograms, known => known.Name == name) is { } existing) return existing;
         var histogram = new Histogram(name);
         Volatile.Write(ref _histograms, [.. _histograms, histogram]);
         return histogram;

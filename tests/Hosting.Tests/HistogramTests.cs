@@ -18,4 +18,14 @@ public sealed class HistogramTests
         Assert.Equal(6, metrics.Sum("massif_order_delay_seconds_count"));
         Assert.Equal(7.132, metrics.Sum("massif_order_delay_seconds_sum"), precision: 6);
     }
+
+    [Fact]
+    public void The_replica_of_each_epoch_adds_to_the_same_series()
+    {
+        var counters = new Counters();
+        for (var epoch = 1; epoch <= 2; epoch++) counters.HistogramOf("massif_order_delay_seconds").Add(1);
+        var lines = PrometheusText.Write(NodeTelemetry.Convert(counters)).Split('\n');
+        var count = Assert.Single(lines, line => line.StartsWith("massif_order_delay_seconds_count", StringComparison.Ordinal));
+        Assert.Equal("massif_order_delay_seconds_count 2", count);
+    }
 }

@@ -34,6 +34,17 @@ public sealed class CorrelationTests : IDisposable
     }
 
     [Fact]
+    public void The_count_of_events_starts_again_with_the_next_epoch_in_the_same_process()
+    {
+        var counters = new Counters();
+        var ended = new Correlation(_test.Domain, Rules, counters);
+        Apply(ended, 1, FakeReplica.Logins(1, 5));
+        Assert.Equal(5, ended.EventsApplied);
+
+        Assert.Equal(0, new Correlation(_test.Domain, Rules, counters).EventsApplied);
+    }
+
+    [Fact]
     public void A_state_from_the_middle_of_a_cut_limits_times_that_are_ahead_like_the_original()
     {
         var original = Make();

@@ -58,6 +58,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _compiled = ("", rules);
         _delivered = counters.Of("massif_events_delivered_total");
         _correlated = counters.Of("massif_events_correlated_total");
+        _delivered.Value = _correlated.Value = 0; // They count from the start of the epoch, but the process may outlive it.
         _alarmsMade = counters.Of("massif_alarms_total");
         _alarmsDropped = counters.Of("massif_alarms_dropped_total");
         _late = counters.Of("massif_batches_late_total");
