@@ -37,6 +37,15 @@ public sealed class OperatorCertificates(TimeProvider time, Action<string> warn)
         if (warning is not null) warn(warning);
     }
 
+    /// <summary>Forgets all operators but these.</summary>
+    public void KeepOnly(IEnumerable<string> ids)
+    {
+        lock (_seen)
+        {
+            foreach (var id in _seen.Keys.Except(ids).ToList()) _seen.Remove(id);
+        }
+    }
+
     /// <summary>Returns the days that are left, by operator.</summary>
     public Metric ToMetric()
     {

@@ -42,6 +42,15 @@ public sealed class OperatorCertificatesTests : IDisposable
     }
 
     [Fact]
+    public void A_removed_operator_leaves_the_metric()
+    {
+        var seen = new Api.OperatorCertificates(_time, _warnings.Add);
+        foreach (var id in (string[])["ada", "bob"]) seen.Saw(id, _domain.Certificate("operator", id, days: 5));
+        seen.KeepOnly(["bob", "eve"]);
+        Assert.Equal(["bob 3"], Days(seen));
+    }
+
+    [Fact]
     public void Any_number_of_names_takes_no_more_memory_than_64()
     {
         var seen = new Api.OperatorCertificates(_time, _warnings.Add);
