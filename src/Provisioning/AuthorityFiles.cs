@@ -37,13 +37,19 @@ internal static class AuthorityFiles
         DomainFiles.WriteSecret(Path.Combine(directory, Key), authority.ExportKeyPem() + "\n");
     }
 
-    /// <summary>Puts the CA of a prepared change in place, if it has one, and issues the operators' certificates with it.</summary>
+    /// <summary>Puts the CA of a prepared change in place, if it has one. Returns whether it has.</summary>
     /// <remarks>May be repeated after a crash. The old key is overwritten, because nothing more may be issued with it.</remarks>
-    public static void Install(string prepared, string directory, DomainDescription domain)
+    public static bool Install(string prepared, string directory)
     {
-        if (!File.Exists(Path.Combine(prepared, Key))) return;
+        if (!File.Exists(Path.Combine(prepared, Key))) return false;
         AtomicFile.Write(Path.Combine(directory, Key), File.ReadAllBytes(Path.Combine(prepared, Key)), isPrivate: true);
         AtomicFile.Write(Path.Combine(directory, Certificate), File.ReadAllBytes(Path.Combine(prepared, Certificate)));
+        return true;
+    }
+
+    /// <summary>Issues the certificates of the directory's operators again.</summary>
+    public static void Reissue(string directory, DomainDescription domain)
+    {
         foreach (var one in domain.Operators.Where(one => File.Exists(Path.Combine(directory, "clients", one.Id, "cert.pem"))))
             if (DomainMaker.Renew(directory, one.Id) is [var error, ..]) throw new IOException(error.Message);
     }

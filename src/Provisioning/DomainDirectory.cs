@@ -212,8 +212,11 @@ public sealed class DomainDirectory(string path)
             Directory.Move(made, Path.Combine(path, folder, id));
         }
 
+        // The CA comes first: once the description has advanced, nobody returns for the only copy of its key.
+        var hasNewAuthority = false;
+        foreach (var prepared in PreparedFor(decision)) hasNewAuthority |= AuthorityFiles.Install(prepared, path);
         Update(decision);
-        foreach (var prepared in PreparedFor(decision)) AuthorityFiles.Install(prepared, path, domain);
+        if (hasNewAuthority) AuthorityFiles.Reissue(path, domain);
         foreach (var old in Directory.EnumerateDirectories(path, "next*").ToList()) Directory.Delete(old, recursive: true);
     }
 
