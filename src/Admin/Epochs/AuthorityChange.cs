@@ -20,12 +20,10 @@ internal static class AuthorityChange
 
         using var authority = CertificateAuthority.Create(domain.Name, TimeProvider.System.GetUtcNow());
         var trusted = domain.Authorities.Count > 0 ? domain.Authorities : [Installed(session)];
-        var others = domain.Operators.Where(one => !ServiceCertificate.IsFor(one.Role)).Select(one => one.Id);
         return await new DomainChange(session, yes) { Authority = authority }.RunAsync(
             DomainEdit.Trust(domain, [DomainAuthority.Of(authority.Certificate), .. trusted]),
             [],
-            $"ca.key and ca.pem are new. The old CA is still trusted.\nCopy the new clients/ID/cert.pem to its owner: " +
-            $"{string.Join(", ", others)}. Then run: massif domain replace-ca --finish",
+            string.Join('\n', NextSteps(session)),
             cancel);
     }
 
@@ -38,6 +36,29 @@ internal static class AuthorityChange
         if (new DomainTrust(next, certificate).Check(session.Client.Certificate, isServer: false, out _) is not null)
             throw Failure.NotDone("Your own certificate is not from the new CA, so you would be locked out. Install your new cert.pem.");
         return await new DomainChange(session, yes).RunAsync(next, [], "Certificates of the old CA are no longer accepted.", cancel);
+    }
+
+    private static IEnumerable<string> NextSteps(DomainSession session)
+    {
+        var operators = session.Domain.Operators;
+        var services = operators.Where(one => ServiceCertificate.IsFor(one.Role)).Select(one => one.Id).ToList();
+        var others = operators.Select(one => one.Id).Except(services).ToList();
+        var here = others.FindAll(id => File.Exists(Path.Combine(session.Home, "clients", id, "cert.pem")));
+        yield return "ca.key and ca.pem are new. The old CA is still trusted.";
+        if (here.Count > 0) yield return $"Copy the new clients/ID/cert.pem to its owner: {string.Join(", ", here)}.";
+        if (here.Count < others.Count)
+        {
+            yield return $"These got no new certificate, because their files are not here: {string.Join(", ", others.Except(here))}. " +
+                $"Put each one's cert.pem in clients/ID, and run: massif renew {session.Home} ID";
+        }
+
+        if (services.Count > 0)
+        {
+            yield return "Restart these with the current domain.yaml, unless they were started at feature level 3: " +
+                $"{string.Join(", ", services)}.";
+        }
+
+        yield return "Then run: massif domain replace-ca --finish";
     }
 
     private static DomainAuthority Installed(DomainSession session)

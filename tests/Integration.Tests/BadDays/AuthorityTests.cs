@@ -17,13 +17,17 @@ public sealed class AuthorityTests
         await domain.ReadyAsync(domain.Cores);
         await RunAsync("domain", "add", "operator", "bob", "--role", "analyst", "--yes");
         await RunAsync("domain", "add", "operator", "bank", "--role", "holder", "--yes");
+        await RunAsync("domain", "add", "operator", "far", "--role", "analyst", "--yes");
+        Directory.Delete(Path.Combine(domain.Home, "clients", "far"), recursive: true);
         var (bob, bank) = (CopyOf("bob"), CopyOf("bank"));
         Assert.Matches(@"ok +the CA expires in 36\d\d days", await CheckAsync());
         Shorten(domain.Home, days: 300);
         Assert.Matches("warning +the CA expires in 299 days.*\n.*massif domain replace-ca\n", await CheckAsync());
         File.Delete(Path.Combine(domain.Home, "ca.key"));
 
-        await RunAsync("domain", "replace-ca", "--yes");
+        var steps = await RunAsync("domain", "replace-ca", "--yes");
+        Assert.Contains("to its owner: operator, bob.", steps, StringComparison.Ordinal);
+        Assert.Contains("their files are not here: far.", steps, StringComparison.Ordinal);
         Assert.Matches(@"ok +the CA expires in 36\d\d days", await CheckAsync());
         Assert.Equal(0, (await CommandLineTests.Run("history", "--domain", bob)).Code);
         await RunAsync("domain", "replace-ca", "--finish", "--yes");
@@ -38,10 +42,11 @@ public sealed class AuthorityTests
 
         async Task<string> CheckAsync() => (await CommandLineTests.Run("check", "--timeout", "1", "--domain", domain.Home)).Output;
 
-        async Task RunAsync(params string[] arguments)
+        async Task<string> RunAsync(params string[] arguments)
         {
             var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", domain.Home]);
             Assert.True(code == 0, output + error);
+            return output;
         }
 
         string CopyOf(string id)
