@@ -12,6 +12,7 @@ namespace Massif.Domain;
 public static class ServiceCertificate
 {
     private const string Extension = "2.25.205870212913349474532816402846175463257"; // From a UUID (ITU-T X.667).
+    private const byte OctetString = 4, SignatureBytes = 64; // The value of an extension is DER (RFC 5280, 4.1).
 
     /// <summary>Returns whether operators of a role run unattended.</summary>
     public static bool IsFor(OperatorRole role) => role is OperatorRole.Console or OperatorRole.Holder;
@@ -30,7 +31,8 @@ public static class ServiceCertificate
         // Below the level, some cores may not know such certificates. But an expired one is of no use either.
         if (!domain.Has(Feature.OwnCertificates) && issued.NotAfter.ToUniversalTime() > now.UtcDateTime) return null;
         using var tls = issued.GetECDsaPrivateKey()!;
-        var signature = SignatureAlgorithm.Ed25519.Sign(key, MessageOf(domain, owner, tls.ExportSubjectPublicKeyInfo()));
+        var message = MessageOf(domain, owner, tls.ExportSubjectPublicKeyInfo());
+        byte[] signature = [OctetString, SignatureBytes, .. SignatureAlgorithm.Ed25519.Sign(key, message)];
         using var certificate = CertificateForm.SelfSigned(
             tls, domain.Name, DomainTrust.RoleOf(owner.Role), owner.Id, now, new X509Extension(Extension, signature, critical: false));
         return certificate.CopyWithPrivateKey(tls);
@@ -41,8 +43,9 @@ public static class ServiceCertificate
 
     /// <summary>Returns whether an operator may issue its own certificate, and has issued this one.</summary>
     internal static bool Verify(DomainDescription domain, DomainOperator owner, X509Certificate2 certificate) =>
-        IsFor(owner.Role) && certificate.Extensions[Extension] is { } signature && SignatureAlgorithm.Ed25519.Verify(
-            owner.Key, MessageOf(domain, owner, certificate.PublicKey.ExportSubjectPublicKeyInfo()), signature.RawData);
+        IsFor(owner.Role) && certificate.Extensions[Extension] is { RawData: [OctetString, SignatureBytes, .. var signature] }
+        && SignatureAlgorithm.Ed25519.Verify(
+            owner.Key, MessageOf(domain, owner, certificate.PublicKey.ExportSubjectPublicKeyInfo()), signature);
 
     private static byte[] MessageOf(DomainDescription domain, DomainOperator owner, byte[] tlsKey) =>
         CryptoContext.InEpoch("massif service certificate 1", domain.Name, 0, [owner.Id], SHA256.HashData(tlsKey));
