@@ -1,6 +1,9 @@
+using System.Buffers;
 using Massif.Domain;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Order;
+using Massif.Reb.Protocols.Transfer;
 using Massif.Reb.Wire;
 
 namespace Massif.Reb.Tests.Kernel;
@@ -42,6 +45,22 @@ public sealed class DivergenceTests : IDisposable
         Publish(5_000);
         Assert.Equal([2, 2, 2, 2], Counts);
         Assert.All(_world.Replicas, replica => Assert.Equal(0, replica!.Count(Repairs)));
+    }
+
+    [Fact]
+    public void A_checkpoint_of_the_wrong_state_stays_withdrawn_after_a_restart()
+    {
+        _states[3].Count = 100;
+        Store().Make(OrderCheckpoints.OrderKey, seq: 0, default, destination => destination.Write("wrong"u8));
+        Assert.True(Store().TryFind(OrderCheckpoints.OrderKey, 0, out _));
+        Publish(10_000);
+
+        var disk = _world.Replicas[3]!.Disk.Reopened();
+        _world.Kill(3);
+        _world.Start(3, disk);
+        Assert.False(Store().TryFind(OrderCheckpoints.OrderKey, 0, out _));
+
+        CheckpointStore Store() => _world.Replicas[3]!.Host.Transfer.Checkpoints;
     }
 
     [Fact]

@@ -52,6 +52,7 @@ internal sealed class CheckpointStore(Journal journal, int interval)
     {
         if (kind == TransferRecord.CheckpointState) _parts.Add((address, body.Length));
         if (kind == TransferRecord.SharedState) _parts.Add(SharedState.ReadReference(body));
+        if (kind == TransferRecord.Withdrawn) _incarnations.Remove(TransferRecords.ReadWithdrawn(body));
         if (kind != TransferRecord.Checkpoint) return;
         var (incarnation, offer) = TransferRecords.ReadCheckpoint(body);
         var parts = new List<CheckpointPart>();
@@ -158,8 +159,12 @@ internal sealed class CheckpointStore(Journal journal, int interval)
         }
     }
 
-    /// <summary>Removes the checkpoints of an incarnation.</summary>
-    public void Withdraw(StreamIncarnation incarnation) => _incarnations.Remove(incarnation);
+    /// <summary>Removes the checkpoints of an incarnation, also for later starts.</summary>
+    public void Withdraw(StreamIncarnation incarnation)
+    {
+        _incarnations.Remove(incarnation);
+        journal.Append((byte)TransferRecord.Withdrawn, TransferRecords.Withdrawn(incarnation));
+    }
 
     /// <summary>Removes the checkpoints in files up to this one.</summary>
     public void Forget(long fileIndex)

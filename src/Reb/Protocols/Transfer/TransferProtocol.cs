@@ -103,7 +103,7 @@ public sealed class TransferProtocol : IProtocol, ITransferEffects
     {
         switch ((TransferRecord)record.Kind)
         {
-            case TransferRecord.CheckpointState or TransferRecord.SharedState or TransferRecord.Checkpoint:
+            case TransferRecord.CheckpointState or TransferRecord.SharedState or TransferRecord.Checkpoint or TransferRecord.Withdrawn:
                 _checkpoints.Index((TransferRecord)record.Kind, record.Body, record.Address);
                 break;
             case TransferRecord.Jump: RestoreJump(record); break;

@@ -18,6 +18,9 @@ internal enum TransferRecord : byte
 
     /// <summary>Refers to an earlier <see cref="CheckpointState"/>, and stands for a copy of it. Feature level 3.</summary>
     SharedState = 51,
+
+    /// <summary>The earlier checkpoints of an incarnation are of a wrong state. Feature level 3.</summary>
+    Withdrawn = 52,
 }
 
 /// <summary>Encodes and decodes the small records of state transfer.</summary>
@@ -39,6 +42,16 @@ internal static class TransferRecords
         var incarnation = reader.Incarnation();
         var offer = new CheckpointOffer(reader.UInt64(), reader.Digest(), reader.Digest(), (int)reader.UInt32());
         return RecordFormat.Checked(reader, (incarnation, offer));
+    }
+
+    public static byte[] Withdrawn(StreamIncarnation incarnation) =>
+        RecordFormat.Encode(32, incarnation, static (ref WireWriter writer, in StreamIncarnation one) => writer.Incarnation(one));
+
+    public static StreamIncarnation ReadWithdrawn(ReadOnlySpan<byte> body)
+    {
+        var reader = new WireReader(body);
+        var incarnation = reader.Incarnation();
+        return RecordFormat.Checked(reader, incarnation);
     }
 
     public static byte[] Jump(in InstanceId last, in Digest chain) =>
