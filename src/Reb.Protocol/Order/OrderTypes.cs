@@ -86,7 +86,10 @@ public sealed class OrderRequest(ImmutableArray<byte> bytes, bool endsEpoch, lon
     public ImmutableArray<byte> Bytes => bytes;
 
     /// <summary>Gets whether <see cref="Expires"/> is compared with the clocks in its cut (T18). It follows from the bytes.</summary>
-    public bool ExpiresByClocks { get; init; }
+    public bool ExpiresByClocks => ClockRule?.Value == true;
+
+    /// <summary>Gets what decides <see cref="ExpiresByClocks"/>. That is costly, so it waits until the signature is checked.</summary>
+    public Lazy<bool>? ClockRule { get; init; }
 
     /// <summary>Gets whether the cut that has it is the last of its epoch.</summary>
     public bool EndsEpoch => endsEpoch;

@@ -160,7 +160,7 @@ public static class OrderFrames
         return reader.Ok
             ? new(bytes, decision!.Kind == DecisionKind.Domain, decision.ExpiresAt)
             {
-                ExpiresByClocks = NextDomain.ExpiresByClocks(decision),
+                ClockRule = new(() => NextDomain.ExpiresByClocks(decision)),
             }
             : null;
     }

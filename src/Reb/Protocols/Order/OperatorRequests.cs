@@ -19,7 +19,7 @@ internal sealed class OperatorRequests(DomainDescription domain)
         if (refusal.Length > 0) return null;
         return new([.. bytes], decision.Kind == DecisionKind.Domain, decision.ExpiresAt)
         {
-            ExpiresByClocks = NextDomain.ExpiresByClocks(decision),
+            ClockRule = new(() => NextDomain.ExpiresByClocks(decision)),
         };
     }
 
