@@ -99,7 +99,8 @@ public sealed class AgreedRenewals : StoredState, IOrderedApplication, IPostHand
     /// <inheritdoc />
     public void Decide(SignedText decision, long time)
     {
-        if (decision.Kind != DecisionKind.Domain || Current.Cores.Count == 0 || time > decision.ExpiresAt) return;
+        if (decision.Kind != DecisionKind.Domain || Current.Cores.Count == 0) return;
+        if (time > decision.ExpiresAt && !NextDomain.ExpiresByClocks(decision)) return; // The order has checked those (T18).
         if (Renewal.CoreOf(decision) is { } id && Current.Find(id) is { } renewed)
         {
             var epoch = _domain.Epoch + 1;
