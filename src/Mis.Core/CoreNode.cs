@@ -158,17 +158,20 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private async Task StartAsync()
     {
         _epoch.Open(_runtime, _runtime.Memory, _model, _members, _logger);
-        var (started, epoch) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), _epoch);
+        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _change = started.Task; // The journal may end with the end of the epoch.
         try
         {
             await _runtime.StartAsync(this);
             await _runtime.ServeMetricsAsync(Metrics, Error);
             _runtime.Start(_members.Service);
-            _services.Begin(epoch.Services);
-            var trust = new DomainTrust(_first.Domain, _first.Identity.Authority);
-            _runtime.Start(await Service.OpenServerAsync("api", async () => _api = await new CoreApi(trust, new(), _operators)
-                .OpenAsync(_first.Options.Core!.ApiListen, _first.Identity, _model, epoch.Modules)));
+            _services.Begin(_epoch.Services);
+            _runtime.Start(await Service.OpenServerAsync("api", async () =>
+            {
+                var epoch = _epoch; // The service may be opened again in a later one.
+                var api = new CoreApi(new(epoch.Config.Domain, _first.Identity.Authority), new(), _operators);
+                return _api = await api.OpenAsync(_first.Options.Core!.ApiListen, _first.Identity, _model, epoch.Modules);
+            }));
         }
         catch
         {
