@@ -13,11 +13,13 @@ public sealed class Feed : AgreedFeed
     /// <param name="disk">The disk.</param>
     /// <param name="limitBytes">Size limit of its log in bytes.</param>
     /// <param name="restartedIn">The present epoch if an operator restarted the domain with it; else 0.</param>
-    public Feed(IDisk disk, long limitBytes, uint restartedIn = 0)
+    /// <param name="ended">The feed of the previous epoch in this process, whose fetched entries then need not be read again.</param>
+    public Feed(IDisk disk, long limitBytes, uint restartedIn = 0, Feed? ended = null)
         : base(restartedIn)
     {
         Log = new(disk, limitBytes, Gateways.ToBytes);
-        Refilled = new(disk, 4 * limitBytes);
+        Refilled = ended?.Refilled ?? new(disk, 4 * limitBytes);
+        Refilled.Unpublish();
         Gateways.Restore(Log.Remembered.Span);
         _view = new(Log.Index, Head, Events);
     }

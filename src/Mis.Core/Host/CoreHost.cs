@@ -83,7 +83,7 @@ public sealed class CoreHost
         _edges = new(parts.Domain);
         Deliveries = new(parts.Domain);
         var feedLimit = Math.Max(parts.JournalLimitBytes / FeedPart, hasArchive ? ArchivePacer.FeedBytesMin : 0);
-        Feed = new(parts.Disk, feedLimit, _domain.RestartedBy is null ? 0 : _domain.Epoch);
+        Feed = new(parts.Disk, feedLimit, _domain.RestartedBy is null ? 0 : _domain.Epoch, ended?.Feed);
         if (hasArchive) Feed.Log.Unarchived = 1;
         State = new(parts.Domain, rules, Feed, parts.Counters, ledger);
         _admission = new(parts.Domain, State, parts.Counters);

@@ -69,6 +69,9 @@ public sealed class Replica
     /// <summary>Gets the kernel, which takes the inputs.</summary>
     public ReplicaKernel Kernel { get; }
 
+    /// <summary>Gets the feed.</summary>
+    internal Feed Feed => _feed;
+
     /// <summary>Gets the start protocol (R13).</summary>
     public StartProtocol Start { get; }
 
