@@ -65,6 +65,7 @@ public sealed class CoreHost
     private readonly EdgeStatuses _edges;
     private readonly Admission _admission;
     private readonly LedgerStaging? _staging;
+    private readonly Dictionary<string, long> _earlierReasons; // Counters outlive the epoch, but its evidence and members may not.
 
     /// <summary>Restores the replica from its journal and starts it.</summary>
     /// <param name="parts">Links, disk, keys and the other parts.</param>
@@ -80,6 +81,7 @@ public sealed class CoreHost
         ArgumentNullException.ThrowIfNull(parts);
         ArgumentNullException.ThrowIfNull(rules);
         (_domain, _parts) = (parts.Domain, parts);
+        _earlierReasons = ended is null ? [] : parts.Counters.All().Where(IsReason).ToDictionary(one => one.Name, one => one.Value);
         _edges = new(parts.Domain);
         Deliveries = new(parts.Domain);
         var feedLimit = Math.Max(parts.JournalLimitBytes / FeedPart, hasArchive ? ArchivePacer.FeedBytesMin : 0);
@@ -275,7 +277,8 @@ public sealed class CoreHost
                 _domain.Nodes[gap.Incarnation.Stream.Source].Id, (byte)gap.Incarnation.Stream.Class, gap.Incarnation.Number, gap.From,
                     gap.To))],
             Reasons = [.. _parts.Counters.All().Where(IsReason)
-                .Select(c => new ReasonReport(c.Name, c.Value))
+                .Select(c => new ReasonReport(c.Name, c.Value - _earlierReasons.GetValueOrDefault(c.Name)))
+                .Where(r => r.Count > 0)
                 .OrderBy(r => r.Reason, StringComparer.Ordinal)],
             Outputs = [.. _replica.Outputs.Sessions.Select(session => session.Status())],
             JournalLimitBytes = _parts.JournalLimitBytes,

@@ -53,6 +53,7 @@ public sealed class Replica
         if (state.Find<DivergenceAlarms>() is { } alarms && parts.Domain.Replicas.Count > 1)
             Divergence = Kernel.Add(new DivergenceProtocol(Kernel, Order, alarms.LastAlarmOf) { Withdraw = feed.Withdraw });
         if (state.Renewals is { Current.Cores.Count: > 0 } renewals) Kernel.Add(new RenewalProtocol(Kernel, Order, Voters, renewals));
+        else RenewalProtocol.ResetGauges(parts.Counters);
         if (parts.Domain.Has(Feature.AdaptivePaths)) Paths = Kernel.Add(new PathProtocol(Kernel));
         if (parts.Domain.Has(Feature.Registers)) Kernel.Add(new RegisterProtocol(Kernel, Start));
         Time = Kernel.Add(new TimeWatch(parts.Domain, Order, state.Find<TimeAlarm>()));

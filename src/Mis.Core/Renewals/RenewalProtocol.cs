@@ -6,6 +6,7 @@ using Massif.Reb.Protocols.Order;
 using Massif.Reb.Protocols.Voters;
 using Massif.Reb.Wire;
 using Massif.Replicated.Renewals;
+using Massif.Telemetry;
 
 namespace Massif.Mis.Core.Renewals;
 
@@ -40,6 +41,13 @@ internal sealed class RenewalProtocol : IProtocol
     public IReadOnlyCollection<byte> FrameTypes => [(byte)FrameType.StateDigests];
 
     public Instant? NextDeadline { get; private set; }
+
+    /// <summary>Clears what an earlier epoch with wardens has left in the metrics.</summary>
+    public static void ResetGauges(Counters counters)
+    {
+        foreach (var gauge in counters.All())
+            if (gauge.Name is "massif_renewals_running" or "massif_renewals_overdue" or "massif_replicas_accused") gauge.Value = 0;
+    }
 
     public void Start(in ClockReading now)
     {
