@@ -38,6 +38,7 @@ public sealed class CoverageTests
                 Enum.GetNames<CustodyAction>().Select(action => $"custody {JsonNamingPolicy.SnakeCaseLower.ConvertName(action)}")),
             .. typeof(AuditAction).GetFields().Select(action => $"applied audit {action.GetRawConstantValue()}"),
             .. Enum.GetValues<StatementKind>().Where(kind => kind != StatementKind.WrongTime || core.Domain.Has(Feature.TimeReset))
+                .Where(kind => kind != StatementKind.Diverged || core.Domain.Has(Feature.StateRepair))
                 .Select(kind => $"statement {kind}"),
         ];
 
