@@ -36,7 +36,7 @@ public sealed class NewWarden(string id, string? coreText) : INewMember
     /// <inheritdoc />
     public (string Name, string Text)? Settings => (FileName, SettingsOf(id));
 
-    private static string SettingsOf(string id) => $"""
+    internal static string SettingsOf(string id) => $"""
         # Settings of the warden of "{id}" (docs/operate/wardens.md). Paths are relative to this file.
         # Start it instead of the node: massif warden -c warden.yaml
         id: {id}
@@ -53,44 +53,6 @@ public sealed class NewWarden(string id, string? coreText) : INewMember
 
     /// <inheritdoc />
     public void Dispose() => _keys.Dispose();
-
-    /// <summary>Returns the signed lists that a new warden gets from the directory of a domain.</summary>
-    public static IReadOnlyList<SignedRelease> ReleasesIn(string domainDirectory)
-    {
-        var home = Directory.CreateTempSubdirectory("massif-warden-");
-        try
-        {
-            var lists = home.CreateSubdirectory(ReleaseSigner.Folder);
-            AddReleases(home.FullName, domainDirectory);
-            return
-            [
-                .. lists.GetDirectories().Select(list => new SignedRelease(
-                    Read(list, ReleaseList.FileName), Read(list, ReleaseList.SignatureName), Read(list, ReleaseList.SignerName))),
-            ];
-        }
-        finally
-        {
-            home.Delete(recursive: true);
-        }
-
-        static byte[] Read(DirectoryInfo list, string name) => File.ReadAllBytes(Path.Combine(list.FullName, name));
-    }
-
-    /// <summary>Writes the settings, template and releases of a warden that joins by token.</summary>
-    internal static void WriteJoined(string home, string id, JoinFiles files)
-    {
-        File.WriteAllText(Path.Combine(home, FileName), SettingsOf(id));
-        DomainFiles.MakeDirectory(Path.Combine(home, "data"));
-        WriteTemplate(home, files.Settings, files.Rules ?? "");
-        foreach (var (number, release) in (files.Releases ?? []).Index())
-        {
-            var list = Path.Combine(home, ReleaseSigner.Folder, FormattableString.Invariant($"joined-{number}"));
-            Directory.CreateDirectory(list);
-            File.WriteAllBytes(Path.Combine(list, ReleaseList.FileName), release.List);
-            File.WriteAllBytes(Path.Combine(list, ReleaseList.SignatureName), release.Signature);
-            File.WriteAllBytes(Path.Combine(list, ReleaseList.SignerName), release.Signer);
-        }
-    }
 
     /// <summary>Gives a new warden the signed lists of the others, and one for this program if the domain's release key is here.</summary>
     internal static void AddReleases(string home, string domainDirectory)
@@ -113,7 +75,7 @@ public sealed class NewWarden(string id, string? coreText) : INewMember
 
     internal void WriteTemplate(string home, string rules) => WriteTemplate(home, coreText, rules);
 
-    private static void WriteTemplate(string home, string? coreText, string rules)
+    internal static void WriteTemplate(string home, string? coreText, string rules)
     {
         if (coreText is null) return;
         var template = Path.Combine(home, Template);

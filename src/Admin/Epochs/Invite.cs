@@ -126,7 +126,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         var rules = next.Find(Id)?.Role == NodeRole.Core
             ? await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel)
             : null;
-        var releases = options.IsWarden ? NewWarden.ReleasesIn(session.Home) : null;
+        var releases = options.IsWarden ? JoinedWarden.ReleasesIn(session.Home) : null;
         if (!await invitation.DeliverAsync(new(certificate.ExportCertificatePem() + "\n", DomainText.Of(next), settings, rules, releases)))
             throw Failure.NotDone($"{Id} did not confirm that it stored its files. Nothing was changed. Invite it again.");
         var fingerprint = options.IsWarden ? KeyFingerprint.Of(next.Find(Id)!.Warden!)

@@ -1,3 +1,4 @@
+using Massif.Archive;
 using Massif.Archive.Copies;
 using Massif.Ledger;
 

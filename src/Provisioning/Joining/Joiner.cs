@@ -136,7 +136,7 @@ public static class Joiner
             ?? throw new JoinException($"The inviter sent a description in which {token.Id} does not have this machine's keys.");
         File.WriteAllText(Path.Combine(directory, "cert.pem"), files.Certificate);
         DomainFiles.WriteShared(directory, files.Description, authority.ExportCertificatePem() + "\n");
-        if (token.Role == DomainTrust.WardenRole) NewWarden.WriteJoined(directory, token.Id, files);
+        if (token.Role == DomainTrust.WardenRole) JoinedWarden.Write(directory, token.Id, files);
         else if (files.Settings is { } settings)
         {
             if (files.Rules is { } rules) File.WriteAllText(Path.Combine(directory, "rules.yaml"), rules);

@@ -1,6 +1,7 @@
 using Massif.Archive.Blocks;
+using Massif.Archive.Copies;
 
-namespace Massif.Archive.Copies;
+namespace Massif.Archive;
 
 /// <summary>Makes unverified copies from the files of an archive that an intruder may have written. Not thread-safe.</summary>
 /// <remarks>It holds no file open, so deleting the directory frees its space at once.</remarks>
