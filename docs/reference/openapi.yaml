@@ -4217,7 +4217,7 @@ components:
           description: The rule or operator.
         reason:
           type: string
-          description: '`store_full`, `rules_full`, `owner_full` or `backlog`.'
+          description: '`store_full`, `rules_full`, `owner_full`, `ledger_quota` or `backlog`.'
         count:
           type: integer
           description: How often.
