@@ -16,7 +16,7 @@ public sealed class TriagePageTests() : AlarmPages
         var page = ann.Page;
         await page.GetByText("1,300 sources against web-1").ClickAsync();
         await page.Locator(".timeline").GetByText("1,300 sources → web-1").WaitForAsync();
-        await page.GetByText("1,295 others").WaitForAsync(new() { State = WaitForSelectorState.Attached });
+        await page.Locator("a:text-is('1,295 others')").WaitForAsync(new() { State = WaitForSelectorState.Attached });
         await ann.CheckBothAsync("the incident of a flood");
         await Button(ann, "Block the 100 most active addresses").ClickAsync();
         await Button(ann, "Preview").ClickAsync();
