@@ -28,16 +28,23 @@ public sealed class FeatureLevelTests
         await domain.ReadyAsync("edge1");
         await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.7"));
         await UntilAsync(domain, status => status.FeatureLevel == 1 && status.Replicas.Count(core => core.Report?.Alarms > 0) == 3);
+
+        StageUpgrade(domain, FeatureLevels.Level2); // At this level, no core repairs itself.
+        Assert.Equal(1, (await UpgradeAsync(domain)).Code); // It only finishes the earlier change.
+        domain.ReadDescription();
+        Assert.Equal((2u, FeatureLevels.Level2), (domain.Description.Epoch, domain.Description.FeatureLevel));
+        await domain.InEpochAsync();
+        await domain.ReadyAsync([.. domain.Cores, "edge1"]);
         await Wait.UntilAsync(
             async () => (await domain.CommandAsync("check")).Output.Contains(
                 "core4 differs from the others: its replicated state has diverged", StringComparison.Ordinal),
             () => "massif check does not name core4");
 
-        StageUpgrade(domain);
+        StageUpgrade(domain, FeatureLevels.Newest);
         Assert.Equal(0, (await UpgradeAsync(domain)).Code);
         Assert.Equal(0, (await UpgradeAsync(domain)).Code);
         domain.ReadDescription();
-        Assert.Equal((2u, FeatureLevels.Newest), (domain.Description.Epoch, domain.Description.FeatureLevel));
+        Assert.Equal((3u, FeatureLevels.Newest), (domain.Description.Epoch, domain.Description.FeatureLevel));
         await domain.InEpochAsync();
 
         await domain.StopHereAsync("core3");
@@ -52,12 +59,12 @@ public sealed class FeatureLevelTests
         CommandLineTests.Run("domain", "upgrade", "--yes", "--domain", domain.Home);
 
     /// <summary>Leaves what a command leaves that is killed after signing the upgrade.</summary>
-    private static void StageUpgrade(LiveDomain domain)
+    private static void StageUpgrade(LiveDomain domain, int level)
     {
         var pem = File.ReadAllText(Path.Combine(domain.Home, "clients", "operator", "key.pem"));
         Assert.True(OperatorKeys.TryReadSignatureKey(pem, out var key));
         using var owned = key;
-        var next = DomainEdit.Upgrade(domain.Description, FeatureLevels.Newest);
+        var next = DomainEdit.Upgrade(domain.Description, level);
         var signed = SignedText.Sign(domain.Description, DecisionKind.Domain, "operator", key, DateTimeOffset.UtcNow, DomainText.Of(next));
         new DomainDirectory(domain.Home).Prepare(next, signed, [], "");
     }
