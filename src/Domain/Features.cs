@@ -123,6 +123,9 @@ public enum Feature
     /// <summary>A description can reset agreed time, and the cores raise an alarm when it has left their clocks.</summary>
     TimeReset,
 
+    /// <summary>Under heavy load, urgent batches get a cut of their own.</summary>
+    UrgentCuts,
+
     /// <summary>Administrators can request only a few renewals of a core in each period.</summary>
     RenewalLimit,
 

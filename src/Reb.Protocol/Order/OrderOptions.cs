@@ -21,6 +21,9 @@ public sealed record OrderOptions
     /// <summary>Gets the least time between two cuts under heavy load, while only bulk batches wait for one (T1).</summary>
     public int BetweenBulkCutsMs { get; init; } = 50;
 
+    /// <summary>Gets whether urgent batches get a cut of their own directly after a heavy one (T1).</summary>
+    public bool HasUrgentCuts { get; init; }
+
     /// <summary>
     /// Gets how far an unsynchronized clock may be ahead of the derived time and still be used (T9). It is below
     /// <see cref="WithoutQuorumMs"/>, so that a replica that sees a deadline too early does not change views alone.

@@ -5,6 +5,9 @@ namespace Massif.Reb.Protocol;
 /// <content>What this replica says and when (T1, T7, T9), and what it hands on (T8).</content>
 public sealed partial class TotalOrder
 {
+    // In these cuts all correct replicas report their bulk tips, so that a flood of urgent batches cannot starve the others (T1).
+    private const int FullCutInterval = 4;
+
     private readonly Dictionary<StreamIncarnation, ulong> _delivered = [];
     private readonly SortedSet<StreamIncarnation> _open = new(IncarnationComparer.Instance); // Delivered beyond what is ordered.
     private readonly Queue<CutValue> _waiting = []; // Decided, not begun to be handed on.
@@ -54,6 +57,12 @@ public sealed partial class TotalOrder
 
     /// <summary>Returns the deadline of the applications; null while decided cuts wait, because they may already meet it.</summary>
     private long? DeadlineOf(IOrderEffects effects) => WaitingCuts == 0 ? effects.AgreedDeadline : null;
+
+    private bool HasUrgentBatches => _open.Any(IsUrgent);
+
+    private bool WantsUrgentCut => _options.HasUrgentCuts && IsUnderLoad && HasUrgentBatches;
+
+    private static bool IsUrgent(StreamIncarnation open) => open.Stream.Class == StreamClass.Urgent;
 
     private bool IsFarBehind => _waiting.Count >= _options.WaitingCutsMax;
 
@@ -157,14 +166,14 @@ public sealed partial class TotalOrder
     /// <summary>Returns from when this replica may report for the next cut; null while it has no reason to (T1).</summary>
     private Instant? FirstReportDue(Instant now, WallTime wall, IOrderEffects effects)
     {
+        if (WantsUrgentCut) return _firstReport;
         if (HasUrgentReason(now, wall, effects)) return _firstReport.PlusMilliseconds(_options.BetweenCutsMs);
         if (_open.Count == 0) return null;
         return _firstReport.PlusMilliseconds(IsUnderLoad ? _options.BetweenBulkCutsMs : _options.BetweenCutsMs);
     }
 
     private bool HasUrgentReason(Instant now, WallTime wall, IOrderEffects effects) =>
-        _open.Any(open => open.Stream.Class == StreamClass.Urgent)
-        || _requests.Count > 0 || DeadlineOf(effects) <= Read(now, wall).Nanoseconds
+        HasUrgentBatches || _requests.Count > 0 || DeadlineOf(effects) <= Read(now, wall).Nanoseconds
         || _statements.NeedsCut(Position.Height)
         || Agreed.ResetsTime
         || _reports.Count(report => report is not null && report.Replica != _self) >= _quorums.OneCorrect;
@@ -179,6 +188,7 @@ public sealed partial class TotalOrder
             chosen = after.Concat(_open).Distinct().Take(OrderReport.TipsMax).Order(IncarnationComparer.Instance);
         }
 
+        if (WantsUrgentCut && Position.Height % FullCutInterval != 0) chosen = _open.Where(IsUrgent);
         return chosen.Take(OrderReport.TipsMax).Select(open => new Tip(open, _delivered[open]));
     }
 

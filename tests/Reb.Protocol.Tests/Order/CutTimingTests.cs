@@ -26,6 +26,24 @@ public sealed class CutTimingTests
     }
 
     [Fact]
+    public void Under_load_urgent_batches_get_cuts_at_once_and_bulk_batches_every_fourth()
+    {
+        var cluster = new OrderCluster(4, 1, hasUrgentCuts: true);
+        StreamIncarnation bulk = new(new(4, StreamClass.Bulk), 1), urgent = new(new(4, StreamClass.Urgent), 1);
+        foreach (var replica in cluster.Replicas) replica.Core.IsUnderLoad = true;
+        for (ulong seq = 1; seq <= 500; seq++)
+        {
+            foreach (var replica in cluster.Replicas) replica.Deliver(urgent, seq);
+            foreach (var replica in cluster.Replicas) replica.Deliver(bulk, seq);
+            cluster.Run(2);
+        }
+
+        var (cuts, ordered) = ((int)cluster.Replicas[0].Core.Agreed.Height, cluster.Replicas[0].Ordered);
+        Assert.InRange(cuts, 50, 500);
+        Assert.Equal(cuts / 4, ordered.Zip(ordered.Skip(1)).Count(two => two.First.Incarnation != bulk && two.Second.Incarnation == bulk));
+    }
+
+    [Fact]
     public void A_deadline_is_met_under_load_while_bulk_batches_wait()
     {
         var cluster = new OrderCluster(4, 1);

@@ -14,8 +14,9 @@ internal sealed class OrderCluster
     private long _number;
     private long _now = Start;
 
-    public OrderCluster(int replicas, int seed)
+    public OrderCluster(int replicas, int seed, bool hasUrgentCuts = false)
     {
+        HasUrgentCuts = hasUrgentCuts;
         _random = new(seed);
         Quorums = Quorums.ForGroupOf(replicas);
         Replicas = [.. Enumerable.Range(0, replicas).Select(index => new OrderedReplica(this, new((byte)index)))];
@@ -23,6 +24,8 @@ internal sealed class OrderCluster
     }
 
     public Quorums Quorums { get; }
+
+    public bool HasUrgentCuts { get; }
 
     public IReadOnlyList<OrderedReplica> Replicas { get; }
 
@@ -125,7 +128,7 @@ internal sealed class OrderedReplica(OrderCluster cluster, ReplicaId id) : IOrde
     /// <summary>Starts it from its journal. What it had handed on comes again.</summary>
     public void Open()
     {
-        _core = new(id, cluster.Quorums, new() { Nodes = 20, HasStatements = true }, this) { MayVote = true };
+        _core = new(id, cluster.Quorums, new() { Nodes = 20, HasStatements = true, HasUrgentCuts = cluster.HasUrgentCuts }, this) { MayVote = true };
         Ordered.Clear();
         foreach (var record in _journal) record(_core);
         foreach (var (incarnation, seq) in _delivered) _core.OnDelivered(incarnation, seq);

@@ -57,7 +57,13 @@ public sealed partial class OrderProtocol : IProtocol
         past.PresentStart = () => transfer.Checkpoints.Newest(PastEpoch.StartKey) is { } first ? transfer.Checkpoints.Read(first) : null;
         _requests = new(domain);
         _signatures = new(kernel.Parts, _requests);
-        var options = new OrderOptions { Epoch = domain.Epoch, Nodes = domain.Nodes.Count, HasStatements = HasStatements };
+        var options = new OrderOptions
+        {
+            Epoch = domain.Epoch,
+            Nodes = domain.Nodes.Count,
+            HasStatements = HasStatements,
+            HasUrgentCuts = domain.Has(Feature.UrgentCuts),
+        };
         Core = new(kernel.Self, domain.Quorums, HasStatements ? options : Level1OrderOptions.Of(options), _signatures);
         _checkpoints = new(kernel, Core, transfer.Checkpoints);
         _transfer = new(kernel, this, _checkpoints);

@@ -8,6 +8,7 @@ public sealed class TimingMutants
     private const string Order = "src/Replicated/Detection/TimeOrder.cs";
     private const string Policy = "src/Replicated/Detection/WatermarkPolicy.cs";
     private const string Rate = "Heavy_load_halves_the_cut_rate_unless_something_urgent_waits";
+    private const string Urgent = "Under_load_urgent_batches_get_cuts_at_once_and_bulk_batches_every_fourth";
     private const string Steps = "Agreed_time_ignores_unsynchronized_clocks_that_step_back_or_far_ahead";
     private const string Pair = "Both_machines_of_a_paired_edge_count_until_one_is_silent_for_a_minute";
 
@@ -20,6 +21,22 @@ public sealed class TimingMutants
         new("Load delays urgent batches (T1)", Reports,
             Find: "open.Stream.Class == StreamClass.Urgent",
             Replace: "false",
+            Replicas: 4, KilledBy: $"{Rate} True True False 40"),
+        new("An urgent cut waits for the interval (T1)", Reports,
+            Find: "if (WantsUrgentCut) return _firstReport;",
+            Replace: "",
+            Replicas: 4, KilledBy: Urgent),
+        new("An urgent cut has bulk batches (T1)", Reports,
+            Find: "chosen = _open.Where(IsUrgent);",
+            Replace: "chosen = _open;",
+            Replicas: 4, KilledBy: Urgent),
+        new("Urgent batches starve bulk batches (T1)", Reports,
+            Find: " && Position.Height % FullCutInterval != 0",
+            Replace: "",
+            Replicas: 4, KilledBy: Urgent),
+        new("Urgent cuts ignore the feature level (T1)", Reports,
+            Find: "_options.HasUrgentCuts && ",
+            Replace: "",
             Replicas: 4, KilledBy: $"{Rate} True True False 40"),
         new("Load delays deadlines (T1)", Reports,
             Find: "return left > 0 ?",
