@@ -73,20 +73,25 @@ internal static class UrgentBenchmark
         await probes.BeginAsync(socket, TimeSpan.FromSeconds(1), cancel);
         var random = new Random(1);
         using var sender = new SyslogSender(domain.Syslog, Load.UnderWay, next: new VariedLines(seed: 2).Live(lines: 400));
-        var rate = await Load.DuringAsync(
+        var (rate, alone) = await Load.DuringAsync(
             stop => Load.HighestAsync(domain, sender, output: null, stop),
             async () =>
             {
                 await Task.Delay(run.WarmUp, cancel);
-                var (sent, began) = (sender.Sent, TimeProvider.System.GetTimestamp());
-                await RaiseAsync(first: 0);
-                return (sender.Sent - sent) / TimeProvider.System.GetElapsedTime(began).TotalSeconds;
+                return (await RateDuringAsync(RaiseAsync(first: 0)), await RateDuringAsync(Task.Delay(run.WarmUp, cancel)));
             },
             cancel);
-        run.Request.Progress($"  the bulk load was {rate:N0} events/s");
+        run.Request.Progress($"  the bulk load was {rate:N0} events/s, and {alone:N0} after the last urgent line");
         timeout.CancelAfter(Timeout.InfiniteTimeSpan); // The wait for the archives has its own.
         using (var client = new OperatorClient(domain)) await Searchable.WaitAsync(domain, client, sender.Sent, cancel);
         await RaiseAsync(first: count);
+
+        async Task<double> RateDuringAsync(Task work)
+        {
+            var (sent, began) = (sender.Sent, TimeProvider.System.GetTimestamp());
+            await work;
+            return (sender.Sent - sent) / TimeProvider.System.GetElapsedTime(began).TotalSeconds;
+        }
 
         async Task RaiseAsync(int first)
         {

@@ -109,6 +109,12 @@ public sealed class EdgeHost : IInputHost
     public bool HasUrgentEvents => _streams.HasUrgentEvents;
 
     /// <inheritdoc />
+    public bool PausesBulk => _streams.PausedUntil is not null;
+
+    /// <inheritdoc />
+    public bool WasBulk { get; private set; }
+
+    /// <inheritdoc />
     public bool Overflowed => _path.Overflowed;
 
     /// <summary>Gets the commands of the cores that this edge accepted last.</summary>
@@ -154,7 +160,7 @@ public sealed class EdgeHost : IInputHost
     public Instant? NextDeadline => Instant.Earlier(
         Instant.Earlier(Instant.Earlier(_lookForRoom, _sources.NextCheck), _path.NextDeadline),
         Instant.Earlier(
-            Instant.Earlier(_streams.Bulk.NextDeadline, _streams.Urgent?.NextDeadline),
+            _streams.NextDeadline,
             Instant.Earlier(
                 Instant.Earlier(_pair?.NextDeadline, _commands.NextDeadline),
                 Instant.Earlier(Agents.NextCheck, _reports.Status.NextCheck))));
@@ -177,6 +183,7 @@ public sealed class EdgeHost : IInputHost
         if (!input.IsOfSender) _path.PassLocal();
         if (!Accepts && AcceptsUrgent) _path.PassWaiting();
         _path.Overflowed = false;
+        var (bulk, urgent) = (_streams.Bulk.Events, _streams.Urgent?.Events);
         switch (input.Kind)
         {
             case EdgeInputKind.Bus: OnBus(input.Bus, now); break;
@@ -194,6 +201,11 @@ public sealed class EdgeHost : IInputHost
         }
 
         if (!Accepts && AcceptsUrgent) _path.PassWaiting(); // Overflowed must refer to this sender.
+        if (PausesBulk || (HasUrgentEvents && input.Kind == EdgeInputKind.Chunk)) _path.PassLocal(); // So must WasBulk.
+        var wasUrgent = _streams.Urgent?.Events != urgent;
+        if (wasUrgent) _streams.UpdatePause(now);
+        WasBulk = input.Kind is EdgeInputKind.Chunk or EdgeInputKind.Message or EdgeInputKind.Published
+            && _streams.Bulk.Events > bulk && !wasUrgent;
     }
 
     /// <summary>
@@ -238,6 +250,7 @@ public sealed class EdgeHost : IInputHost
             while (stream.Source.TakePathEvent() is { } news) _reports.Report(news, now);
         }
 
+        _streams.UpdatePause(now);
         AcceptsUrgent = Accepts || (_streams.HasUrgentEvents && UrgentSource is { IsFull: false } && Source.HasReserve);
         foreach (var source in Copies) source.EndTurn(now);
         _pair?.EndTurn(now);

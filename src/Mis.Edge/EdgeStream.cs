@@ -11,12 +11,15 @@ namespace Massif.Mis.Edge;
 internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockReading now)
 {
     private const int PromptBatchesMax = 4, LaggingBatches = 12;
+    private const int LargeBatchBytes = 64 * 1024; // Unpacked; a busy edge reaches it at about 10,000 events/s.
 
     private readonly BatchBuilder _batch = new();
     private readonly byte[] _written = new byte[BatchBuilder.BytesMax];
     private readonly BatchPacker _packer = new();
     private readonly Counters.Counter _published = parts.Counters.Of("massif_batches_published_bytes_total");
     private bool _isPrompt;
+    private long _closedEvents;
+    private ulong _lastLargeBatch;
 
     /// <summary>Gets the source of the bus.</summary>
     public SourceHost Source { get; } = new(parts, now);
@@ -26,6 +29,15 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
 
     /// <summary>Gets the number of the batch with the last event.</summary>
     public ulong LastBatch => Source.LastBatch + (_batch.Count > 0 ? 1UL : 0);
+
+    /// <summary>Gets how many events were added since the start.</summary>
+    public long Events => _closedEvents + _batch.Count;
+
+    /// <summary>Gets the number of the oldest batch that is open or not released; null if there is none.</summary>
+    public ulong? OldestPending => Source.LastReleasedBatch < LastBatch ? Source.LastReleasedBatch + 1 : null;
+
+    /// <summary>Gets whether a large batch is in flight.</summary>
+    public bool IsUnderLoad => Source.LastReleasedBatch < _lastLargeBatch;
 
     /// <summary>Adds the memory limits.</summary>
     public void AddTo(MemoryBound bound)
@@ -82,6 +94,8 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
         var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), allowsColumns: Feature.ColumnarBatches.IsAt(Source.FeatureLevel));
         Source.Publish(packed, _batch.Bytes, now with { WallNanoseconds = trusted });
         _published.Add(packed.Length);
+        _closedEvents += _batch.Count;
+        if (_batch.Bytes >= LargeBatchBytes) _lastLargeBatch = Source.LastBatch;
         _batch.Reset();
     }
 

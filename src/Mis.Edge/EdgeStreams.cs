@@ -12,6 +12,7 @@ internal sealed class EdgeStreams
     private static readonly byte[] Empty = new BatchBuilder().Build();
 
     private readonly EdgeOptions _options;
+    private readonly BulkPause _pause = new();
     private SourceParts _parts;
     private ReadOnlyMemory<byte>[] _urgentChannels = [];
     private (ReadOnlyMemory<byte> Name, StreamClass Class)[] _channels = [];
@@ -38,6 +39,21 @@ internal sealed class EdgeStreams
 
     /// <summary>Gets whether the pipeline assigns events to an urgent channel.</summary>
     public bool HasUrgentEvents { get; private set; }
+
+    /// <inheritdoc cref="BulkPause.Until" />
+    public Instant? PausedUntil => _pause.Until;
+
+    /// <summary>Gets when a stream has something to do.</summary>
+    public Instant? NextDeadline => Instant.Earlier(Instant.Earlier(Bulk.NextDeadline, Urgent?.NextDeadline), PausedUntil);
+
+    /// <summary>Pauses or resumes the bulk stream.</summary>
+    public void UpdatePause(in ClockReading now)
+    {
+        var wasPaused = PausedUntil is not null;
+        _pause.Update(Urgent?.OldestPending, Bulk.IsUnderLoad, now.Now);
+        if (PausedUntil is not null && !wasPaused) _parts.Counters.Of("massif_edge_bulk_pauses_total").Add();
+        Bulk.Source.Pause(PausedUntil is not null, now.Now);
+    }
 
     /// <summary>Returns the stream for events of a channel.</summary>
     /// <param name="channel">The channel as events store it. One that the domain does not have any more is an ordinary one.</param>

@@ -70,6 +70,7 @@ public static class MetricHelp
         [
             new("massif_spool_bytes", Edge, ["stream"], "Size of the spool on disk."),
             new("massif_edge_holding_back", Edge, [], "1 while the edge holds back bulk events because the archives of the cores lag."),
+            new("massif_edge_bulk_pauses_total", Edge, [], "Pauses of bulk work in favor of urgent events."),
             new("massif_batches_published_total", Edge, [], "Batches closed and written to the spool."),
             new("massif_batches_published_bytes_total", Edge, [], "Compressed payload of the published batches, without headers."),
             new("massif_batches_synced_total", Edge, [], "Batches that are durable in the spool and ready to be sent."),

@@ -58,6 +58,23 @@ public sealed class HostActorTests : TestKit
         Assert.StartsWith(expected, string.Join(' ', _host.Log), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(12, "0 10 11 12 1 13 2")]
+    [InlineData(99, "0 10 11 12 13 1 2")]
+    public async Task A_bulk_sender_waits_until_the_pause_ends_or_the_host_stops(int endsAt, string expected)
+    {
+        _host.OnStep = input => (_host.WasBulk, _host.PausesBulk) = (input < 10, input < 10 ? _host.PausesBulk : input < endsAt);
+        var (bulk, urgent) = (_handle.AddInbox("bulk", 3), _handle.AddInbox("urgent", 4));
+        for (var i = 0; i < 3; i++) Assert.True(bulk.TryPost(i));
+        for (var i = 10; i < 14; i++) Assert.True(urgent.TryPost(i));
+
+        Start();
+        await AwaitConditionAsync(() => Task.FromResult(urgent.Depth == 0), Wait.Hang, Tick);
+        await StopAsync();
+
+        Assert.Equal(expected, string.Join(' ', _host.Inputs));
+    }
+
     [Fact]
     public async Task The_next_turn_goes_on_with_the_sender_that_is_next()
     {

@@ -21,6 +21,10 @@ internal sealed class RecordingHost : ISynchronousHost<int>
 
     public bool KeepsTurnsShort { get; set; }
 
+    public bool PausesBulk { get; set; }
+
+    public bool WasBulk { get; set; }
+
     void ISynchronousHost<int>.Step(in int input)
     {
         Log.Add(input.ToString(CultureInfo.InvariantCulture));

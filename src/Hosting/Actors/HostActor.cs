@@ -20,6 +20,7 @@ internal sealed class HostActor<TInput> : UntypedActor
     private readonly Action _tellDeadline;
     private Exception? _failure;
     private bool _stopping;
+    private bool _pausesBulk;
     private long? _turnEnds;
 
     public HostActor(ISynchronousHost<TInput> host, Func<long> clock, HostHandle<TInput> handle)
@@ -60,7 +61,7 @@ internal sealed class HostActor<TInput> : UntypedActor
         {
             case Input<TInput> input:
                 input.Inbox.Took();
-                Step(in input.Value);
+                Step(input);
                 break;
             case TurnEnd:
                 EndTurn();
@@ -77,10 +78,13 @@ internal sealed class HostActor<TInput> : UntypedActor
         }
     }
 
-    private void Step(in TInput input)
+    private void Step(Input<TInput> input)
     {
         if (_host.KeepsTurnsShort) _turnEnds ??= _clock() + ShortTurnNanoseconds;
-        _host.Step(in input);
+        _host.Step(in input.Value);
+        input.State.IsBulk = _host.WasBulk;
+        UpdatePause();
+        input.State.IsPaused = _pausesBulk && input.State.IsBulk;
         if (_turnEnds is { } end && end <= _clock()) EndTurn();
     }
 
@@ -89,8 +93,17 @@ internal sealed class HostActor<TInput> : UntypedActor
         _turnEnds = null;
         if (_host.NextDeadlineNanoseconds is { } deadline && deadline <= _clock()) _host.OnDeadline();
         _host.EndTurn();
+        UpdatePause();
         if (_stopping) StopWhenDrained();
         else KeepDeadline();
+    }
+
+    // A sender without a backlog is not paused in advance, because its next input may be urgent.
+    private void UpdatePause()
+    {
+        if (_pausesBulk == (_host.PausesBulk && !_stopping)) return;
+        _pausesBulk = !_pausesBulk;
+        foreach (var inbox in _handle.Inboxes) inbox.State.IsPaused = _pausesBulk && inbox.State.IsBulk && inbox.Depth > 0;
     }
 
     private void KeepDeadline() =>

@@ -19,6 +19,12 @@ public interface ISynchronousHost<TInput>
     /// <summary>Gets whether a turn also ends after 2 ms, because urgent work must not wait behind a whole turn of bulk work.</summary>
     bool KeepsTurnsShort => false;
 
+    /// <summary>Gets whether bulk work waits for urgent work. The host must have a deadline at which that ends.</summary>
+    bool PausesBulk => false;
+
+    /// <summary>Gets whether the last input was bulk work. Its sender then waits for as long as <see cref="PausesBulk"/> holds.</summary>
+    bool WasBulk => false;
+
     /// <summary>
     /// Gets when <see cref="OnDeadline"/> is due, in nanoseconds of the actor's clock; null if there is no deadline. It is read after
     /// each turn. If it stays in the past, the thread is always busy.

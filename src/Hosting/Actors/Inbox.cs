@@ -55,6 +55,9 @@ public sealed class Inbox<T>
     public ValueTask<bool> PostAsync(T input, CancellationToken cancel = default) =>
         _places.Wait(0, CancellationToken.None) ? new(TellOrGiveBack(input)) : PostWhenRoomAsync(input, cancel);
 
+    /// <summary>Gets whether the host has paused this sender.</summary>
+    internal SenderState State { get; } = new();
+
     /// <summary>Gets whether all accepted inputs were taken; valid after <see cref="Close"/>.</summary>
     internal bool IsDrained => _places.CurrentCount > Capacity; // Close releases one more place.
 
@@ -102,4 +105,7 @@ internal sealed class Input<T>(T value, Inbox<T> inbox, int sender) : IFromSende
 
     /// <inheritdoc />
     public int Sender => sender;
+
+    /// <inheritdoc />
+    public SenderState State => inbox.State;
 }

@@ -11,6 +11,19 @@ internal interface IFromSender
 {
     /// <summary>Gets the number of the sender, from 0.</summary>
     int Sender { get; }
+
+    /// <summary>Gets the state that all messages of the sender share.</summary>
+    SenderState State { get; }
+}
+
+/// <summary>Lets a host leave the messages of one sender in the mailbox.</summary>
+internal sealed class SenderState
+{
+    /// <summary>Gets or sets whether the mailbox skips the sender. Only the host's thread may set it.</summary>
+    public bool IsPaused { get; set; }
+
+    /// <summary>Gets or sets whether its last input was bulk work.</summary>
+    public bool IsBulk { get; set; }
 }
 
 /// <summary>Sent by the mailbox after the last input of a turn.</summary>
@@ -45,13 +58,14 @@ public sealed class TurnQueue : IMessageQueue
     private readonly Lock _growing = new();
 
     // The first queue is for messages without a sender number. The array is replaced when a sender is added.
-    private ConcurrentQueue<Envelope>[] _queues = [new()];
+    private SenderQueue[] _queues = [new()];
     private int _count;
     private int _next;
     private int _taken;
 
     /// <inheritdoc />
-    public bool HasMessages => Volatile.Read(ref _count) > 0 || _taken > 0;
+    public bool HasMessages =>
+        _taken > 0 || (Volatile.Read(ref _count) > 0 && Array.Exists(Volatile.Read(ref _queues), static queue => queue.IsReady));
 
     /// <inheritdoc />
     public int Count => Math.Max(0, Volatile.Read(ref _count));
@@ -59,9 +73,11 @@ public sealed class TurnQueue : IMessageQueue
     /// <inheritdoc />
     public void Enqueue(IActorRef receiver, Envelope envelope)
     {
-        var index = envelope.Message is IFromSender message ? message.Sender + 1 : 0;
+        var message = envelope.Message as IFromSender;
+        var index = message is null ? 0 : message.Sender + 1;
         var queues = Volatile.Read(ref _queues);
         if (index >= queues.Length) queues = Grow(index + 1);
+        queues[index].State ??= message?.State;
         queues[index].Enqueue(envelope);
         Interlocked.Increment(ref _count); // Incremented last, so every counted message is already in a queue.
     }
@@ -75,7 +91,8 @@ public sealed class TurnQueue : IMessageQueue
             for (var looked = 0; looked < queues.Length; looked++)
             {
                 if (_next >= queues.Length) _next = 0;
-                if (!queues[_next++].TryDequeue(out envelope)) continue;
+                var queue = queues[_next++];
+                if (queue.IsPaused || !queue.TryDequeue(out envelope)) continue;
                 Interlocked.Decrement(ref _count);
                 _taken++;
                 return true;
@@ -98,14 +115,23 @@ public sealed class TurnQueue : IMessageQueue
         }
     }
 
-    private ConcurrentQueue<Envelope>[] Grow(int length)
+    private SenderQueue[] Grow(int length)
     {
         lock (_growing)
         {
             if (_queues.Length >= length) return _queues;
-            var more = Enumerable.Range(0, length - _queues.Length).Select(_ => new ConcurrentQueue<Envelope>());
+            var more = Enumerable.Range(0, length - _queues.Length).Select(_ => new SenderQueue());
             Volatile.Write(ref _queues, [.. _queues, .. more]);
             return _queues;
         }
+    }
+
+    private sealed class SenderQueue : ConcurrentQueue<Envelope>
+    {
+        public SenderState? State { get; set; }
+
+        public bool IsPaused => State is { IsPaused: true };
+
+        public bool IsReady => !IsPaused && !IsEmpty;
     }
 }

@@ -35,6 +35,12 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     /// <inheritdoc />
     public bool KeepsTurnsShort => host.HasUrgentEvents;
 
+    /// <inheritdoc />
+    public bool PausesBulk => host.PausesBulk;
+
+    /// <inheritdoc />
+    public bool WasBulk => host.WasBulk;
+
     /// <summary>Opens all inputs, or none, and returns the services that run them.</summary>
     /// <param name="options">Their settings.</param>
     /// <param name="directory">Here each input has a directory for its state.</param>

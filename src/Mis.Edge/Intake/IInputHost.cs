@@ -18,6 +18,12 @@ internal interface IInputHost
     /// <summary>Gets whether inputs may contain urgent events.</summary>
     bool HasUrgentEvents => false;
 
+    /// <summary>Gets whether bulk work waits for urgent events; see <see cref="BulkPause"/>.</summary>
+    bool PausesBulk => false;
+
+    /// <summary>Gets whether the last <see cref="Step"/> added only bulk events, from a sender that can wait.</summary>
+    bool WasBulk => false;
+
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     Instant? NextDeadline { get; }
 

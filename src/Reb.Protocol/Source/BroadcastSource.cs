@@ -50,6 +50,7 @@ public sealed class BroadcastSource
     private readonly Func<ulong, int> _bytesOf;
     private readonly ulong _openedWith;
     private readonly ArchiveCredit? _credit; // Null if batches need none.
+    private bool _isPaused;
     private ReplicaSet _heard; // Replicas that know no batch after those that the spool had when it was opened.
 
     /// <summary>
@@ -162,6 +163,14 @@ public sealed class BroadcastSource
         SendNew(now, effects);
     }
 
+    /// <summary>Stops or resumes the sending of new batches. Repetitions continue.</summary>
+    public void Pause(bool isPaused, Instant now, SourceEffects effects)
+    {
+        if (_isPaused == isPaused) return;
+        _isPaused = isPaused;
+        SendNew(now, effects);
+    }
+
     /// <summary>Ends this incarnation: another machine uses its numbers too. Nothing more is sent (P4).</summary>
     public void End() => SpoolLost = true;
 
@@ -214,6 +223,7 @@ public sealed class BroadcastSource
     /// <summary>Sends durable batches inside the windows for the first time, lowest seq first, with one effect per seq.</summary>
     private void SendNew(Instant now, SourceEffects effects)
     {
+        if (_isPaused) return;
         var newest = MayLeave;
         while (!SpoolLost)
         {

@@ -117,6 +117,9 @@ public sealed partial class SourceHost
     /// <summary>Gets the number of the last batch that is durable in the spool, as are all before it.</summary>
     public ulong LastDurableBatch => _beforeSpool + _core.Newest;
 
+    /// <summary>Gets the number of the last released batch.</summary>
+    public ulong LastReleasedBatch => _beforeSpool + Released;
+
     /// <summary>Gets the highest released seq.</summary>
     public ulong Released => _core.Released;
 
@@ -300,6 +303,13 @@ public sealed partial class SourceHost
         }
 
         if (ticket >= _endOfHold) EndHold(now);
+        CarryOut();
+    }
+
+    /// <inheritdoc cref="BroadcastSource.Pause" />
+    public void Pause(bool isPaused, Instant now)
+    {
+        _core.Pause(isPaused, _now = now, _effects);
         CarryOut();
     }
 

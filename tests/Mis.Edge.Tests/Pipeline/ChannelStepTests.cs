@@ -61,6 +61,32 @@ public sealed class ChannelStepTests : IDisposable
         Assert.NotEqual(host.Source.Incarnation.Number, host.UrgentSource!.Incarnation.Number); // Ids of events do not name the stream.
     }
 
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(100, true)]
+    public void Under_load_bulk_events_wait_for_an_urgent_one_but_not_for_ever(int load, bool pauses)
+    {
+        var host = Open(Pipeline, _domain);
+        for (var i = 0; i < load; i++) Datagram(host, new('x', 1_000));
+        Pass(host);
+        Message("fire");
+        Assert.Equal((pauses, false), (host.PausesBulk, host.WasBulk));
+        Message("later");
+        Assert.True(host.WasBulk);
+        Datagram(host, "cannot wait");
+        Assert.False(host.WasBulk);
+        for (var i = 0; i < 10; i++) Pass(host);
+        Assert.Contains("Urgent fire fire", Sent());
+        Assert.Equal(!pauses, Sent().Contains("Bulk events later"));
+
+        for (var i = 0; i < 40; i++) Pass(host);
+        Assert.False(host.PausesBulk);
+        Assert.Contains("Bulk events later", Sent());
+
+        void Message(string text) =>
+            host.Step(new(EdgeInputKind.Message, Bytes: Encoding.UTF8.GetBytes($"<13>Nov 14 22:13:20 web-1 app: {text}")), _now);
+    }
+
     [Fact]
     public void An_edge_that_uses_no_urgent_channel_has_one_stream()
     {
