@@ -92,6 +92,7 @@ public sealed class DomainWorldTests
     [InlineData(21062, 4, Scenario.Lines)] // One delayed frame held up a link for minutes after the faults had healed.
     [InlineData(6778, 4, null)] // The checker passed over lines that only the stolen machine had sent.
     [InlineData(10024, 4, Scenario.Broker)] // A delayed takeover of a session undid an acknowledged subscription.
+    [InlineData(7310085, 4, Scenario.Broker)] // A start wrote the index of a journal before another log had cut its torn end.
     [InlineData(10004, 4, Scenario.Custody)] // Cuts without batches kept the peers of a new core from making a checkpoint.
     [Trait(Tier.Name, Tier.Deep)]
     public void A_fault_that_was_found_stays_away(int seed, int replicas, Scenario? scenario) =>

@@ -32,7 +32,6 @@ internal sealed class PastEpoch
             _payloads.Index((BroadcastRecord)kind, body, address);
             _checkpoints.Index((TransferRecord)kind, body, address);
         });
-        _journal.Close();
     }
 
     /// <summary>Adopts the journal of a stopped replica, whose records are all durable, with the index that is in memory.</summary>
@@ -40,7 +39,6 @@ internal sealed class PastEpoch
     {
         Number = journal.Epoch;
         (_journal, _payloads, _checkpoints) = (journal, payloads, checkpoints);
-        journal.Close();
         payloads.ReleaseMemory();
     }
 

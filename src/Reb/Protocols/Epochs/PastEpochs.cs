@@ -16,6 +16,7 @@ public sealed class PastEpochs : IProtocol
     private readonly IKernel _kernel;
     private readonly List<PastEpoch> _epochs; // The newest first.
     private readonly Counters.Counter _bytes;
+    private readonly int _opened; // How many of the newest journals are not closed yet.
 
     /// <summary>Opens the journals of earlier epochs that are on the disk.</summary>
     public PastEpochs(IKernel kernel)
@@ -25,12 +26,13 @@ public sealed class PastEpochs : IProtocol
         SegmentIndexFiles.DeleteOrphans(kernel.Parts.Disk);
         _epochs = [.. Journal.EpochsOn(kernel.Parts.Disk).Where(epoch => epoch < kernel.Parts.Domain.Epoch).OrderDescending()
             .Select(epoch => new PastEpoch(kernel.Parts, epoch))];
+        _opened = _epochs.Count;
         _bytes = kernel.Parts.Counters.Of("massif_past_journals_bytes");
     }
 
     private PastEpochs(IKernel kernel, List<PastEpoch> epochs)
     {
-        (_kernel, _epochs) = (kernel, epochs);
+        (_kernel, _epochs, _opened) = (kernel, epochs, 1);
         _bytes = kernel.Parts.Counters.Of("massif_past_journals_bytes");
     }
 
@@ -95,6 +97,13 @@ public sealed class PastEpochs : IProtocol
     /// </summary>
     internal ReadOnlyMemory<byte>? ReadStart() =>
         _epochs is [var last, ..] && last.Number + 1 == _kernel.Parts.Domain.Epoch ? last.ReadEnd() : null;
+
+    /// <inheritdoc />
+    /// <remarks>Closing writes an index, which must wait until all logs of the disk have cut their torn ends.</remarks>
+    public void Start(in ClockReading now)
+    {
+        foreach (var epoch in _epochs.Take(_opened)) epoch.Journal.Close();
+    }
 
     /// <inheritdoc />
     /// <remarks>All journals together keep to the limit; the oldest files go first.</remarks>
