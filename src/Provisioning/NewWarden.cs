@@ -40,10 +40,13 @@ public sealed class NewWarden(string id, string? coreText) : INewMember
         # Settings of the warden of "{id}" (docs/operate/wardens.md). Paths are relative to this file.
         # Start it instead of the node: massif warden -c warden.yaml
         id: {id}
-        node: ../../nodes/{id}
+        node: {NodeDirectoryOf(id)}
         # driver: process   # process, systemd or program. The unit massif-warden@{id} defaults to systemd.
 
         """;
+
+    /// <summary>Returns where a new warden expects its node, relative to its own directory.</summary>
+    public static string NodeDirectoryOf(string id) => $"../../nodes/{id}";
 
     /// <summary>Returns the path of a warden's settings in the directory of a domain.</summary>
     public static string FileIn(string directory, string id) => Path.Combine(directory, FolderName, id, FileName);

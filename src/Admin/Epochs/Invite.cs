@@ -82,7 +82,8 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         await using (invitation)
         {
             session.Say(Invariant($"Run this on {Id}'s machine. The token is secret, and valid once until {invitation.Token.Expires:u}:"));
-            session.Show($"massif join {invitation.Token} {Id}");
+            var home = Role == DomainTrust.WardenRole ? $"/etc/massif/{NewWarden.FolderName}/{Id}" : Id;
+            session.Show($"massif join {invitation.Token} {home}");
             session.Say($"Waiting on {invitation.Token.Address} ...");
             return await invitation.WaitAsync(cancel) is { } keys
                 ? await AdmitAsync(invitation, authority, keys, cancel)

@@ -48,17 +48,25 @@ internal static class JoinCommand
             : token.Role == DomainTrust.WardenRole
             ? $"review the files in {home}, stop {token.Id}, and run: massif warden -c {Path.Combine(home, NewWarden.FileName)}"
             : $"review {Path.Combine(home, "node.yaml")} and run: massif {token.Role} -c {Path.Combine(home, "node.yaml")}";
+        var who = token.Role == DomainTrust.WardenRole ? $"The warden of {token.Id}" : token.Id;
         var (line, code) = result.Outcome switch
         {
-            JoinOutcome.InForce => ($"{token.Id} has joined domain {result.Domain}. Next, {use}", ExitCodes.Ok),
+            JoinOutcome.InForce => ($"{who} has joined domain {result.Domain}. Next, {use}", ExitCodes.Ok),
             JoinOutcome.Proposed => (
-                $"{token.Id} is not a member of domain {result.Domain} yet: the change needs more signatures. Tell the administrators " +
+                $"{who} is not a member of domain {result.Domain} yet: the change needs more signatures. Tell the administrators " +
                 $"the fingerprint. When they have submitted the proposal, {use}", ExitCodes.Proposed),
             _ => ($"The inviter did not confirm the change. If \"massif domain show --json\" there lists this fingerprint, {use}",
                 ExitCodes.Failed),
         };
         parse.InvocationConfiguration.Output.WriteLine($"Key fingerprint: {result.Fingerprint}");
         parse.InvocationConfiguration.Output.WriteLine(Output.Printable(line));
+        var node = Path.GetFullPath(Path.Combine(home, NewWarden.NodeDirectoryOf(token.Id)));
+        if (token.Role == DomainTrust.WardenRole && !Directory.Exists(node))
+        {
+            parse.InvocationConfiguration.Error.WriteLine(
+                Output.Printable($"Warning: {node} does not exist. First set node in {NewWarden.FileName} to the node's directory."));
+        }
+
         return code;
     }
 }
