@@ -6,6 +6,9 @@ namespace Massif.Admin;
 /// <summary>Replaces the CA in two epoch changes. Between them the cores trust both, so that nobody is locked out.</summary>
 internal static class AuthorityChange
 {
+    /// <summary>The error for <see cref="LocksOut"/>, without its subject.</summary>
+    public const string LockoutError = "would lock you out, because your certificate is not from the new CA. Install your new cert.pem";
+
     /// <summary>Creates a CA, makes the cores trust it too, and issues the certificates of this directory's operators with it.</summary>
     public static async Task<ChangeResult> BeginAsync(DomainSession session, bool yes, CancellationToken cancel)
     {
@@ -13,6 +16,8 @@ internal static class AuthorityChange
         if (!domain.Has(Feature.OwnCertificates)) throw Failure.NotDone(Feature.OwnCertificates.UpgradeMessage("A new CA requires"));
         if (!Directory.Exists(Path.Combine(session.Home, "clients")))
             throw Failure.Invalid($"{session.Home} has no clients directory. Run this in the directory that massif init created.");
+        if (domain.Authorities.Count > 1 && File.Exists(Path.Combine(session.Home, "ca.key")))
+            return new([.. NextSteps(session).Prepend("The CA is already being replaced. To start over, remove ca.key.")]);
         if (domain.Authorities.Count == DomainAuthority.MaxCount)
             throw Failure.NotDone("Earlier replacements are unfinished. Run: massif domain replace-ca --finish");
         var change = new DomainChange(session, yes);
@@ -32,10 +37,31 @@ internal static class AuthorityChange
     {
         if (session.Domain.Authorities is not [var newest, _, ..]) return new("The domain trusts only one CA.");
         var next = DomainEdit.Trust(session.Domain, [newest]);
-        using var certificate = newest.Load();
-        if (new DomainTrust(next, certificate).Check(session.Client.Certificate, isServer: false, out _) is not null)
-            throw Failure.NotDone("Your own certificate is not from the new CA, so you would be locked out. Install your new cert.pem.");
+        if (LocksOut(session, next)) throw Failure.NotDone($"The change {LockoutError}.");
+        foreach (var line in Consequences(session.Domain, next)) session.Say(line);
         return await new DomainChange(session, yes).RunAsync(next, [], "Certificates of the old CA are no longer accepted.", cancel);
+    }
+
+    /// <summary>Returns whether a description drops the CA of this session's certificate.</summary>
+    public static bool LocksOut(DomainSession session, DomainDescription next)
+    {
+        if (next.Authorities is not [var newest, ..] || !session.Domain.Authorities.Except(next.Authorities).Any()) return false;
+        using var certificate = newest.Load();
+        return new DomainTrust(next, certificate).Check(session.Client.Certificate, isServer: false, out _) is not null;
+    }
+
+    /// <summary>Returns what those who approve a change of the trusted CAs must know.</summary>
+    public static IEnumerable<string> Consequences(DomainDescription present, DomainDescription next)
+    {
+        if (next.Authorities.Except(present.Authorities).Any())
+        {
+            yield return "This adds a CA, whose key the proposer has; confirm its fingerprint with them. " +
+                "Afterward, they run \"massif domain replace-ca\" again for the next steps.";
+        }
+
+        if (!present.Authorities.Except(next.Authorities).Any()) yield break;
+        var operators = next.Operators.Where(one => !ServiceCertificate.IsFor(one.Role)).Select(one => one.Id);
+        yield return $"This drops a CA. These are locked out unless they have their new cert.pem: {string.Join(", ", operators)}.";
     }
 
     private static IEnumerable<string> NextSteps(DomainSession session)

@@ -123,6 +123,8 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
         var lines = DomainDifference.Between(before, next).DefaultIfEmpty("the same members, new MAC keys").ToList();
         lines.AddRange(KeyFingerprint.All(next).Except(KeyFingerprint.All(before))
             .Select(key => $"new key of {key}; confirm it with its owner"));
+        lines.AddRange(AuthorityChange.Consequences(before, next));
+        if (AuthorityChange.LocksOut(session, next)) _errors.Add("proposal", 0, DomainAuthority.Key, AuthorityChange.LockoutError);
         if (EarlierEvents.Warning(before, next) is { } warning) lines.Add(warning);
         if (next.RestartState?.ToString() is not { } state) return lines;
 

@@ -30,7 +30,10 @@ public sealed class AuthorityTests
         Assert.Contains("their files are not here: far.", steps, StringComparison.Ordinal);
         Assert.Matches(@"ok +the CA expires in 36\d\d days", await CheckAsync());
         Assert.Equal(0, (await CommandLineTests.Run("history", "--domain", bob)).Code);
-        await RunAsync("domain", "replace-ca", "--finish", "--yes");
+        var key = await File.ReadAllTextAsync(Path.Combine(domain.Home, "ca.key"));
+        Assert.Contains("to its owner: operator, bob.", await RunAsync("domain", "replace-ca", "--yes"), StringComparison.Ordinal);
+        Assert.Equal(key, await File.ReadAllTextAsync(Path.Combine(domain.Home, "ca.key")));
+        Assert.Contains("operator, bob, far.", await RunAsync("domain", "replace-ca", "--finish", "--yes"), StringComparison.Ordinal);
         Assert.NotEqual(0, (await CommandLineTests.Run("history", "--domain", bob)).Code);
 
         File.Copy(Path.Combine(domain.Home, "clients", "bob", "cert.pem"), Path.Combine(bob, "cert.pem"), overwrite: true);
@@ -46,7 +49,7 @@ public sealed class AuthorityTests
         {
             var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", domain.Home]);
             Assert.True(code == 0, output + error);
-            return output;
+            return output + error;
         }
 
         string CopyOf(string id)
