@@ -32,7 +32,7 @@ internal static class DomainResetTimeCommand
         var (domain, status) = (session.Domain, await session.Cores.GetStatusAsync(cancel));
         var reports = status.Replicas.Select(core => core.Report).Where(report => report is { LacksState: not true }).ToList();
         if (reports.Count < domain.Quorums.CorrectMajority)
-            throw Failure.NotDone(Invariant($"Only {reports.Count} cores reported their time, which is too few. See: massif status"));
+            throw Failure.NotDone(Invariant($"Too few cores reported their time ({reports.Count}). See: massif status"));
         if (reports.Count(report => WrongTime.Is((long)(report!.Measured?.ClockAheadSeconds ?? 0))) > domain.Quorums.Faults)
             session.Say("Warning: the clocks of the cores differ from this machine's. If theirs are wrong, correct them first.");
         // The cores reject and count the attempt of a key without the right, whatever the time is.

@@ -41,7 +41,7 @@ internal static class LedgerQuotaCommand
             var session = ledger.Session;
             if (!session.Domain.Has(Feature.LedgerQuotas)) throw Failure.NotDone(Feature.LedgerQuotas.UpgradeMessage("Quotas require"));
             var report = await session.Cores.QueryAsync(LedgerApi.Quotas, Empty.Value, cancel)
-                ?? throw Failure.NotDone("The cores have no quotas yet. Try again when they have entered the new epoch.");
+                ?? throw Failure.NotDone(session.Client.WhyUnknown("the quotas"));
             var wanted = report.Limits.ByKey().Select(one => (one.Key, parse.GetValue(options[one.Key]) ?? one.Mebibytes)).ToList();
             if (options.Values.Any(option => parse.GetValue(option) is not null))
             {
