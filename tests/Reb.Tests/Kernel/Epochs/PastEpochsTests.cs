@@ -52,8 +52,12 @@ public sealed class PastEpochsTests : IDisposable
         for (var i = 0; i < 20; i++) _world.Source!.Publish(new string('x', 8000));
         _world.Run();
         var replica = _world.Replicas[0]!;
-        if (isAdopted) new PastEpochs(replica.Host.Kernel).ContinueIn(Next(replica.Disk), replica.Host.Broadcast, replica.Host.Transfer);
-        else _ = new PastEpochs(Next(replica.Disk));
+        var files = replica.Disk.Files.ToList();
+        var opened = isAdopted
+            ? new PastEpochs(replica.Host.Kernel).ContinueIn(Next(replica.Disk), replica.Host.Broadcast, replica.Host.Transfer)
+            : new PastEpochs(Next(replica.Disk));
+        Assert.Equal(files, replica.Disk.Files); // Other logs are still being opened.
+        opened.Start(default);
 
         var disk = replica.Disk.Reopened();
         var past = new PastEpoch(Next(disk).Parts, 1);
