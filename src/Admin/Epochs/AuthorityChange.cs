@@ -39,7 +39,8 @@ internal static class AuthorityChange
         var next = DomainEdit.Trust(session.Domain, [newest]);
         if (LocksOut(session, next)) throw Failure.NotDone($"The change {LockoutError}.");
         foreach (var line in Consequences(session.Domain, next)) session.Say(line);
-        return await new DomainChange(session, yes).RunAsync(next, [], "Certificates of the old CA are no longer accepted.", cancel);
+        const string Note = "Certificates of the old CA are no longer accepted. Back up the domain directory and each node again.";
+        return await new DomainChange(session, yes).RunAsync(next, [], Note, cancel);
     }
 
     /// <summary>Returns whether a description drops the CA of this session's certificate.</summary>

@@ -63,7 +63,9 @@ internal sealed class EmptyCores(DomainSession session, OpenBackup backup, IRead
 
     private string Explain((string Core, RestartPoint? Point, string? Error) one) => one.Point switch
     {
-        null => $"{one.Core} does not respond ({one.Error}). Start it, or give it new keys with --lost {one.Core}",
+        null => $"{one.Core} does not respond ({one.Error}). Start it, or give it new keys with --lost {one.Core}"
+            + (session.Domain.Authorities.Count == 0 ? "" : $". If its backup is older than the CA, copy {session.DescriptionFile} "
+                + "into its directory, and restart it"),
         { Epoch: null } => $"{one.Core} needs version 0.3.0 or later",
         { Epoch: var epoch } when epoch < session.Domain.Epoch => Invariant($"{one.Core} is in epoch {epoch}, and the domain in ")
             + Invariant($"{session.Domain.Epoch}. Copy {session.DescriptionFile} into its directory, and restart it"),
