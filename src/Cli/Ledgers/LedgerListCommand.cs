@@ -57,8 +57,12 @@ internal static class LedgerListCommand
 
     private static string ToLine(LedgerEntry entry, string? missing) => (
         Invariant($"{entry.Index,8}  {entry.Leaf.When:yyyy-MM-dd'T'HH:mm:ss'Z'}  {entry.Leaf.Kind,-8}  ")
-        + (AuditOptions.RecordOf(entry)?.Describe() ?? StartIn(entry) ?? IdOf(entry) ?? string.Join(' ', entry.Leaf.Fields))
+        + (AuditOptions.RecordOf(entry)?.Describe() ?? StartIn(entry) ?? SummaryIn(entry) ?? IdOf(entry)
+            ?? string.Join(' ', entry.Leaf.Fields))
         + $"{(missing is null ? "" : $" (body {missing})")}").TrimEnd();
+
+    private static string? SummaryIn(LedgerEntry entry) =>
+        entry is { Leaf.Kind: LeafKind.Summary, Body: { } body } ? Encoding.UTF8.GetString(body.Data.Span) : null;
 
     private static JsonObject ToJson(LedgerEntry entry, string? missing) => new()
     {
