@@ -88,10 +88,11 @@ public sealed class RenewalTests : IDisposable
     }
 
     [Theory]
-    [InlineData(FeatureLevels.Level2, null)]
-    [InlineData(FeatureLevels.Level3, "core1 has reached the limit of 3 requested renewals in 10m; try again after 2024-10-04 00:10:02Z")]
-    public void Requests_are_limited_per_core_and_period(int level, string? error)
+    [InlineData(FeatureLevels.Level2, false)]
+    [InlineData(FeatureLevels.Level3, true)]
+    public void Requests_are_limited_per_core_and_period(int level, bool isLimited)
     {
+        var error = isLimited ? "core1 has reached the limit of 3 requested renewals in 10m; try again after 2024-10-04 00:10:02Z" : null;
         using var rig = new RenewalRig(recovering: 0, level);
         for (var second = 2; second < 5; second++)
         {

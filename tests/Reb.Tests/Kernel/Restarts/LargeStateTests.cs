@@ -20,10 +20,14 @@ public sealed class LargeStateTests : IDisposable
 
     private ReplicaNode First => _world.Replicas[0]!;
 
-    [Theory]
-    [InlineData(FeatureLevels.Level2, new[] { 1, 2, 3, 4 })]
-    [InlineData(FeatureLevels.Level3, new[] { 1, 4 })] // 16 times the state is more than two intervals of these batches.
-    public void Checkpoints_follow_the_bytes_and_are_equal_also_after_a_restart(int level, int[] intervals)
+    [Fact]
+    public void At_level_2_every_interval_has_a_checkpoint() => CheckCheckpoints(FeatureLevels.Level2, [1, 2, 3, 4]);
+
+    // 16 times the state is more than two intervals of these batches.
+    [Fact]
+    public void Checkpoints_follow_the_bytes_and_are_equal_also_after_a_restart() => CheckCheckpoints(FeatureLevels.Level3, [1, 4]);
+
+    private void CheckCheckpoints(int level, int[] intervals)
     {
         Start(level, 64 * 1024 * 1024);
         Publish(Interval + 64);

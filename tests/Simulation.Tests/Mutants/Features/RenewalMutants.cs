@@ -19,7 +19,7 @@ public sealed class RenewalMutants
         Of("A suspicion lasts (W3)", Rules, "Settings.Slot * 2", "Settings.Slot * 200", "Suspicions_expire"),
         Of("A suspicion renews at once (W4)", Rules, " && IsReserveFree(now)", "", "Suspicions_use_only_the_reserve"),
         Of("A request is never used up (W5)", State, "Requested = null, ", "", "With_k_0_only_an_administrator_renews"),
-        Of("Requests have no limit (W5)", State, "isLimited || ", "", "Requests_are_limited_per_core_and_period"),
+        Of("Requests have no limit (W5)", State, "isLimited || ", "", "Requests_are_limited_per_core_and_period 3 True"),
         Of("k + 1 cores are away (W6)", Rules, "away.Count >=", "away.Count >", Away),
         Of("Failed renewals do not count (W7)", Rules, "missing.Count <", "missing.Count <=", Expired),
         Of("A permit outlives its grant (W8)", Signed, "{deadline.UtcTicks}", "", Permits),
