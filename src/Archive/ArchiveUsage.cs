@@ -4,7 +4,7 @@ namespace Massif.Archive;
 /// <param name="Bytes">The size of its files, including those on members.</param>
 /// <param name="LimitBytes">Its size limit; <see cref="long.MaxValue"/> until retention has run once.</param>
 /// <param name="Days">The retention of the channels that have no setting of their own.</param>
-/// <param name="Oldest">When the oldest searchable block of those channels was ordered, in agreed time; null if there is none.</param>
+/// <param name="Oldest">When the oldest searchable batch of those channels was ordered, in agreed time; null if there is none.</param>
 /// <param name="Newest">When the newest block was ordered, in agreed time; null if there is none.</param>
 public sealed record ArchiveUsage(long Bytes, long LimitBytes, int Days, DateTimeOffset? Oldest, DateTimeOffset? Newest)
 {

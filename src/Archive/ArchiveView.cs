@@ -47,10 +47,10 @@ public sealed class ArchiveView
     public bool HasGaps => _packed.Any(blocks => blocks is [var first, ..]
         && first.Head.First < Range.Channels.GetValueOrDefault(first.File.Channel, Range.First));
 
-    /// <inheritdoc cref="ArchiveUsage.Oldest"/>
-    internal DateTimeOffset? Oldest => TimeOf(_packed.Concat(_fresh)
+    /// <summary>Gets the oldest searchable block of the channels that have no retention of their own.</summary>
+    internal ArchiveBlock? Oldest => _packed.Concat(_fresh)
         .Where(blocks => blocks is [.., var last] && last.File.Channel == ChannelSplitter.Others && last.Head.Last >= Range.First)
-        .Min(blocks => blocks.Find(block => block.Head.First >= Range.First)?.Head.Ordered));
+        .Select(blocks => blocks.Find(block => block.Head.First >= Range.First)).MinBy(block => block?.Head.Ordered);
 
     /// <inheritdoc cref="ArchiveUsage.Newest"/>
     internal DateTimeOffset? Newest => TimeOf(_packed.Concat(_fresh).Max(blocks => blocks.IsEmpty ? null : (long?)blocks[^1].Head.Ordered));

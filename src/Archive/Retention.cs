@@ -11,6 +11,7 @@ internal sealed class Retention(ArchiveOptions options)
 
     private readonly Dictionary<string, ulong> _deleted = [];
     private readonly ExpiryClockFile _clock = new(Path.Combine(options.Directory, ExpiryClockFile.Name), options.Time);
+    private readonly BlockStart _start = new();
     private volatile ArchiveUsage _usage = new(0, long.MaxValue, options.Days, null, null);
     private ulong _deletedOfAll;
     private long _cutoff;
@@ -25,7 +26,7 @@ internal sealed class Retention(ArchiveOptions options)
         return _usage with
         {
             Bytes = view.Range.Bytes,
-            Oldest = view.Oldest,
+            Oldest = view.Oldest is { } block ? _start.Of(block) : null,
             Newest = view.Newest,
             EvictedEvents = events,
             EvictedBytes = bytes,

@@ -27,6 +27,17 @@ public sealed class RetentionTests : IDisposable
         Assert.Equal((Now, 2UL), (_archive.Open.Usage.LastEviction, _archive.Open.Evicted[""]));
     }
 
+    [Fact]
+    public void The_archive_begins_with_the_first_batch_of_its_oldest_block()
+    {
+        using var archive = new TestArchive();
+        archive.Add(Samples.Batch(TestArchive.Received, ["a"u8.ToArray()]));
+        archive.Ordered += 3_600_000_000_000;
+        archive.Add(Samples.Batch(TestArchive.Received, ["b"u8.ToArray()]));
+        archive.Open.Commit(3);
+        Assert.Equal((Now, Now.AddHours(1)), (archive.Open.Usage.Oldest, archive.Open.Usage.Newest));
+    }
+
     [Theory]
     [InlineData("running")]
     [InlineData("at boot")]

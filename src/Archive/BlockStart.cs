@@ -1,0 +1,28 @@
+using Massif.Archive.Blocks;
+
+namespace Massif.Archive;
+
+/// <summary>Finds when the first batch of a block was ordered, which its head does not say. Thread-safe.</summary>
+internal sealed class BlockStart
+{
+    private volatile Tuple<BlockHead, long>? _known;
+
+    /// <summary>Returns that time, or that of the last batch if the block is unreadable or on a member.</summary>
+    public DateTimeOffset Of(ArchiveBlock block)
+    {
+        if (_known is not { } known || known.Item1 != block.Head) _known = known = new(block.Head, Read(block));
+        return DateTimeOffset.UnixEpoch.AddTicks(known.Item2 / TimeSpan.NanosecondsPerTick);
+    }
+
+    private static long Read(ArchiveBlock block)
+    {
+        try
+        {
+            return block.File is BlockFile && block.ReadBatches(keepsColumns: true) is [var first, ..] ? first.Time : block.Head.Ordered;
+        }
+        catch (Exception failure) when (failure is IOException or InvalidDataException or ObjectDisposedException)
+        {
+            return block.Head.Ordered;
+        }
+    }
+}
