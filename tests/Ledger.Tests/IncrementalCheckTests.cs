@@ -91,16 +91,43 @@ public sealed class IncrementalCheckTests : IDisposable
         foreach (var (leaves, ahead) in new[] { (1_024, 9_999), (256, 10), (300, 20) })
         {
             _ledger.Ahead = ahead * Second;
-            _ledger.Grow(leaves);
+            _ledger.Add(LeafKind.Epoch, [1]);
+            _ledger.Grow(leaves - 1);
         }
 
         var check = await StartAsync();
         _keptFrom = TestLedger.Time + (15 * Second);
         await check.ExpireAsync(_ledger.Tree, default);
-        Assert.Equal([1, 2, 3, 4, 6, 7], _copy.Files.NamesIn("seals").Select(name => name[^1] - '0').Order());
+        Assert.Equal([6, 7], _copy.Files.NamesIn("seals").Select(name => name[^1] - '0').Order());
         var (reader, start) = (new LedgerReader(_ledger.Tree, new([])), _ledger.Leaves[0].When);
         Assert.Equal(256, await reader.FindSinceAsync(start.AddSeconds(5), default));
         Assert.Equal(1_536, await reader.FindSinceAsync(start.AddSeconds(15), default));
+    }
+
+    [Theory]
+    [InlineData(256)]
+    [InlineData(300)]
+    public async Task Seals_from_a_wrong_time_age_from_the_reset_and_are_not_fetched_again(int wrong)
+    {
+        const long Day = 86_400_000_000_000;
+        _ledger = TestLedger.Of(256);
+        _ledger.Ahead = 365 * Day;
+        _ledger.Grow(wrong).Ahead = Day;
+        _keptFrom = _ledger.Leaves[(int)_ledger.Add(LeafKind.Epoch, [1])].Time;
+        _ledger.Ahead = 2 * Day;
+        _ledger.Grow(600);
+        await (await StartAsync()).ExpireAsync(_ledger.Tree, default);
+        Assert.Equal(265, FirstSeal());
+
+        _keptFrom++;
+        var restarted = await StartAsync();
+        await restarted.ExpireAsync(_ledger.Tree, default);
+        Assert.Null(_copy.Files.Read("seals/001"));
+        await restarted.StepAsync(_ledger.Tree, default);
+        Assert.Equal(256 + wrong + 10, FirstSeal());
+
+        long FirstSeal() =>
+            Enumerable.Range(0, 3).SelectMany(bundle => _copy.Files.ReadBodies(bundle, ofSeals: true)).Min(body => body.Index);
     }
 
     private long BytesIn(string folder) => _copy.Files.NamesIn(folder).Sum(name => _copy.Files.Read(name)!.Length);

@@ -45,7 +45,7 @@ public sealed class IncrementalCheck(LedgerFiles files, LedgerRepair repair, str
         (_verified, Next, _expired) = (head, mark.Next, mark.Expired);
         _sizes.Clear();
         _sizes.AddRange(mark.Sizes);
-        repair.Resume(mark.Erased, mark.Incomplete);
+        repair.Resume(mark.Erased, mark.Incomplete, mark.Resets);
         return true;
     }
 
@@ -108,7 +108,10 @@ public sealed class IncrementalCheck(LedgerFiles files, LedgerRepair repair, str
     public void Save()
     {
         if (_verified is null) return;
-        new LedgerMark(_verified.Text, Next, _expired, repair.ListErased(), [.. repair.Incomplete], [.. _sizes]).Write(files, keyFile);
+        new LedgerMark(_verified.Text, Next, _expired, repair.ListErased(), [.. repair.Incomplete], [.. _sizes])
+        {
+            Resets = [.. repair.Resets],
+        }.Write(files, keyFile);
     }
 
     private static LeafRange RangeOf(long first, long end) => new(first * Tile.FullWidth, end * Tile.FullWidth);

@@ -13,6 +13,9 @@ namespace Massif.Ledger;
 /// <param name="Seals">The bytes of the seals' lists of batches, which expire.</param>
 public sealed record LedgerBytes(long Permanent, long Seals);
 
+/// <summary>The first leaf after a reset of agreed time, with its time in nanoseconds since 1970 UTC.</summary>
+internal sealed record ResetLeaf(long Index, long Time);
+
 /// <summary>What has been verified of a copy, and what a check of the rest must know about it.</summary>
 /// <param name="Head">The <see cref="TreeHead.Text"/> of the verified tree.</param>
 /// <param name="Next">The bundle at which the rolling pass continues.</param>
@@ -23,6 +26,9 @@ public sealed record LedgerBytes(long Permanent, long Seals);
 internal sealed record LedgerMark(string Head, long Next, long Expired, long[] Erased, long[] Incomplete, LedgerBytes[] Sizes)
 {
     private const string Name = "verified";
+
+    /// <summary>Gets the leaves at which agreed time went back.</summary>
+    public ResetLeaf[] Resets { get; init; } = [];
 
     /// <summary>Reads the mark of a copy; null unless it is intact and was written with this key.</summary>
     /// <remarks>The key is outside the copy, so a copy that is moved to another node has no valid mark.</remarks>

@@ -19,12 +19,16 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     private readonly HashSet<long> _erased = []; // Guarded by the lock of the files.
     private readonly SortedSet<long> _unread = []; // Bundles whose last check failed. Used by one pass at a time.
     private readonly SortedSet<long> _incomplete = [];
+    private readonly HashSet<ResetLeaf> _resets = []; // Used by one pass at a time.
 
     /// <summary>Gets the bundles that their last check could not restore. For the caller of the checks.</summary>
     public IReadOnlyCollection<long> Incomplete => _incomplete;
 
     /// <summary>Gets the last bundle whose leaves could not be read; -1 if there is none. It may erase anything before it.</summary>
     public long LastUnread => _unread.Count == 0 ? -1 : _unread.Max;
+
+    /// <summary>Gets the resets of agreed time that the checks have found.</summary>
+    internal IReadOnlyCollection<ResetLeaf> Resets => _resets;
 
     /// <summary>Gets the function that says whether the copy keeps the body of a leaf. Other bodies are deleted.</summary>
     public Func<Leaf, bool> Keeps { get; init; } = static _ => true;
@@ -119,8 +123,9 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     }
 
     /// <summary>Takes over what an earlier run has found. An incomplete bundle counts as unread until it is checked again.</summary>
-    internal void Resume(long[] erased, long[] incomplete)
+    internal void Resume(long[] erased, long[] incomplete, ResetLeaf[] resets)
     {
+        _resets.UnionWith(resets);
         lock (files.Gate) _erased.UnionWith(erased);
         _incomplete.UnionWith(incomplete);
         _unread.UnionWith(incomplete);
@@ -136,15 +141,8 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
     /// <exception cref="LedgerGapException">The bundle is not available.</exception>
     internal async Task<bool> TryExpireAsync(TileTree tree, long bundle, CancellationToken cancel)
     {
-        var leaves = await tree.With(FetchAsync).ReadBundleAsync(bundle, cancel);
-        var kept = leaves.Where(leaf => Leaf.IsOf(leaf, LeafKind.Seal)).Select(leaf => Leaf.Parse(leaf)).Where(Keeps).ToList();
-        if (kept.Count > 0)
-        {
-            // Seals from a wrong time must not hold up those after the reset. The rolling pass deletes them.
-            var newest = Leaf.Parse((await tree.With(FetchAsync).ReadBundleAsync(tree.Bundles - 1, cancel))[^1]).Time;
-            return kept.TrueForAll(seal => seal.Time > newest);
-        }
-
+        var leaves = await ReadLeavesAsync(tree.With(FetchAsync), bundle, cancel);
+        if (leaves.Values.Any(leaf => leaf.Kind == LeafKind.Seal && Keeps(leaf))) return false;
         lock (files.Gate)
         {
             cancel.ThrowIfCancellationRequested();
@@ -182,13 +180,35 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
         var erases = leaves.Where(leaf => Leaf.IsOf(leaf, LeafKind.Erase)).SelectMany(leaf => Leaf.Parse(leaf).Erases);
         await EraseAsync(tree, erases, cancel);
         _unread.Remove(bundle);
+        for (var slot = bundle == 0 ? 1 : 0; slot < leaves.Count; slot++)
+        {
+            if (!Leaf.IsOf(leaves[slot], LeafKind.Epoch)) continue;
+            var before = slot > 0 ? leaves[slot - 1] : (await tree.ReadBundleAsync(bundle - 1, cancel))[^1];
+            var time = Leaf.Parse(leaves[slot]).Time;
+            if (time < Leaf.Parse(before).Time) _resets.Add(new((bundle * Tile.FullWidth) + slot, time));
+        }
+
         return 0;
+    }
+
+    /// <summary>Reads a bundle by index. Leaves from a wrong time get the time of the reset after them, and age from then on.</summary>
+    private async Task<Dictionary<long, Leaf>> ReadLeavesAsync(TileTree tree, long bundle, CancellationToken cancel)
+    {
+        var leaves = new Dictionary<long, Leaf>();
+        foreach (var bytes in await tree.ReadBundleAsync(bundle, cancel))
+        {
+            var (index, leaf) = ((bundle * Tile.FullWidth) + leaves.Count, Leaf.Parse(bytes));
+            foreach (var reset in _resets)
+                if (index < reset.Index && leaf.Time > reset.Time) leaf = leaf with { Time = reset.Time };
+            leaves.Add(index, leaf);
+        }
+
+        return leaves;
     }
 
     private async Task<int> CheckBodiesAsync(TileTree tree, long bundle, CancellationToken cancel)
     {
-        var leaves = (await tree.ReadBundleAsync(bundle, cancel))
-            .Select((leaf, slot) => ((bundle * Tile.FullWidth) + slot, Leaf.Parse(leaf))).ToDictionary();
+        var leaves = await ReadLeavesAsync(tree, bundle, cancel);
         var incomplete = await CheckBodiesAsync(bundle, ofSeals: false, leaves, tree.Head.Size, cancel);
         // Other cores may keep the batches of seals for a shorter time, so nothing waits for those.
         await CheckBodiesAsync(bundle, ofSeals: true, leaves, tree.Head.Size, cancel);
