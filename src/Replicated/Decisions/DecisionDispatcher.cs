@@ -148,7 +148,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
         var forbidden = checksAll
             ? _authorizer.CheckKind(decision, handler.Row)
             : _authorizer.Check(decision, Level2Rights.BeforeParsing(handler.Row));
-        if ((forbidden ?? CheckQuota(context)) is { } denied) return denied;
+        if ((forbidden ?? (checksAll ? CheckQuota(context) : null)) is { } denied) return denied;
         var errors = new ConfigErrors { MaxYamlValues = checksAll ? MaxYamlValues : int.MaxValue, IsStrictJson = _hasRights };
         parsed = handler.Prepare(context, errors);
         if (parsed is null) return Rejection.Invalid(string.Join("; ", errors.Items));

@@ -25,7 +25,7 @@ public sealed class LedgerQuotas(DomainDescription domain, AgreedLedger ledger, 
     public const int SummarySeconds = 60;
 
     private const long Second = 1_000_000_000;
-    private const int MaxAlarmsPerDay = 256;
+    private const int MaxAlarmsPerDay = 256, MaxQuotaText = 256;
     private const string Manifests = $"{QuotaAccount.Evidence}/";
 
     private static readonly StateFormat Format = new StateFormat()
@@ -99,6 +99,7 @@ public sealed class LedgerQuotas(DomainDescription domain, AgreedLedger ledger, 
     /// <summary>Returns a rejection if the signer's quota is used up at a time. Changes nothing.</summary>
     internal Rejection? Check(SignedText decision, long time) =>
         AccountOf(decision) is not { } account || Admits(account, decision.PersonName ?? "", SecondsUntil(time / Second))
+        || MayBeReset(decision, time)
             ? null
             : new(RejectionCodes.Busy, $"\"{decision.Operator}\" has used up its quota in the ledger; try again later, "
                 + "or have an administrator raise it with: massif ledger quota --signer");
@@ -125,13 +126,22 @@ public sealed class LedgerQuotas(DomainDescription domain, AgreedLedger ledger, 
         _state.Accounts = new(_state.Accounts, StringComparer.Ordinal);
     }
 
-    // An administrator can always remove a node, an operator or a user, and change the quotas.
+    // No other decisions keep an administrator from removing a node, an operator or a user, and none from changing the quotas.
     private static string? AccountOf(SignedText decision) => decision.Kind switch
     {
-        DecisionKind.Domain or DecisionKind.Ledger => null,
+        DecisionKind.Ledger when SetsQuotas(decision.Text) => null,
+        DecisionKind.Domain when Renewal.CoreOf(decision) is not null => null, // Grants limit these.
+        DecisionKind.Domain => $"{QuotaAccount.Epochs}/{decision.Signer}",
         DecisionKind.People => $"{QuotaAccount.Users}/{decision.Signer}",
         _ => $"{QuotaAccount.Decisions}/{decision.Signer}",
     };
+
+    private static bool SetsQuotas(string text) =>
+        text.Length <= MaxQuotaText && text.StartsWith(LedgerLimits.Prefix, StringComparison.Ordinal);
+
+    // While agreed time is ahead, a quota neither refills nor can be raised, so it must not block the reset.
+    private bool MayBeReset(SignedText decision, long time) =>
+        decision.Kind == DecisionKind.Domain && WrongTime.Is(Math.Max(0, Now - (time / Second)));
 
     private long SecondsUntil(long second) => Math.Clamp(second - _state.Refilled, 0, 2 * QuotaAccount.Day);
 

@@ -10,7 +10,7 @@ internal sealed class QuotaAccount
     public const string Events = "events", Records = "records", Alarms = "alarms", Changes = "changes", Evidence = "evidence";
 
     /// <summary>The kinds of accounts for what a key signs.</summary>
-    public const string Decisions = "decisions", Users = "users";
+    public const string Decisions = "decisions", Users = "users", Epochs = "epochs";
 
     /// <summary>Further members share one bucket.</summary>
     public const int MaxMembers = 256;

@@ -11,7 +11,7 @@ namespace Massif.Mis.Core.Tests.Ledgers;
 
 public sealed class LedgerQuotaTests
 {
-    private const long Second = 1_000_000_000;
+    private const long Second = 1_000_000_000, Mebibyte = 1024 * 1024;
     private const int Flood = 150; // Events of 8 kB, which is more than 1 MiB.
 
     private static readonly LedgerLimits Small = new(Source: 1, Edge: 2, Records: 1, Alarms: 1, Signer: 1);
@@ -88,6 +88,79 @@ public sealed class LedgerQuotaTests
         Assert.Null(Decide("guest", DecisionKind.Rules, rules));
     }
 
+    [Fact]
+    public void A_source_cannot_flood_the_ledger() => FloodForADay(Small.Source, "events", _ => Send("192.0.2.1", Flood));
+
+    [Fact]
+    public void An_edge_cannot_flood_the_ledger_with_invented_senders_or_its_own_events() =>
+        FloodForADay(Small.Edge + Small.Records, "records", round =>
+        {
+            for (var sender = 0; sender < 400; sender++) Send($"10.{round}.{sender / 200}.{sender % 200}", 1);
+            Send(null, Flood);
+        });
+
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(20, 2)]
+    public void Rules_cannot_flood_the_ledger(int count, int mebibytes)
+    {
+        var rules = Enumerable.Range(0, count)
+            .Select(i => $"{{id: r{i}, version: 1, title: T, where: 'user.name != \"x\"', key: [user.name]}}");
+        Assert.Null(Decide("admin", DecisionKind.Rules, $"rules: [{string.Join(", ", rules)}]\n"));
+        FloodForADay(mebibytes, "alarms", _ =>
+        {
+            Send("192.0.2.1", 1_500 * mebibytes / count, isLogin: true);
+            Advance(5);
+        });
+    }
+
+    [Theory]
+    [InlineData(DecisionKind.Rules)]
+    [InlineData(DecisionKind.People)]
+    [InlineData(DecisionKind.Ledger)]
+    public void A_user_cannot_flood_the_ledger(string kind)
+    {
+        var text = kind switch
+        {
+            DecisionKind.Rules => "rules: [{id: one, version: 1, title: One, where: 'user.name == \"x\"', key: [user.name]}]\n",
+            DecisionKind.People => "people: [{name: ada, role: administrator}]\n",
+            _ => LedgerLimits.TextOf(Small.ByKey()),
+        };
+        FloodForADay(Small.Signer, kind == DecisionKind.People ? "users" : "decisions", _ =>
+        {
+            for (var i = 0; i < 24; i++) Decide("admin", kind, text + Padding);
+        });
+    }
+
+    [Fact]
+    public void An_administrator_cannot_flood_the_chain_of_descriptions()
+    {
+        using var keys = NodeKeys.Create();
+        var tls = keys.Tls.ExportSubjectPublicKeyInfo();
+        using var other = NodeKeys.Create();
+        DomainNode[] nodes =
+        [
+            new(new(0), "core1", NodeRole.Core, [new("core1", 1)], new("core1", 2), tls, keys.Public),
+            new(new(1), "edge1", NodeRole.Edge, [], null, other.Tls.ExportSubjectPublicKeyInfo(), other.Public),
+        ];
+        DomainChannel[] channels = [new("events", StreamClass.Bulk, ChannelPaths.One)];
+        var text = DomainText.Of(new("test", 0, 0, 0, 1, false, nodes, channels, new(), FeatureLevels.Newest)) + Padding;
+        var (change, decisions) = (new SignedText(DecisionKind.Domain, 1, "admin", default, text, new byte[64]), _core.State.Decisions);
+        Assert.Null(decisions.Admit(change, _time));
+        FloodForADay(Small.Signer, "epochs", _ =>
+        {
+            for (var i = 0; i < 24 && decisions.Admit(change, _time) is null; i++) _core.OrderAt(change, _time);
+        });
+        Assert.Equal(RejectionCodes.Busy, decisions.Admit(change, _time)?.Code);
+        Assert.Null(decisions.Admit(change, _time - (86_400 * Second))); // Agreed time is ahead.
+
+        var recorded = Count(LeafKind.Decision);
+        decisions.Decide(change, _time); // It has ended the epoch, whoever admitted it.
+        Assert.Equal(recorded + 1, Count(LeafKind.Decision));
+    }
+
+    private static string Padding => $"# {new string('x', 50_000)}\n";
+
     private LedgerQuotas Quotas => _core.State.Get<LedgerQuotas>();
 
     private static TestState Create()
@@ -99,6 +172,21 @@ public sealed class LedgerQuotaTests
         {
             Operators = [new("admin", OperatorRole.Admin, null!), new("guest", OperatorRole.Analyst, null!)],
         });
+    }
+
+    /// <summary>Offers a day's quota five times in one day, of which the full bucket and its refill may enter.</summary>
+    private void FloodForADay(int mebibytes, string account, Action<int> flood)
+    {
+        for (var round = 0; round < 5; round++)
+        {
+            if (round > 0) Advance(6 * 3_600);
+            flood(round);
+        }
+
+        Advance(LedgerQuotas.SummarySeconds);
+        Assert.InRange(_core.Ledger.PermanentBytes, mebibytes * Mebibyte, (2 * mebibytes * Mebibyte) + 100_000);
+        Assert.InRange(_core.Snapshot().Single(one => one.Name == Quotas.Name).Bytes.Length, 1, 16_384);
+        Assert.Contains(Quotas.Report.Exceeded, name => name.StartsWith(account, StringComparison.Ordinal));
     }
 
     private int Count(string kind) => _core.Ledger.Leaves.Count(leaf => leaf.Kind == kind);
@@ -114,20 +202,27 @@ public sealed class LedgerQuotaTests
     }
 
     /// <summary>Orders events of a sender, or of the edge itself. Returns how many got an entry.</summary>
-    private int Send(string? sender, int events)
+    private int Send(string? sender, int events, bool isLogin = false)
     {
         var before = Count(LeafKind.Event);
         foreach (var application in _core.State.Applications) application.BeginCut(_time);
         for (var i = 0; i < events; i++)
         {
             var (draft, builder) = (new EventDraft(), new BatchBuilder());
-            draft.Reset(Encoding.ASCII.GetBytes(new string('x', 8_000)));
+            draft.Reset(Encoding.ASCII.GetBytes(new string('x', isLogin ? 10 : 8_000)));
+            if (isLogin)
+            {
+                draft.Channel = EventChannel.Encode("logins");
+                draft.SetText(EventField.UserName, Encoding.ASCII.GetBytes($"user{_seq}"));
+            }
+
             draft.TimeObserved = _time;
             if (sender is null) draft.Parser = EventParser.Internal;
             else if (IpAddress.TryParse(sender, out var address)) draft.SetAddress(EventField.PeerAddress, address);
             Assert.True(builder.TryAdd(draft));
             var (batch, instance) = (builder.Build(), new InstanceId(1, new(1, StreamClass.Bulk), 7, ++_seq));
-            _core.Feed.Apply(new(instance, 0, batch.Length, batch.Length, Digest.Of(batch), _time, 0, default), batch);
+            foreach (var application in _core.State.Applications)
+                application.Apply(new(instance, 0, batch.Length, batch.Length, Digest.Of(batch), _time, 0, default), batch);
         }
 
         foreach (var application in _core.State.Applications) application.EndCut();

@@ -72,6 +72,9 @@ internal sealed class MemoryLedger : ILedgerStore
 
     public List<AuditRecord> Records { get; } = [];
 
+    /// <summary>Gets the uncompressed size of what never expires: the leaves, their hashes, and all bodies but those of seals.</summary>
+    public long PermanentBytes { get; private set; }
+
     public bool NeedsBegin => false;
 
     public void Begin(string origin, long sealedSize, TreeEdge edge)
@@ -81,6 +84,7 @@ internal sealed class MemoryLedger : ILedgerStore
     public void Add(long index, ReadOnlySpan<byte> leaf, ReadOnlySpan<byte> salted)
     {
         Leaves.Add(Leaf.Parse(leaf));
+        PermanentBytes += leaf.Length + 32 + (Leaves[^1].Kind == LeafKind.Seal ? 0 : salted.Length);
         if (Leaves[^1].Kind == LeafKind.Audit) Records.Add(AuditRecord.Read(salted[Body.SaltLength..])!);
     }
 }

@@ -9,6 +9,7 @@ public sealed class LedgerQuotaMutants
     private const string Flood = "A_flood_is_summarized_and_raises_one_alarm_while_others_keep_their_entries";
     private const string Reserve = "Several_flooders_leave_the_reserve_to_others_and_cannot_exceed_the_edge";
     private const string Signer = "A_signer_over_its_quota_is_rejected_until_an_administrator_raises_it";
+    private const string User = "A_user_cannot_flood_the_ledger", Epochs = "An_administrator_cannot_flood_the_chain_of_descriptions";
 
     internal static readonly Mutant[] Mutants =
     [
@@ -22,7 +23,11 @@ public sealed class LedgerQuotaMutants
         Of("A quota does not refill", Account, "(share * seconds / Day)", "(share * 0)",
             "A_quota_survives_a_restore_and_refills_in_agreed_time"),
         Of("Decisions are free", Writer, "quotas?.Charge(decision, signed.Length);", "", Signer),
-        Of("A quota blocks its own change", Quotas, "DecisionKind.Domain or DecisionKind.Ledger", "DecisionKind.Domain", Signer),
+        Of("A quota blocks its own change", Quotas, "DecisionKind.Ledger when SetsQuotas(decision.Text) => null,", "", Signer),
+        Of("Decisions about the ledger are free", Quotas, " when SetsQuotas(decision.Text)", "", $"{User} ledger"),
+        Of("Descriptions are free", Quotas, " when Renewal.CoreOf(decision) is not null", "", Epochs),
+        Of("A quota blocks the reset of time", Quotas, "|| MayBeReset(decision, time)", "", Epochs),
+        Of("Alarms are free", Writer, "Edge is { Length: > 0 }", "Edge is { Length: > 99 }", "Rules_cannot_flood_the_ledger 1 1"),
     ];
 
     private static readonly NamedTests Tests = new("Ledgers.LedgerQuotaTests", "tests/Mis.Core.Tests/Ledgers", "Replicated", "Mis.Core");
