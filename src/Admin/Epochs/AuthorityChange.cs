@@ -41,8 +41,7 @@ internal static class AuthorityChange
     private static IEnumerable<string> NextSteps(DomainSession session)
     {
         var operators = session.Domain.Operators;
-        var services = operators.Where(one => ServiceCertificate.IsFor(one.Role)).Select(one => one.Id).ToList();
-        var others = operators.Select(one => one.Id).Except(services).ToList();
+        var others = operators.Where(one => !ServiceCertificate.IsFor(one.Role)).Select(one => one.Id).ToList();
         var here = others.FindAll(id => File.Exists(Path.Combine(session.Home, "clients", id, "cert.pem")));
         yield return "ca.key and ca.pem are new. The old CA is still trusted.";
         if (here.Count > 0) yield return $"Copy the new clients/ID/cert.pem to its owner: {string.Join(", ", here)}.";
@@ -52,10 +51,10 @@ internal static class AuthorityChange
                 $"Put each one's cert.pem in clients/ID, and run: massif renew {session.Home} ID";
         }
 
-        if (services.Count > 0)
+        if (operators.Where(one => one.Role == OperatorRole.Console).Select(one => one.Id).ToList() is [_, ..] consoles)
         {
             yield return "Restart these with the current domain.yaml, unless they were started at feature level 3: " +
-                $"{string.Join(", ", services)}.";
+                $"{string.Join(", ", consoles)}.";
         }
 
         yield return "Then run: massif domain replace-ca --finish";

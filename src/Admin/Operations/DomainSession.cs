@@ -1,3 +1,4 @@
+using System.Security.Cryptography.X509Certificates;
 using Massif.Client;
 using Massif.Domain;
 using Massif.Provisioning;
@@ -18,6 +19,7 @@ internal sealed class DomainSession : OperationContext, IDisposable
     private DomainDescription _domain;
     private VotingClient? _cores;
     private Key? _key;
+    private X509Certificate2? _ownCertificate;
     private DateTimeOffset? _signedAt;
 
     /// <summary>Opens a session without asking the cores.</summary>
@@ -94,6 +96,9 @@ internal sealed class DomainSession : OperationContext, IDisposable
         for (var moved = false; ; moved = true)
         {
             var pages = await ChainClient.FetchAsync(Domain, _options, cancel);
+            // The CA may have been replaced since this description.
+            if (pages.Count <= Domain.Quorums.Faults && WithOwnCertificate() is { } own)
+                pages = await ChainClient.FetchAsync(Domain, own, cancel);
             if (DescriptionChain.Follow(Domain, pages) is [_, ..] steps)
             {
                 Take(steps);
@@ -168,6 +173,17 @@ internal sealed class DomainSession : OperationContext, IDisposable
     private static ClientOptions OptionsFor(DomainDescription domain, ClientOptions options) =>
         options.In(domain) with { Follower = new(domain, options.Certificate) };
 
+    /// <summary>Returns the options with a self-issued certificate; null unless a console or holder still uses that of the CA.</summary>
+    private ClientOptions? WithOwnCertificate()
+    {
+        var issued = _options.Certificate;
+        var id = DomainTrust.NameOf(issued)?.Split('/')[^1];
+        if (ServiceCertificate.Is(issued) || !Domain.Operators.Any(one => one.Id == id && ServiceCertificate.IsFor(one.Role))) return null;
+        if ((_key ??= FindKey()) is { } key)
+            _ownCertificate ??= ServiceCertificate.Issue(Domain, issued, key, TimeProvider.System.GetUtcNow());
+        return _ownCertificate is null ? null : _options with { Certificate = _ownCertificate };
+    }
+
     private void Take(IReadOnlyList<ChainStep> steps)
     {
         var isOwn = !IsReadOnly && Directory.Pending() is not null;
@@ -184,6 +200,6 @@ internal sealed class DomainSession : OperationContext, IDisposable
         _domain = steps[^1].Domain;
         _signedAt = steps[^1].Text.Time;
         _cores = null;
-        _options = OptionsFor(Domain, _options);
+        _options = OptionsFor(Domain, (Domain.Has(Feature.OwnCertificates) ? WithOwnCertificate() : null) ?? _options);
     }
 }

@@ -26,10 +26,17 @@ public static class ServiceCertificate
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(issued);
-        if (domain.Operators.FirstOrDefault(one => one.Key.Equals(key.PublicKey)) is not { } owner || !IsFor(owner.Role)) return null;
 
         // Below the level, some cores may not know such certificates. But an expired one is of no use either.
-        if (!domain.Has(Feature.OwnCertificates) && issued.NotAfter.ToUniversalTime() > now.UtcDateTime) return null;
+        var keepsIssued = !domain.Has(Feature.OwnCertificates) && issued.NotAfter.ToUniversalTime() > now.UtcDateTime;
+        return keepsIssued ? null : Issue(domain, issued, key, now);
+    }
+
+    /// <summary>As <see cref="Renew"/>, at any feature level: the cores may have moved on since the owner's description.</summary>
+    public static X509Certificate2? Issue(DomainDescription domain, X509Certificate2 issued, Key key, DateTimeOffset now)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        if (domain.Operators.FirstOrDefault(one => one.Key.Equals(key.PublicKey)) is not { } owner || !IsFor(owner.Role)) return null;
         using var tls = issued.GetECDsaPrivateKey()!;
         var message = MessageOf(domain, owner, tls.ExportSubjectPublicKeyInfo());
         byte[] signature = [OctetString, SignatureBytes, .. SignatureAlgorithm.Ed25519.Sign(key, message)];
