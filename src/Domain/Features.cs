@@ -132,6 +132,9 @@ public enum Feature
     /// <summary>Quotas limit what edges, sources, rules and signers add to the ledger.</summary>
     LedgerQuotas,
 
+    /// <summary>A data directory lists only recent descriptions, and older ones are kept only where they are served.</summary>
+    RecentDescriptions,
+
     /// <summary>Connections are carried over into the next epoch, and relays and gateways enter it without a restart.</summary>
     CarriedLinks,
 

@@ -31,9 +31,9 @@ internal sealed class NodeFiles(string nodeFile, NodeOptions options)
         {
             string[] named = [options.DomainFile, options.CaFile, options.CertificateFile, options.KeyFile];
             var rules = options.Core is { } core ? [core.RulesFile] : Array.Empty<string>();
-            var received = Directory.Exists(options.DataDirectory)
-                ? Received.SelectMany(pattern => Directory.GetFiles(options.DataDirectory, pattern)).Order(StringComparer.Ordinal)
-                : Enumerable.Empty<string>();
+            var received = new[] { options.DataDirectory, Path.Combine(options.DataDirectory, DescriptionFiles.OlderFolder) }
+                .Where(Directory.Exists)
+                .SelectMany(folder => Received.SelectMany(pattern => Directory.GetFiles(folder, pattern))).Order(StringComparer.Ordinal);
             var components = _edge?.Commands.Enforcers.OfType<DecisionsOptions>().Select(list => list.KeyFile);
             // An edge at which an operator has stopped all commands must not begin with them again.
             var stop = _edge?.Commands.StopFile ?? Path.Combine(options.DataDirectory, "commands.stop");

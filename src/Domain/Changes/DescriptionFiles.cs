@@ -7,8 +7,16 @@ namespace Massif.Domain;
 /// The descriptions that a node received while it ran, in its data directory: <c>domain-2.yaml</c> for epoch 2, and so on. The newest one
 /// replaces the <c>domain.yaml</c> with which the node was installed; the older ones are for peers that were away.
 /// </summary>
-public sealed class DescriptionFiles(string dataDirectory)
+/// <param name="dataDirectory">The directory.</param>
+/// <param name="servesChain">Whether others catch up through its owner, who then keeps all descriptions.</param>
+public sealed class DescriptionFiles(string dataDirectory, bool servesChain = true)
 {
+    /// <summary>How many descriptions stay in the data directory itself, which a start lists. It has up to twice as many.</summary>
+    public const int RecentCount = 8;
+
+    /// <summary>The folder of the older ones, which are only opened by name.</summary>
+    public const string OlderFolder = "descriptions";
+
     private const string InstalledFile = "domain-installed.yaml";
     private const string Prefix = "domain-";
     private const string Extension = ".yaml";
@@ -16,10 +24,11 @@ public sealed class DescriptionFiles(string dataDirectory)
 
     private static readonly Lock Writing = new();
 
+    /// <summary>Returns the files of a node. Cores serve the chain to everyone, relays to edges, and edges to agents.</summary>
+    public static DescriptionFiles Of(NodeRole role, string dataDirectory) => new(dataDirectory, role != NodeRole.Gateway);
+
     /// <summary>Returns the file of the newest description; null if there is none.</summary>
-    public string? Newest() => Directory.Exists(dataDirectory)
-        ? Directory.EnumerateFiles(dataDirectory, $"{Prefix}*{Extension}").Where(file => EpochOf(file) > 0).MaxBy(EpochOf)
-        : null;
+    public string? Newest() => Directory.Exists(dataDirectory) ? NewestFirst().FirstOrDefault() : null;
 
     /// <summary>Returns the epoch of such a file; 0 for any other.</summary>
     public static uint EpochOf(string file)
@@ -38,6 +47,8 @@ public sealed class DescriptionFiles(string dataDirectory)
     {
         ArgumentNullException.ThrowIfNull(description);
         Replace(FileOf(description.Epoch + 1), description.ToFile());
+        if (description.Epoch % RecentCount != 0) return;
+        if (DomainDescription.Parse(description.Text).Domain?.Has(Feature.RecentDescriptions) == true) KeepRecent();
     }
 
     /// <summary>Stores a description that this node did not see take effect. It is only served to others.</summary>
@@ -95,8 +106,7 @@ public sealed class DescriptionFiles(string dataDirectory)
         var kept = Path.Combine(dataDirectory, InstalledFile);
         if (File.Exists(kept) && DomainDescription.Load(kept).Domain?.Epoch > domain.Epoch)
             return $"is older than {kept}, which has approval rules. See docs/operate/organizations.md";
-        var stored = Directory.EnumerateFiles(dataDirectory, $"{Prefix}*{Extension}").Where(one => EpochOf(one) > 0)
-            .Where(one => EpochOf(one) <= domain.Epoch).OrderByDescending(EpochOf).Take(2).ToList();
+        var stored = NewestFirst().Where(one => EpochOf(one) <= domain.Epoch).Take(2).ToList();
         // A stored description was verified when it arrived, so damage to those before it does not matter.
         var copies = stored.Take(file == installed ? 1 : 0).Append(kept).Where(File.Exists);
         if (copies.FirstOrDefault(copy => DomainDescription.Load(copy).Domain is null) is { } unreadable)
@@ -137,7 +147,27 @@ public sealed class DescriptionFiles(string dataDirectory)
             });
     }
 
-    private string? Find(uint epoch) => Array.Find([FileOf(epoch, Copies), FileOf(epoch)], File.Exists);
+    private void KeepRecent()
+    {
+        lock (Writing)
+        {
+            if (NewestFirst().Skip(RecentCount).ToList() is not [_, ..] older) return;
+            if (!servesChain)
+            {
+                older.ForEach(File.Delete);
+                return;
+            }
+
+            var folder = Directory.CreateDirectory(Path.Combine(dataDirectory, OlderFolder));
+            foreach (var file in older) File.Move(file, FileOf(EpochOf(file), OlderFolder), overwrite: true);
+            DirectoryEntries.Sync(folder.FullName);
+        }
+    }
+
+    private IOrderedEnumerable<string> NewestFirst() =>
+        Directory.EnumerateFiles(dataDirectory, $"{Prefix}*{Extension}").Where(file => EpochOf(file) > 0).OrderByDescending(EpochOf);
+
+    private string? Find(uint epoch) => Array.Find([FileOf(epoch, Copies), FileOf(epoch), FileOf(epoch, OlderFolder)], File.Exists);
 
     private string FileOf(uint epoch, string folder = "") =>
         Path.Combine(dataDirectory, folder, string.Create(CultureInfo.InvariantCulture, $"{Prefix}{epoch}{Extension}"));

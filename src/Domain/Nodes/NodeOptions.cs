@@ -54,7 +54,7 @@ public sealed record NodeOptions
     public required string DataDirectory { get; init; }
 
     /// <summary>Gets the descriptions that the node received since its installation.</summary>
-    public DescriptionFiles Descriptions => new(DataDirectory);
+    public DescriptionFiles Descriptions => DescriptionFiles.Of(Role, DataDirectory);
 
     /// <summary>Gets the path of the certificate (PEM).</summary>
     public required string CertificateFile { get; init; }

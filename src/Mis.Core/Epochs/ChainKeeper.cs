@@ -11,7 +11,7 @@ namespace Massif.Mis.Core;
 /// <param name="adopt">Receives verified later descriptions.</param>
 internal sealed class ChainKeeper(NodeConfig config, Func<NodeIndex, bool> isLinked, Action<IReadOnlyList<SignedText>> adopt)
 {
-    private const int MaxPages = 64;
+    private const int MaxPages = 64, SearchDelayMs = 60_000;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2), LongestPause = TimeSpan.FromHours(1);
 
     private readonly DomainDescription _domain = config.Domain;
@@ -24,7 +24,10 @@ internal sealed class ChainKeeper(NodeConfig config, Func<NodeIndex, bool> isLin
 
     private async Task RunAsync(CancellationToken cancel)
     {
-        var (isComplete, backoff, due) = (await CopyAsync(cancel), Pause, 0L);
+        // The search for gaps takes longer with each epoch, so only a new core begins with it.
+        var waits = _domain.Epoch > DescriptionFiles.RecentCount && config.Self.Since < _domain.Epoch
+            && Enumerable.Range(1, DescriptionFiles.RecentCount).All(age => _files.HasAfter(_domain.Epoch - (uint)age));
+        var (isComplete, backoff, due) = (!waits && await CopyAsync(cancel), Pause, waits ? Environment.TickCount64 + SearchDelayMs : 0);
         while (true)
         {
             await Task.Delay(Pause, cancel);

@@ -14,7 +14,7 @@ internal sealed class AgentDomain
     /// <exception cref="IOException">A stored description is invalid or of another domain, or a description lacks approvals.</exception>
     public AgentDomain(DomainDescription installed, string installedFile, string dataDirectory)
     {
-        (_files, _current) = (new(dataDirectory), installed);
+        (_files, _current) = (new(dataDirectory, servesChain: false), installed);
         var file = installedFile;
         if (_files.Newest() is { } newest && DescriptionFiles.EpochOf(newest) > installed.Epoch)
         {

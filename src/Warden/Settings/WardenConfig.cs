@@ -18,7 +18,7 @@ internal sealed record WardenConfig(WardenOptions Options, DomainDescription Dom
 
     public bool HasLostCore => Role == NodeRole.Core && !Directory.Exists(Options.NodeDirectory);
 
-    public DescriptionFiles Descriptions => new(Options.Data);
+    public DescriptionFiles Descriptions => new(Options.Data, servesChain: false);
 
     /// <summary>Reads the directory of a warden; null if it has errors.</summary>
     public static WardenConfig? Load(string file, DriverKind defaultDriver, ConfigErrors errors)

@@ -29,6 +29,28 @@ public sealed class DescriptionChainTests : IDisposable
         _other.Dispose();
     }
 
+    [Theory]
+    [InlineData(FeatureLevels.Level2, NodeRole.Gateway, 30, 30)]
+    [InlineData(FeatureLevels.Level3, NodeRole.Gateway, 14, 14)]
+    [InlineData(FeatureLevels.Level3, NodeRole.Edge, 14, 30)]
+    public void A_start_lists_only_recent_descriptions_and_whoever_serves_the_chain_keeps_it(int level, NodeRole role, int listed, int kept)
+    {
+        var data = Directory.CreateTempSubdirectory("massif-test-");
+        try
+        {
+            var (files, text) = (DescriptionFiles.Of(role, data.FullName), Sign(DomainEdit.Upgrade(_known, level), ends: 3));
+            var chain = Enumerable.Range(1, 30).Select(epoch => text with { Epoch = (uint)epoch }).ToList();
+            chain.ForEach(files.Store);
+            Assert.Equal((listed, kept), (data.GetFiles().Length, data.GetFiles("*", SearchOption.AllDirectories).Length));
+            Assert.Equal(31u, DescriptionFiles.EpochOf(files.Newest()!));
+            Assert.All(chain.TakeLast(kept), one => Assert.Equal(one.ToFile(), files.After(one.Epoch)?.ToArray()));
+        }
+        finally
+        {
+            data.Delete(recursive: true);
+        }
+    }
+
     [Fact]
     public void A_description_needs_more_senders_than_can_be_faulty()
     {

@@ -58,8 +58,9 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
         }));
         foreach (var id in stale.Append("core4"))
         {
-            Assert.All(chain, one => Assert.Equal(one.ToFile(), It[id].Descriptions.After(one.Epoch)?.ToArray()));
-            Assert.InRange(Directory.GetFiles(It.DataOf(id), "*", SearchOption.AllDirectories).Length, count, count + 30);
+            var kept = id == "gateway1" ? DescriptionFiles.RecentCount : count;
+            Assert.All(chain.TakeLast(kept), one => Assert.Equal(one.ToFile(), It[id].Descriptions.After(one.Epoch)?.ToArray()));
+            Assert.InRange(Directory.GetFiles(It.DataOf(id), "*", SearchOption.AllDirectories).Length, kept, kept + 30);
         }
     }
 
