@@ -53,6 +53,7 @@ public sealed class DomainWorldTests
     [InlineData(Scenario.Overload, 4, 20)]
     [InlineData(Scenario.Overload, 7, 3)]
     [InlineData(Scenario.WrongTime, 7, 3)]
+    [InlineData(Scenario.Decade, 6, 4)]
     [InlineData(Scenario.Retention, 4, 20)]
     [InlineData(Scenario.Commands, 4, 12)]
     [InlineData(Scenario.Commands, 7, 3)]

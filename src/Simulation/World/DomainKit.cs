@@ -128,20 +128,28 @@ internal sealed class DomainKit
     }
 
     /// <summary>Returns the first epoch of one run; the keys do not depend on its constants.</summary>
-    public RunEpoch FirstEpoch(RunPlan plan) => WithKeys(new(
-        Name, (Replicas - (plan.Recovery is null ? 1 : 3)) / 3, plan.Recovery is null ? 0 : 1, pathFaults: Relays / 2, epoch: 1, demo: true,
-        plan.Recovery is null ? Nodes : [.. Nodes.Select(WithWarden)],
-        ChannelsOf(plan), plan.Constants, plan.FeatureLevel)
+    public RunEpoch FirstEpoch(RunPlan plan)
     {
-        Recovery = plan.Recovery is null ? null : RecoveryPlan.Schedule(Replicas),
-        Operators =
-        [
-            new(Operator, OperatorRole.Admin, _operator.Signature.PublicKey),
-            .. plan.HasOldDecisions || plan.HasCommands
-                ? [new(FormerOperator, OperatorRole.Admin, _formerOperator.Signature.PublicKey)]
-                : NoOperators,
-        ],
-    });
+        var (wardens, schedule) = plan.IsDecade ? (Decade.Wardens, Decade.Schedule)
+            : plan.Recovery is null ? (0, null)
+            : (Replicas, RecoveryPlan.Schedule(Replicas));
+        var recovering = Math.Sign(wardens);
+        OperatorRole? second = plan.HasOldDecisions || plan.HasCommands ? OperatorRole.Admin
+            : plan.IsDecade ? OperatorRole.Holder
+            : plan.Scenario == Scenario.WrongTime ? OperatorRole.Analyst
+            : null;
+        return WithKeys(new(
+            Name, (Replicas - 1 - (2 * recovering)) / 3, recovering, pathFaults: Relays / 2, epoch: 1, demo: true,
+            [.. Nodes.Take(wardens).Select(WithWarden), .. Nodes.Skip(wardens)], ChannelsOf(plan), plan.Constants, plan.FeatureLevel)
+        {
+            Recovery = schedule,
+            Operators =
+            [
+                new(Operator, OperatorRole.Admin, _operator.Signature.PublicKey),
+                .. second is { } role ? [new(FormerOperator, role, _formerOperator.Signature.PublicKey)] : NoOperators,
+            ],
+        });
+    }
 
     /// <summary>Returns a description without the operator who does not stay, at the given feature level.</summary>
     public static DomainDescription WithoutFormerOperator(DomainDescription domain, int level) => new(
@@ -223,9 +231,8 @@ internal sealed class DomainKit
         foreach (var (members, _) in _epochKeys.Where(known => known.Value == epoch.Keys).ToList()) _epochKeys.Remove(members);
     }
 
-    private DomainNode WithWarden(DomainNode node) => node.Role == NodeRole.Core
-        ? node with { Warden = new(WardenOf(node.Id).Tls.ExportSubjectPublicKeyInfo(), WardenOf(node.Id).Public) }
-        : node;
+    private DomainNode WithWarden(DomainNode node) =>
+        node with { Warden = new(WardenOf(node.Id).Tls.ExportSubjectPublicKeyInfo(), WardenOf(node.Id).Public) };
 
     private static SyslogTcpOptions Input(string name, InputMode mode) => new(name, new(IPAddress.Loopback, 0))
     {

@@ -33,7 +33,6 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     private readonly NetworkFaults<ReadOnlyMemory<byte>> _networkFaults;
     private readonly ProcessFaults _processFaults;
     private readonly RunSettings _settings;
-    private readonly TimeDriver? _timeDriver;
     private readonly int _slowSync;
 
     private DomainWorld(RunSettings settings, Action<string>? lines)
@@ -62,7 +61,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (Plan.IsTimely) Timeliness = new(this, Prng.Fork());
         if (Plan.HasOverload) Overload = new(this, Prng.Fork());
         if (Plan.HasRetention) Retention = new(this, Prng.Fork());
-        if (Plan.Scenario is Scenario.WrongTime or Scenario.Decade) _timeDriver = new(this);
+        if (Plan.Scenario == Scenario.WrongTime || Plan.IsDecade) Clocks = new(this);
         if (Plan.HasPathAttacks) Paths = new(this, Prng.Fork());
         if (Plan.HasBrokers) Brokers = new(this, Prng.Fork());
         if (Plan.Scenario == Scenario.Handover) Handover = new(this, Prng.Fork());
@@ -117,6 +116,8 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     internal HandoverDriver? Handover { get; }
 
+    internal TimeDriver? Clocks { get; }
+
     internal Prng Prng { get; }
 
     internal Trace Trace { get; }
@@ -157,10 +158,12 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     {
         ArgumentNullException.ThrowIfNull(settings);
         if (settings.Scenario == Scenario.Pair) return Pairs.PairWorld.Run(settings, lines);
-        if (settings.Scenario == Scenario.Recovery) settings = settings with { Replicas = Math.Max(6, settings.Replicas) };
+        if (settings.Scenario is Scenario.Recovery or Scenario.Decade)
+            settings = settings with { Replicas = Math.Max(6, settings.Replicas) };
         var world = new DomainWorld(settings, lines);
         using var trace = world.Trace;
         using var archives = world.Retention;
+        using var directories = world.Clocks;
         var (property, detail) = SeedOutcome.Judge(world.RunToTheEnd);
         if (property is not null) trace.Write($"BROKEN {property}: {detail}");
         return new(settings.Seed, property, detail, trace.Hash(), world._scheduler.Happened, world.Checker.Deliveries, world.Time.Now);
@@ -320,7 +323,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     private SimulatedNode? NewNode(int node)
     {
         if (Plan.Byzantine.Contains(new((byte)node))) return new ByzantineReplica(this, node);
-        if (node < Kit.Replicas && Plan.Recovery is not null) return new ByzantineReplica(this, node) { IsDormant = true };
+        if (node < Kit.Replicas && Domain.Nodes[node].Warden is not null) return new ByzantineReplica(this, node) { IsDormant = true };
         if (node < Kit.Replicas) return new CoreProcess(this, node);
         var canLie = node == Plan.ByzantineRelay || Plan.HasPathAttacks;
         if (node < Kit.Replicas + Kit.Relays)
@@ -369,7 +372,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
         return Recovery?.Missing() ?? Divergence?.Missing()
             ?? Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing() ?? Overload?.Missing()
-            ?? Paths?.Checker.Missing() ?? Brokers?.Missing() ?? Retention?.Missing() ?? _timeDriver?.Missing;
+            ?? Paths?.Checker.Missing() ?? Brokers?.Missing() ?? Retention?.Missing() ?? Clocks?.Missing;
     }
 
     private void Begin()
@@ -385,7 +388,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Outages?.PlanNext();
         Overload?.PlanNext();
         Retention?.PlanNext();
-        _timeDriver?.PlanNext();
+        Clocks?.PlanNext();
         Paths?.PlanNext();
         Brokers?.PlanNext();
     }
@@ -395,7 +398,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         while (_scheduler.TryNext(limit, out var planned))
         {
             Handle(planned);
-            var takesMinutes = Plan.HasCommands || Plan.HasOutages || Plan.Recovery is not null;
+            var takesMinutes = Plan.HasCommands || Plan.HasOutages || Plan.IsDecade || Plan.Recovery is not null;
             if (_scheduler.Happened > EventsMax * (takesMinutes ? 10 : 1))
             {
                 throw new PropertyViolationException(
@@ -412,7 +415,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
             case WorldEventKind.Network: Network.Handle(planned.Network); return;
             case WorldEventKind.NetworkFaults: _networkFaults.Handle((int)planned.Number); return;
             case WorldEventKind.ProcessFault: _processFaults.Next((int)planned.Number); return;
-            case WorldEventKind.Operator when _timeDriver is not null: _timeDriver.Next(); return;
+            case WorldEventKind.Wardens when Clocks is not null: Clocks.Next(); return;
             case WorldEventKind.Operator: Administration!.Next(); return;
             case WorldEventKind.Order: Orders!.Next(); return;
             case WorldEventKind.Wardens: Recovery!.Next(); return;

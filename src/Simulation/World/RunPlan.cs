@@ -90,6 +90,9 @@ internal sealed record RunPlan
     /// <summary>Gets whether custodians share a key.</summary>
     public bool HasCustody { get; init; }
 
+    /// <summary>Gets whether ten years pass.</summary>
+    public bool IsDecade { get; init; }
+
     /// <summary>Whether cores have archives, which <see cref="OverloadDriver"/> runs.</summary>
     public bool HasOverload => Scenario == Scenario.Overload;
 
@@ -138,7 +141,8 @@ internal sealed record RunPlan
             return DrawAtNewestLevel(settings with { Scenario = Scenario.OldDecisions }, prng).WithUpgrade(settings.Seed);
         if (settings.Scenario == Scenario.Overload) return DrawOverload(settings, prng);
         if (settings.Scenario == Scenario.Retention) return DrawRetention(settings, prng);
-        if (settings.Scenario is Scenario.WrongTime or Scenario.Decade) return TimeDriver.Draw(settings, prng);
+        if (settings.Scenario == Scenario.WrongTime) return TimeDriver.Draw(settings, prng);
+        if (settings.Scenario == Scenario.Decade) return Decade.Adapt(Draw(settings with { Scenario = Scenario.Timely }, prng));
         if (settings.Scenario == Scenario.Divergence) return DivergenceDriver.Draw(settings, prng);
         if (settings.Scenario == Scenario.Recovery) return RecoveryPlan.Draw(settings, prng);
         if (settings.Scenario == Scenario.Custody)

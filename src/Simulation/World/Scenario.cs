@@ -94,7 +94,7 @@ public enum Scenario
     /// <summary>The clocks of all cores step a year ahead and back, and an operator resets agreed time (T18).</summary>
     WrongTime,
 
-    /// <summary>Ten years of agreed time pass, with decisions, expiry and epochs. No store may outgrow its bound.</summary>
+    /// <summary>Ten years of agreed time pass, with renewals, expiry and certificates. No store may outgrow its bound.</summary>
     Decade,
 
     /// <summary>The state of one core is falsified. The others must raise an alarm, and the core must repair itself.</summary>

@@ -1,6 +1,6 @@
 namespace Massif.Simulation.Tests.Mutants;
 
-/// <summary>Defects in the reset of agreed time (T18), and in expiry.</summary>
+/// <summary>Defects in the reset of agreed time (T18), in expiry and in certificates.</summary>
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class TimeMutantTests
 {
@@ -18,6 +18,22 @@ public sealed class TimeMutantTests
             Find: "_receipts.Prune(time);",
             Replace: "_receipts.Prune(0);",
             Replicas: 4, KilledBy: "BoundedStores", Seeds: 1, Scenario: "Decade"),
+        new("The journals of earlier epochs stay", "src/Reb/Protocols/Epochs/PastEpochs.cs",
+            Find: "journal.MayDrop(journal.PastBytes + journal.TotalBytes,",
+            Replace: "journal.MayDrop(journal.TotalBytes,",
+            Replicas: 4, KilledBy: "BoundedStores", Seeds: 1, Scenario: "Decade"),
+        new("A gateway stores the whole chain", "src/Domain/Changes/DescriptionFiles.cs",
+            Find: "role != NodeRole.Gateway",
+            Replace: "true",
+            Replicas: 4, KilledBy: "BoundedStores", Seeds: 1, Scenario: "Decade"),
+        new("A node renews its certificate too late", "src/Domain/Keys/CertificateRenewal.cs",
+            Find: "IsDue(_identity.Certificate, now)",
+            Replace: "IsDue(_identity.Certificate, now.AddYears(-1))",
+            Replicas: 4, KilledBy: "Certificates", Seeds: 1, Scenario: "Decade"),
+        new("A replaced CA stays trusted", "src/Domain/Keys/DomainTrust.cs",
+            Find: "named.Length > 0 ? named : [authority]",
+            Replace: "named.Append(authority).ToArray()",
+            Replicas: 4, KilledBy: "Certificates", Seeds: 1, Scenario: "Decade"),
     ];
 
     public static TheoryData<string> Names => [.. Mutants.Select(mutant => mutant.Name)];

@@ -13,7 +13,7 @@ internal sealed class OutputDecisions(DomainWorld world, Prng prng)
     private readonly Dictionary<string, int> _numbers = new(StringComparer.Ordinal);
     private string _text = "";
     private SignedText? _signed;
-    private int _changes = world.Plan.Recovery is null ? prng.Below(6) : 0;
+    private int _changes = world.Domain.Recovery is null ? prng.Below(6) : 0;
     private int _added;
 
     /// <summary>Returns the text that was signed at a time.</summary>

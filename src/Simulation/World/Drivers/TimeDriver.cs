@@ -1,24 +1,17 @@
-using System.Buffers;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core;
 using Massif.Reb.Protocol;
+using Massif.Replicated.Renewals;
 
 namespace Massif.Simulation;
 
 /// <summary>Moves the clocks of all cores together while an operator blocks addresses: by mistake (T18), or through ten years.</summary>
-internal sealed class TimeDriver
+internal sealed class TimeDriver : IDisposable
 {
-    private const long Tick = 200 * VirtualTime.Millisecond, Day = 86_400 * VirtualTime.Second;
-    private const int Quarters = 40, BlockSeconds = 10;
-    private const int StateBytes = 4_096, BytesPerEntry = 2_048, BufferBytes = 16_384;
-
-    // These retain entries up to a count that a run does not reach. All others must not grow with time.
-    private static readonly string[] Lists = ["history", "commands"];
-
-    // These hold the batches of the last seconds.
-    private static readonly string[] Buffers = ["ledger", "correlation", "feed"];
+    private const long Tick = 50 * VirtualTime.Millisecond, Day = 86_400 * VirtualTime.Second;
+    private const int BlockSeconds = 10;
 
     private readonly DomainWorld _world;
     private readonly IEnumerator<string> _steps;
@@ -26,15 +19,17 @@ internal sealed class TimeDriver
     public TimeDriver(DomainWorld world)
     {
         _world = world;
-        _steps = (world.Plan.Scenario == Scenario.Decade ? Decade() : WrongTime()).GetEnumerator();
+        _steps = (world.Plan.IsDecade ? new Decade(world, this).Run() : WrongTime()).GetEnumerator();
     }
 
     /// <summary>Gets what it waits for; null when it is done.</summary>
     public string? Missing { get; private set; } = "nothing has begun";
 
-    private long Wall => _world.CorrectCores.First().Clock.Read().WallNanoseconds;
+    public long Wall => _world.CorrectCores.First().Clock.Read().WallNanoseconds;
 
-    private CoreHost Host => _world.CorrectCores.First().Host!;
+    public CoreHost Host => _world.CorrectCores.First().Host!;
+
+    private bool IsReady => _world.CorrectCores.All(core => core.Host is { LacksState: false });
 
     public static RunPlan Draw(RunSettings settings, Prng prng)
     {
@@ -54,11 +49,13 @@ internal sealed class TimeDriver
         };
     }
 
-    public void PlanNext() => _world.Schedule(Tick, new(WorldEventKind.Operator, 0, 0, 0, default));
+    public void PlanNext() => _world.Schedule(Tick, new(WorldEventKind.Wardens, 0, 0, 0, default));
+
+    public void Dispose() => _steps.Dispose();
 
     public void Next()
     {
-        if (_world.CorrectCores.All(core => core.Host is { LacksState: false })) Missing = _steps.MoveNext() ? _steps.Current : null;
+        if (IsReady || _world.Plan.IsDecade) Missing = _steps.MoveNext() ? _steps.Current : null;
         if (Missing is not null) PlanNext();
     }
 
@@ -74,47 +71,27 @@ internal sealed class TimeDriver
             yield return "no alarm reports the wrong time";
 
         var reset = _world.Kit.Sign(_world.Domain, DomainEdit.ResetTime(_world.Domain));
+        var byAnalyst = _world.Kit.Sign(_world.Domain, reset.Kind, Wall / VirtualTime.Second, reset.Text, byFormer: true);
+        DemandRejected(byAnalyst, RejectionCodes.Forbidden, "OnlyEntitled");
         while (!Apply(reset)) yield return "the epoch does not end";
         while (Host.Replica.Order.Core.Agreed.Time > Wall + VirtualTime.Second) yield return "agreed time is still ahead";
-        foreach (var old in new[] { early, ahead, reset })
-            Demand.That(old.Verify(_world.Domain) is not null, "NoReplay", $"a decision of {old.Time:u} is valid after the reset");
+        foreach (var old in new[] { early, ahead, reset }) DemandRejected(old, RejectionCodes.WrongEpoch, "NoReplay");
         Demand.That(OpenCommands() <= 1, "NoRevival", $"{OpenCommands()} commands are open after the reset");
         while (OpenCommands() > 0) yield return "the block of the wrong time does not expire";
 
         var late = Block(3);
         while (!Apply(late)) yield return "no decision is applied after the reset";
         while (Host.State.Ledger!.CoveringSize > Host.State.Ledger.Size) yield return "the ledger is not sealed";
+        Demand.That(OpenCommands() == 1, "Progress", $"{OpenCommands()} commands are open after a new block");
+        while (OpenCommands() > 0) yield return "the block after the reset does not expire";
     }
 
-    private IEnumerable<string> Decade()
+    /// <summary>Gives a decision to the API of a core, which must reject and count it.</summary>
+    private void DemandRejected(SignedText decision, string code, string property)
     {
-        for (var quarter = 1; quarter <= Quarters; quarter++)
-        {
-            Jump(92 * Day);
-            var block = Block(quarter);
-            while (!Apply(block)) yield return $"the block of quarter {quarter} is not applied";
-            CheckBounds(quarter);
-            if (quarter % 4 != 0) continue;
-            var next = _world.Kit.Sign(_world.Domain, DomainEdit.Next(_world.Domain, _world.Domain.Nodes));
-            while (!Apply(next)) yield return $"epoch {next.Epoch} does not end";
-        }
-    }
-
-    private void CheckBounds(int quarter)
-    {
-        Bound("open commands", OpenCommands(), 1);
-        Bound("the journal", Host.Replica.Kernel.Journal.TotalBytes, _world.Plan.JournalLimit);
-        Bound("the ledger's leaves", Host.State.Ledger!.Size, 32 + (8 * quarter));
-        foreach (var application in Host.State.Applications)
-        {
-            var state = new ArrayBufferWriter<byte>();
-            application.Snapshot(state);
-            var extra = Lists.Contains(application.Name) ? quarter * BytesPerEntry : Buffers.Contains(application.Name) ? BufferBytes : 0;
-            Bound(application.Name, state.WrittenCount, StateBytes + extra);
-        }
-
-        void Bound(string store, long size, long max) =>
-            Demand.That(size <= max, "BoundedStores", $"{store}: {size} in quarter {quarter}, and the bound is {max}");
+        var counter = Host.Replica.Kernel.Parts.Counters.Of($"massif_decisions_rejected_total{{reason=\"{code}\"}}");
+        var (before, rejection) = (counter.Value, Host.Decide(decision.ToBytes(), AgreedRenewals.TimeOf(Wall)));
+        Demand.That(rejection?.Code == code && counter.Value == before + 1, property, $"not rejected and counted as {code}: {rejection}");
     }
 
     private int OpenCommands() => Host.Commands.OpenCount;
@@ -124,7 +101,7 @@ internal sealed class TimeDriver
         foreach (var core in _world.Cores) core.Clock.Jump(nanoseconds);
     }
 
-    private SignedText Block(int number)
+    public SignedText Block(int number)
     {
         var request = new CommandRequest(CommandVerb.Deny)
         {
@@ -135,8 +112,9 @@ internal sealed class TimeDriver
     }
 
     /// <summary>Submits a decision to the cores that have not applied it, and returns whether all have.</summary>
-    private bool Apply(SignedText decision)
+    public bool Apply(SignedText decision)
     {
+        if (!IsReady) return false;
         var waiting = _world.CorrectCores.Where(core => decision.Kind == DecisionKind.Domain
             ? core.Domain.Epoch == decision.Epoch
             : !core.Host!.State.Decisions.WasApplied(decision)).ToList();
