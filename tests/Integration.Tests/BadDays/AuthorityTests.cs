@@ -20,7 +20,7 @@ public sealed class AuthorityTests
         await RunAsync("domain", "add", "operator", "far", "--role", "analyst", "--yes");
         Directory.Delete(Path.Combine(domain.Home, "clients", "far"), recursive: true);
         var (bob, bank) = (CopyOf("bob"), CopyOf("bank")); // The holder is off from here until the old CA is gone.
-        await RunAsync("domain", "upgrade", "--yes");
+        await RunAsync("domain", "upgrade", "--force", "--yes"); // The edge may still be reconnecting.
         Assert.Matches(@"ok +the CA expires in 36\d\d days", await CheckAsync());
         Shorten(domain.Home, days: 300);
         Assert.Matches("warning +the CA expires in 299 days.*\n.*massif domain replace-ca\n", await CheckAsync());

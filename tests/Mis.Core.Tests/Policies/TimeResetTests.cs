@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Massif.Contracts;
 using Massif.Domain;
 
@@ -28,6 +29,35 @@ public sealed class TimeResetTests
         var command = _rig.State.Commands.Find(id)!;
         Assert.Equal("cause.wrong_time", command.Steps[^1].Cause?.Code);
         Assert.True(command.Until <= _rig.Now && command.Edges[0].Since <= _rig.Now);
+    }
+
+    [Fact]
+    public void An_address_whose_block_the_wrong_time_has_ended_can_be_blocked_again_until_that_expires()
+    {
+        var ended = Deny("203.0.113.2", 3_600);
+        _rig.Jump(Year);
+        _rig.Reset(Year);
+        Assert.NotEqual(ended, Deny("203.0.113.2", 60));
+        _rig.Wait(55);
+        Assert.Single(_rig.State.Commands.StateOf(new(1)).Commands);
+        _rig.Wait(10);
+        Assert.Empty(_rig.State.Commands.StateOf(new(1)).Commands);
+    }
+
+    [Fact]
+    public void The_approval_of_a_command_that_expired_before_a_reset_is_rejected_and_counted()
+    {
+        var request = new CommandRequest(CommandVerb.Deny) { Addresses = [AddressRange.Parse("203.0.113.2", out _)!.Value] };
+        Assert.Null(_rig.Decide(DecisionKind.Commands, request with { Length = TimeSpan.FromHours(1) }, who: "gus"));
+        var id = JsonNode.Parse(Assert.Single(_rig.State.Commands.After(0).Commands).Span)!["id"]!.ToString();
+        var approval = new CommandRequest(CommandVerb.Approve) { Commands = [id] };
+        var inTime = new SignedText(DecisionKind.Commands, 1, "ann", _rig.Now, $"{approval}", default);
+        Assert.Null(_rig.State.Decisions.Admit(inTime, _rig.Now.ToUnixTimeMilliseconds() * 1_000_000));
+        _rig.Jump(Year);
+        _rig.Reset(Year);
+        Assert.NotNull(_rig.Order(CommandVerb.Approve, id));
+        Assert.Equal(1, _rig.Test.Counters.Of("massif_decisions_refused_total{by=\"commands\"}").Value);
+        Assert.Equal(0, _rig.State.Commands.OpenCount);
     }
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class LedgerQuotaMutants
         Of("Decisions are free", Writer, "quotas?.Charge(decision, signed.Length);", "", Signer),
         Of("A quota blocks its own change", Quotas, "DecisionKind.Ledger when SetsQuotas(decision.Text) => null,", "", Signer),
         Of("Decisions about the ledger are free", Quotas, " when SetsQuotas(decision.Text)", "", $"{User} ledger"),
-        Of("Descriptions are free", Quotas, " when Renewal.CoreOf(decision) is not null", "", Epochs),
+        Of("Descriptions are free", Quotas, "CoreOf(decision) is not null", "CoreOf(decision) is null", Epochs),
         Of("A quota blocks the reset of time", Quotas, "|| MayBeReset(decision, time)", "", Epochs),
         Of("Alarms are free", Writer, "Edge is { Length: > 0 }", "Edge is { Length: > 99 }", "Rules_cannot_flood_the_ledger 1 1"),
     ];
