@@ -1,3 +1,4 @@
+using Massif.Provisioning;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Domain.Tests;
@@ -16,6 +17,26 @@ public sealed class CertificateRenewalTests : IDisposable
     {
         _test.Dispose();
         if (Directory.Exists(_data)) Directory.Delete(_data, recursive: true);
+    }
+
+    [Fact]
+    public void The_description_does_not_advance_before_the_new_CA_is_installed()
+    {
+        using var made = new MadeDomain();
+        var (directory, domain) = (new DomainDirectory(made.Root), DomainDescription.Load(made.At("domain.yaml")).Domain!);
+        using var authority = CertificateAuthority.Create(domain.Name, _time.GetUtcNow());
+        Assert.True(OperatorKeys.TryReadSignatureKey(File.ReadAllText(made.At("clients", "operator", "key.pem")), out var key));
+        using var owned = key;
+        var next = DomainEdit.Trust(domain, [DomainAuthority.Of(authority.Certificate)]);
+        var signed = SignedText.Sign(domain, DecisionKind.Domain, "operator", key, _time.GetUtcNow(), DomainText.Of(next));
+        directory.Prepare(next, signed, [], "", authority);
+
+        using (File.Create(made.At("ca.key.new"))) Assert.ThrowsAny<IOException>(() => directory.Install(signed));
+        Assert.Equal(domain.Epoch, DomainDescription.Load(made.At("domain.yaml")).Domain!.Epoch);
+
+        directory.Install(signed);
+        using var installed = directory.OpenAuthority(domain.Name);
+        Assert.Equal(authority.Certificate.Thumbprint, installed.Certificate.Thumbprint);
     }
 
     [Fact]

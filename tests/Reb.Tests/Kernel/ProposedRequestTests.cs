@@ -26,6 +26,7 @@ public sealed class ProposedRequestTests
         var (received, requests) = (OrderFrames.ReadRequest(ref reader)!, new OperatorRequests(domain));
 
         Assert.Equal((isGood, proposal.ExpiresAt), (requests.IsGood(received), received.Expires));
+        Assert.False(received.ClockRule!.IsValueCreated); // Otherwise unsigned descriptions would be parsed.
         Assert.Equal(isGood ? proposal.ExpiresAt : null, requests.Read(proposal.ToBytes(), out _)?.Expires);
     }
 
