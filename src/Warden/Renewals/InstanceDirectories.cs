@@ -1,3 +1,4 @@
+using System.Globalization;
 using Massif.Domain;
 using Massif.Storage;
 using Massif.Vault;
@@ -99,6 +100,21 @@ internal sealed class InstanceDirectories(WardenOptions options)
             Delete(entry);
     }
 
+    /// <summary>Deletes the lent files whose names say that they begin after a position. Returns whether there were any.</summary>
+    public bool DeleteLentAfter(ulong position)
+    {
+        var files = List(options.NodeDirectory, LentDirectories.NameOf(LentDirectories.Archive)).Where(file =>
+            ulong.TryParse(Path.GetFileName(file).Split('.', '-')[0], CultureInfo.InvariantCulture, out var first) && first > position);
+        var hasDeleted = false;
+        foreach (var file in files)
+        {
+            Delete(file);
+            hasDeleted = true;
+        }
+
+        return hasDeleted;
+    }
+
     private static IEnumerable<string> RecordsIn(string instance) => List(instance, "data", Piece.DirectoryName)
         .Where(file => Path.GetExtension(file) == Piece.Extension).Select(file => Path.GetFileName(file).Split('.', '-')[0]);
 
@@ -133,6 +149,7 @@ internal sealed class InstanceDirectories(WardenOptions options)
             var (own, lent) = (Path.Combine(Old, "data", part), Path.Combine(instance, LentDirectories.NameOf(part)));
             try
             {
+                if (part == LentDirectories.Archive && FindOldArchive() is { } named && (isBack || IsRealDirectory(named))) own = named;
                 if (IsRealDirectory(isBack ? lent : own)) Directory.Move(isBack ? lent : own, isBack ? own : lent);
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -140,6 +157,20 @@ internal sealed class InstanceDirectories(WardenOptions options)
                 // A core must not block its renewal with permissions. The directory is deleted with the instance that has it.
             }
         }
+    }
+
+    /// <summary>Returns where the template puts the archive, in the old instance; null if the way there is missing or a link.</summary>
+    private string? FindOldArchive()
+    {
+        if (CoreTemplate.CheckSettings(options, new()) is not { Core.Archive.Directory: var archive } node) return null;
+        var path = Path.Combine(Old, "data");
+        foreach (var name in Path.GetRelativePath(node.DataDirectory, archive).Split('/', StringSplitOptions.RemoveEmptyEntries))
+        {
+            if (name is "." or ".." || !IsRealDirectory(path)) return null;
+            path = Path.Combine(path, name);
+        }
+
+        return path;
     }
 
     private void SyncNames()

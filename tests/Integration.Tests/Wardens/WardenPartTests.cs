@@ -75,6 +75,38 @@ public sealed class WardenPartTests
         Assert.Equal("old", File.ReadAllText(Path.Combine(kept, "data/archive/01.events")));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_archive_is_lent_from_where_the_template_puts_it_but_not_through_a_link(bool isLink)
+    {
+        await using var domain = new LiveDomain(options => options with { Replicas = 1, Relays = 0 });
+        var warden = new WardenOptions(domain.At("warden"), "core1", domain.At("core1"), default, null, "", [], 2);
+        domain.Edit("core1", "\ncore:\n", "\ncore:\n  archive: {directory: data/big/events}\n");
+        File.Copy(domain.NodeFile("core1"), Path.Combine(Directory.CreateDirectory(warden.Template).FullName, "node.yaml"));
+        foreach (var name in new[] { ".core1/next", "core1/data", "big/events" }) Directory.CreateDirectory(domain.At(name));
+        if (isLink) Directory.CreateSymbolicLink(domain.At("core1/data/big"), domain.At("big"));
+        else Directory.Move(domain.At("big"), domain.At("core1/data/big"));
+
+        var directories = new InstanceDirectories(warden);
+        directories.Switch();
+        Assert.Equal(!isLink, Directory.Exists(domain.At("core1/previous-archive")));
+        Assert.True(Directory.Exists(Path.Combine(directories.Retire(new(1, null), keep: true)!, "data/big/events")));
+    }
+
+    [Fact]
+    public void Only_lent_files_after_the_gap_of_the_new_instance_are_deleted_for_space()
+    {
+        using var root = new TemporaryDirectory();
+        var directories = new InstanceDirectories(new(root["warden"], "core1", root["core1"], default, null, "", [], 2));
+        var lent = Directory.CreateDirectory(root["core1/previous-archive"]).FullName;
+        string[] needed = ["001-99.payments.events", "050.events", "channels"];
+        foreach (var name in needed.Concat(["051-60.events", "061.payments.events", "070.new"]))
+            File.WriteAllText(Path.Combine(lent, name), "");
+        Assert.True(directories.DeleteLentAfter(50));
+        Assert.Equal(needed, Directory.GetFiles(lent).Select(Path.GetFileName).Order(StringComparer.Ordinal));
+    }
+
     [Fact]
     public void The_wait_for_another_core_begins_after_the_wait_for_an_output()
     {
