@@ -86,11 +86,17 @@ public sealed class ArchiveRepair
     }
 
     /// <summary>Starts a patch for each damaged block, and for each file that a member has lost or that is gone with its member.</summary>
-    public IEnumerable<ArchivePatch> BeginDamaged(DateTimeOffset now) => FindDamaged(now).Select(blocks =>
+    public IEnumerable<ArchivePatch> BeginDamaged(DateTimeOffset now)
     {
-        var channels = StoredSpan.ChannelsOf(blocks[0].File, _current().Shared);
-        return Begin(new(channels, blocks[0].Head.First, blocks[^1].Head.Last), blocks, blocks[^1].Head.Ordered);
-    });
+        foreach (var found in FindDamaged(now))
+        {
+            // The patch before may have rewritten the same file.
+            var blocks = found[0].File.IsRemoved ? FindDamaged(now).Find(other => other[0].Head == found[0].Head) : found;
+            if (blocks is null) continue;
+            var channels = StoredSpan.ChannelsOf(blocks[0].File, _current().Shared);
+            yield return Begin(new(channels, blocks[0].Head.First, blocks[^1].Head.Last), blocks, blocks[^1].Head.Ordered);
+        }
+    }
 
     /// <summary>Returns the number of patches that <see cref="BeginDamaged"/> would start.</summary>
     public int CountDamaged(DateTimeOffset now) => FindDamaged(now).Count;

@@ -157,6 +157,15 @@ public sealed class EventArchive : IDisposable
         Publish();
     }
 
+    /// <summary>Commits, and moves <see cref="Next"/> back over the last positions at which it has stored no batch.</summary>
+    /// <param name="next">The position after those that were read.</param>
+    /// <exception cref="IOException">The disk does not take it.</exception>
+    public void CommitBlocks(ulong next)
+    {
+        Commit(next);
+        Commit(_from);
+    }
+
     /// <summary>Packs files that are full, and deletes the oldest ones as the settings say. May take some seconds.</summary>
     /// <param name="now">The present time.</param>
     /// <param name="limitBytes">How large the files may be, including those on members.</param>

@@ -208,6 +208,7 @@ public static class MetricHelp
                 "Parts of the old instance that were not adopted: `irregular`, `malformed`, `unconfirmed` or `interrupted`."),
             new("massif_archive_corrupt_blocks_total", Core, [], "Failed verifications of this core's own blocks."),
             new("massif_archive_damaged_blocks", Core, [], "Damaged blocks and lost files of members that are not replaced yet."),
+            new("massif_archive_suspect_positions", Core, [], "Positions archived before a repair of the state and not yet verified."),
             new("massif_archive_gap_events", Core, [], "Events in those gaps whose size is known."),
             new("massif_archive_skipped_positions_total", Core, [], "Feed positions that the archive had to skip."),
         ]),

@@ -24,6 +24,9 @@ public sealed class StoredSpan
     /// <summary>Gets whether it is no longer part of the archive.</summary>
     public bool IsRemoved => _block?.File.IsRemoved is true;
 
+    /// <summary>Gets whether it waits for its replacement.</summary>
+    public bool IsDamaged => _block?.File.DamagedBlocks.Contains(_block) is true;
+
     /// <summary>Returns whether a failed read means that the data is lost, rather than out of reach.</summary>
     public bool IsPermanent(IOException failure) => _block?.File.IsPermanent(failure) is true;
 

@@ -25,7 +25,11 @@ public readonly record struct FoundEntry(ulong Position, DeliveredBatch? Batch, 
 /// <param name="Next">The position behind them; the one that was asked for if nothing is there yet.</param>
 /// <param name="IsGap">Whether this replica does not have them (any more).</param>
 /// <param name="Entries">The entries of the wanted kind; none in a gap.</param>
-public sealed record FeedPart(ulong Next, bool IsGap, IReadOnlyList<FoundEntry> Entries);
+public sealed record FeedPart(ulong Next, bool IsGap, IReadOnlyList<FoundEntry> Entries)
+{
+    /// <summary>Gets a number that each repair of the state changes (T21); 0 if the log shows none, and null during one.</summary>
+    public long? Generation { get; init; }
+}
 
 /// <summary>Reads the feed of a replica for one client, at the pace of this client.</summary>
 public interface IFeedReader

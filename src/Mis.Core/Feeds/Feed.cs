@@ -42,6 +42,9 @@ public sealed class Feed : AgreedFeed
     /// <summary>Gets or sets what is told that a gateway needs a missing position, and returns whether it may still come.</summary>
     internal Func<ulong, bool> Await { get; set; } = static _ => false;
 
+    /// <summary>Gets or sets the function that returns whether a missing position is being fetched, so that a tail should wait.</summary>
+    internal Func<ulong, bool> IsFetching { get; set; } = static _ => false;
+
     /// <summary>Gets whether the state is known to be wrong, and is not replaced yet.</summary>
     internal bool IsWithdrawn => _withdrawnAt == Restores;
 
@@ -63,8 +66,8 @@ public sealed class Feed : AgreedFeed
     /// <inheritdoc />
     protected override void OnHeadMoved()
     {
-        _view = new(Log.Index, Head, Events);
-        Growth.Set(Head);
+        _view = new(Log.Index, Head, Events) { IsWithdrawn = IsWithdrawn };
+        Growth.Set(IsWithdrawn ? 0 : Head);
     }
 }
 
@@ -72,4 +75,8 @@ public sealed class Feed : AgreedFeed
 /// <param name="Index">Finds its records.</param>
 /// <param name="Head">The position of the last entry.</param>
 /// <param name="Events">The number of events up to there.</param>
-internal sealed record FeedView(FeedIndex Index, ulong Head, long Events);
+internal sealed record FeedView(FeedIndex Index, ulong Head, long Events)
+{
+    /// <inheritdoc cref="Feed.IsWithdrawn"/>
+    public bool IsWithdrawn { get; init; }
+}

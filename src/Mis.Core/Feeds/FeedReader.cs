@@ -2,6 +2,7 @@ using Massif.Cep;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.Mis.Core.Api;
+using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
 using Massif.Replicated.Feeds;
@@ -27,15 +28,21 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
 
     private readonly FeedCursor _cursor = new();
 
+    /// <summary>Gets whether it also reads what the replica skipped and then fetched. Those batches have no place in a journal.</summary>
+    public bool ReadsFetched { get; init; }
+
+    private RefillStore? Fetched => ReadsFetched ? feed.Refilled : null;
+
     /// <summary>Returns what is at a position and behind it.</summary>
     public async Task<FeedPart> ReadAsync(ulong position, CancellationToken cancel)
     {
         var (view, found) = (feed.View, new List<FoundEntry>());
+        if (view.IsWithdrawn) return new(position, IsGap: false, found);
         var located = new Dictionary<ulong, StoredBatch?>();
         var (next, isGap, bytes) = (position, default(bool?), 0L);
         for (var i = 0; i < EntriesMax && found.Count < FoundMax && bytes < PartBytesMax && next <= view.Head; i++)
         {
-            var record = view.Index.Find(next, _cursor);
+            var record = Find(view, next, _cursor);
             if (record is null || record[next].IsFor(content)) // Others neither begin nor end a gap.
             {
                 if (record is not null && content == OutputContent.Events && !located.ContainsKey(next))
@@ -47,12 +54,12 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
                 bytes += entry?.Bytes ?? 0;
             }
 
-            next = record is null ? view.Index.NextAbove(next) ?? view.Head + 1 : next + 1;
+            next = record is null ? NextAbove(view, next) : next + 1;
             // A hole in the log ends the part. No backup has the positions after a restored state, so a gap there could not be filled.
             if (record is null) break;
         }
 
-        return new(next, isGap ?? false, found);
+        return new(next, isGap ?? false, found) { Generation = view.Index.Generation };
     }
 
     /// <summary>Returns the first position whose agreed time is not before a time, and whether earlier ones may be deleted.</summary>
@@ -62,24 +69,40 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
         var view = feed.View;
         if (time is not { } since) return (view.Head + 1, false);
         var position = Math.Min(view.Index.FirstSince(since), view.Head + 1);
-        return (position, position > 1 && view.Index.Find(position - 1, new()) is null);
+        if (Fetched?.Find(view.Head) is not null && position >= view.Index.Next) position = view.Head + 1;
+
+        // Fetched entries that are new enough lie directly before that position.
+        for (var low = 1UL; low < position;)
+        {
+            var middle = low + ((position - low) / 2);
+            if (Fetched?.Find(middle)?.Entries[0].Head.Time >= since) position = middle;
+            else low = middle + 1;
+        }
+
+        return (position, position > 1 && Find(view, position - 1, new()) is null);
     }
 
     /// <summary>Returns how many events are before a position; null if it is not known any more.</summary>
     public long? CountEvents(ulong position)
     {
         var view = feed.View;
-        return position > view.Head ? view.Events : position == 1 ? 0 : view.Index.Find(position, new())?.CountEvents(position);
+        return position > view.Head ? view.Events : position == 1 ? 0 : Find(view, position, new())?.CountEvents(position);
     }
+
+    private FeedRecord? Find(FeedView view, ulong position, FeedCursor cursor) =>
+        Fetched?.Find(position) ?? view.Index.Find(position, cursor);
+
+    private ulong NextAbove(FeedView view, ulong position) =>
+        Math.Min(view.Index.NextAbove(position) ?? view.Head + 1, Fetched?.NextAbove(position) ?? ulong.MaxValue);
 
     /// <summary>Locates the batches from a position on with one request to the host.</summary>
     private async Task<Dictionary<ulong, StoredBatch?>> LocateAsync(FeedView view, ulong first, CancellationToken cancel)
     {
-        var ahead = new FeedCursor { Record = _cursor.Record, Next = _cursor.Next };
+        var ahead = new FeedCursor { Record = _cursor.Record, Next = _cursor.Next, Generation = _cursor.Generation };
         var (positions, batches, bytes) = (new List<ulong>(), new List<(StreamIncarnation, ulong)>(), 0L);
         for (var at = first; at <= view.Head && at < first + EntriesMax && batches.Count < FoundMax && bytes < UnpackedBytesMax; at++)
         {
-            if (view.Index.Find(at, ahead) is not { } record) break;
+            if (Find(view, at, ahead) is not { } record) break;
             if (!record[at].IsFor(content)) continue;
             positions.Add(at);
             batches.Add((record[at].Head.Source, record[at].Head.Seq));
@@ -92,12 +115,13 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
     private FoundEntry? TryRead(ulong position, in FeedEntry entry, StoredBatch? stored)
     {
         if (content != OutputContent.Events) return new(position, null, entry.Data) { Time = entry.Head.Time };
-        if (stored is null || stored.Read(out var place) is not { } read) return null;
+        var place = default(JournalPlace);
+        if ((stored?.Read(out place)?.Payload ?? Fetched?.ReadPayload(entry.Head.Source, entry.Head.Seq)) is not { } payload) return null;
 
         // A columnar batch that was ordered at level 1 has no events in the feed, and must stay unreadable after an upgrade.
         var length = entry.Head.UnpackedLength;
-        if (entry.Events == 0 && PackedBatch.IsColumnar(read.Payload.Span, length)) length = 0;
-        var batch = new DeliveredBatch(nameOf(entry.Head.Source), entry.Head.Seq, new(read.Payload, length));
+        if (entry.Events == 0 && PackedBatch.IsColumnar(payload.Span, length)) length = 0;
+        var batch = new DeliveredBatch(nameOf(entry.Head.Source), entry.Head.Seq, new(payload, length));
         return new(position, batch, default)
         {
             Time = entry.Head.Time,

@@ -44,6 +44,7 @@ internal sealed class RefillProtocol : IProtocol
         _server = new(kernel, feed, read);
         _peer = kernel.Self.Index;
         feed.Await = Await;
+        feed.IsFetching = IsFetching;
         (_onRequest, _onResponse) = (kernel.VerdictsOn("refill_request"), kernel.VerdictsOn("refill_response"));
         _fetched = kernel.Parts.Counters.Of("massif_feed_refilled_entries_total");
         _abandoned = kernel.Parts.Counters.Of("massif_feed_refills_abandoned_total");
@@ -120,6 +121,9 @@ internal sealed class RefillProtocol : IProtocol
         _needed = Math.Min(_needed, position);
         return true;
     }
+
+    private bool IsFetching(ulong position) => !KnowsHoles
+        || (_unsynced.TryPeek(out var first) ? position <= first.Hole.Last : position <= Wanted?.Last && !_isOverdue);
 
     private bool IsBeforeJoining(FeedHole hole) => hole.Link.Epoch < _domain[_kernel.Parts.Self].Since;
 

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Collections.Concurrent;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Feeds;
@@ -9,7 +10,7 @@ namespace Massif.Mis.Core.Feeds;
 /// <summary>The records and batches that a replica fetched to fill the holes of its <see cref="FeedLog"/>.</summary>
 /// <remarks>
 /// A record is written after its batches. It is readable only after <see cref="Publish"/> has found it in the chain, because a disaster
-/// recovery reuses positions. Only the host's thread may use the store.
+/// recovery reuses positions. Only the host's thread may change the store, and any thread may read what is published.
 /// </remarks>
 internal sealed class RefillStore
 {
@@ -28,9 +29,9 @@ internal sealed class RefillStore
     private readonly Dictionary<Digest, Stored> _records = [];
     private readonly Dictionary<Digest, RecordAddress> _payloads = [];
     private readonly Dictionary<long, (ulong Highest, int Entries)> _files = [];
-    private readonly Dictionary<ulong, RecordAddress> _byPosition = [];
-    private readonly Dictionary<(StreamIncarnation, ulong), RecordAddress> _bySeq = [];
-    private (RecordAddress Address, FeedRecord Record)? _cached;
+    private readonly ConcurrentDictionary<ulong, RecordAddress> _byPosition = [];
+    private readonly ConcurrentDictionary<(StreamIncarnation, ulong), RecordAddress> _bySeq = [];
+    private volatile Cached? _cached;
     private int _entries;
 
     public RefillStore(IDisk disk, long limitBytes)
@@ -58,9 +59,9 @@ internal sealed class RefillStore
     {
         while (hole.First <= hole.Last && _records.TryGetValue(hole.Link.Digest, out var stored))
         {
-            for (var position = stored.First; position <= hole.Last; position++) _byPosition[position] = stored.Address;
             foreach (var head in stored.Batches)
                 if (_payloads.TryGetValue(head.PayloadHash, out var address)) _bySeq[(head.Source, head.Seq)] = address;
+            for (var position = stored.First; position <= hole.Last; position++) _byPosition[position] = stored.Address;
             hole = hole.Before(stored.First, stored.Previous);
         }
 
@@ -78,9 +79,12 @@ internal sealed class RefillStore
     public FeedRecord? Find(ulong position)
     {
         if (!_byPosition.TryGetValue(position, out var address)) return null;
-        if (_cached?.Address != address) _cached = _log.Reader.Read(address, out _) is { } body ? (address, FeedRecord.Read(body)) : null;
-        return _cached?.Record;
+        if (_cached is { } cached && cached.Address == address) return cached.Record;
+        return _log.Reader.Read(address, out _) is { } body ? (_cached = new(address, FeedRecord.Read(body))).Record : null;
     }
+
+    /// <summary>Returns the lowest position above one that is here; null if there is none.</summary>
+    public ulong? NextAbove(ulong position) => _byPosition.Min(one => one.Key > position ? one.Key : (ulong?)null);
 
     /// <summary>Returns the payload of a batch; null if it is not here.</summary>
     public ReadOnlyMemory<byte>? ReadPayload(StreamIncarnation source, ulong seq)
@@ -112,7 +116,7 @@ internal sealed class RefillStore
         return true;
     }
 
-    private static void Forget<TKey, TValue>(Dictionary<TKey, TValue> index, Func<TValue, bool> isDeleted)
+    private static void Forget<TKey, TValue>(IDictionary<TKey, TValue> index, Func<TValue, bool> isDeleted)
         where TKey : notnull
     {
         foreach (var (key, value) in index)
@@ -141,6 +145,8 @@ internal sealed class RefillStore
         _files[address.FileIndex] = (Math.Max(highest, record.Last), entries + record.Entries.Count);
         _entries += record.Entries.Count;
     }
+
+    private sealed record Cached(RecordAddress Address, FeedRecord Record);
 
     private sealed record Stored(RecordAddress Address, ulong First, FeedLink Previous, OutputItemHead[] Batches);
 }

@@ -63,10 +63,11 @@ internal sealed partial class HealingService(
 
     /// <summary>Runs on the calling thread until it is cancelled.</summary>
     /// <param name="archive">The archive, which has read its feed at least once.</param>
+    /// <param name="suspects">What it has stored before a repair of the state.</param>
     /// <param name="tidy">Compacts the archive and applies its retention.</param>
     /// <param name="onProgress">Called when gaps may have been filled.</param>
     /// <param name="cancel">Ends it.</param>
-    public void Run(EventArchive archive, Action tidy, Action onProgress, CancellationToken cancel)
+    public void Run(EventArchive archive, SuspectPositions suspects, Action tidy, Action onProgress, CancellationToken cancel)
     {
         var seals = new SealCheck(ledger) { HistoryFile = HistoryFile };
         CopySource[] own = Journal is null ? [] : [Journal];
@@ -76,6 +77,8 @@ internal sealed partial class HealingService(
         };
         var healer = new ArchiveHealer(archive, fetcher, tidy, _time) { OnStored = patch => OnStored(patch, onProgress) };
         var scrubber = new ArchiveScrubber(archive, seals, OnDamaged);
+        var suspectCheck = new SuspectCheck(archive, suspects, seals, new(peers, domain.Quorums.Faults, seals, OnRejected), OnDamaged);
+        var (passEnded, passPause) = (_time.GetTimestamp(), TimeSpan.Zero);
         var (needs, pause, healed, knowsHistory) = (default((ulong, int)?), Tick, _time.GetTimestamp(), domain.Quorums.Faults == 0);
         var (scrubbed, credit, credited, changed) = (default(long?), ScrubBurst, healed, healed);
         var uploaded = default(long?);
@@ -91,6 +94,7 @@ internal sealed partial class HealingService(
                     StoreUpload();
                     if (IsReceiving()) continue;
                     Heal();
+                    CheckSuspects();
                     Scrub();
                 }
                 catch (LedgerGapException)
@@ -159,6 +163,17 @@ internal sealed partial class HealingService(
         (ulong, int) Needs() =>
             (archive.Repair.FindGaps().Aggregate(0UL, (sum, gap) => sum + gap.Last),
                 _damaged = archive.Repair.CountDamaged(_time.GetUtcNow()));
+
+        // It takes half of the time. The pause between passes grows, because some blocks have to wait for other cores.
+        void CheckSuspects()
+        {
+            if (suspects.Current.Runs.Count == 0) passPause = TimeSpan.Zero;
+            if (suspects.Current.Runs.Count == 0 || _time.GetElapsedTime(passEnded) < passPause) return;
+            ledger();
+            for (var began = _time.GetTimestamp(); suspectCheck.Step(cancel);)
+                if (_time.GetElapsedTime(began) >= Tick) return;
+            (passEnded, passPause) = (_time.GetTimestamp(), passPause < LongestPause ? passPause + Tick : LongestPause);
+        }
 
         void Scrub()
         {

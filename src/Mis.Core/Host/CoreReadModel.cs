@@ -57,7 +57,10 @@ public sealed class CoreReadModel(
         AskAnyTimeAsync(host => PathListing.Of(_epoch.Domain, host.Replica.Paths, host.Now), cancel);
 
     /// <inheritdoc />
-    public IFeedReader OpenFeed(OutputContent content) => new Reader(this, content);
+    public IFeedReader OpenFeed(OutputContent content) => new Reader(this, content, readsFetched: true);
+
+    /// <inheritdoc />
+    public IFeedReader OpenJournal() => new Reader(this, OutputContent.Events, readsFetched: false);
 
     /// <inheritdoc />
     public async Task<ReplicaReport> GetStatusAsync(CancellationToken cancel)
@@ -167,7 +170,7 @@ public sealed class CoreReadModel(
         AskAnyTimeAsync(host => batches.Select(one => host.Replica.Locate(one.Source, one.Seq)).ToArray(), cancel);
 
     /// <summary>Positions and counts are wrong until the replica has the state of its epoch, so those requests check that first.</summary>
-    private sealed class Reader(CoreReadModel model, OutputContent content) : IFeedReader
+    private sealed class Reader(CoreReadModel model, OutputContent content, bool readsFetched) : IFeedReader
     {
         private (Epoch? Epoch, FeedReader? Reader) _open;
 
@@ -176,8 +179,11 @@ public sealed class CoreReadModel(
             get
             {
                 var epoch = model._epoch;
-                if (_open.Epoch != epoch)
-                    _open = (epoch, new(epoch.Feed, content, source => StreamNames.Of(epoch.Domain, source), model.LocateAsync));
+                if (_open.Epoch == epoch) return _open.Reader!;
+                _open = (epoch, new(epoch.Feed, content, source => StreamNames.Of(epoch.Domain, source), model.LocateAsync)
+                {
+                    ReadsFetched = readsFetched,
+                });
                 return _open.Reader!;
             }
         }
@@ -188,6 +194,12 @@ public sealed class CoreReadModel(
             {
                 var reader = Current;
                 var part = await reader.ReadAsync(position, cancel);
+                if (part.IsGap && readsFetched)
+                {
+                    await WaitForFetchAsync(position, cancel);
+                    part = await reader.ReadAsync(position, cancel);
+                }
+
                 if (reader == Current) return part; // Otherwise two replicas had a share in it.
             }
         }
@@ -195,6 +207,9 @@ public sealed class CoreReadModel(
         public async Task<(ulong Position, bool MayLack)> FindAsync(long? time, CancellationToken cancel)
         {
             await model.AskAsync(static _ => true, cancel);
+            var found = Current.FindTime(time);
+            if (!found.MayLack || !readsFetched) return found;
+            await WaitForFetchAsync(1, cancel); // The time can be anywhere in what is missing.
             return Current.FindTime(time);
         }
 
@@ -213,6 +228,12 @@ public sealed class CoreReadModel(
                 await epoch.Feed.Growth.ReachAsync(position, cancel);
             }
             while (epoch != model._epoch);
+        }
+
+        // A gap that is reported early would, together with a liar's, make the client skip events.
+        private async Task WaitForFetchAsync(ulong position, CancellationToken cancel)
+        {
+            while (await model.AskAnyTimeAsync(host => host.Feed.IsFetching(position), cancel)) await Task.Delay(StatePause, cancel);
         }
     }
 

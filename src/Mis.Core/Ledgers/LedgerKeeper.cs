@@ -24,10 +24,10 @@ internal sealed class LedgerKeeper(LedgerStaging staging, LedgerScrubber scrubbe
     private RecordAddress _end;
     private TreeEdge _edge = new();
     private string? _origin;
-    private long _sealedSize, _pendingBytes, _bundle;
+    private long _sealedSize, _pendingBytes, _bundle, _publishedFile;
 
-    /// <summary>Gets the ledger as of its last seal or later; null if this core has none yet.</summary>
-    public PublishedLedger? Published => _published;
+    /// <summary>Gets the ledger as of its last seal or later; null if this core has none yet, or has withdrawn it.</summary>
+    public PublishedLedger? Published => Volatile.Read(ref _publishedFile) >= staging.WithdrawnFile ? _published : null;
 
     private LedgerFiles Files => scrubber.Files;
 
@@ -58,6 +58,7 @@ internal sealed class LedgerKeeper(LedgerStaging staging, LedgerScrubber scrubbe
             if (string.IsNullOrEmpty(_origin)) continue; // It is empty while the replica repairs its state.
             var tree = CurrentTree();
             _published = new(new(tree, new([Files])), _sealedSize);
+            Volatile.Write(ref _publishedFile, reader.Next.FileIndex);
             scrubber.Follow(tree);
             if (reader.Next.FileIndex == file) continue;
             Files.Sync();

@@ -25,7 +25,7 @@ public sealed class LedgerStaging(IDisk disk) : ILedgerStore
 
     private readonly ArrayBufferWriter<byte> _record = new();
     private RecordAddress? _unannounced;
-    private long _keptFrom, _oldest, _bytes, _appended;
+    private long _keptFrom, _oldest, _bytes, _appended, _withdrawn;
     private int _seals;
     private bool _hasErased;
 
@@ -38,6 +38,9 @@ public sealed class LedgerStaging(IDisk disk) : ILedgerStore
 
     /// <summary>Gets the index of the oldest file. Thread-safe.</summary>
     internal long OldestFile => Volatile.Read(ref _oldest);
+
+    /// <summary>Gets the index of the file up to which the leaves came from a wrong state; 0 for none. Thread-safe.</summary>
+    internal long WithdrawnFile => Volatile.Read(ref _withdrawn);
 
     /// <summary>Gets the reader for the keeper's thread.</summary>
     internal SegmentReader Reader => _log.Reader;
@@ -67,7 +70,11 @@ public sealed class LedgerStaging(IDisk disk) : ILedgerStore
     }
 
     /// <summary>Ends the origin, so that the keeper serves nothing until the next edge, and checks its copy against that (T21).</summary>
-    internal void Withdraw() => Begin("", 0, new());
+    internal void Withdraw()
+    {
+        Begin("", 0, new());
+        Volatile.Write(ref _withdrawn, _log.NewestFile);
+    }
 
     /// <summary>Ends a turn. Returns the bytes that need a sync, before which they are neither readable nor deleted.</summary>
     internal long EndTurn()

@@ -37,6 +37,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     private readonly Lock _gapGate = new(); // A gap is recorded and skipped in one step, so that back-fill cannot take it for filled.
     private readonly Lock _tidyGate = new(); // Back-fill tidies too, and each eviction is logged once.
     private ulong? _uncommitted; // The next position, while the archive has taken others since its last commit.
+    private volatile SuspectPositions? _suspects;
     private long _skipped;
     private bool _hasExplainedLevel;
 
@@ -129,8 +130,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         {
             var gaps = Open.Gaps = new(settings.Directory);
             if (Open.Archive is null) Rewind(archive, cancel);
+            var suspects = _suspects = new(settings.Directory, archive.Next);
             Open.Archive = archive;
-            Keep(archive, gaps, () => healing ??= HealAsync(archive, gaps, closing.Token), cancel);
+            Keep(archive, gaps, suspects, () => healing ??= HealAsync(archive, gaps, suspects, closing.Token), cancel);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
         {
@@ -148,12 +150,12 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         }
     }
 
-    private Task HealAsync(EventArchive archive, ArchiveGaps gaps, CancellationToken cancel)
+    private Task HealAsync(EventArchive archive, ArchiveGaps gaps, SuspectPositions suspects, CancellationToken cancel)
     {
-        Healing?.Journal = JournalCopies.SourceOf(model.OpenFeed(OutputContent.Events));
+        Healing?.Journal = JournalCopies.SourceOf(model.OpenJournal());
         return Healing is null
             ? Task.CompletedTask
-            : LowPriority.RunAsync("archive-heal", () => Healing.Run(archive, () => Tidy(archive), CutFilled, cancel));
+            : LowPriority.RunAsync("archive-heal", () => Healing.Run(archive, suspects, () => Tidy(archive), CutFilled, cancel));
 
         void CutFilled()
         {
@@ -183,6 +185,8 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         yield return Metric.Of("massif_archive_events", range.Events);
         yield return Metric.Of("massif_archive_bytes", range.Bytes);
         yield return Metric.Of("massif_archive_backlog_files", archive.Backlog);
+        var suspect = _suspects?.Current.Runs.Sum(run => (long)(run.Last + 1 - run.First));
+        yield return Metric.Of("massif_archive_suspect_positions", suspect ?? 0);
     }
 
     // An operator may have restarted the domain with an earlier state. Then other events follow it than those that the archive has.
@@ -192,9 +196,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         if (archive.Rewind(epoch, position) is > 0 and var events) LogRewound(logger, events, position);
     }
 
-    private void Keep(EventArchive archive, ArchiveGaps gaps, Action onRead, CancellationToken cancel)
+    private void Keep(EventArchive archive, ArchiveGaps gaps, SuspectPositions suspects, Action onRead, CancellationToken cancel)
     {
-        var feed = model.OpenFeed(OutputContent.Events);
+        var feed = model.OpenJournal();
         var (next, last) = (archive.Next, default(JournalPlace?));
         var events = CountEvents(feed, next, cancel); // Before next. The feed log may have dropped that position by the time of a gap.
         var (idle, reading, tidied) = (time.GetTimestamp(), default(long?), default(long?));
@@ -220,6 +224,16 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             }
 
             var part = Wait(feed.ReadAsync(next, cancel));
+            if (part.Generation is { } generation && generation != suspects.Current.Generation)
+            {
+                archive.CommitBlocks(next);
+                (next, reading, _uncommitted) = (archive.Next, null, null);
+                suspects.Begin(generation, next);
+                events = CountEvents(feed, next, cancel);
+                Wait(OnProgress(next, last, cancel));
+                continue;
+            }
+
             if (part.IsGap)
             {
                 archive.Commit(next);

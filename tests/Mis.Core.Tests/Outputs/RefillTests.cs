@@ -1,9 +1,11 @@
 using System.Buffers;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Feeds;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
+using Massif.Reb.Protocols.Broadcast;
 using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 using Massif.Storage.Tests;
@@ -118,6 +120,54 @@ public sealed class RefillTests
         Run(seconds: 2);
         AssertHasAll(Jumper);
     }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_tail_gets_the_fetched_entries_by_position_and_by_time(bool hasLater)
+    {
+        if (hasLater) Jumper.Order(4);
+        Run(seconds: 5, silent: Holder);
+        Assert.True(Jumper.Feed.IsFetching(1));
+        Run(seconds: 2);
+        Assert.False(Jumper.Feed.IsFetching(1));
+
+        var tail = TailOf(Jumper);
+        var part = await tail.ReadAsync(1, default);
+        Assert.Equal(Holder.Payloads.Values, part.Entries.Select(entry => entry.Batch!.Batch.Bytes.ToArray()));
+        Assert.Equal([(1, false), (2, false), (3, false), (4, false)], Enumerable.Range(1, 4).Select(time => tail.FindTime(time)));
+        Assert.Equal(3, tail.CountEvents(3));
+    }
+
+    [Fact]
+    public async Task The_gap_of_a_tail_ends_where_the_fetched_entries_begin()
+    {
+        _cores[1] = new(1, since: 2);
+        Jumper.JumpTo(Holder);
+        Jumper.Feed.Await(2);
+        Run(seconds: 2);
+        var part = await TailOf(Jumper).ReadAsync(1, default);
+        Assert.Equal((true, 2UL, false), (part.IsGap, part.Next, Jumper.Feed.IsFetching(1)));
+        Assert.Equal((2UL, true), TailOf(Jumper).FindTime(0));
+    }
+
+    [Fact]
+    public async Task Readers_wait_during_a_repair_and_then_see_another_generation()
+    {
+        var tail = TailOf(Jumper);
+        Jumper.Feed.Withdraw();
+        var (part, more) = (await tail.ReadAsync(1, default), Jumper.Feed.Growth.ReachAsync(1, default));
+        Assert.Equal((false, 1UL, null, false), (part.IsGap, part.Next, part.Generation, more.IsCompleted));
+        Jumper.JumpTo(Holder);
+        await more.WaitAsync(Wait.Hang);
+        Assert.True((await tail.ReadAsync(1, default)).Generation > 0);
+    }
+
+    private static FeedReader TailOf(Core core) =>
+        new(core.Feed, OutputContent.Events, _ => FakeReplica.Stream, (batches, _) => Task.FromResult(new StoredBatch?[batches.Count]))
+        {
+            ReadsFetched = true,
+        };
 
     private void AssertHasAll(Core core)
     {

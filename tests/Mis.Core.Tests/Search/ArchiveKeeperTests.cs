@@ -59,6 +59,23 @@ public sealed class ArchiveKeeperTests
     }
 
     [Fact]
+    public async Task After_a_repair_the_blocks_are_suspect_and_the_positions_after_them_are_read_again()
+    {
+        var replica = new FakeReplica("core1").Deliver(1, FakeReplica.Logins(0, 1));
+        await using var kept = await KeptArchive.OfAsync(replica, last: 1);
+        replica.LieInFeed = part => part with { Entries = [] }; // The wrong state has an alarm at that position.
+        replica.Deliver(2, FakeReplica.Logins(10, 1));
+        await Wait.UntilAsync(() => kept.Archive!.Range.Last >= 2);
+
+        var wrong = kept.Archive!.Range.Last;
+        replica.LieInFeed = part => part with { Generation = 7 };
+        replica.Deliver(3, FakeReplica.Logins(20, 1));
+        await Wait.UntilAsync(() => kept.Archive!.Range.Last > wrong);
+        Assert.Equal(3, kept.Archive!.Range.Events);
+        Assert.Equal([new(1, 1)], new Core.Healing.SuspectPositions(kept.Home, 4).Current.Runs);
+    }
+
+    [Fact]
     public void Gaps_are_merged_cut_bounded_and_expired()
     {
         var (directory, time) = (Directory.CreateTempSubdirectory("massif-gaps-").FullName, DateTimeOffset.UnixEpoch);

@@ -1,0 +1,88 @@
+using Massif.Archive;
+using Massif.Archive.Copies;
+
+namespace Massif.Mis.Core.Healing;
+
+/// <summary>Verifies the suspect blocks of an archive, newest first, and marks the wrong ones for replacement. Not thread-safe.</summary>
+/// <remarks>A position stays suspect until the block that has it passes, because a crash or compaction loses the marks.</remarks>
+/// <param name="archive">The archive.</param>
+/// <param name="suspects">The positions.</param>
+/// <param name="seals">Verifies against the ledger.</param>
+/// <param name="peers">Gets the copies of other cores, which decide where no seal does.</param>
+/// <param name="onDamaged">Called with the location of each wrong block, and the reason.</param>
+internal sealed class SuspectCheck(
+    EventArchive archive, SuspectPositions suspects, SealCheck seals, CopyFetcher peers, Action<string, string> onDamaged)
+{
+    private const int StepsPerSave = 256;
+
+    private readonly List<StoredSpan> _again = [];
+    private Queue<StoredSpan> _waiting = [];
+    private SuspectPositions.Listing? _listing; // Of the pass under way.
+
+    /// <summary>Verifies the next block. Returns false at the end of a pass; the next one takes what is still suspect.</summary>
+    /// <exception cref="Ledger.LedgerGapException">The ledger is not available.</exception>
+    /// <exception cref="IOException">The list cannot be written.</exception>
+    public bool Step(CancellationToken cancel)
+    {
+        var listing = suspects.Current;
+        if (!ReferenceEquals(listing, _listing))
+        {
+            _again.Clear();
+            _waiting = new(archive.Repair.ListStored()
+                .Where(stored => listing.Runs.Any(run => run.First <= stored.Span.Last && stored.Span.First <= run.Last))
+                .OrderByDescending(stored => stored.Span.Last));
+            _listing = listing;
+        }
+
+        if (_waiting.TryDequeue(out var next))
+        {
+            _again.Add(next);
+            if (Passes(next, cancel)) _again.RemoveAt(_again.Count - 1);
+        }
+
+        if (_waiting.Count % StepsPerSave != 0) return true;
+        var remaining = _waiting.Concat(_again).Select(stored => new SuspectPositions.Run(stored.Span.First, stored.Span.Last));
+        var narrowed = suspects.Narrow(listing, remaining);
+        _listing = _waiting.Count > 0 ? narrowed : null;
+        return _waiting.Count > 0;
+    }
+
+    private bool Passes(StoredSpan stored, CancellationToken cancel)
+    {
+        if (stored.IsRemoved || stored.IsDamaged) return false;
+        try
+        {
+            // A wrong state can have used positions that the domain has not reached.
+            var (span, own) = (stored.Span, stored.Read());
+            var isReached = seals.Locate(span.Last, cancel) is not (false, false);
+            var confirmed = seals.Verify(span, own, allowsOthers: true, cancel);
+            return isReached && AgreesWithPeers(span with { Last = confirmed - 1 }, own, cancel);
+        }
+        catch (IOException failure) when (stored.IsRemoved || !stored.IsPermanent(failure))
+        {
+            return false;
+        }
+        catch (Exception wrong) when (wrong is not (OperationCanceledException or Ledger.LedgerGapException))
+        {
+            cancel.ThrowIfCancellationRequested(); // The client for the other cores ends with its epoch.
+            stored.Report(isIntact: false);
+            onDamaged(stored.Name, wrong.Message);
+            return false;
+        }
+    }
+
+    private bool AgreesWithPeers(ArchiveSpan span, ArchiveCopy own, CancellationToken cancel)
+    {
+        while (span.First <= span.Last)
+        {
+            peers.MayComeLater = false;
+            if (peers.Fetch(span, cancel) is not { } copy) return !peers.MayComeLater; // Nobody has anything better.
+            var part = own with { Batches = [.. own.Batches.Where(batch => batch.Position >= copy.First && batch.Position <= span.Last)] };
+            if (!seals.Describe(span, part).SequenceEqual(seals.Describe(span, copy)))
+                throw new InvalidDataException("its events are not those that the other cores have");
+            span = span with { Last = copy.First - 1 };
+        }
+
+        return true;
+    }
+}
