@@ -49,6 +49,7 @@ public static class Bench
         ($"{Scale}-archive", ArchiveScaleBenchmark.RunAsync),
         (Soak, SoakBenchmark.RunAsync),
         (AgedBenchmark.Name, AgedBenchmark.RunAsync),
+        (GrowthBenchmark.Name, GrowthBenchmark.RunAsync),
     ];
 
     /// <summary>Gets the names of the benchmarks, and <c>scale</c>, which selects all that start with it.</summary>
@@ -91,7 +92,9 @@ public static class Bench
     internal static bool IsSelected(IReadOnlyList<string> only, string name)
     {
         var group = name.StartsWith(Scale, StringComparison.Ordinal) ? Scale : name;
-        return only.Count == 0 ? group is not (Scale or Soak or AgedBenchmark.Name) : only.Contains(name) || only.Contains(group);
+        return only.Count == 0
+            ? group is not (Scale or Soak or AgedBenchmark.Name or GrowthBenchmark.Name)
+            : only.Contains(name) || only.Contains(group);
     }
 }
 

@@ -54,6 +54,7 @@ internal static class AgedBenchmark
         domain.UseWarden(renewed);
         await domain.StartAsync(domain.Domain.Nodes.Select(node => node.Id), untilReady: true, cancel);
 
+        var growth = age is null ? await GrowthBenchmark.MeasureAsync(run, domain, Name, EventsPerSecond, cancel) : [];
         var start = await MedianAsync(() => StartAsync(domain, cancel));
         using var output = await OutputFile.DefineAsync(domain, packs: false, cancel);
         using var sender = new SyslogSender(domain.Syslog, allowed: 0, next: new VariedLines(seed: 3).Live(lines: 1));
@@ -62,7 +63,7 @@ internal static class AgedBenchmark
         async Task<Results> UnderLoadAsync()
         {
             await Task.Delay(run.WarmUp, cancel);
-            var sizes = age is null ? await GrowthAsync(run, domain, sender, cancel) : await SizesAsync(domain, age, cancel);
+            var sizes = age is null ? growth : await SizesAsync(domain, age, cancel);
             using var client = new OperatorClient(domain);
             var change = await MedianAsync(
                 () => PauseAsync(() => ChangeEpochAsync(domain, () => RotateAsync(domain, client, cancel), cancel)));
@@ -83,18 +84,6 @@ internal static class AgedBenchmark
             run.Request.Progress($"{Name}: a pause of {gap:N0} ms");
             return gap;
         }
-    }
-
-    private static async Task<BenchRow[]> GrowthAsync(BenchRun run, BenchDomain domain, SyslogSender sender, CancellationToken cancel)
-    {
-        var (events, before) = (sender.Sent, await StoredAsync(domain, cancel));
-        await Task.Delay(TimeSpan.FromSeconds(run.Slices), cancel);
-        var (count, after) = (sender.Sent - events, await StoredAsync(domain, cancel));
-        return
-        [
-            BenchRow.OfRate($"{Name}: journal at {EventsPerSecond} events/s", (after.Journal - before.Journal) / count, "B/event"),
-            BenchRow.OfRate($"{Name}: seals at {EventsPerSecond} events/s", (after.Ledger - before.Ledger) / count, "B/event"),
-        ];
     }
 
     /// <summary>Returns the sizes as a core reports them, which shows that it has accepted the files.</summary>
@@ -164,14 +153,6 @@ internal static class AgedBenchmark
         var watch = Stopwatch.StartNew();
         await domain.StartAsync([domain.Replicas[0]], untilReady: true, cancel);
         return watch.Elapsed.TotalMilliseconds;
-    }
-
-    private static async Task<(double Journal, double Ledger)> StoredAsync(BenchDomain domain, CancellationToken cancel)
-    {
-        var core = domain.Replicas[0];
-        var ledger = new DirectoryInfo(Path.Combine(domain.DataDirectoryOf(core), "ledger"));
-        var bytes = ledger.Exists ? ledger.EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Exists ? file.Length : 0) : 0;
-        return ((await domain.MetricsAsync(core, cancel)).Sum("massif_journal_bytes"), bytes);
     }
 
     private static async Task<double> MedianAsync(Func<Task<double>> measure)

@@ -77,13 +77,16 @@ internal sealed class VariedLines(int seed)
     /// <summary>Gets or sets the number of the host in the next lines; null for a random one in each line.</summary>
     public int? Host { get; set; }
 
+    /// <summary>Gets the format of all lines; null for a mix.</summary>
+    public LineFormat? Format { get; init; }
+
     /// <summary>Writes lines of mixed formats, each with its line end.</summary>
     /// <param name="buffer">The destination, with <see cref="LineBytesMax"/> for each line.</param>
     /// <param name="lines">The number of lines.</param>
     public LineBlock Write(byte[] buffer, int lines)
     {
         var length = 0;
-        for (var i = 0; i < lines; i++) length += Write(buffer.AsSpan(length), Pick(Mix));
+        for (var i = 0; i < lines; i++) length += Write(buffer.AsSpan(length), Format ?? Pick(Mix));
         return new(buffer.AsMemory(0, length), lines);
     }
 

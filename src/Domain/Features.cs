@@ -147,6 +147,9 @@ public enum Feature
     /// <summary>Checkpoints of a large state follow the bytes ordered, and the journal does not repeat unchanged state.</summary>
     SparseCheckpoints,
 
+    /// <summary>The cores outline their rules to the edges, which hold small batches that no rule can match.</summary>
+    QuietEdges,
+
     /// <summary>The feed's records form a hash chain, along which a core fetches those that it skipped.</summary>
     FeedChain,
 }

@@ -39,7 +39,7 @@ public sealed record EdgeOptions(
     /// <summary>Gets how long a busy bulk stream collects events while no sender waits for them (see <see cref="BatchTimer"/>).</summary>
     public int BusyBatchDelayMilliseconds { get; init; }
 
-    /// <summary>Gets the period of a quiet bulk stream's batches of routine events (see <see cref="BatchTimer"/>).</summary>
+    /// <summary>Gets the period of small batches that no rule can match (see <see cref="Quiet.BatchHold"/>).</summary>
     public int QuietBatchDelayMilliseconds { get; init; }
 
     /// <summary>Gets the security probes that watch the events of the inputs.</summary>

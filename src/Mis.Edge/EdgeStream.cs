@@ -1,5 +1,6 @@
 using Massif.Domain;
 using Massif.Events;
+using Massif.Mis.Edge.Quiet;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
@@ -8,7 +9,7 @@ using Massif.Telemetry;
 namespace Massif.Mis.Edge;
 
 /// <summary>One stream of an edge, for the channels of one class: its open batch and its source of the bus.</summary>
-internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockReading now)
+internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, BatchHold hold, in ClockReading now)
 {
     private const int PromptBatchesMax = 4, LaggingBatches = 12;
 
@@ -17,12 +18,13 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
     private readonly BatchPacker _packer = new();
     private readonly Counters.Counter _published = parts.Counters.Of("massif_batches_published_bytes_total");
     private bool _isPrompt;
+    private int _held; // Events of the open batch that the timer takes for sent.
 
     /// <summary>Gets the source of the bus.</summary>
     public SourceHost Source { get; } = new(parts, now);
 
     /// <summary>Gets when <see cref="CloseIfDue"/> or the source has something to do.</summary>
-    public Instant? NextDeadline => Instant.Earlier(Source.NextDeadline, timer.Due);
+    public Instant? NextDeadline => Instant.Earlier(Source.NextDeadline, timer.Due ?? (_held > 0 ? hold.Until : null));
 
     /// <summary>Gets the number of the batch with the last event.</summary>
     public ulong LastBatch => Source.LastBatch + (_batch.Count > 0 ? 1UL : 0);
@@ -30,7 +32,7 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
     /// <summary>Adds the memory limits.</summary>
     public void AddTo(MemoryBound bound)
     {
-        bound.Add("the open batch", BatchBuilder.MemoryBytes + BatchBuilder.BytesMax + BatchPacker.MemoryBytes);
+        bound.Add("the open batch", BatchBuilder.MemoryBytes + BatchBuilder.BytesMax + BatchPacker.MemoryBytes + BatchHold.MemoryBytes);
         Source.AddTo(bound);
     }
 
@@ -41,23 +43,29 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
     public void Add(EventDraft draft, long trusted, in ClockReading now)
     {
         while (!_batch.TryAdd(draft)) MakeRoom(trusted, now);
-        timer.OnEvent(now.Now, RoutineEvents.Contains(draft.Category, draft.Outcome, draft.Severity, draft.Parser));
+        timer.OnEvent(now.Now);
+        hold.OnEvent(draft);
     }
 
     /// <summary>Adds an event that is encoded already, as <see cref="Add(EventDraft, long, in ClockReading)"/> adds a draft.</summary>
     public void Add(in EventView view, long trusted, in ClockReading now)
     {
         while (!_batch.TryAdd(view)) MakeRoom(trusted, now);
-        timer.OnEvent(now.Now, RoutineEvents.Contains(view.Category, view.Outcome, view.Severity, view.Parser));
+        timer.OnEvent(now.Now);
+        hold.OnEvent(view);
     }
 
     /// <inheritdoc cref="BatchTimer.OnAwaited" />
-    public void OnAwaited() => timer.OnAwaited();
+    public void OnAwaited()
+    {
+        timer.OnAwaited();
+        hold.OnAwaited();
+    }
 
     /// <summary>Like <see cref="OnAwaited"/>, unless the cores lag. Larger batches then cost them less per message.</summary>
     public void OnPublished()
     {
-        timer.Hurry();
+        hold.OnAwaited();
         if (Source.NextSeq <= Source.Released + LaggingBatches) timer.OnAwaited();
     }
 
@@ -66,20 +74,36 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, in ClockRe
     public void ClosePromptly() => _isPrompt = true;
 
     /// <summary>Closes the open batch if it has waited long enough.</summary>
+    /// <remarks>The timer runs as if nothing were held, so an event that a rule may match leaves at the same time either way.</remarks>
     public void CloseIfDue(long trusted, in ClockReading now)
     {
         var isEarly = _isPrompt && Source.LastDurableBatch == Source.LastBatch && Source.NextSeq <= Source.Released + PromptBatchesMax;
-        if (isEarly || timer.Due <= now.Now) Close(trusted, now);
+        if (!isEarly && timer.Due is { } due && due > now.Now)
+        {
+            hold.Announce(trusted + (due.Nanoseconds - now.Now.Nanoseconds), now.Now);
+        }
+        else if (isEarly || (_batch.Count > 0 && !hold.Holds(now.Now)))
+        {
+            Close(trusted, now);
+        }
+        else if (_batch.Count > _held)
+        {
+            timer.OnClosed(_batch.Count - _held, now.Now);
+            _held = _batch.Count;
+        }
     }
 
     /// <summary>Publishes the open batch, if it has an event.</summary>
     public void Close(long trusted, in ClockReading now)
     {
         _isPrompt = false;
-        timer.OnClosed(_batch.Count, now.Now);
+        if (_held == 0 || _batch.Count > _held) timer.OnClosed(_batch.Count - _held, now.Now);
         if (_batch.Count == 0) return;
+        var wasHeld = _held > 0 && hold.IsUnhurried;
+        _held = 0;
+        hold.OnClosed(trusted, now.Now);
         _batch.Write(_written);
-        var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), allowsColumns: Feature.ColumnarBatches.IsAt(Source.FeatureLevel));
+        var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), Feature.ColumnarBatches.IsAt(Source.FeatureLevel), wasHeld);
         Source.Publish(packed, _batch.Bytes, now with { WallNanoseconds = trusted });
         _published.Add(packed.Length);
         _batch.Reset();

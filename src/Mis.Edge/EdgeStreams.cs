@@ -1,6 +1,8 @@
 using Massif.Domain;
 using Massif.Events;
+using Massif.Mis.Edge.Quiet;
 using Massif.Reb.Kernel;
+using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
 
@@ -12,6 +14,7 @@ internal sealed class EdgeStreams
     private static readonly byte[] Empty = new BatchBuilder().Build();
 
     private readonly EdgeOptions _options;
+    private readonly BatchHold _bulkHold, _urgentHold = new(periodMilliseconds: 0);
     private SourceParts _parts;
     private ReadOnlyMemory<byte>[] _urgentChannels = [];
     private (ReadOnlyMemory<byte> Name, StreamClass Class)[] _channels = [];
@@ -21,8 +24,9 @@ internal sealed class EdgeStreams
     public EdgeStreams(EdgeOptions options, SourceParts parts, in ClockReading now)
     {
         (_options, _parts) = (options, parts = parts with { EmptyPayload = Empty });
-        Bulk = new(parts, new(options.BatchDelayMilliseconds, options.BusyBatchDelayMilliseconds, options.QuietBatchDelayMilliseconds),
-            now);
+        _bulkHold = new(options.QuietBatchDelayMilliseconds);
+        Bulk = new(parts, new(options.BatchDelayMilliseconds, options.BusyBatchDelayMilliseconds), _bulkHold, now);
+        FollowCores();
         All = [Bulk];
         OpenUrgent(parts, now);
     }
@@ -70,8 +74,20 @@ internal sealed class EdgeStreams
     {
         _parts = parts = parts with { EmptyPayload = Empty };
         Bulk.Source.ChangeDomain(parts, now);
+        FollowCores();
         Urgent?.Source.ChangeDomain(parts with { Channel = UrgentChannelOf(parts.Domain)!.Value, Beside = Bulk.Source }, now);
         OpenUrgent(parts, now);
+    }
+
+    private void FollowCores()
+    {
+        if (!_parts.Domain.Has(Feature.QuietEdges)) return;
+        var cores = new QuietFollower(
+            _parts.Domain.Quorums,
+            isAlone: _parts.Domain.Edges.Count == 1 && _parts.Machine is null,
+            request => Bulk.Source.SendToReplicas(EnvelopeContent.QuietRequest, request.ToBytes()));
+        _bulkHold.Cores = _urgentHold.Cores = cores;
+        Bulk.Source.OnQuietNotice = cores.OnNotice;
     }
 
     /// <summary>Opens the stream of urgent events if a pipeline needs it, or did before.</summary>
@@ -90,7 +106,7 @@ internal sealed class EdgeStreams
     private void OpenUrgent(byte channel, in ClockReading now)
     {
         var timer = new BatchTimer(_options.BatchDelayMilliseconds, busyDelayMilliseconds: 0);
-        All = [Bulk, new(_parts with { Channel = channel, Beside = Bulk.Source }, timer, now)];
+        All = [Bulk, new(_parts with { Channel = channel, Beside = Bulk.Source }, timer, _urgentHold, now)];
         Urgent!.Source.OnLinkChange(now); // The links may be up already.
     }
 

@@ -32,6 +32,9 @@ internal abstract class Condition
     /// <summary>Returns a condition that reads only the header, and is true whenever this one is.</summary>
     public virtual Condition OfHeader() => ReadsOnlyHeader ? this : new AllOf([]);
 
+    /// <summary>Returns a <see cref="RuleOutline"/> that is true whenever this condition is.</summary>
+    public virtual byte[] Outline() => RuleOutline.Everything;
+
     /// <summary>Returns what is left to test if <see cref="OfHeader"/> is true; null if nothing is.</summary>
     public virtual Condition? BeyondHeader() => ReadsOnlyHeader ? null : this;
 }
@@ -58,6 +61,8 @@ internal sealed class AllOf(ImmutableArray<Condition> parts) : Condition
         ImmutableArray<Condition> rest = [.. parts.Select(part => part.BeyondHeader()).OfType<Condition>()];
         return rest switch { [] => null, [var only] => only, _ => new AllOf(rest) };
     }
+
+    public override byte[] Outline() => RuleOutline.All(parts.Select(part => part.Outline()));
 
     public override bool Holds(in EventView view)
     {
@@ -86,6 +91,8 @@ internal sealed class AnyOf(ImmutableArray<Condition> parts) : Condition
     public override Needles? Needles => Needles.Any([.. parts.Select(part => part.Needles)]);
 
     public override Condition OfHeader() => new AnyOf([.. parts.Select(part => part.OfHeader())]);
+
+    public override byte[] Outline() => RuleOutline.Any(parts.Select(part => part.Outline()));
 
     public override bool Holds(in EventView view)
     {
@@ -120,6 +127,8 @@ internal sealed class Exists(EventField field) : Condition
     // The header says which fields an event has.
     public override bool ReadsOnlyHeader => true;
 
+    public override byte[] Outline() => RuleOutline.Exists(field);
+
     public override bool Holds(in EventView view) => view.Has(field);
 }
 
@@ -128,6 +137,8 @@ internal sealed class HasFlag(EventFlags flag) : Condition
     public override T Translate<T>(IFilterTranslator<T> translator) => translator.HasFlag(flag);
 
     public override bool ReadsOnlyHeader => true;
+
+    public override byte[] Outline() => RuleOutline.Flag(flag);
 
     public override bool Holds(in EventView view) => (view.Flags & flag) != 0;
 }
@@ -145,6 +156,8 @@ internal sealed class WordIn(EventField field, ulong numbers) : Condition
 
     public override bool ReadsOnlyHeader => true;
 
+    public override byte[] Outline() => RuleOutline.Word(field, numbers);
+
     public override bool Holds(in EventView view) => (numbers >> view.WordNumber(field) & 1) != 0;
 }
 
@@ -161,6 +174,8 @@ internal sealed class TextEquals(EventField field, ImmutableArray<byte[]> values
     public override Needles? Needles => Needles.Of(new(@field, ""), values);
 
     public override Condition OfHeader() => ReadsOnlyHeader ? this : new Exists(field);
+
+    public override byte[] Outline() => RuleOutline.Text(new(field, ""), values);
 
     public override bool Holds(in EventView view)
     {
@@ -187,6 +202,8 @@ internal sealed class TextStartsWith(EventField field, byte[] value) : Condition
 
     public override Condition OfHeader() => ReadsOnlyHeader ? this : new Exists(field);
 
+    public override byte[] Outline() => RuleOutline.Text(new(field, ""), [value]);
+
     public override bool Holds(in EventView view) => view.Has(field) && view.Text(field).StartsWith(value);
 }
 
@@ -201,6 +218,8 @@ internal sealed class TextContains(EventField field, byte[] value) : Condition
     public override Needles? Needles => Needles.Of(new(@field, ""), [value]);
 
     public override Condition OfHeader() => ReadsOnlyHeader ? this : new Exists(field);
+
+    public override byte[] Outline() => RuleOutline.Text(new(field, ""), [value]);
 
     public override bool Holds(in EventView view) => view.Has(field) && view.Text(field).IndexOf(value) >= 0;
 }
@@ -223,6 +242,8 @@ internal sealed class TextPasses(ConditionField field, TextTest test) : Conditio
 
     public override Condition OfHeader() => ReadsOnlyHeader ? this : new Exists(field.Field);
 
+    public override byte[] Outline() => RuleOutline.Text(field, test.Needles);
+
     public override bool Holds(in EventView view)
     {
         Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
@@ -238,6 +259,8 @@ internal sealed class SameText(ConditionField field, ConditionField other) : Con
     public override T Translate<T>(IFilterTranslator<T> translator) => translator.Other();
 
     public override bool ReadsTexts => true;
+
+    public override byte[] Outline() => RuleOutline.Text(field, []);
 
     public override bool Holds(in EventView view)
     {
@@ -259,6 +282,8 @@ internal sealed class HasLabel(string label) : Condition
 
     public override Condition OfHeader() => new Exists(EventField.Attributes);
 
+    public override byte[] Outline() => RuleOutline.Text(new(EventField.Attributes, label), []);
+
     public override bool Holds(in EventView view) => view.Attributes.Find(_label);
 }
 
@@ -273,6 +298,8 @@ internal sealed class LabelInRange(string label, long least, long most) : Condit
 
     public override Condition OfHeader() => new Exists(EventField.Attributes);
 
+    public override byte[] Outline() => RuleOutline.Text(new(EventField.Attributes, label), []);
+
     public override bool Holds(in EventView view) =>
         FieldNumber.TryRead(view, new(EventField.Attributes, label), _label, out var number) && number >= least && number <= most;
 }
@@ -283,6 +310,8 @@ internal sealed class AddressInNetwork(EventField field, ImmutableArray<(IpAddre
     public override T Translate<T>(IFilterTranslator<T> translator) => translator.Other();
 
     public override Condition OfHeader() => new Exists(field);
+
+    public override byte[] Outline() => RuleOutline.Exists(field);
 
     public override bool Holds(in EventView view)
     {
@@ -299,6 +328,8 @@ internal sealed class AddressEquals(EventField field, ImmutableArray<IpAddress> 
     public override T Translate<T>(IFilterTranslator<T> translator) => translator.AddressIn(field, values);
 
     public override Condition OfHeader() => new Exists(field);
+
+    public override byte[] Outline() => RuleOutline.Exists(field);
 
     public override bool Holds(in EventView view)
     {
@@ -318,6 +349,8 @@ internal sealed class NumberEquals(EventField field, ImmutableArray<long> values
 
     public override Condition OfHeader() => new Exists(field);
 
+    public override byte[] Outline() => RuleOutline.Any(values.Select(value => RuleOutline.Range(field, value, value)));
+
     public override bool Holds(in EventView view) =>
         view.TryGetNumber(field, out var number) && values.AsSpan().Contains(number);
 }
@@ -328,6 +361,8 @@ internal sealed class NumberInRange(EventField field, long least, long most) : C
     public override T Translate<T>(IFilterTranslator<T> translator) => translator.NumberBetween(field, least, most);
 
     public override Condition OfHeader() => new Exists(field);
+
+    public override byte[] Outline() => RuleOutline.Range(field, least, most);
 
     public override bool Holds(in EventView view) =>
         view.TryGetNumber(field, out var number) && number >= least && number <= most;

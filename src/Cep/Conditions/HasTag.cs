@@ -21,6 +21,8 @@ internal sealed class HasTag(EventWord word) : Condition
 
     public override IEnumerable<string> Tags => [word.Text];
 
+    public override byte[] Outline() => RuleOutline.Tagged;
+
     public override bool Holds(in EventView view) => view.HasTags && EventTags.Contains(view.Tags, word.Utf8);
 
     // Many good words are one letter away from a short flag, such as kvm from kv.

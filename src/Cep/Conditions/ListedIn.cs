@@ -19,6 +19,8 @@ internal sealed class ListedIn(ConditionField field, string name, IndicatorSourc
 
     public override Condition OfHeader() => new CanBeListed(field.Field == EventField.UrlPath ? EventField.UrlDomain : field.Field, source);
 
+    public override byte[] Outline() => source.Lists.IsEmpty ? RuleOutline.Any([]) : RuleOutline.Text(field, []);
+
     public override bool Holds(in EventView view)
     {
         if (field.Field == EventField.UrlPath) return view.Has(field.Field) && view.Has(EventField.UrlDomain) && IsUrlListed(view);

@@ -19,6 +19,7 @@ public sealed class EventMatcher
     private readonly TextNumbers _numbers = new();
     private readonly byte[][] _channels;
     private readonly HeaderRules?[] _rulesOfHeader = new HeaderRules?[BatchBuilder.EventsMax]; // For each header of the batch.
+    private byte[]? _outline;
 
     /// <summary>Creates one.</summary>
     /// <param name="rules">The rules.</param>
@@ -38,10 +39,14 @@ public sealed class EventMatcher
         set
         {
             _source.Lists = value;
+            _outline = null;
             _index.Reset();
             _ofLists.Reset();
         }
     }
+
+    /// <summary>Gets the <see cref="RuleOutline"/> of all events that can affect an alarm, with the current lists.</summary>
+    public ReadOnlyMemory<byte> Outline => _outline ??= MakeOutline();
 
     /// <summary>Gets a callback that receives the index of a rule whenever an event matches it but lacks a key field.</summary>
     public Action<int>? OnMissingKey { get; init; }
@@ -67,6 +72,14 @@ public sealed class EventMatcher
     /// <param name="payload">The batch unpacked; only its start, unless <see cref="RuleSet.ReadsTexts"/>.</param>
     /// <param name="found">Gets them; what it had before is gone.</param>
     public void Find(ReadOnlySpan<byte> payload, BatchMatches found) => Find(payload, _index, found);
+
+    private byte[] MakeOutline()
+    {
+        var parts = _rules.Rules.Select(rule => rule.Where.Outline());
+        // Any replayed event advances the time of its replay, which can end a wait.
+        var outline = RuleOutline.Any(_rules.HaveAbsence ? parts.Append(RuleOutline.Flag(EventFlags.Replayed)) : parts);
+        return outline.Length <= RuleOutline.BytesMax ? outline : RuleOutline.Everything;
+    }
 
     private ReadOnlySpan<byte> Unpack(ReadOnlySpan<byte> payload, int unpackedLength) =>
         _rules.ReadsTexts ? _unpacker.Unpack(payload, unpackedLength) : _unpacker.UnpackStart(payload, unpackedLength);

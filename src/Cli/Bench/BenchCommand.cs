@@ -14,7 +14,7 @@ internal static class BenchCommand
         var only = new Option<string[]>("--only")
         {
             Description = $"Run only this benchmark: {string.Join(", ", Bench.Names)}. Repeatable. scale selects all scale-* " +
-                "benchmarks; they, soak and aged run only when selected.",
+                "benchmarks; they, soak, aged and growth run only when selected.",
             HelpName = "NAME",
             AllowMultipleArgumentsPerToken = true,
         };
@@ -46,7 +46,7 @@ internal static class BenchCommand
         var noArchive = new Option<bool>("--no-archive")
         {
             Description = "Disable the cores' search archive. In a benchmark all cores share one disk, which is slower than one disk " +
-                "per core. Does not apply to sustained, relay-faults, paths, urgent, forwarding, broker, scale, soak, and aged.",
+                "per core. Does not apply to sustained, relay-faults, paths, urgent, forwarding, broker, scale, soak, aged, and growth.",
         };
         var archiveLines = new Option<FileInfo>("--archive-lines")
         {
@@ -110,7 +110,7 @@ internal static class BenchCommand
             return RunAsync(parse, request, parse.GetValue(json), cancel);
         });
         return command.WithExamples(
-            "massif bench  # run all benchmarks but scale, soak and aged (about 20 minutes)",
+            "massif bench  # run all benchmarks but scale, soak, aged and growth (about 20 minutes)",
             "massif bench --only sustained --peer rsyslog --peer opensearch  # the default domain compared with installed programs",
             "massif bench --only parse --only ingest  # measure only the edge",
             "massif bench --only ingest --peer rsyslog  # compare the edge with an installed rsyslog",

@@ -11,7 +11,7 @@ public sealed class BatchPacker
     /// <summary>Its most memory in bytes: a copy of the batch, its words, the sections, the result and zstd's tables.</summary>
     public const int MemoryBytes = 24 * BatchBuilder.BytesMax;
 
-    private const int Level = 1;
+    private const int Level = 1, HeldEventsMin = 16;
 
     private byte[] _packed = [];
     private ColumnEncoder? _columns;
@@ -19,14 +19,21 @@ public sealed class BatchPacker
     /// <summary>Returns the packed bytes, never more than the batch has. They are valid until the next call.</summary>
     /// <param name="batch">A valid batch in its binary form.</param>
     /// <param name="allowsColumns">Whether the domain is at feature level 2 or above.</param>
-    public ReadOnlySpan<byte> Pack(ReadOnlySpan<byte> batch, bool allowsColumns)
+    /// <param name="wasHeld">Whether the stream is quiet, so that there is time to try both encodings on a small batch.</param>
+    public ReadOnlySpan<byte> Pack(ReadOnlySpan<byte> batch, bool allowsColumns, bool wasHeld = false)
     {
-        if (allowsColumns && BatchReader.TryOpenStart(batch, out var events) && events.Count >= ColumnEventsMin
-            && (_columns ??= new(Level)).TryAdd(batch, events) && _columns.Encode() is var encoded && encoded.Length < batch.Length)
+        if (allowsColumns && BatchReader.TryOpenStart(batch, out var events) && events.Count >= (wasHeld ? HeldEventsMin : ColumnEventsMin)
+            && (_columns ??= new(Level)).TryAdd(batch, events) && _columns.Encode() is var encoded
+            && encoded.Length < (events.Count < ColumnEventsMin ? PackRows(batch).Length : batch.Length))
         {
             return encoded.Span;
         }
 
+        return PackRows(batch);
+    }
+
+    private ReadOnlySpan<byte> PackRows(ReadOnlySpan<byte> batch)
+    {
         if (_packed.Length < batch.Length) _packed = new byte[BatchBuilder.BytesMax];
         return _packed.AsSpan(0, PackedBatch.Pack(batch, _packed));
     }

@@ -49,6 +49,8 @@ public sealed class Replica
         if (state.Topics is { } topics) Kernel.Add(new TopicProtocol(Kernel, topics));
         Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
         Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
+        if (parts.Domain.Has(Feature.QuietEdges))
+            Kernel.Add(new QuietProtocol(Kernel, Order.Core, () => Order.LacksStart ? default : state.Correlation.Outline));
         if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));
         if (state.Find<DivergenceAlarms>() is { } alarms && parts.Domain.Replicas.Count > 1)
             Divergence = Kernel.Add(new DivergenceProtocol(Kernel, Order, alarms.LastAlarmOf) { Withdraw = feed.Withdraw });

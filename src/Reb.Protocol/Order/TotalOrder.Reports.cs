@@ -29,6 +29,9 @@ public sealed partial class TotalOrder
     /// <summary>Gets or sets whether the last cut ordered so many bytes that fewer cuts are worth their delay (T1).</summary>
     public bool IsUnderLoad { get; set; }
 
+    /// <summary>Gets or sets whether a few cuts after a pause may follow each other at once (H5).</summary>
+    public bool MayUseSkippedCuts { get; set; }
+
     /// <summary>Gets whether a batch that comes next in the order cannot be had any more: only a checkpoint helps (T11).</summary>
     public bool IsStranded { get; private set; }
 
@@ -142,7 +145,7 @@ public sealed partial class TotalOrder
         var isFirst = OwnReport is null && _view == 0;
         if (isFirst && (FirstReportDue(now, wall, effects) is not { } due || now < due)) return;
         if (!isFirst && OwnReport?.At.View == _view && now < _repeat) return;
-        if (isFirst) _firstReport = now;
+        if (isFirst) _firstReport = MayUseSkippedCuts && !IsUnderLoad ? SkippedSlot(now) : now;
         _viewBegan ??= now;
         _repeat ??= now.PlusMilliseconds(_options.RepeatMs);
         var time = _requests.Exists(request => request.ExpiresByClocks) ? wall : Read(now, wall);
@@ -152,6 +155,15 @@ public sealed partial class TotalOrder
         var report = new OrderReport(_self, Position, tips, time, signature, faults, _statements.Own.Statements);
         _reports[_self.Index] = report;
         effects.SendReport(_others, report);
+    }
+
+    /// <summary>Returns the earliest unused time for a report, of the last few. The average rate of cuts keeps its limit.</summary>
+    private Instant SkippedSlot(Instant now)
+    {
+        const long SkippedMax = 3;
+        var next = _firstReport.PlusMilliseconds(_options.BetweenCutsMs);
+        var oldest = now.PlusMilliseconds(-SkippedMax * _options.BetweenCutsMs);
+        return next > oldest ? next : oldest;
     }
 
     /// <summary>Returns from when this replica may report for the next cut; null while it has no reason to (T1).</summary>

@@ -49,6 +49,12 @@ public enum EnvelopeContent : byte
 
     /// <summary>Any other content, encrypted (<see cref="SealedEnvelope"/>).</summary>
     Sealed = 18,
+
+    /// <summary>A <see cref="Wire.QuietRequest"/>. This and the following require feature level 3.</summary>
+    QuietRequest = 19,
+
+    /// <summary>A <see cref="Wire.QuietNotice"/>.</summary>
+    QuietNotice = 20,
 }
 
 /// <summary>A source-routed overlay envelope (docs/internals/protocols/paths.md), read from bytes that a neighbour sent.</summary>

@@ -149,6 +149,9 @@ public sealed partial class SourceHost
         Instant.Earlier(Instant.Earlier(_query?.Check.Due, _backlogDue), Instant.Earlier(_core.NextDeadline, _agreement.NextDeadline)),
         _sender.NextDeadline);
 
+    /// <summary>Gets or sets who takes the replicas' notices for quiet edges; null for nobody.</summary>
+    public Action<ReplicaId, QuietNotice, Instant>? OnQuietNotice { get; set; }
+
     /// <summary>Gets the syncs of the disk, which all spools on it share.</summary>
     internal SyncTickets Syncs => _syncs;
 
@@ -247,6 +250,13 @@ public sealed partial class SourceHost
             return;
         }
 
+        if (envelope.Content == EnvelopeContent.QuietNotice)
+        {
+            if (QuietNotice.Read(envelope.Body) is { } notice) OnQuietNotice?.Invoke(replica, notice, now.Now);
+            else _malformed.Add();
+            return;
+        }
+
         if (envelope.Content == EnvelopeContent.DeliveredAnswer)
         {
             _query?.OnResponse(replica, envelope.Body);
@@ -318,6 +328,7 @@ public sealed partial class SourceHost
         EnvelopeContent.Status or EnvelopeContent.Commands or EnvelopeContent.DeliveredAnswer => true,
         EnvelopeContent.Probe => Feature.AdaptivePaths.IsAt(FeatureLevel) && envelope.Body.Length == sizeof(ulong),
         EnvelopeContent.Receipt => Feature.AdaptivePaths.IsAt(FeatureLevel),
+        EnvelopeContent.QuietNotice => Feature.QuietEdges.IsAt(FeatureLevel),
         _ => false,
     };
 

@@ -74,6 +74,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// </summary>
     public (string Text, long Version) DecidedRules => (_rulesText, _rulesSigned);
 
+    /// <inheritdoc cref="EventMatcher.Outline" />
+    public ReadOnlyMemory<byte> Outline => _engine.Matcher.Outline;
+
     /// <summary>Gets how many alarms have changes that no revision has yet.</summary>
     public int ChangedAlarms => _engine.ChangedAlarms;
 

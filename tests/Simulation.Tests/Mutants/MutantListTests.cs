@@ -25,7 +25,7 @@ public sealed class MutantListTests
             .. AssetMutants.Mutants, .. RightsMutants.Mutants,
             .. PolicyMutants.Mutants, .. EvidenceMutants.Mutants,
             .. CustodyMutants.Mutants,
-            .. IntelMutants.Mutants, .. ScanMutants.Mutants,
+            .. IntelMutants.Mutants, .. ScanMutants.Mutants, .. QuietMutants.Mutants,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
             .. RestrictionMutants.Mutants, .. RenewalMutants.Mutants,
             .. TimingMutants.Mutants, .. ChainMutants.Mutants, .. OnDemandMutants.Mutants, .. LedgerMutants.Mutants,

@@ -72,7 +72,7 @@ public sealed class BenchCommandTests
     public async Task Aged_builds_a_domain_that_the_cores_accept_and_compares_it_with_an_empty_one()
     {
         var values = await MeasureAsync("aged");
-        Assert.Equal(13, values.Count);
+        Assert.Equal(25, values.Count);
         Assert.InRange(values["aged: journal"], 20, 25);
         Assert.InRange(values["aged: ledger"], 19_531, 25_000);
         Assert.Contains("aged: pause at a renewal, aged compared with empty", values);

@@ -1,0 +1,64 @@
+using Massif.Reb.Protocol;
+
+namespace Massif.Reb.Wire;
+
+/// <summary>From an edge to the replicas: it wants to hold events, or needs the others to stop holding theirs.</summary>
+/// <param name="WantsToHold">Whether it asks for notices to all edges.</param>
+/// <param name="Known">The digest of the outline that it has.</param>
+/// <param name="Watermark">The watermark for which its open batch will wait, in nanoseconds since 1970 UTC; 0 for none.</param>
+public readonly record struct QuietRequest(bool WantsToHold, Digest Known, long Watermark)
+{
+    /// <summary>Watermarks are rounded up to multiples of 25 ms, which limits the rate of requests and notices.</summary>
+    public const long StepNanoseconds = 25_000_000;
+
+    /// <summary>Returns the next multiple of <see cref="StepNanoseconds"/> at or after a time.</summary>
+    public static long RoundUp(long time) => (time + StepNanoseconds - 1) / StepNanoseconds * StepNanoseconds;
+
+    /// <summary>Reads the body of an envelope; null if it is malformed.</summary>
+    public static QuietRequest? Read(ReadOnlySpan<byte> body)
+    {
+        var reader = new WireReader(body);
+        var request = new QuietRequest(reader.Byte() != 0, reader.Digest(), reader.Int64());
+        return reader.OkAndEmpty ? request : null;
+    }
+
+    /// <summary>Returns the body of an envelope.</summary>
+    public byte[] ToBytes()
+    {
+        var body = new byte[1 + Digest.Length + sizeof(long)];
+        var writer = new WireWriter(body);
+        writer.Byte(WantsToHold ? (byte)1 : (byte)0);
+        writer.Digest(Known);
+        writer.Int64(Watermark);
+        return body;
+    }
+}
+
+/// <summary>From a replica to an edge, while any edge wants to hold events.</summary>
+/// <param name="Digest">The digest of the outline of the active rules.</param>
+/// <param name="Watermark">The highest watermark that an edge has requested.</param>
+/// <param name="Outline">The outline if the edge lacks it, otherwise empty.</param>
+public readonly record struct QuietNotice(Digest Digest, long Watermark, ReadOnlyMemory<byte> Outline = default)
+{
+    /// <summary>How long a notice counts.</summary>
+    public const int LifetimeMilliseconds = 3_000;
+
+    /// <summary>Reads the body of an envelope; null if it is malformed.</summary>
+    public static QuietNotice? Read(ReadOnlySpan<byte> body)
+    {
+        var reader = new WireReader(body);
+        var notice = new QuietNotice(reader.Digest(), reader.Int64(), reader.Rest.ToArray());
+        return reader.Ok && (reader.Rest.IsEmpty || Digest.Of(reader.Rest) == notice.Digest) ? notice : null;
+    }
+
+    /// <summary>Returns the body of an envelope.</summary>
+    public byte[] ToBytes()
+    {
+        var body = new byte[Digest.Length + sizeof(long) + Outline.Length];
+        var writer = new WireWriter(body);
+        writer.Digest(Digest);
+        writer.Int64(Watermark);
+        writer.Bytes(Outline.Span);
+        return body;
+    }
+}
