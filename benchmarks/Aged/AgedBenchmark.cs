@@ -54,11 +54,13 @@ internal static class AgedBenchmark
         domain.UseWarden(renewed);
         await domain.StartAsync(domain.Domain.Nodes.Select(node => node.Id), untilReady: true, cancel);
 
-        var growth = age is null ? await GrowthBenchmark.MeasureAsync(run, domain, Name, EventsPerSecond, cancel) : [];
+        BenchRow[] growth = age is null ? [.. await GrowthAsync(isVaried: false), .. await GrowthAsync(isVaried: true)] : [];
         var start = await MedianAsync(() => StartAsync(domain, cancel));
         using var output = await OutputFile.DefineAsync(domain, packs: false, cancel);
         using var sender = new SyslogSender(domain.Syslog, allowed: 0, next: new VariedLines(seed: 3).Live(lines: 1));
         return await Load.DuringAsync(stop => Load.SteadyAsync(sender, EventsPerSecond, stop), UnderLoadAsync, cancel);
+
+        Task<BenchRow[]> GrowthAsync(bool isVaried) => GrowthBenchmark.MeasureAsync(run, domain, Name, (EventsPerSecond, isVaried), cancel);
 
         async Task<Results> UnderLoadAsync()
         {

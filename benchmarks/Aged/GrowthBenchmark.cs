@@ -14,39 +14,40 @@ internal static class GrowthBenchmark
     private static readonly int[] Rates = [200, 280, 5_000, 50_000];
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(2);
 
-    /// <summary>Measures all rates in one default domain.</summary>
+    /// <summary>Measures each load in a new domain, because compacting the previous one would shrink the archive.</summary>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
     {
-        using var domain = BenchDomain.CreateDefault(run.Request);
-        await domain.StartAllAsync(cancel);
         var rows = new List<BenchRow>();
-        foreach (var rate in Rates) rows.AddRange(await MeasureAsync(run, domain, Name, rate, cancel));
+        foreach (var load in Rates.SelectMany(rate => new[] { (rate, false), (rate, true) }))
+        {
+            using var domain = BenchDomain.CreateDefault(run.Request);
+            await domain.StartAllAsync(cancel);
+            rows.AddRange(await MeasureAsync(run, domain, Name, load, cancel));
+        }
+
         return rows;
     }
 
-    /// <summary>Measures both loads at one rate, in a domain without other load.</summary>
-    public static async Task<BenchRow[]> MeasureAsync(BenchRun run, BenchDomain domain, string name, int rate, CancellationToken cancel)
+    /// <summary>Measures one load, in a domain without another.</summary>
+    public static async Task<BenchRow[]> MeasureAsync(
+        BenchRun run, BenchDomain domain, string name, (int Rate, bool IsVaried) load, CancellationToken cancel)
     {
-        return [.. await OfLoadAsync("unmatched", LineFormat.Unparsed), .. await OfLoadAsync("varied", null)];
+        var kind = load.IsVaried ? "varied" : "unmatched";
+        var title = string.Create(CultureInfo.InvariantCulture, $"{name}: {load.Rate:N0} {kind} lines/s");
+        run.Request.Progress(title);
+        var lines = new VariedLines(seed: 4) { Format = load.IsVaried ? null : LineFormat.Unparsed };
+        using var sender = new SyslogSender(domain.Syslog, allowed: 0, next: lines.Live(Math.Max(1, load.Rate / WritesPerSecondMax)));
+        return await Load.DuringAsync(stop => Load.SteadyAsync(sender, load.Rate, stop), RowsAsync, cancel);
 
-        async Task<BenchRow[]> OfLoadAsync(string kind, LineFormat? format)
-        {
-            var title = string.Create(CultureInfo.InvariantCulture, $"{name}: {rate:N0} {kind} lines/s");
-            run.Request.Progress(title);
-            var lines = new VariedLines(seed: rate) { Format = format }.Live(Math.Max(1, rate / WritesPerSecondMax));
-            using var sender = new SyslogSender(domain.Syslog, allowed: 0, next: lines);
-            return await Load.DuringAsync(stop => Load.SteadyAsync(sender, rate, stop), () => RowsAsync(title), cancel);
-        }
-
-        async Task<BenchRow[]> RowsAsync(string title)
+        async Task<BenchRow[]> RowsAsync()
         {
             await Task.Delay(Settling, cancel);
             var (before, watch) = (await SampleAsync(domain, cancel), Stopwatch.StartNew());
             var after = before;
-            while (after.Events == before.Events)
+            while (after.Events == before.Events || after.Stored == before.Stored)
             {
                 if (watch.Elapsed > TimeSpan.FromMinutes(1)) throw new BenchException("no events reach the cores");
-                await Task.Delay(TimeSpan.FromSeconds(run.Slices), cancel);
+                await Task.Delay(TimeSpan.FromSeconds(0.75 * run.Slices), cancel);
                 after = await SampleAsync(domain, cancel);
             }
 
@@ -59,7 +60,7 @@ internal static class GrowthBenchmark
                 BenchRow.OfRate($"{title}, packed", (after.Packed - before.Packed) / Math.Max(1, after.Sent - before.Sent), "B/event"),
                 BenchRow.OfRate($"{title}, journal", (after.Journal - before.Journal) / events, "B/event"),
                 BenchRow.OfRate($"{title}, seals", (after.Seals - before.Seals) / events, "B/event"),
-                BenchRow.OfRate($"{title}, archive", (after.Archive - before.Archive) / events, "B/event"),
+                BenchRow.OfRate($"{title}, archive", (after.Archive - before.Archive) / (after.Stored - before.Stored), "B/event"),
             ];
         }
     }
@@ -76,9 +77,11 @@ internal static class GrowthBenchmark
             core.Sum("massif_order_cuts_total"),
             core.Sum("massif_journal_bytes"),
             seals.Exists ? seals.EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Exists ? file.Length : 0) : 0,
-            core.Sum("massif_archive_bytes"));
+            core.Sum("massif_archive_bytes"),
+            core.Sum("massif_archive_events"));
     }
 
     private sealed record Sample(
-        double Sent, double Packed, double Events, double Batches, double Cuts, double Journal, double Seals, double Archive);
+        double Sent, double Packed, double Events, double Batches, double Cuts, double Journal, double Seals, double Archive,
+        double Stored);
 }
