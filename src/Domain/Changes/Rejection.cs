@@ -51,6 +51,9 @@ public static class RejectionCodes
     /// <summary>Too many decisions of the signer were rejected recently. Only admission returns it, so no receipt has it.</summary>
     public const string RateLimited = "rate_limited";
 
+    /// <summary>The signer has used up its daily quota in the ledger.</summary>
+    public const string OverQuota = "over_quota";
+
     /// <summary>Too many decisions are waiting. Sending it again can succeed.</summary>
     public const string Busy = "busy";
 }

@@ -40,7 +40,8 @@ internal sealed class Admission(DomainDescription domain, ReplicatedState state,
 
         var rejection = state.Decisions.Admit(decision, time) ?? state.Custody.Admit(decision);
         // Correct clients repeat a decision after these.
-        if (rejection is { Code: not (RejectionCodes.Busy or RejectionCodes.Superseded) }) _decisions.Charge(sender, signer, time);
+        if (rejection is { Code: not (RejectionCodes.Busy or RejectionCodes.OverQuota or RejectionCodes.Superseded) })
+            _decisions.Charge(sender, signer, time);
         return rejection;
     }
 

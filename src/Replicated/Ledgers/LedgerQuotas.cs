@@ -101,7 +101,7 @@ public sealed class LedgerQuotas(DomainDescription domain, AgreedLedger ledger, 
         AccountOf(decision) is not { } account || Admits(account, decision.PersonName ?? "", SecondsUntil(time / Second))
         || MayBeReset(decision, time)
             ? null
-            : new(RejectionCodes.Busy, $"\"{decision.Operator}\" has used up its quota in the ledger; try again later, "
+            : new(RejectionCodes.OverQuota, $"\"{decision.Operator}\" has used up its quota in the ledger; try again later, "
                 + "or have an administrator raise it with: massif ledger quota --signer");
 
     /// <summary>Charges a decision that is applied. The next one may never be ordered, so the last that fits raises the alarm.</summary>

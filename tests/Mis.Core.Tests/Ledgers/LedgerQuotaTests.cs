@@ -78,7 +78,7 @@ public sealed class LedgerQuotaTests
         foreach (var signer in new[] { "guest", "admin" })
         {
             var codes = Enumerable.Range(0, 4).Select(_ => Decide(signer, DecisionKind.Rules, rules)?.Code);
-            Assert.Equal([null, null, null, RejectionCodes.Busy], codes.ToList());
+            Assert.Equal([null, null, null, RejectionCodes.OverQuota], codes.ToList());
         }
 
         var raise = LedgerLimits.TextOf(new LedgerLimits().ByKey());
@@ -151,7 +151,7 @@ public sealed class LedgerQuotaTests
         {
             for (var i = 0; i < 24 && decisions.Admit(change, _time) is null; i++) _core.OrderAt(change, _time);
         });
-        Assert.Equal(RejectionCodes.Busy, decisions.Admit(change, _time)?.Code);
+        Assert.Equal(RejectionCodes.OverQuota, decisions.Admit(change, _time)?.Code);
         Assert.Null(decisions.Admit(change, _time - (86_400 * Second))); // Agreed time is ahead.
 
         var recorded = Count(LeafKind.Decision);
