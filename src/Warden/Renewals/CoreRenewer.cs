@@ -190,8 +190,7 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
     private void MakeRoom(DomainStatus status)
     {
         if (!_directories.IsShortOfSpace) return;
-        // The new archive is complete after its newest gap. A core that lies about that could as well delete its own copy.
-        if (RenewalGate.GapsOf(status, Id) is [.., var newest] && _directories.DeleteLentAfter(newest.Last))
+        if (RenewalGate.SpareAfter(status, Id, Progress.KeepOld) is { } position && _directories.DeleteLentAfter(position))
             log.Warn("disk_short", $"the disk has no room for two instances of {Id}; deleting the old events that the new one has");
         if (Progress.KeepOld || _shrunk == Progress.Other || !_directories.IsShortOfSpace) return;
         if (!RenewalGate.IsArchivedElsewhere(status, Id, Progress.OldGaps)) return;

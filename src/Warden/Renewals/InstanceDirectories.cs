@@ -16,8 +16,9 @@ internal sealed class InstanceDirectories(WardenOptions options)
 
     public string Next => Path.Combine(Workspace, "next");
 
-    /// <summary>Gets whether less than a tenth of the disk is free. By default, a core stops storing at half of that.</summary>
-    public bool IsShortOfSpace => new DriveInfo(_parent) is var disk && disk.AvailableFreeSpace < disk.TotalSize / 10;
+    /// <summary>Gets whether less than a tenth of the disk is free, or less than 5 % more than the core leaves free.</summary>
+    public bool IsShortOfSpace => new DriveInfo(_parent) is var disk && disk.AvailableFreeSpace * 100.0 / disk.TotalSize
+        < Math.Max(10, 5 + (CoreTemplate.CheckSettings(options, new())?.Core?.StopAtFreePercent ?? 0));
 
     private string Old => Path.Combine(Workspace, "old");
 

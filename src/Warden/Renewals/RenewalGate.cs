@@ -48,6 +48,11 @@ internal static class RenewalGate
     public static bool IsArchivedElsewhere(DomainStatus status, string core, IReadOnlyList<ArchiveGap>? oldGaps) =>
         OtherArchives(status, core).Count(other => !LacksMore(other.Gaps, oldGaps)) > 2 * status.Faults;
 
+    /// <summary>Returns the position after which the new instance and f + 1 other cores have all events; null to delete nothing.</summary>
+    public static ulong? SpareAfter(DomainStatus status, string core, bool keepsOld) => !keepsOld
+        && GapsOf(status, core) is [.., var newest]
+        && OtherArchives(status, core).Count(other => other.Gaps.All(gap => gap.Last <= newest.Last)) > status.Faults ? newest.Last : null;
+
     /// <summary>Returns what a new instance still lacks; null if nothing.</summary>
     public static async Task<string?> MissingAsync(VotingClient client, DomainStatus status, string core, CancellationToken cancel)
     {

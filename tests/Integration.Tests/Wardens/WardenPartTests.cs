@@ -126,6 +126,9 @@ public sealed class WardenPartTests
         Assert.True(RenewalGate.CanFillGap(Status(wider, common, common, wider), "core1"));
         Assert.False(RenewalGate.CanFillGap(Status(new(1, 20), common, common, common), "core1"));
         Assert.True(RenewalGate.LacksMore([new(1, 20)], [common]));
+        Assert.Equal(wider.Last, RenewalGate.SpareAfter(Status(wider, common, common, common), "core1", keepsOld: false));
+        Assert.Null(RenewalGate.SpareAfter(Status(wider, common, common, common), "core1", keepsOld: true));
+        Assert.Null(RenewalGate.SpareAfter(Status(common, common, wider, wider), "core1", keepsOld: false));
         Assert.True(RenewalGate.IsArchivedElsewhere(Status(wider, common, common, common), "core1", [common]));
         Assert.False(RenewalGate.IsArchivedElsewhere(Status(wider, common, common, wider), "core1", [common]));
 

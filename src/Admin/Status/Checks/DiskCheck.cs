@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Client;
 using Massif.Contracts;
 
 namespace Massif.Admin;
@@ -13,12 +14,11 @@ internal sealed class DiskCheck : IDomainCheck
     public string Name => "disks";
 
     /// <inheritdoc />
-    public Task<IReadOnlyList<Finding>> RunAsync(CheckedDomain domain, CancellationToken cancel) =>
-        Task.FromResult<IReadOnlyList<Finding>>(Judge(domain));
-
-    private static Finding[] Judge(CheckedDomain domain)
+    public async Task<IReadOnlyList<Finding>> RunAsync(CheckedDomain domain, CancellationToken cancel)
     {
-        var findings = domain.Answers.Select(answer => Judge(answer.Id, answer.Report)).OfType<Finding>().ToArray();
+        var judged = await Task.WhenAll(domain.Answers.Select(
+            async answer => Judge(answer.Id, answer.Report) ?? await JudgeRenewalAsync(domain, answer.Id, answer.Report, cancel)));
+        var findings = judged.OfType<Finding>().ToArray();
         if (findings.Length > 0) return findings;
         var (fullest, report) = domain.Answers.MinBy(answer => FreeOf(answer.Report));
         if (report.DiskBytes == 0) return [Finding.NotDone("no replica reported its free space")];
@@ -45,6 +45,18 @@ internal sealed class DiskCheck : IDomainCheck
 
     private static string Remedy(string id) =>
         $"free up space on the disk of {id}, or lower its journal_limit_mib or archive.limit_gib and restart it";
+
+    private static async Task<Finding?> JudgeRenewalAsync(CheckedDomain domain, string id, ReplicaReport report, CancellationToken cancel)
+    {
+        if (report.DiskBytes == 0 || domain.Description.Find(id)?.Warden is null) return null;
+        var options = domain.Client.Options;
+        using var alone = new VotingClient(options with { Faults = 0, Replicas = [.. options.Replicas.Where(one => one.Id == id)] });
+        var archive = await alone.QueryAsync(SearchApi.Archive, Empty.Value, cancel);
+        var needed = (archive?.Bytes ?? 0) + (long)(report.DiskBytes * FreeFractionMin);
+        return report.DiskFreeBytes >= needed ? null : Finding.Warning(
+            $"{id} has {InWords(report.DiskFreeBytes)} free, and keeping its old instance at a renewal needs {InWords(needed)}",
+            $"enlarge the disk of {id}, or move nodes/.{id}/kept-* elsewhere");
+    }
 
     private static double FreeOf(ReplicaReport report) => report.DiskBytes == 0 ? 1 : (double)report.DiskFreeBytes / report.DiskBytes;
 
