@@ -231,6 +231,15 @@ public sealed class DomainDirectory(string path)
     /// <exception cref="IOException"><c>ca.key</c> is missing or does not match.</exception>
     public CertificateAuthority OpenAuthority(string domain) => AuthorityFiles.Open(path, domain);
 
+    /// <summary>Issues the certificates of this directory's operators with the domain's newest CA.</summary>
+    /// <exception cref="IOException">The directory has another CA.</exception>
+    public void ReissueCertificates(DomainDescription domain)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        OpenAuthority(domain.Name).Dispose();
+        AuthorityFiles.Reissue(path, domain);
+    }
+
     private void Update(IEnumerable<string> homes, SignedText decision)
     {
         foreach (var file in homes.Append(path).Select(home => Path.Combine(home, DescriptionFile)).Where(File.Exists))

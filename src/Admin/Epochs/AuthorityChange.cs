@@ -17,7 +17,11 @@ internal static class AuthorityChange
         if (!Directory.Exists(Path.Combine(session.Home, "clients")))
             throw Failure.Invalid($"{session.Home} has no clients directory. Run this in the directory that massif init created.");
         if (domain.Authorities.Count > 1 && File.Exists(Path.Combine(session.Home, "ca.key")))
+        {
+            session.Directory.ReissueCertificates(domain); // A crash may have interrupted that.
             return new([.. NextSteps(session).Prepend("The CA is already being replaced. To start over, remove ca.key.")]);
+        }
+
         if (domain.Authorities.Count == DomainAuthority.MaxCount)
             throw Failure.NotDone("Earlier replacements are unfinished. Run: massif domain replace-ca --finish");
         var change = new DomainChange(session, yes);

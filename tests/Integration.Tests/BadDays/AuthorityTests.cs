@@ -24,7 +24,7 @@ public sealed class AuthorityTests
         Assert.Matches(@"ok +the CA expires in 36\d\d days", await CheckAsync());
         Shorten(domain.Home, days: 300);
         Assert.Matches("warning +the CA expires in 299 days.*\n.*massif domain replace-ca\n", await CheckAsync());
-        File.Delete(Path.Combine(domain.Home, "ca.key"));
+        File.Move(Path.Combine(domain.Home, "ca.key"), domain.At("old.key"));
 
         var steps = await RunAsync("domain", "replace-ca", "--yes");
         Assert.Contains("to its owner: operator, bob.", steps, StringComparison.Ordinal);
@@ -32,6 +32,9 @@ public sealed class AuthorityTests
         Assert.Matches(@"ok +the CA expires in 36\d\d days", await CheckAsync());
         Assert.Equal(0, (await CommandLineTests.Run("history", "--domain", bob)).Code);
         var key = await File.ReadAllTextAsync(Path.Combine(domain.Home, "ca.key"));
+        File.Copy(domain.At("old.key"), Path.Combine(domain.Home, "ca.key"), overwrite: true);
+        Assert.NotEqual(0, (await CommandLineTests.Run("domain", "replace-ca", "--yes", "--domain", domain.Home)).Code);
+        await File.WriteAllTextAsync(Path.Combine(domain.Home, "ca.key"), key);
         Assert.Contains("to its owner: operator, bob.", await RunAsync("domain", "replace-ca", "--yes"), StringComparison.Ordinal);
         Assert.Equal(key, await File.ReadAllTextAsync(Path.Combine(domain.Home, "ca.key")));
         Assert.Contains("operator, bob, far.", await RunAsync("domain", "replace-ca", "--finish", "--yes"), StringComparison.Ordinal);
