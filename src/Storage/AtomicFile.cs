@@ -42,9 +42,15 @@ public static class AtomicFile
             }
         }
 
+        if (sync) SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+    }
+
+    /// <summary>Makes the entries of a directory durable, where its file system can.</summary>
+    public static void SyncDirectory(string directory)
+    {
         try
         {
-            if (sync) DirectoryEntries.Sync(Path.GetDirectoryName(Path.GetFullPath(path))!);
+            DirectoryEntries.Sync(directory);
         }
         catch (IOException failure) when (failure.HResult is 22 or 95) // EINVAL, EOPNOTSUPP
         {

@@ -159,8 +159,9 @@ public sealed class DescriptionFiles(string dataDirectory, bool servesChain = tr
             }
 
             var folder = Directory.CreateDirectory(Path.Combine(dataDirectory, OlderFolder));
+            AtomicFile.SyncDirectory(dataDirectory);
             foreach (var file in older) File.Move(file, FileOf(EpochOf(file), OlderFolder), overwrite: true);
-            DirectoryEntries.Sync(folder.FullName);
+            AtomicFile.SyncDirectory(folder.FullName);
         }
     }
 
