@@ -36,7 +36,10 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
     /// <summary>Returns a verified copy of the end of a span; null if there is none.</summary>
     /// <remarks>Its <see cref="ArchiveCopy.SingleCoreUntil"/> is the end of the span if it rests on one core alone, otherwise 0.</remarks>
     /// <exception cref="Ledger.LedgerGapException">The ledger is not available.</exception>
-    public ArchiveCopy? Fetch(ArchiveSpan span, CancellationToken cancel)
+    public ArchiveCopy? Fetch(ArchiveSpan span, CancellationToken cancel) => Fetch(span, null, cancel);
+
+    /// <summary>The same, but if there is no verified copy, it passes on those that too few sources have confirmed.</summary>
+    public ArchiveCopy? Fetch(ArchiveSpan span, Action<ArchiveCopy>? onUnconfirmed, CancellationToken cancel)
     {
         if (Previous?.Take(span, cancel) is { } adopted) return adopted;
         span = Previous?.After(span) ?? span;
@@ -69,6 +72,7 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
                 return Accept(alike, span.Last);
         }
 
+        foreach (var candidate in candidates) onUnconfirmed?.Invoke(candidate.Copy);
         MayComeLater |= absent + candidates.Count < sources.Count;
         MayComeLater |= candidates.Count > 0 && seals.Locate(span.Last, cancel) is (false, false);
         return null;

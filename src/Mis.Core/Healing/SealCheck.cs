@@ -67,14 +67,14 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
 
     /// <summary>Returns a line for each batch with events. It does not depend on how an archive has stored the batch.</summary>
     /// <exception cref="InvalidDataException">The copy has events of other channels, or malformed parts.</exception>
-    public List<(ulong Position, string Item)> Describe(ArchiveSpan span, ArchiveCopy copy)
+    public List<(ulong Position, string Item)> Describe(ArchiveSpan span, ArchiveCopy copy, bool ignoresOthers = false)
     {
         var items = new List<(ulong, string)>();
         foreach (var parts in ByPosition(copy))
         {
-            var (item, contents) = (ItemOf(parts[0]), ContentsOf(parts));
-            if (!contents.All(content => content.Channel == ContentSplitter.AllChannels || span.Channels.Has(content.Channel)))
-                throw Mismatch(item.Position);
+            var (item, all) = (ItemOf(parts[0]), ContentsOf(parts));
+            var contents = all.Where(one => one.Channel == ContentSplitter.AllChannels || span.Channels.Has(one.Channel)).ToList();
+            if (contents.Count < all.Count && !ignoresOthers) throw Mismatch(item.Position);
             if (contents.Count > 0) items.Add((item.Position, (item with { Channels = [.. contents.Select(item.Commit)] }).Item));
         }
 

@@ -73,16 +73,21 @@ internal sealed class SuspectCheck(
 
     private bool AgreesWithPeers(ArchiveSpan span, ArchiveCopy own, CancellationToken cancel)
     {
+        var isDisputed = false;
         while (span.First <= span.Last)
         {
             peers.MayComeLater = false;
-            if (peers.Fetch(span, cancel) is not { } copy) return !peers.MayComeLater; // Nobody has anything better.
-            var part = own with { Batches = [.. own.Batches.Where(batch => batch.Position >= copy.First && batch.Position <= span.Last)] };
-            if (!seals.Describe(span, part).SequenceEqual(seals.Describe(span, copy)))
-                throw new InvalidDataException("its events are not those that the other cores have");
+            if (peers.Fetch(span, other => isDisputed |= !IsOwn(other), cancel) is not { } copy) return !peers.MayComeLater && !isDisputed;
+            if (!IsOwn(copy)) throw new InvalidDataException("its events are not those that the other cores have");
             span = span with { Last = copy.First - 1 };
         }
 
         return true;
+
+        bool IsOwn(ArchiveCopy copy)
+        {
+            var part = own with { Batches = [.. own.Batches.Where(batch => batch.Position >= copy.First && batch.Position <= span.Last)] };
+            return seals.Describe(span, part, ignoresOthers: true).SequenceEqual(seals.Describe(span, copy));
+        }
     }
 }

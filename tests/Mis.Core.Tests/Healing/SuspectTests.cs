@@ -35,6 +35,25 @@ public sealed class SuspectTests
     }
 
     [Fact]
+    public void Unsealed_blocks_pass_after_a_channel_got_its_own_files()
+    {
+        using var history = new TestHistory(37);
+        var core = history.Core();
+        core.Reopen(options => options with { Channels = [new("payments", 30, null)] });
+        Open(core).Begin(generation: 7, core.Archive.Next);
+        Assert.Empty(Pass(history, core, [history.Core().Source, history.Core().Source]));
+    }
+
+    [Fact]
+    public void An_unsealed_block_stays_suspect_while_one_core_contradicts_it()
+    {
+        using var history = new TestHistory(37);
+        var core = history.Core(alter: batch => batch.Position == 20 ? batch with { Seq = 999 } : batch);
+        Open(core).Begin(generation: 7, core.Archive.Next);
+        Assert.NotEmpty(Pass(history, core, [history.Core().Source]));
+    }
+
+    [Fact]
     public void Positions_that_the_domain_has_not_reached_stay_suspect()
     {
         using var history = new TestHistory();
