@@ -34,6 +34,9 @@ public sealed record FeedPart(ulong Next, bool IsGap, IReadOnlyList<FoundEntry> 
 /// <summary>Reads the feed of a replica for one client, at the pace of this client.</summary>
 public interface IFeedReader
 {
+    /// <summary>Waits while this core fetches skipped entries at or after a position.</summary>
+    Task WaitForFetchAsync(ulong position, CancellationToken cancel) => Task.CompletedTask;
+
     /// <summary>Returns what is at a position and behind it.</summary>
     Task<FeedPart> ReadAsync(ulong position, CancellationToken cancel);
 

@@ -16,16 +16,23 @@ internal sealed class FeedPages(ICoreReadModel model, ResponseLimiter desk)
     public async Task AnswerAsync(ApiCall<FeedRequest> call)
     {
         var (from, what, where, limit) = call.Request;
-        if (FeedQuestion.Read(new(from, what, where), call.Scope, out var error) is { } question)
-            await desk.AnswerAsync(call.Context, json => WriteAsync(json, question, limit, call), call.Cancel);
-        else
+        if (FeedQuestion.Read(new(from, what, where), call.Scope, out var error) is not { } question)
+        {
             await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status400BadRequest, error);
+            return;
+        }
+
+        // These can wait for other cores, which must not hold up the other responses.
+        var feed = model.OpenFeed(question.Content);
+        var (place, mayLack) = await question.FindAsync(feed, call.Cancel);
+        await feed.WaitForFetchAsync(place.Position, call.Cancel);
+        await desk.AnswerAsync(call.Context, json => WriteAsync(json, question, (feed, place, mayLack), limit, call), call.Cancel);
     }
 
-    private async ValueTask WriteAsync(Utf8JsonWriter json, FeedQuestion question, int limit, ApiCall<FeedRequest> call)
+    private async ValueTask WriteAsync(
+        Utf8JsonWriter json, FeedQuestion question, (IFeedReader, FeedPlace, bool) start, int limit, ApiCall<FeedRequest> call)
     {
-        var (feed, cancel) = (model.OpenFeed(question.Content), call.Cancel);
-        var (place, mayLack) = await question.FindAsync(feed, cancel);
+        var ((feed, place, mayLack), cancel) = (start, call.Cancel);
         var (from, parts) = (place, 1);
         var part = await feed.ReadAsync(place.Position, cancel);
         for (; part.IsGap && limit > 0; parts++)

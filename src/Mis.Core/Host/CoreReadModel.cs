@@ -231,7 +231,7 @@ public sealed class CoreReadModel(
         }
 
         // A gap that is reported early would, together with a liar's, make the client skip events.
-        private async Task WaitForFetchAsync(ulong position, CancellationToken cancel)
+        public async Task WaitForFetchAsync(ulong position, CancellationToken cancel)
         {
             while (await model.AskAnyTimeAsync(host => host.Feed.IsFetching(position), cancel)) await Task.Delay(StatePause, cancel);
         }
