@@ -141,7 +141,8 @@ public sealed class LedgerQuotas(DomainDescription domain, AgreedLedger ledger, 
 
     // While agreed time is ahead, a quota neither refills nor can be raised, so it must not block the reset.
     private bool MayBeReset(SignedText decision, long time) =>
-        decision.Kind == DecisionKind.Domain && WrongTime.Is(Math.Max(0, Now - (time / Second)));
+        decision.Kind == DecisionKind.Domain && WrongTime.Is(Math.Max(0, Now - (time / Second)))
+        && decision.Text.Contains("\nreset_time: true", StringComparison.Ordinal);
 
     private long SecondsUntil(long second) => Math.Clamp(second - _state.Refilled, 0, 2 * QuotaAccount.Day);
 

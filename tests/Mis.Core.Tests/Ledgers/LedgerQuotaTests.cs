@@ -152,7 +152,9 @@ public sealed class LedgerQuotaTests
             for (var i = 0; i < 24 && decisions.Admit(change, _time) is null; i++) _core.OrderAt(change, _time);
         });
         Assert.Equal(RejectionCodes.OverQuota, decisions.Admit(change, _time)?.Code);
-        Assert.Null(decisions.Admit(change, _time - (86_400 * Second))); // Agreed time is ahead.
+        var clock = _time - (86_400 * Second); // Agreed time is ahead of it.
+        Assert.Equal(RejectionCodes.OverQuota, decisions.Admit(change, clock)?.Code);
+        Assert.Null(decisions.Admit(change with { Text = $"{text}reset_time: true\n" }, clock));
 
         var recorded = Count(LeafKind.Decision);
         decisions.Decide(change, _time); // It has ended the epoch, whoever admitted it.
