@@ -115,6 +115,9 @@ public sealed class EdgeHost : IInputHost
     public bool WasBulk { get; private set; }
 
     /// <inheritdoc />
+    public bool WasUrgent { get; private set; }
+
+    /// <inheritdoc />
     public bool Overflowed => _path.Overflowed;
 
     /// <summary>Gets the commands of the cores that this edge accepted last.</summary>
@@ -201,11 +204,10 @@ public sealed class EdgeHost : IInputHost
         }
 
         if (!Accepts && AcceptsUrgent) _path.PassWaiting(); // Overflowed must refer to this sender.
-        if (PausesBulk || (HasUrgentEvents && input.Kind == EdgeInputKind.Chunk)) _path.PassLocal(); // So must WasBulk.
-        var wasUrgent = _streams.Urgent?.Events != urgent;
-        if (wasUrgent) _streams.UpdatePause(now);
-        WasBulk = input.Kind is EdgeInputKind.Chunk or EdgeInputKind.Message or EdgeInputKind.Published
-            && _streams.Bulk.Events > bulk && !wasUrgent;
+        if (HasUrgentEvents && input.Kind == EdgeInputKind.Chunk) _path.PassLocal(); // So must WasBulk.
+        WasUrgent = _streams.Urgent?.Events != urgent;
+        if (WasUrgent) _streams.UpdatePause(now);
+        WasBulk = input.Kind is EdgeInputKind.Chunk or EdgeInputKind.Published && _streams.Bulk.Events > bulk;
     }
 
     /// <summary>

@@ -76,6 +76,18 @@ public sealed class HostActorTests : TestKit
     }
 
     [Fact]
+    public async Task A_sender_that_also_has_urgent_work_is_not_paused()
+    {
+        _host.OnStep = input => (_host.WasUrgent, _host.WasBulk, _host.PausesBulk) = (input == 0, input < 10, input < 12);
+        var (mixed, other) = (_handle.AddInbox("mixed", 3), _handle.AddInbox("other", 3));
+        for (var i = 0; i < 3; i++) Assert.True(mixed.TryPost(i) && other.TryPost(10 + i));
+
+        await RunToEndAsync();
+
+        Assert.Equal("0 10 1 11 2 12", string.Join(' ', _host.Inputs));
+    }
+
+    [Fact]
     public async Task The_next_turn_goes_on_with_the_sender_that_is_next()
     {
         var inboxes = Enumerable.Range(0, 3).Select(i => _handle.AddInbox("sender", 100)).ToArray();

@@ -25,6 +25,8 @@ internal sealed class RecordingHost : ISynchronousHost<int>
 
     public bool WasBulk { get; set; }
 
+    public bool WasUrgent { get; set; }
+
     void ISynchronousHost<int>.Step(in int input)
     {
         Log.Add(input.ToString(CultureInfo.InvariantCulture));

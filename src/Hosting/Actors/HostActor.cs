@@ -12,7 +12,7 @@ internal sealed record StopHost
 /// <summary>Runs a host: passes it the inputs from the mailbox, ends each turn, and handles its deadline.</summary>
 internal sealed class HostActor<TInput> : UntypedActor
 {
-    private const long ShortTurnNanoseconds = 2_000_000;
+    private const long ShortTurnNanoseconds = 2_000_000, UrgentNanoseconds = 10_000_000_000;
 
     private readonly ISynchronousHost<TInput> _host;
     private readonly Func<long> _clock;
@@ -82,7 +82,8 @@ internal sealed class HostActor<TInput> : UntypedActor
     {
         if (_host.KeepsTurnsShort) _turnEnds ??= _clock() + ShortTurnNanoseconds;
         _host.Step(in input.Value);
-        input.State.IsBulk = _host.WasBulk;
+        if (_host.WasUrgent) input.State.UrgentUntil = _clock() + UrgentNanoseconds;
+        input.State.IsBulk = _host.WasBulk && input.State.UrgentUntil <= _clock();
         UpdatePause();
         input.State.IsPaused = _pausesBulk && input.State.IsBulk;
         if (_turnEnds is { } end && end <= _clock()) EndTurn();

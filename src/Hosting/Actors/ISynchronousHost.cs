@@ -25,6 +25,9 @@ public interface ISynchronousHost<TInput>
     /// <summary>Gets whether the last input was bulk work. Its sender then waits for as long as <see cref="PausesBulk"/> holds.</summary>
     bool WasBulk => false;
 
+    /// <summary>Gets whether the last input had urgent work. Its sender is then not paused for ten seconds.</summary>
+    bool WasUrgent => false;
+
     /// <summary>
     /// Gets when <see cref="OnDeadline"/> is due, in nanoseconds of the actor's clock; null if there is no deadline. It is read after
     /// each turn. If it stays in the past, the thread is always busy.

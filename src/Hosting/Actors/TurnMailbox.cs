@@ -24,6 +24,9 @@ internal sealed class SenderState
 
     /// <summary>Gets or sets whether its last input was bulk work.</summary>
     public bool IsBulk { get; set; }
+
+    /// <summary>Gets or sets until when it is never paused, because it also carries urgent work; in nanoseconds.</summary>
+    public long UrgentUntil { get; set; } = long.MinValue;
 }
 
 /// <summary>Sent by the mailbox after the last input of a turn.</summary>

@@ -41,6 +41,9 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     /// <inheritdoc />
     public bool WasBulk => host.WasBulk;
 
+    /// <inheritdoc />
+    public bool WasUrgent => host.WasUrgent;
+
     /// <summary>Opens all inputs, or none, and returns the services that run them.</summary>
     /// <param name="options">Their settings.</param>
     /// <param name="directory">Here each input has a directory for its state.</param>

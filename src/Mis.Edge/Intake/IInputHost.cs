@@ -21,8 +21,11 @@ internal interface IInputHost
     /// <summary>Gets whether bulk work waits for urgent events; see <see cref="BulkPause"/>.</summary>
     bool PausesBulk => false;
 
-    /// <summary>Gets whether the last <see cref="Step"/> added only bulk events, from a sender that can wait.</summary>
+    /// <summary>Gets whether the last <see cref="Step"/> added bulk events from a sender that can wait.</summary>
     bool WasBulk => false;
+
+    /// <summary>Gets whether the last <see cref="Step"/> added urgent events.</summary>
+    bool WasUrgent => false;
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     Instant? NextDeadline { get; }

@@ -4,6 +4,7 @@ using Massif.Configuration;
 using Massif.Domain;
 using Massif.Domain.Tests;
 using Massif.Events;
+using Massif.Mis.Edge.Inputs.SyslogTcp;
 using Massif.Mis.Edge.Inputs.SyslogUdp;
 using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
@@ -69,9 +70,10 @@ public sealed class ChannelStepTests : IDisposable
         var host = Open(Pipeline, _domain);
         for (var i = 0; i < load; i++) Datagram(host, new('x', 1_000));
         Pass(host);
-        Message("fire");
-        Assert.Equal((pauses, false), (host.PausesBulk, host.WasBulk));
-        Message("later");
+        host.Step(new(EdgeInputKind.Opened, InputNumber: 1, Connection: 1, Peer: Peer), _now);
+        Line("fire");
+        Assert.Equal((pauses, true), (host.PausesBulk, host.WasUrgent));
+        Line("later");
         Assert.True(host.WasBulk);
         Datagram(host, "cannot wait");
         Assert.False(host.WasBulk);
@@ -83,8 +85,8 @@ public sealed class ChannelStepTests : IDisposable
         Assert.False(host.PausesBulk);
         Assert.Contains("Bulk events later", Sent());
 
-        void Message(string text) =>
-            host.Step(new(EdgeInputKind.Message, Bytes: Encoding.UTF8.GetBytes($"<13>Nov 14 22:13:20 web-1 app: {text}")), _now);
+        void Line(string text) => host.Step(
+            new(EdgeInputKind.Chunk, Connection: 1, Bytes: Encoding.UTF8.GetBytes($"<13>Nov 14 22:13:20 web-1 app: {text}\n")), _now);
     }
 
     [Fact]
@@ -172,7 +174,9 @@ public sealed class ChannelStepTests : IDisposable
     {
         var errors = new ConfigErrors();
         var steps = TestPipeline.Read(pipeline, errors);
-        var options = new EdgeOptions([new SyslogUdpOptions("udp", Peer)], 1 << 30, 5, 5) { Pipeline = steps };
+        var options = new EdgeOptions(
+            [new SyslogUdpOptions("udp", Peer), new SyslogTcpOptions("tcp", Peer)], 1 << 30, 5, 5)
+        { Pipeline = steps };
         Assert.Empty(errors.Items);
         if (isLinked) _links.With(TestDomain.Index("core1"));
         else _links.Down(TestDomain.Index("core1"));
