@@ -45,8 +45,16 @@ public static class AtomicFile
         if (sync) SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 
-    /// <summary>Makes the entries of a directory durable, where its file system can.</summary>
-    public static void SyncDirectory(string directory)
+    /// <summary>Moves files durably into a directory of the same file system, which is created if necessary.</summary>
+    public static void MoveInto(string directory, IEnumerable<string> files)
+    {
+        ArgumentNullException.ThrowIfNull(files);
+        SyncDirectory(Directory.CreateDirectory(directory).Parent!.FullName);
+        foreach (var file in files) File.Move(file, Path.Combine(directory, Path.GetFileName(file)), overwrite: true);
+        SyncDirectory(directory);
+    }
+
+    private static void SyncDirectory(string directory)
     {
         try
         {

@@ -158,10 +158,7 @@ public sealed class DescriptionFiles(string dataDirectory, bool servesChain = tr
                 return;
             }
 
-            var folder = Directory.CreateDirectory(Path.Combine(dataDirectory, OlderFolder));
-            AtomicFile.SyncDirectory(dataDirectory);
-            foreach (var file in older) File.Move(file, FileOf(EpochOf(file), OlderFolder), overwrite: true);
-            AtomicFile.SyncDirectory(folder.FullName);
+            AtomicFile.MoveInto(Path.Combine(dataDirectory, OlderFolder), older);
         }
     }
 

@@ -128,7 +128,8 @@ internal sealed class OrderedReplica(OrderCluster cluster, ReplicaId id) : IOrde
     /// <summary>Starts it from its journal. What it had handed on comes again.</summary>
     public void Open()
     {
-        _core = new(id, cluster.Quorums, new() { Nodes = 20, HasStatements = true, HasUrgentCuts = cluster.HasUrgentCuts }, this) { MayVote = true };
+        var options = new OrderOptions { Nodes = 20, HasStatements = true, HasUrgentCuts = cluster.HasUrgentCuts };
+        _core = new(id, cluster.Quorums, options, this) { MayVote = true };
         Ordered.Clear();
         foreach (var record in _journal) record(_core);
         foreach (var (incarnation, seq) in _delivered) _core.OnDelivered(incarnation, seq);
