@@ -47,6 +47,7 @@ public sealed class Replica
         if (refill is not null) Order.Epoch.HasHistory = () => refill.MaySignEnd;
         Voters = Kernel.Add(new VoterProtocol(Kernel, Start, Broadcast) { LacksState = () => Order!.LacksStart });
         if (state.Topics is { } topics) Kernel.Add(new TopicProtocol(Kernel, topics));
+        if (parts.Domain.Has(Feature.JournalMarks)) Kernel.Add(new RollbackProtocol(Kernel, Start, () => feed.Head));
         Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
         Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
         if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));

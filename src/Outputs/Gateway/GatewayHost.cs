@@ -26,6 +26,7 @@ public sealed class GatewayHost
     private readonly Dictionary<uint, GatewayOutput> _outputs = [];
     private readonly Queue<(long Ticket, uint Output, int Run, ulong Position)> _unsynced = new();
     private DomainDescription _domain;
+    private RollbackWatch _rollback;
     private Digest?[] _lists; // By replica: the digest of the list of outputs that it sent.
     private Digest? _list;
     private (ulong Version, uint RestartEpoch) _known; // Of the last list that was used, also before this start.
@@ -54,6 +55,7 @@ public sealed class GatewayHost
         ArgumentNullException.ThrowIfNull(domain);
         (_domain, _self, _links, _disk, _writers, _counters) = (domain, self, links, disk, writers, counters);
         (_log, _broker) = (new(disk), broker);
+        _rollback = new(_log, domain.Quorums);
         if (_log[OutputKey.OfBroker(self).Number] is var (_, queued)) broker?.Open(queued); // It also serves without a quorum.
         if (_log[ListEntry] is var (version, last)) _known = (version, last.Revision);
         _lists = new Digest?[domain.Replicas.Count];
@@ -90,6 +92,7 @@ public sealed class GatewayHost
             case HostInputKind.LinkUp or HostInputKind.LinkDown when _domain.ReplicaOf(input.Node) is { } peer:
                 foreach (var output in _outputs.Values) output.OnLink(peer, input.Kind == HostInputKind.LinkUp);
                 if (input.Kind == HostInputKind.LinkUp) _broker?.Host.OnLinkUp(peer);
+                if (input.Kind == HostInputKind.LinkUp) _rollback.OnLinkUp(peer);
                 break;
             case HostInputKind.LinkUp or HostInputKind.LinkDown: break;
             case HostInputKind.DiskSynced: OnSynced(input.Ticket); break;
@@ -103,6 +106,7 @@ public sealed class GatewayHost
     {
         ArgumentNullException.ThrowIfNull(next);
         _domain = next;
+        _rollback = new(_log, next.Quorums);
         _lists = new Digest?[next.Replicas.Count];
         _broker?.ChangeDomain(next);
         foreach (var output in _outputs.Values) output.ChangeDomain(next);
@@ -164,7 +168,32 @@ public sealed class GatewayHost
                 if (!OutputFrames.TryReadPosition(body.Span, out key, out var low)) return false;
                 if (Find(key) is { } missing) _onGone.Count(missing.OnGone(from, low, now.Now));
                 return true;
+            case FrameType.FeedMark when _domain.Has(Feature.JournalMarks) && body.Length == FeedMark.SignedLength:
+                _links.TrySend(_domain.NodeOf(from), Frames.Make((byte)FrameType.FeedMark, _rollback.Keep(from, body.Span)));
+                return true;
+            case FrameType.FeedRollback when _domain.Has(Feature.JournalMarks) && body.Length == FeedMark.Length:
+                if (_rollback.OnReport(from, FeedMark.Read(body.Span).Position)) Rewind(_rollback.Common, now);
+                return true;
             default: return _broker?.OnFrame(from, frame) == true;
+        }
+    }
+
+    /// <summary>The replicas went back, and may have reused the positions after this one before they noticed (R17).</summary>
+    private void Rewind(ulong position, in ClockReading now)
+    {
+        _broker?.Host.OnRecovery();
+        foreach (var number in _log.After(position))
+        {
+            var (life, progress) = _log[number]!.Value;
+            _log.Append(number, life, progress with { Position = position });
+            _mustSync = true;
+        }
+
+        foreach (var output in _outputs.Values.ToArray()) // Even one that has written less may have accepted more.
+        {
+            output.End();
+            _outputs.Remove(output.Key.Number);
+            Use(output.Definition, output.Key, position, now);
         }
     }
 

@@ -3,25 +3,44 @@ using Massif.Storage;
 
 namespace Massif.Outputs.Gateway;
 
-/// <summary>Where each output of a gateway stands, on its disk (F5).</summary>
+/// <summary>Where each output of a gateway stands, on its disk (F5), and the replicas' marks (R17).</summary>
 internal sealed class ProgressLog
 {
     private const int FileBytes = 256 * 1024;
-    private const byte Kind = 1;
+    private const byte Kind = 1, MarkKind = 2;
     private const int HeadBytes = 4 + 8 + 8 + 8 + 8 + 4 + 4 + 8;
 
     private readonly SegmentLog _log;
     private readonly SortedDictionary<uint, (ulong Life, OutputProgress Progress)> _outputs = [];
+    private readonly SortedDictionary<byte, byte[]> _marks = []; // Each begins with the index of its replica.
+    private readonly SortedSet<byte> _unwritten = [];
 
     /// <summary>Opens the log and reads the last entry of each output.</summary>
     public ProgressLog(IDisk disk)
     {
         _log = SegmentLog.Open(disk, "outputs", FileBytes);
-        _log.Scan((_, _, body) => _outputs[BinaryPrimitives.ReadUInt32LittleEndian(body)] = Read(body));
+        _log.Scan((_, kind, body) =>
+        {
+            if (kind == MarkKind) _marks[body[0]] = body.ToArray();
+            else _outputs[BinaryPrimitives.ReadUInt32LittleEndian(body)] = Read(body);
+        });
     }
 
     /// <summary>Returns the last entry of an output; null if there is none.</summary>
     public (ulong Life, OutputProgress Progress)? this[uint output] => _outputs.TryGetValue(output, out var known) ? known : null;
+
+    /// <summary>Returns the outputs that stand after a position.</summary>
+    public uint[] After(ulong position) => [.. _outputs.Where(one => one.Value.Progress.Position > position).Select(one => one.Key)];
+
+    /// <summary>Returns the mark of a replica; empty if there is none.</summary>
+    public ReadOnlySpan<byte> MarkOf(byte replica) => _marks.TryGetValue(replica, out var record) ? record.AsSpan(1) : [];
+
+    /// <summary>Sets the mark of a replica. It is written with the next progress, so a replica cannot cause writes.</summary>
+    public void SetMark(byte replica, ReadOnlySpan<byte> mark)
+    {
+        _marks[replica] = [replica, .. mark];
+        _unwritten.Add(replica);
+    }
 
     /// <summary>Appends where an output stands; it counts when the disk has synced.</summary>
     public void Append(uint output, ulong life, OutputProgress progress)
@@ -32,6 +51,7 @@ internal sealed class ProgressLog
             _log.Roll(log =>
             {
                 foreach (var (other, (itsLife, its)) in _outputs) log.Append(Kind, Write(other, itsLife, its));
+                foreach (var mark in _marks.Values) log.Append(MarkKind, mark);
             });
             while (_log.Files > 2 && _log.DropOldest())
             {
@@ -41,6 +61,8 @@ internal sealed class ProgressLog
             return;
         }
 
+        foreach (var replica in _unwritten) _log.Append(MarkKind, _marks[replica]);
+        _unwritten.Clear();
         _log.Append(Kind, Write(output, life, progress));
     }
 

@@ -130,14 +130,13 @@ public sealed class ReplicaStart
         return Verdict.Accepted;
     }
 
-    /// <summary>A peer has proved that the journal has lost its end (R16). <paramref name="nonce"/> must be new.</summary>
+    /// <summary>A node has proved that the journal has lost its end (R16, R17). <paramref name="nonce"/> must be new.</summary>
     public void OnLoss(ulong nonce, Instant now, IStartEffects effects)
     {
         ForbidEcho(effects);
         if (!IsSettled) return;
         Open(new(Mark.Counter + 1, nonce), effects); // Within one start, peers accept no STATUS that goes back.
-        _stored = ReplicaSet.Of(_self);
-        Announce(now, effects);
+        Begin(nonce, now, effects);
     }
 
     /// <summary>A link to a peer is up. The announcement is sent again if the peer has not answered.</summary>

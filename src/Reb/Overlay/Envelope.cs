@@ -29,6 +29,9 @@ public enum EnvelopeContent : byte
     /// <summary>The answer of a replica.</summary>
     DeliveredAnswer = 7,
 
+    /// <summary>A signed <see cref="Wire.FeedMark"/>, to an edge and back (R17). Requires feature level 3.</summary>
+    FeedMark = 11,
+
     /// <summary>A nonce, from a replica to an edge to which it has no direct link (T16). Requires feature level 2.</summary>
     Probe = 12,
 

@@ -23,6 +23,7 @@ public sealed partial class SourceHost
 
     private readonly SourceEffects _effects = new();
     private readonly StreamStatus[] _statuses = new StreamStatus[StatusFrame.MaxStatuses];
+    private readonly byte[]?[] _marks = new byte[ReplicaSet.Capacity][]; // The latest of each replica (R17).
 
     // Of the present epoch.
     private SourceParts _parts;
@@ -234,6 +235,13 @@ public sealed partial class SourceHost
             return;
         }
 
+        if (envelope.Content == EnvelopeContent.FeedMark)
+        {
+            if (FeedMark.Replaces(envelope.Body, _marks[replica.Index])) _marks[replica.Index] = envelope.Body.ToArray();
+            if (IsFirstStream) _sender.SendOverAll(EnvelopeContent.FeedMark, _marks[replica.Index], replica);
+            return;
+        }
+
         if (envelope.Content == EnvelopeContent.Probe)
         {
             // It shows a replica without a direct link that this edge is running (T16). All streams see it, and the first one responds.
@@ -316,6 +324,7 @@ public sealed partial class SourceHost
     private bool IsExpected(in Envelope envelope) => envelope.Content switch
     {
         EnvelopeContent.Status or EnvelopeContent.Commands or EnvelopeContent.DeliveredAnswer => true,
+        EnvelopeContent.FeedMark => Feature.JournalMarks.IsAt(FeatureLevel) && envelope.Body.Length == FeedMark.SignedLength,
         EnvelopeContent.Probe => Feature.AdaptivePaths.IsAt(FeatureLevel) && envelope.Body.Length == sizeof(ulong),
         EnvelopeContent.Receipt => Feature.AdaptivePaths.IsAt(FeatureLevel),
         _ => false,

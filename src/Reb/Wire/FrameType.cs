@@ -147,6 +147,12 @@ public enum FrameType : byte
     /// <summary>The digests of the sender's state after recent cuts (T20).</summary>
     StateSamples = 76,
 
+    /// <summary>A signed <see cref="Wire.FeedMark"/>, to a gateway and back (R17). Requires feature level 3.</summary>
+    FeedMark = 77,
+
+    /// <summary>A replica tells a gateway that it went back, with an unsigned mark from before the rollback.</summary>
+    FeedRollback = 78,
+
     /// <summary>A replica asks another for records of the feed that it skipped (F8). Requires feature level 3.</summary>
     RefillRequest = 68,
 

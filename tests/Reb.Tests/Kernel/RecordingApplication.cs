@@ -23,6 +23,11 @@ internal sealed class RecordingApplication : IApplication
 
     public int Padding { get; init; }
 
+    /// <summary>Gets or sets whether the replica leaves marks of <see cref="Batches"/> with the edge (R17).</summary>
+    public bool IsFeed { get; set; }
+
+    public ulong Batches => State.Values.Aggregate(0UL, (sum, stream) => sum + stream.Seq);
+
     public string Name => "recording";
 
     public byte Version => 1;

@@ -33,6 +33,8 @@ internal sealed class TestReplica
         }
 
         add(_kernel);
+        if (_kernel.Applications.All.OfType<RecordingApplication>().FirstOrDefault() is { IsFeed: true } feed)
+            _kernel.Add(new RollbackProtocol(_kernel, _start, () => feed.Batches));
         if (Order is not null && _kernel.Applications.All.OfType<DivergingApplication>().FirstOrDefault() is { } application)
             Divergence = _kernel.Add(new DivergenceProtocol(_kernel, Order, application.LastAlarmOf));
         _kernel.Start(now);

@@ -174,7 +174,8 @@ public sealed class StartProtocol : IProtocol, IStartEffects
         return verdict;
     }
 
-    private void OnLoss(Instant now)
+    /// <summary>A node has proved that the journal has lost its end.</summary>
+    internal void OnLoss(Instant now)
     {
         if (_core.EchoForbidden) return;
         var wasSettled = _core.IsSettled;

@@ -5,7 +5,7 @@ using Massif.Reb.Wire;
 
 namespace Massif.Reb.Protocols.Start;
 
-/// <summary>Kinds of journal records that belong to the start: 32 to 47.</summary>
+/// <summary>Kinds of journal records that belong to the start: 32 to 46. <see cref="RollbackProtocol"/> has 47.</summary>
 internal enum StartRecord : byte
 {
     /// <summary>A start of this replica that is not settled yet.</summary>
