@@ -72,6 +72,9 @@ public sealed partial class ReliableBroadcast
     /// <summary>Returns the largest numbers of objects that this core can hold for this number of streams.</summary>
     public Footprint Bound(int streams) => _streams.Bound(streams);
 
+    /// <summary>Returns whether this replica has a window for an incarnation.</summary>
+    public bool Knows(StreamIncarnation incarnation) => _streams.Find(incarnation) is not null;
+
     /// <summary>Adds the progress of every incarnation, in order of enrolment.</summary>
     public void CopyTips(ICollection<StreamTip> tips)
     {

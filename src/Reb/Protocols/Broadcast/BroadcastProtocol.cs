@@ -255,6 +255,11 @@ public sealed partial class BroadcastProtocol : IProtocol
         if (Digest.Of(envelope.Body) != envelope.BodyHash) return false;
         var isEntitled = incarnation.Stream.Source == envelope.Source.Value && incarnation.Stream.Class <= StreamClass.Urgent;
         if (isEntitled) _streams.OnBacklog(incarnation, newest, now, isHeld);
+
+        // A recovery can forget a whole incarnation, whose source sends nothing new before it has a STATUS (R0).
+        var domain = _kernel.Parts.Domain;
+        if (isEntitled && _runs && domain.Has(Feature.JournalMarks) && !Core.Knows(incarnation))
+            _packer.AddStatus(default, toSource: true, new(_start.Counter, incarnation, 1, 1 + (ulong)domain.Protocol.Window, 0, default));
         return true;
     }
 

@@ -99,6 +99,17 @@ public sealed class RollbackTests : IDisposable
         Assert.Equal(1, _world.Replicas[0]!.Count("massif_verdicts_total{input=\"feed_mark\",verdict=\"bad_signature\"}"));
     }
 
+    [Fact]
+    public void A_stream_continues_although_the_replicas_have_forgotten_all_of_it()
+    {
+        RestartAll([new(), new(), new(), new()]);
+        var source = _world.Source!;
+        source.Host.ChangeDomain(_world.SourcePartsOf(source.Links, source.Disk, source.Counters), _world.Now);
+        Publish();
+        Assert.Equal(2UL, source.Host.Released);
+        Assert.Equal(1, source.Count("massif_batches_lost_total"));
+    }
+
     private void Return(byte[] mark)
     {
         _world.Source!.Host.SendToReplicas(EnvelopeContent.FeedMark, mark);

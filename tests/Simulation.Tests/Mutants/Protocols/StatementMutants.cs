@@ -78,8 +78,8 @@ public sealed class StatementMutants
     private static readonly Mutant[] OfDomain =
     [
         new("An edge ignores probes (T16)", "src/Reb/Source/SourceHost.cs",
-            Find: "if (IsFirstStream) _sender.SendOverAll(",
-            Replace: "if (_isCopy) _sender.SendOverAll(",
+            Find: "if (IsFirstStream) _sender.SendOverAll(EnvelopeContent.ProbeResponse",
+            Replace: "if (_isCopy) _sender.SendOverAll(EnvelopeContent.ProbeResponse",
             Replicas: 4, KilledBy: "OnlyTrueOutages", Seeds: 20, Scenario: nameof(Scenario.Outages)),
         new("The phases of nodes are not restored (T16)", Outages,
             Find: "foreach (var (node, phase) in _phases)",
