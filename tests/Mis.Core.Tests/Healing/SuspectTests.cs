@@ -48,7 +48,7 @@ public sealed class SuspectTests
     public void An_unsealed_block_stays_suspect_while_one_core_contradicts_it()
     {
         using var history = new TestHistory(37);
-        var core = history.Core(alter: batch => batch.Position == 20 ? batch with { Seq = 999 } : batch);
+        var core = history.Core(alter: batch => batch.Position == 21 ? batch with { Seq = 999 } : batch);
         Open(core).Begin(generation: 7, core.Archive.Next);
         Assert.NotEmpty(Pass(history, core, [history.Core().Source]));
     }
