@@ -12,6 +12,7 @@ public sealed partial class TotalOrder
     private readonly SortedSet<StreamIncarnation> _open = new(IncarnationComparer.Instance); // Delivered beyond what is ordered.
     private readonly Queue<CutValue> _waiting = []; // Decided, not begun to be handed on.
     private readonly Answered[] _answered; // Per replica.
+    private readonly DeadlineBackoff _backoff = new();
     private int _batchesLeft; // That may be handed on in this turn.
     private AgreedOrder _applied; // Behind the cut that was handed on last, or is.
     private CutProgress? _underWay;
@@ -155,6 +156,7 @@ public sealed partial class TotalOrder
         if (isFirst && (FirstReportDue(now, wall, effects) is not { } due || now < due)) return;
         if (!isFirst && OwnReport?.At.View == _view && now < _repeat) return;
         if (isFirst) _firstReport = MayUseSkippedCuts && !IsUnderLoad ? SkippedSlot(now) : now;
+        if (isFirst) _backoff.OnReport(DueDeadline(now, wall, effects));
         _viewBegan ??= now;
         _repeat ??= now.PlusMilliseconds(_options.RepeatMs);
         var time = _requests.Exists(request => request.ExpiresByClocks) ? wall : Read(now, wall);
@@ -179,13 +181,19 @@ public sealed partial class TotalOrder
     private Instant? FirstReportDue(Instant now, WallTime wall, IOrderEffects effects)
     {
         if (WantsUrgentCut) return _firstReport;
-        if (HasUrgentReason(now, wall, effects)) return _firstReport.PlusMilliseconds(_options.BetweenCutsMs);
+        var due = DueDeadline(now, wall, effects);
+        if (HasUrgentReason || due <= Agreed.Time || (due is not null && _open.Count > 0))
+            return _firstReport.PlusMilliseconds(_options.BetweenCutsMs);
+        if (due is not null) return _firstReport.PlusMilliseconds(_backoff.IntervalFor(due, _options.BetweenCutsMs));
         if (_open.Count == 0) return null;
         return _firstReport.PlusMilliseconds(IsUnderLoad ? _options.BetweenBulkCutsMs : _options.BetweenCutsMs);
     }
 
-    private bool HasUrgentReason(Instant now, WallTime wall, IOrderEffects effects) =>
-        HasUrgentBatches || _requests.Count > 0 || DeadlineOf(effects) <= Read(now, wall).Nanoseconds
+    private long? DueDeadline(Instant now, WallTime wall, IOrderEffects effects) =>
+        DeadlineOf(effects) is { } deadline && deadline <= Read(now, wall).Nanoseconds ? deadline : null;
+
+    private bool HasUrgentReason =>
+        HasUrgentBatches || _requests.Count > 0
         || _statements.NeedsCut(Position.Height)
         || Agreed.ResetsTime
         || _reports.Count(report => report is not null && report.Replica != _self) >= _quorums.OneCorrect;

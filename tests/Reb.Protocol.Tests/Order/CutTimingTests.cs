@@ -44,6 +44,19 @@ public sealed class CutTimingTests
     }
 
     [Fact]
+    public void Clocks_that_are_ahead_cause_few_cuts_and_the_deadline_is_still_met()
+    {
+        var cluster = new OrderCluster(5, 1);
+        var deadline = cluster.Wall.Nanoseconds + (5_000 * Millisecond);
+        foreach (var replica in cluster.Replicas) replica.AgreedDeadline = deadline;
+        foreach (var replica in cluster.Replicas.Take(2)) replica.ClockLead = 10_000 * Millisecond;
+        Deliver(cluster, 1);
+        cluster.Run(5_100);
+        Assert.InRange((int)cluster.Replicas[0].Core.Agreed.Height, 10, 30);
+        Assert.True(cluster.Replicas[0].Core.Agreed.Time >= deadline);
+    }
+
+    [Fact]
     public void A_deadline_is_met_under_load_while_bulk_batches_wait()
     {
         var cluster = new OrderCluster(4, 1);

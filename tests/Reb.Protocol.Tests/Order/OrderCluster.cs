@@ -151,7 +151,7 @@ internal sealed class OrderedReplica(OrderCluster cluster, ReplicaId id) : IOrde
     {
         if (IsFrozen) return;
         input(Core, this);
-        Core.EndTurn(cluster.Now, cluster.Wall, this);
+        Core.EndTurn(cluster.Now, cluster.Wall with { Nanoseconds = cluster.Wall.Nanoseconds + ClockLead }, this);
         if (Core.NextDeadline is { } due) cluster.Wake(this, due);
     }
 
@@ -260,6 +260,8 @@ internal sealed class OrderedReplica(OrderCluster cluster, ReplicaId id) : IOrde
     }
 
     public long? AgreedDeadline { get; set; }
+
+    public long ClockLead { get; set; }
 
     /// <summary>Gets or sets a batch that retention has taken.</summary>
     public (StreamIncarnation, ulong)? Lacks { get; set; }
