@@ -74,10 +74,10 @@ internal sealed class ClientLink(
     {
         try
         {
-            // While closing, input is read and discarded: unread bytes would cause a reset, which can overtake the last bytes.
             do
             {
                 if (await _reads.Reader.WaitToReadAsync()) _reads.Reader.TryRead(out _);
+                if (_last is not null) break;
                 _ = await stream.ReadAsync(Memory<byte>.Empty, _abort.Token); // Waits without a buffer.
             }
             while (await ReadChunkAsync());
@@ -88,7 +88,22 @@ internal sealed class ClientLink(
         }
         finally
         {
+            if (_last is not null) await DiscardInputAsync();
             if (!await post(ReportClosed)) Close(default);
+        }
+    }
+
+    // Unread bytes would cause a reset, which can overtake the last bytes. They bypass TLS, where a read can fail beside the shutdown.
+    private async Task DiscardInputAsync()
+    {
+        var buffer = new byte[TlsRecordBytes];
+        try
+        {
+            for (var count = 1; count > 0;) count = await socket.ReceiveAsync(buffer, _abort.Token);
+        }
+        catch (Exception failure) when (TcpAcceptor.IsConnectionError(failure))
+        {
+            // The connection has ended either way.
         }
     }
 
