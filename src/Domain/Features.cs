@@ -158,6 +158,12 @@ public enum Feature
 
     /// <summary>The feed's records form a hash chain, along which a core fetches those that it skipped.</summary>
     FeedChain,
+
+    /// <summary>Conditions and rules read labels as decimals, addresses and arrays, and accept the search syntax and ECS names.</summary>
+    TypedFields,
+
+    /// <summary>Searches have stages, and can list the fields that occur.</summary>
+    Stages,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>
