@@ -15,8 +15,8 @@ internal static class TopLevelCommands
         ]),
         ("Investigate and respond",
         [
-            SearchCommand.Create(), TailCommand.Create(), AlarmCommand.Create(), IncidentCommand.Create(), EdgeCommandGroup.Create(),
-            ResponseCommand.Create(), DashboardCommand.Create(), ReportCommand.Create(),
+            SearchCommand.Create(), FieldsCommand.Create(), TailCommand.Create(), AlarmCommand.Create(), IncidentCommand.Create(),
+            EdgeCommandGroup.Create(), ResponseCommand.Create(), DashboardCommand.Create(), ReportCommand.Create(),
         ]),
         ("Configure parsing, detection, and outputs",
             [GetCommand.Create(), RulesCommand.Create(), IntelCommand.Create(), OutputCommand.Create(), CheckConfigCommand.Create()]),

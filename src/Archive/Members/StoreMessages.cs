@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
 using Massif.Cep;
+using Massif.Cep.Stages;
 using Massif.Events;
 
 namespace Massif.Archive.Members;
@@ -113,6 +114,12 @@ internal static class StoreMessages
         writer.Write(question.SortBy?.Name ?? "");
         writer.Write(question.Step);
         writer.Write(question.Limit);
+        writer.Write(question.Cursor ?? "");
+        writer.Write(question.Stages is not null);
+        if (question.Stages is not { } stages) return;
+        writer.Write(stages.Text);
+        writer.Write(stages.Context.Now ?? 0);
+        writer.Write(stages.Context.Span);
     }
 
     public static SearchQuestion ReadQuestion(this BinaryReader reader) => new(reader.ReadUInt64(), reader.ReadUInt64())
@@ -129,6 +136,8 @@ internal static class StoreMessages
         SortBy = SearchField.Find(reader.ReadString()),
         Step = reader.ReadInt64(),
         Limit = reader.ReadInt32(),
+        Cursor = reader.ReadString() is [_, ..] cursor ? cursor : null,
+        Stages = reader.ReadBoolean() ? StagePlan.Parse(reader.ReadString(), new(reader.ReadInt64(), reader.ReadInt64())) : null,
     };
 
     private static EventFilter Parse(string condition) =>

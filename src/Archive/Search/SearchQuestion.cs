@@ -1,6 +1,7 @@
 using System.Collections.ObjectModel;
 using Massif.Archive.Blocks;
 using Massif.Cep;
+using Massif.Cep.Stages;
 using Massif.Events;
 
 namespace Massif.Archive.Search;
@@ -22,6 +23,12 @@ public enum SearchResult : byte
 
     /// <summary>The rows of a query in SQL.</summary>
     Rows,
+
+    /// <summary>The rows of stages.</summary>
+    Table,
+
+    /// <summary>The fields that the events have.</summary>
+    Fields,
 }
 
 /// <summary>A question to the archive. Every replica that has the positions gives the same answer.</summary>
@@ -76,6 +83,15 @@ public sealed record SearchQuestion(ulong First, ulong Last)
 
     /// <summary>Gets the query for <see cref="SearchResult.Rows"/>. It reads the table <c>events</c>.</summary>
     public string Sql { get; init; } = "";
+
+    /// <summary>Gets the stages for <see cref="SearchResult.Table"/>.</summary>
+    public StagePlan? Stages { get; init; }
+
+    /// <summary>Gets the cursor of their page; null for the first.</summary>
+    public string? Cursor { get; init; }
+
+    /// <summary>Gets how many of the newest events <see cref="SearchResult.Fields"/> reads; null for all.</summary>
+    public int? Sample { get; init; }
 
     /// <summary>Gets how many events, values or rows are returned at most.</summary>
     public int Limit { get; init; } = 100;

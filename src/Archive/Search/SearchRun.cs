@@ -21,6 +21,8 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
 
     private BlockCounter Counter => LazyInitializer.EnsureInitialized(ref field, () => new(_scan, question, cache ?? new(0)));
 
+    private StageSearch Stages => LazyInitializer.EnsureInitialized(ref field, () => new(blocks, question));
+
     /// <summary>Writes the answer as an object.</summary>
     public void Write(Utf8JsonWriter json, Func<bool> isFull, CancellationToken cancel)
     {
@@ -31,6 +33,8 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
             case SearchResult.Events: WriteEvents(json, isFull, cancel); break;
             case SearchResult.Count: json.WriteNumber("count", Tallies(cancel).Sum(EventsIn)); break;
             case SearchResult.Values: new TopValues(question, () => Tallies(cancel)).Write(json); break;
+            case SearchResult.Table: Stages.Write(json, isFull, cancel); break;
+            case SearchResult.Fields: FieldSearch.Write(json, blocks, question, cancel); break;
             default: WriteTimes(json, isFull, cancel); break;
         }
 
@@ -49,7 +53,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
     {
         if (question.Result != SearchResult.Events)
         {
-            BlockResults.WriteBytes(writer, Counter.Count(block, cancel));
+            BlockResults.WriteBytes(writer, question.Stages is null ? Counter.Count(block, cancel) : Stages.Reduce(block, cancel));
             return 0;
         }
 

@@ -16,6 +16,12 @@ public sealed class EventFilter
     /// <summary>Gets the texts that it was parsed from. It is true if all of them are.</summary>
     public IReadOnlyList<string> Sources { get; }
 
+    /// <summary>Gets the names of the fields that it tests.</summary>
+    public IReadOnlyList<string> Fields =>
+    [
+        .. Sources.SelectMany(TypedSearch.WordsOf).Where(word => word.Role == TypedRole.Field).Select(word => word.Text).Distinct(),
+    ];
+
     /// <summary>Gets the words in <c>tags</c> that it tests, without the flags.</summary>
     public IEnumerable<string> Tags => Condition.Tags;
 

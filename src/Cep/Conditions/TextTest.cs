@@ -84,13 +84,19 @@ internal sealed class MatchesExpression(Regex expression, byte[] needle, NeedleI
     /// <summary>Reads an expression; null with the reason if it cannot be used.</summary>
     public static MatchesExpression? Parse(string text, out string error, Func<string, byte[]>? needleOf = null)
     {
+        if (Compile(text, out error) is not { } expression) return null;
+        var needle = (needleOf ?? ExpressionNeedle.Of)(text);
+        return new(expression, needle, ExpressionNeedle.AlternativesOf(text) is [_, ..] words ? new(words) : null);
+    }
+
+    /// <inheritdoc cref="Parse"/>
+    public static Regex? Compile(string text, out string error)
+    {
         error = $"a regular expression has at most {LengthMax} characters";
         if (text.Length > LengthMax) return null;
         try
         {
-            var expression = new Regex(text, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
-            var needle = (needleOf ?? ExpressionNeedle.Of)(text);
-            return new(expression, needle, ExpressionNeedle.AlternativesOf(text) is [_, ..] words ? new(words) : null);
+            return new(text, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
         }
         catch (ArgumentException wrong)
         {

@@ -80,7 +80,14 @@ internal readonly struct ExactNumber(BigInteger mantissa, int exponent = 0)
     }
 
     /// <summary>Reads a number with an optional sign, fraction and exponent, in time proportional to its length.</summary>
-    public static NumberForm Parse(ReadOnlySpan<byte> text, out ExactNumber number)
+    public static NumberForm Parse(ReadOnlySpan<byte> text, out ExactNumber number) => Parse(text, DigitsMax, MagnitudeMax, out number);
+
+    /// <summary>Reads the text of a result, such as a sum, which may be beyond the limits of an input.</summary>
+    /// <exception cref="FormatException">It is no such text.</exception>
+    public static ExactNumber ParseResult(ReadOnlySpan<byte> text) =>
+        Parse(text, 20 * DigitsMax, 3 * MagnitudeMax, out var number) == NumberForm.Exact ? number : throw new FormatException();
+
+    private static NumberForm Parse(ReadOnlySpan<byte> text, int digitsMax, int magnitudeMax, out ExactNumber number)
     {
         number = default;
         var (at, point, first, last) = (text is [(byte)'-' or (byte)'+', ..] ? 1 : 0, -1, -1, -1);
@@ -96,10 +103,10 @@ internal readonly struct ExactNumber(BigInteger mantissa, int exponent = 0)
         if (first < 0) return NumberForm.Exact;
         if (point < 0) point = at;
         var magnitude = point - first - (first < point ? 1 : 0) + shift;
-        var digits = ReadDigits(text[first..(last + 1)], out var count);
-        var kept = (int)Math.Clamp(magnitude, -MagnitudeMax - 1, MagnitudeMax + 1);
+        var digits = ReadDigits(text[first..(last + 1)], digitsMax, out var count);
+        var kept = (int)Math.Clamp(magnitude, -magnitudeMax - 1, magnitudeMax + 1);
         number = new(text[0] == '-' ? -digits : digits, kept - count + 1);
-        return count > DigitsMax || Math.Abs(magnitude) > MagnitudeMax ? NumberForm.BeyondLimits : NumberForm.Exact;
+        return count > digitsMax || Math.Abs(magnitude) > magnitudeMax ? NumberForm.BeyondLimits : NumberForm.Exact;
     }
 
     public static ExactNumber Read(ref BinaryFormReader reader) => new(new BigInteger(reader.ReadBytes()), reader.ReadInt32());
@@ -159,14 +166,14 @@ internal readonly struct ExactNumber(BigInteger mantissa, int exponent = 0)
     }
 
     // One further digit stands for all those beyond the limit, of which the last is not zero.
-    private static BigInteger ReadDigits(ReadOnlySpan<byte> text, out int count)
+    private static BigInteger ReadDigits(ReadOnlySpan<byte> text, int digitsMax, out int count)
     {
         var (small, large) = (0L, BigInteger.Zero);
         count = 0;
         foreach (var digit in text)
         {
             if (digit == '.') continue;
-            if (++count > DigitsMax) return (large * 10) + 1;
+            if (++count > digitsMax) return (large * 10) + 1;
             if (count <= LongDigits) small = (small * 10) + (digit - '0');
             else large = ((count == LongDigits + 1 ? small : large) * 10) + (digit - '0');
         }

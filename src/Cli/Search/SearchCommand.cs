@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
 using Massif.Archive.Blocks;
+using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Events;
@@ -15,24 +16,17 @@ internal static class SearchCommand
 
     private static readonly QueryAdvice Advice = new(
         "Select the time range with --since and --until.",
-        "To aggregate, use --count, --count-by FIELD, or --sql.",
+        null,
         range => $"Select the time range with{OptionText("--since", range.Since)}{OptionText("--until", range.Until)}.");
 
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
-        var where = new Argument<string?>("CONDITION")
-        {
-            Description = "Words, addresses, KQL or Lucene terms, or a condition in the rule language (see docs/detect/search.md). " +
-                "Several arguments form one query. Put -- before text that starts with two hyphens. Default: all events.",
-            Arity = ArgumentArity.ZeroOrMore,
-            CustomParser = QueryOf,
-        };
-        where.Validators.Add(result =>
-        {
-            if (QueryOf(result) is { } text && TypedCondition.ErrorIn(text, Advice) is { } error)
-                result.AddError($"CONDITION: {Output.Printable(error)}");
-        });
+        var where = TypedCondition.Argument(
+            Advice,
+            "A filter of words, addresses, KQL or Lucene terms or rule conditions (docs/detect/search.md), optionally followed by " +
+            "stages such as \"| stats count() by host.name\" (docs/detect/stages.md). Several arguments form one query. Put -- before " +
+            "text that starts with two hyphens. Default: all events.");
         var since = PastTime.Option(
             "--since",
             "Match events from this time on: 7d, 12h, 30m, or a timestamp such as 2026-12-01T08:00:00Z.");
@@ -47,7 +41,7 @@ internal static class SearchCommand
         var limit = new Option<int?>("--limit")
         {
             Description = "Return the newest N events (the oldest N with --csv or --parquet), or the first N values or rows. Default: " +
-                "100, or all events with --json, --csv, or --parquet.",
+                "100. With --json, --csv, or --parquet: all events, or 100,000 rows of stages that group or sort.",
             HelpName = "N",
         };
         limit.Validators.Add(result =>
@@ -76,6 +70,9 @@ internal static class SearchCommand
         {
             AtMostOne(result, count, countBy, sql);
             AtMostOne(result, json, csv, parquet);
+            var hasStages = StageSyntax.IndexOfStages(string.Join(' ', result.GetResult(where)?.Tokens ?? [])) >= 0;
+            if (hasStages && Array.Find<Option>([count, countBy, sql], one => result.GetResult(one) is { Implicit: false }) is { } other)
+                result.AddError($"{other.Name} cannot be used with stages. Add a stage such as: | stats count()");
         });
         command.SetAction((parse, cancel) => SearchPrinter.RunAsync(
             parse,
@@ -90,10 +87,7 @@ internal static class SearchCommand
                 Sql = parse.GetValue(sql),
             },
             parse.GetValue(limit),
-            new(parse.GetValue(json), parse.GetValue(csv), parse.GetValue(parquet))
-            {
-                HintsIfEmpty = TypedQuery.Parse(parse.GetValue(where), Advice).HintsIfEmpty,
-            },
+            new(parse.GetValue(json), parse.GetValue(csv), parse.GetValue(parquet), TypedQuery.Parse(parse.GetValue(where), Advice)),
             cancel));
         return command.WithExamples(
             "massif search \"source.ip == 10.0.0.5 and event.action == login\" --since 7d",
@@ -102,18 +96,11 @@ internal static class SearchCommand
             "massif search \"user.name:(root OR admin) source.port:[1 TO 1023]\"",
             "massif search segfault --count",
             "massif search \"event.action:login event.outcome:failure NOT tags has same_attempt\" --count-by user.name",
+            "massif search \"process.name:api | stats avg(labels.took_ms), p99(labels.took_ms) by labels.route\"",
+            "massif search \"user.name:deploy | sort @timestamp | table @timestamp, host.name, message\"",
             "massif search --since 1h --sql \"SELECT host_name, count(*) FROM events GROUP BY ALL\"",
             "massif search \"host.name == web-1\" --since 2026-12-01T00:00:00Z --parquet web-1.parquet");
     }
-
-    // An argument that is a query of several terms stays a unit, as in: massif search "root OR admin" failed
-    private static string? QueryOf(ArgumentResult result) => result.Tokens switch
-    {
-        [] => null,
-        [var only] => only.Value,
-        var several => string.Join(' ', several.Select(token => token.Value).Select(text =>
-            text.Contains(' ', StringComparison.Ordinal) && TypedCondition.ErrorIn(text, Advice) is null ? $"({text})" : text)),
-    };
 
     private static string OptionText(string name, string? value) => value is null ? "" : $" {name} {TypedCondition.Quote(value)}";
 

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Massif.Archive.Sql;
 using Massif.Client;
+using Massif.Client.Queries;
 
 namespace Massif.Cli;
 
@@ -11,11 +12,8 @@ namespace Massif.Cli;
 /// <param name="Json">JSON lines.</param>
 /// <param name="Csv">Comma-separated values.</param>
 /// <param name="Parquet">Path of a Parquet file.</param>
-internal sealed record SearchForm(bool Json, bool Csv, string? Parquet)
-{
-    /// <summary>Gets the hints to print if nothing is found.</summary>
-    public IReadOnlyList<string> HintsIfEmpty { get; init; } = [];
-}
+/// <param name="Query">The query as it was typed, with its stages and hints.</param>
+internal sealed record SearchForm(bool Json, bool Csv, string? Parquet, TypedQuery Query);
 
 /// <summary>Runs a search and prints it.</summary>
 internal sealed class SearchPrinter(ParseResult parse, VotingClient client, SearchRequest request, int? limit, SearchForm form)
@@ -37,6 +35,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         ParseResult parse, SearchRequest request, int? limit, SearchForm form, CancellationToken cancel)
     {
         using var client = await OperatorAccess.ConnectAsync(parse, cancel);
+        if (form.Query.Plan is { } plan) request = request with { Kind = SearchKind.Table, Stages = plan.Text };
         return await new SearchPrinter(parse, client, request, limit, form).RunAsync(cancel);
     }
 
@@ -44,6 +43,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
     {
         if (await PrintAsync(cancel) is not ExitCodes.Ok and var code) return code;
         if (_isEmpty) await ExplainEmptyAsync(cancel);
+        await _warnings.CheckFieldsAsync(form.Query, cancel);
         _warnings.Print();
         foreach (var kept in _warnings.Limits.Where(kept => form.Json && kept.IsIncomplete)) await Text.WriteLineAsync(JsonOf(kept));
         return _warnings.IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
@@ -59,6 +59,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
     private async Task<int> PrintAsync(CancellationToken cancel)
     {
+        if (form.Query.Plan is { } plan) return await PrintStagesAsync(new(parse, plan, form), cancel);
         if (form.Csv || form.Parquet is not null) return await ExportAsync(cancel);
         if (request.Kind != SearchKind.Events) return await PrintOneAsync(cancel);
         if (form.Json && limit is null)
@@ -78,6 +79,13 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         foreach (var one in newest)
             await Text.WriteLineAsync(form.Json ? Output.Json(parse, one) : EventLine.Of(one, asRulesSeeIt: true));
         return code;
+    }
+
+    private async Task<int> PrintStagesAsync(TablePrinter table, CancellationToken cancel)
+    {
+        if (await table.PrintAsync(request, limit, page => AskAsync(page, cancel)) is { } failed) return await RefuseAsync(failed);
+        _isEmpty = table.Rows == 0;
+        return ExitCodes.Ok;
     }
 
     /// <summary>Hands on the events page by page.</summary>
@@ -151,15 +159,16 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         var none = request.Kind switch
         {
             SearchKind.Rows => "The SQL statement returned no rows",
+            SearchKind.Table => "The query returned no rows",
             SearchKind.Values => $"No matching events have the field {request.Field}",
             _ => "No matching events",
         };
         if (request.Kind != SearchKind.Count && form is { Json: false, Csv: false, Parquet: null } && !_warnings.IsIncomplete)
             await Error.WriteLineAsync(_warnings.HasGaps ? $"{none} in the part of the time range that was searched." : $"{none}.");
-        foreach (var hint in form.HintsIfEmpty) await Error.WriteLineAsync($"Hint: {Output.Printable(hint)}");
+        foreach (var hint in form.Query.HintsIfEmpty) await Error.WriteLineAsync($"Hint: {Output.Printable(hint)}");
 
         // An empty table does not prove that no event matched, and then the case-insensitive form would match too.
-        if (request.Where is null || (request.Kind is SearchKind.Rows or SearchKind.Values && await HasMatchAsync(cancel))) return;
+        if (request.Where is null || (request.Kind is not (SearchKind.Events or SearchKind.Count) && await HasMatchAsync(cancel))) return;
         if (await CaseCheck.FindAsync(request, client.SearchAsync, cancel) is { } caseless)
             await Error.WriteLineAsync($"Field comparisons are case-sensitive. This query has matches: {Output.Printable(caseless)}");
     }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Massif.Client;
+using Massif.Client.Queries;
 
 namespace Massif.Cli;
 
@@ -9,6 +10,7 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
 {
     private readonly HashSet<string> _reported = [];
     private readonly Dictionary<string, ReplicaStatus> _abstained = [];
+    private (SearchRequest, SearchAnswer)? _firstPage;
     private SearchLag? _lag;
     private SingleCoreEvents? _singleCore;
 
@@ -25,6 +27,7 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
     public async Task<SearchAnswer> SearchAsync(SearchRequest page, CancellationToken cancel)
     {
         var answer = await client.SearchAsync(page, cancel);
+        _firstPage ??= (page, answer);
         foreach (var core in answer.Replicas.Where(core => core.State != ReplicaState.Agrees))
         {
             // A core without these events, such as a new one, matters only if the others could not confirm the result.
@@ -41,6 +44,14 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
         _singleCore ??= await new ArchiveClient(client).FindSingleCoreEventsAsync(answer, page.Since, cancel);
         _lag = await lag;
         return answer;
+    }
+
+    /// <summary>Warns of the fields in a query that no event has.</summary>
+    public async Task CheckFieldsAsync(TypedQuery query, CancellationToken cancel)
+    {
+        if (_firstPage is not var (request, answer)) return;
+        foreach (var warning in await new FieldCheck(client.SearchAsync).RunAsync(query, request, answer, cancel))
+            await parse.InvocationConfiguration.Error.WriteLineAsync($"Warning: {Output.Printable(warning)}");
     }
 
     /// <summary>Drops the warnings about events before a time, for a result that only wants later ones.</summary>

@@ -9,7 +9,7 @@ namespace Massif.Cli;
 /// <summary><c>massif tail</c>: prints events or alarms, new ones or from an earlier place on.</summary>
 internal static class TailCommand
 {
-    private static readonly QueryAdvice Advice = new("Select the start time with --from.", "To aggregate, use massif search --count-by.");
+    private static readonly QueryAdvice Advice = new("Select the start time with --from.", "To aggregate, use massif search.");
 
     /// <summary>Makes the command.</summary>
     public static Command Create()

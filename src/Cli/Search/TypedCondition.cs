@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
+using Massif.Cep.Stages;
 using Massif.Client.Queries;
 using Massif.Events;
 
@@ -7,6 +9,32 @@ namespace Massif.Cli;
 /// <summary>Queries on the command line.</summary>
 internal static class TypedCondition
 {
+    /// <summary>Creates the argument for a query, which may be given in several parts.</summary>
+    public static Argument<string?> Argument(QueryAdvice advice, string description)
+    {
+        var query = new Argument<string?>("CONDITION") { Description = description, Arity = ArgumentArity.ZeroOrMore, CustomParser = Join };
+        query.Validators.Add(result =>
+        {
+            if (Join(result) is { } text && ErrorIn(text, advice) is { } error) result.AddError($"CONDITION: {Output.Printable(error)}");
+        });
+        return query;
+
+        // A part of the filter that has several terms stays a unit, as in: massif search "root OR admin" failed
+        string? Join(ArgumentResult result)
+        {
+            if (result.Tokens.Count < 2) return result.Tokens is [var only] ? only.Value : null;
+            var (pipe, end) = (StageSyntax.IndexOfStages(string.Join(' ', result.Tokens)), -1);
+            return string.Join(' ', result.Tokens.Select(token => token.Value).Select(text =>
+            {
+                var start = end + 1;
+                end = start + text.Length;
+                var filter = pipe < 0 ? text : text[..Math.Clamp(pipe - start, 0, text.Length)];
+                var isUnit = filter.Trim().Contains(' ', StringComparison.Ordinal) && ErrorIn(filter, advice) is null;
+                return isUnit ? $"({filter}){text[filter.Length..]}" : text;
+            }));
+        }
+    }
+
     /// <summary>Prints the hints for a valid query on standard error, and returns its condition; null for all events.</summary>
     public static string? Of(string? typed, QueryAdvice advice, ParseResult parse)
     {

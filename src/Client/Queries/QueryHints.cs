@@ -12,7 +12,7 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
 {
     private const string UseQuotes = "Quote it to search for the text without this warning.";
 
-    /// <summary>Returns whether a word starts a pipeline such as <c>| stats count</c>.</summary>
+    /// <summary>Returns whether a word looks like a stage of another tool, such as <c>| summarize</c>.</summary>
     public bool IsPipe(TypedWord word) =>
         word.Role is TypedRole.Text or TypedRole.Value
         && (word is { Role: TypedRole.Text, Text: ['|', ..] } || PipeCommand().IsMatch(query, word.Index));
@@ -149,7 +149,7 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
 
     private string Replace(int index, int length, string text) => query[..index] + text + query[(index + length)..];
 
-    [GeneratedRegex(@"\G[^\s|]*\|\s*(stats|count|top|rare|where|sort|head|tail|table|fields|dedup|eval|timechart|summarize|project)\b")]
+    [GeneratedRegex(@"\G[^\s|]*\|\s*(count|tail|summarize|project)\b")]
     private static partial Regex PipeCommand();
 
     // Options such as -i and -rf, and negative numbers.

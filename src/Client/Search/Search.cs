@@ -26,6 +26,12 @@ public enum SearchKind
 
     /// <summary>The rows of <see cref="SearchRequest.Sql"/>: <c>{"rows": [{COLUMN: VALUE}], "more": false}</c>.</summary>
     Rows,
+
+    /// <summary>The rows of <see cref="SearchRequest.Stages"/>, with their columns and notes, and a cursor if there are more.</summary>
+    Table,
+
+    /// <summary>The fields that occur, each with up to <see cref="SearchRequest.Limit"/> top values.</summary>
+    Fields,
 }
 
 /// <summary>The positions of the feed that a search looks at. All pages of one search have the same.</summary>
@@ -44,6 +50,12 @@ public sealed record SearchScope(ulong First, ulong Last)
 
     /// <summary>Gets the version of the indicator lists that the first page used, if any. Equality ignores it.</summary>
     internal long? Intel { get; init; }
+
+    /// <summary>Gets the revision of the assets that the first page used, if any. Equality ignores it.</summary>
+    internal long? Assets { get; init; }
+
+    /// <summary>Gets the time of the first page, if it had stages. Equality ignores it.</summary>
+    internal DateTimeOffset? Now { get; init; }
 
     /// <summary>Returns the first position for the events of a channel.</summary>
     public ulong FirstOf(string channel) => Channels.GetValueOrDefault(channel, First);
@@ -97,6 +109,12 @@ public sealed record SearchRequest
     /// <summary>Gets the SELECT for <see cref="SearchKind.Rows"/>. It reads the table <c>events</c>.</summary>
     public string? Sql { get; init; }
 
+    /// <summary>Gets the stages for <see cref="SearchKind.Table"/>.</summary>
+    public string? Stages { get; init; }
+
+    /// <summary>Gets how many of the newest events <see cref="SearchKind.Fields"/> reads, up to 100,000; null for all.</summary>
+    public int? Sample { get; init; }
+
     /// <summary>Gets whether the newest events come first.</summary>
     public bool NewestFirst { get; init; }
 
@@ -117,6 +135,12 @@ public sealed record SearchRequest
     /// <summary>Gets the version of the indicator lists, if the condition reads any.</summary>
     internal long? Intel { get; init; }
 
+    /// <summary>Gets the revision of the assets, if the stages read them.</summary>
+    internal long? Assets { get; init; }
+
+    /// <summary>Gets the time for the stages.</summary>
+    internal DateTimeOffset? Now { get; init; }
+
     /// <summary>Returns the path and query of the request.</summary>
     internal string PathFor(SearchScope scope)
     {
@@ -135,6 +159,10 @@ public sealed record SearchRequest
             Order = NewestFirst ? "newest" : "oldest",
             From = From,
             Intel = Intel,
+            Assets = Assets,
+            Now = Now is { } now ? TimeOf(now) : null,
+            Stages = Kind == SearchKind.Table ? Stages : null,
+            Sample = Kind == SearchKind.Fields ? Sample : null,
             Limit = Limit,
             SplitBy = Kind == SearchKind.Times ? SplitBy : null,
             SortBy = Kind == SearchKind.Events ? SortBy : null,

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using Massif.Cep;
 using Massif.Cep.Intel;
+using Massif.Cep.Stages;
+using Massif.Contracts;
 
 namespace Massif.Client;
 
@@ -11,8 +13,7 @@ public static class SearchClient
     public static async Task<SearchAnswer> SearchAsync(this VotingClient client, SearchRequest request, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(request);
-        return await client.InSearchSlotAsync(
-            () => AskAsync(new(client), request, new(client.Options, client.Connections), cancel), cancel);
+        return await client.InSearchSlotAsync(() => AskAsync(client, request, cancel), cancel);
     }
 
     /// <summary>
@@ -91,20 +92,39 @@ public static class SearchClient
             : null;
     }
 
-    /// <summary>Runs a search. One that reads lists names their version, so that a lagging core and a faulty one cannot agree.</summary>
-    private static async Task<SearchAnswer> AskAsync(IntelClient intel, SearchRequest request, SearchVote vote, CancellationToken cancel)
+    /// <summary>
+    /// Runs a search. One that reads lists or assets names their version, so that a lagging core and a faulty one cannot agree.
+    /// </summary>
+    private static async Task<SearchAnswer> AskAsync(VotingClient client, SearchRequest request, CancellationToken cancel)
     {
-        if (request.Where?.Contains("listed_in", StringComparison.Ordinal) != true
-            || !EventFilter.TryParseSearch(request.Where, out var filter, out _) || !filter.Lists.Any())
-            return await vote.AskAsync(request, cancel);
-        if (await intel.ListAsync(cancel) is not { } current) return Failed(IntelClient.Unavailable);
-        if (IndicatorList.CheckKnown(filter.Lists, [.. current.Lists.Select(list => list.Name)]) is { } unknown) return Failed(unknown);
-        if (request.Scope?.Intel is { } first && first != current.Version) return Failed("the indicator lists have changed; search again");
-        var answer = await vote.AskAsync(request with { Intel = current.Version }, cancel);
-        answer = answer with { Scope = answer.Scope with { Intel = current.Version } };
-        return answer.Json is null && (await intel.ListAsync(cancel))?.Version > current.Version
+        var (intel, plan) = (new IntelClient(client), default(StagePlan));
+        if (request.Kind == SearchKind.Table && !StagePlan.TryParse(request.Stages ?? "", new(), out plan, out var error))
+            return Failed(error);
+        if (plan is not null) request = request with { Now = request.Scope?.Now ?? TimeProvider.System.GetUtcNow() };
+        if (plan is { ReadsAssets: true })
+        {
+            // A core denies a restricted reader both this and the search, whose error says why.
+            request = request with { Assets = (await client.QueryAsync(AssetApi.Get, Empty.Value, cancel))?.Revision ?? 0 };
+            if (request.Scope?.Assets is { } first && first != request.Assets) return Failed("the assets have changed; search again");
+        }
+
+        var lists = plan?.Lists.ToList() ?? [];
+        if (request.Where?.Contains("listed_in", StringComparison.Ordinal) == true
+            && EventFilter.TryParseSearch(request.Where, out var filter, out _))
+            lists.AddRange(filter.Lists);
+        if (lists.Count > 0)
+        {
+            if (await intel.ListAsync(cancel) is not { } current) return Failed(IntelClient.Unavailable);
+            if (IndicatorList.CheckKnown(lists, [.. current.Lists.Select(list => list.Name)]) is { } unknown) return Failed(unknown);
+            request = request with { Intel = current.Version };
+            if (request.Scope?.Intel is { } first && first != request.Intel)
+                return Failed("the indicator lists have changed; search again");
+        }
+
+        var answer = await new SearchVote(client.Options, client.Connections).AskAsync(request, cancel);
+        return answer.Json is null && lists.Count > 0 && (await intel.ListAsync(cancel))?.Version > request.Intel
             ? Failed(IntelClient.Unavailable)
-            : answer;
+            : answer with { Scope = answer.Scope with { Intel = request.Intel, Assets = request.Assets, Now = request.Now } };
 
         static SearchAnswer Failed(string error) => new(null, new(0, 0), [], error);
     }

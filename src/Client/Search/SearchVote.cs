@@ -18,6 +18,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     private const string NotCovered = "its archive does not cover the whole search";
     private const string InvalidQuery = "HTTP 400: ";
     private const string TooOld = InvalidQuery + "sorting and splitting require feature level 2. Run: " + Features.UpgradeCommand;
+    private const string UnknownResult = InvalidQuery + "result "; // From a core of an earlier release.
     private const string TimedOut = "HTTP 422: ";
     private const string Failed = "HTTP 500: ";
     private const string MemberFailed = "HTTP 503: member ";
@@ -124,7 +125,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
 
     private async Task<SearchAnswer> AskAsync(SearchRequest request, SearchScope scope, CancellationToken cancel)
     {
-        if (scope.First > scope.Last) return new(Empty(request.Kind), scope, [], null) { IsFinal = true };
+        if (scope.First > scope.Last) return new(EmptySearch.ResultOf(request), scope, [], null) { IsFinal = true };
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         end.CancelAfter(LongestSearch);
         var began = TimeProvider.System.GetTimestamp();
@@ -171,6 +172,8 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
                     if (answer.Absent) return (number, null, NoArchive);
                     if (answer.ErrorStatus == HttpStatusCode.Conflict) return (number, null, NotCovered);
                     if (answer.Document is { } result && IgnoresParameter(request, result.RootElement)) return (number, null, TooOld);
+                    if (answer.Error?.StartsWith(UnknownResult, StringComparison.Ordinal) == true)
+                        return (number, null, InvalidQuery + SearchApi.StagesNeedUpgrade);
                     var text = answer.Document is null ? null : KeyOf(request, answer.Document.RootElement);
                     return (number, text, text is null ? answer.Error ?? "invalid response" : null);
                 }
@@ -285,17 +288,4 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     }
 
     private static ReplicaState StateOf(string? error) => error is NotCovered or NoArchive ? ReplicaState.Behind : ReplicaState.Silent;
-
-    private static JsonElement Empty(SearchKind kind)
-    {
-        using var document = JsonDocument.Parse(kind switch
-        {
-            SearchKind.Count => """{"count":0}""",
-            SearchKind.Values => """{"values":[],"different":0}""",
-            SearchKind.Times => """{"times":[]}""",
-            SearchKind.Rows => """{"rows":[],"more":false}""",
-            _ => """{"events":[]}""",
-        });
-        return document.RootElement.Clone();
-    }
 }

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -11,6 +12,12 @@ public static class SearchApi
 
     /// <summary>The number of those that can be for one user.</summary>
     public const int SearchesPerUser = 6;
+
+    /// <summary>The error for a stage that reads what its reader may not.</summary>
+    public const string LookupIsRestricted = "a reader who is limited to channels cannot read assets or indicator lists in a stage";
+
+    /// <summary>Gets the error below the feature level of stages.</summary>
+    public static string StagesNeedUpgrade => Feature.Stages.UpgradeMessage("stages and the list of fields require");
 
     /// <summary>Gets <c>GET /v1/archive</c>.</summary>
     public static ApiEndpoint<Empty, ArchiveResponse> Archive { get; } =
@@ -53,7 +60,8 @@ public static class SearchApi
 /// <param name="Until">Only events before this time.</param>
 /// <param name="Result">
 /// <c>events</c> returns the matching events; <c>count</c> their number; <c>values</c> the values of <c>field</c>, most frequent first;
-/// <c>times</c> the number of events per <c>step</c>; and <c>rows</c> the result of <c>sql</c>.
+/// <c>times</c> the number of events per <c>step</c>; and <c>rows</c> the result of <c>sql</c>. From feature level 3, <c>table</c>
+/// returns the result of <c>stages</c>, and <c>fields</c> the fields that the events have.
 /// </param>
 /// <param name="Field">ECS name of the field for <c>values</c>. From feature level 2, also <c>labels.NAME</c>.</param>
 /// <param name="Step">Length of an interval for <c>times</c>, in seconds.</param>
@@ -71,6 +79,10 @@ public static class SearchApi
 /// than 50,000; see <c>uncounted_max</c>. Ignored at feature level 1.
 /// </param>
 /// <param name="Intel">The version of the indicator lists that <c>listed_in</c> must use. A core with another one returns 409.</param>
+/// <param name="Stages">The stages for <c>table</c>, such as <c>stats count() by host.name | head 5</c> (docs/detect/stages.md).</param>
+/// <param name="Now">The RFC 3339 time that <c>now()</c> returns in stages.</param>
+/// <param name="Assets">The revision of the assets that <c>lookup</c> must use. A core with another one returns 409.</param>
+/// <param name="Sample">The number of the newest events that <c>fields</c> reads. Default: all.</param>
 public sealed record SearchParameters(
     [Range(1, int.MaxValue)] long First,
     [Range(1, int.MaxValue)] long Last,
@@ -78,7 +90,7 @@ public sealed record SearchParameters(
     [MaxLength(4_096)] string? Where = null,
     string? Since = null,
     string? Until = null,
-    [AllowedValues("events", "count", "values", "times", "rows")] string Result = "events",
+    [AllowedValues("events", "count", "values", "times", "rows", "table", "fields")] string Result = "events",
     string? Field = null,
     long? Step = null,
     [MaxLength(4_096)] string? Sql = null,
@@ -88,7 +100,11 @@ public sealed record SearchParameters(
     [MaxLength(300)] string? SplitBy = null,
     [MaxLength(300)] string? SortBy = null,
     [AllowedValues("exact", "bounded")] string? Accuracy = null,
-    long? Intel = null);
+    long? Intel = null,
+    [MaxLength(4_096)] string? Stages = null,
+    string? Now = null,
+    long? Assets = null,
+    [Range(1, 100_000)] int? Sample = null);
 
 /// <summary>The range of feed positions in this core's archive.</summary>
 /// <param name="First">First position from which the archive is complete.</param>
@@ -126,6 +142,11 @@ public sealed record CopyRequest(
 /// Present if only some values were counted: none of the others occurs more often than this. The listed counts are exact, but
 /// <c>different</c> is an estimate.
 /// </param>
+/// <param name="Columns">The columns that <c>stages</c> select or compute, in order.</param>
+/// <param name="HasEvents">True if each row also has the fields of its event.</param>
+/// <param name="Span">The interval of a timechart, in seconds.</param>
+/// <param name="Notes">What is estimated or was left out.</param>
+/// <param name="Fields">The fields that occur, ordered by name.</param>
 public sealed record SearchResponse(
     IReadOnlyList<RawJson<EventRecord>>? Events,
     string? Next,
@@ -135,7 +156,12 @@ public sealed record SearchResponse(
     IReadOnlyList<IntervalCount>? Times,
     IReadOnlyList<JsonElement>? Rows,
     bool? More,
-    long? UncountedMax = null);
+    long? UncountedMax = null,
+    IReadOnlyList<SearchColumn>? Columns = null,
+    bool? HasEvents = null,
+    double? Span = null,
+    IReadOnlyList<SearchNote>? Notes = null,
+    IReadOnlyList<FieldSummary>? Fields = null);
 
 /// <summary>How often a value occurs.</summary>
 /// <param name="Value">The value.</param>

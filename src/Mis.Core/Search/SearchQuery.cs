@@ -20,7 +20,7 @@ internal static class SearchQuery
         error = "";
         if (!TryChannels(request.Channels ?? "", out var channels)) error = "channels must be names and positions: debug:8000,payments:1";
         var place = default(FeedPlace?);
-        if (request.From is { Length: > 0 } from)
+        if (request is { From: { Length: > 0 } from, Stages: null })
         {
             if (FeedPlace.TryParse(from, out var parsed)) place = parsed;
             else error = "from must be a cursor such as 1234.17";
@@ -31,6 +31,8 @@ internal static class SearchQuery
             Channels = channels,
             Limit = request.Limit,
             From = place,
+            Cursor = request is { From.Length: > 0, Stages: not null } ? request.From : null,
+            Sample = request.Sample,
             NewestFirst = request.Order == "newest",
             MayEstimate = request.Accuracy == "bounded",
         };
@@ -47,6 +49,7 @@ internal static class SearchQuery
         if (request.SortBy is not null && (result != SearchResult.Events || question.From is not null))
             error = "sort_by requires result=events, and cannot be combined with from";
         if (result == SearchResult.Rows && string.IsNullOrEmpty(request.Sql)) error = "sql must be a SELECT";
+        if (result == SearchResult.Table != request.Stages is not null) error = "stages and result=table require each other";
         var step = result == SearchResult.Times ? request.Step ?? 0 : 0;
         if (result == SearchResult.Times && step is 0 or > SecondsMax)
             error = string.Create(CultureInfo.InvariantCulture, $"step must be a whole number of seconds from 1 to {SecondsMax}");

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Massif.Archive;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
+using Massif.Cep.Stages;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
@@ -82,7 +83,8 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
             return;
         }
 
-        if (await IntelModule.BindAsync(parsed, call, api.Model) is not { } question) return;
+        if (await IntelModule.BindAsync(parsed, call, api.Model) is not { } filtered) return;
+        if (await StageBinder.BindAsync(filtered, call, api.Model) is not { } question) return;
 
         // Searches check it again. But who asks for too much should not have to wait for a turn first.
         if (archive.Range is var range && !range.Has(question))
@@ -113,7 +115,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
         {
             await ConflictAsync(context, deleted);
         }
-        catch (SearchException wrong)
+        catch (Exception wrong) when (wrong is SearchException or StageException)
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, wrong.Message);
         }

@@ -1,0 +1,87 @@
+using System.Text.Json;
+using Massif.Archive.Blocks;
+using Massif.Cep.Stages;
+using Massif.Events;
+
+namespace Massif.Archive.Search;
+
+/// <summary>Feeds the matching events to the stages of a question.</summary>
+/// <remarks>
+/// Other threads and members reduce each block to a small part, and the parts are merged. Once a block does not reduce, as with a group
+/// for each event, the blocks are read straight into the result, so that only one large state exists.
+/// </remarks>
+internal sealed class StageSearch
+{
+    private const int CallsPerYield = 64;
+
+    private readonly SearchQuestion _question;
+    private readonly BlockScan _scan;
+    private volatile bool _hasLargeParts;
+
+    public StageSearch(IReadOnlyList<ArchiveBlock> blocks, SearchQuestion question)
+    {
+        var run = new StageRun(question.Stages!, question.Limit, question.Cursor, _ => { });
+        _question = question with { Last = Math.Min(question.Last, run.LastPosition) };
+        _scan = new(blocks, _question with { Result = SearchResult.Events, NewestFirst = run.PrefersNewestFirst });
+    }
+
+    public void Write(Utf8JsonWriter json, Func<bool> isFull, CancellationToken cancel)
+    {
+        var run = NewRun(isWhole: true, cancel);
+        using (var parts = RemoteScan.Each(_scan.Blocks, _question, Reduce, BlockResults.ReadBytes, cancel).GetEnumerator())
+        {
+            foreach (var block in _scan.Blocks.TakeWhile(block => block.Head.Last >= run.FirstPosition))
+            {
+                parts.MoveNext();
+                if (parts.Current.Length > 0) run.Merge(parts.Current);
+                else Read(block, run, long.MaxValue, cancel);
+            }
+        }
+
+        run.Write(json, isFull);
+    }
+
+    /// <summary>Returns the part for a block; empty if it would be large.</summary>
+    public byte[] Reduce(ArchiveBlock block, CancellationToken cancel)
+    {
+        if (_hasLargeParts) return [];
+        var run = NewRun(isWhole: false, cancel);
+        try
+        {
+            if (Read(block, run, ISearchTurn.SmallBytes, cancel)) return run.ToPart();
+        }
+        catch (StageException)
+        {
+            // The core gets the same error from the block, and reports it.
+        }
+
+        _hasLargeParts = true;
+        return [];
+    }
+
+    private StageRun NewRun(bool isWhole, CancellationToken cancel)
+    {
+        var (calls, isSmall) = (0, isWhole);
+        return new(_question.Stages!, _question.Limit, _question.Cursor, bytes =>
+        {
+            cancel.ThrowIfCancellationRequested();
+            if (++calls % CallsPerYield == 0) _question.Turn?.Yield();
+            if (!isWhole && bytes > 2 * ISearchTurn.SmallBytes) throw new StageException("one event is in many large groups");
+            if (!isSmall || bytes <= ISearchTurn.SmallBytes) return;
+            isSmall = false;
+            _question.Turn?.ReserveMemory();
+        });
+    }
+
+    private bool Read(ArchiveBlock block, StageRun run, long bytesMax, CancellationToken cancel)
+    {
+        bool Take(in EventView view, in PlacedBatch batch, int index)
+        {
+            run.Add(view, new(batch.Position, index), new(batch.Edge, batch.Incarnation, batch.Seq, index));
+            return run.Bytes <= bytesMax && batch.Position >= run.FirstPosition;
+        }
+
+        _scan.Read(block, Take, cancel);
+        return run.Bytes <= bytesMax;
+    }
+}

@@ -1,0 +1,155 @@
+using System.Buffers;
+
+namespace Massif.Cep.Stages;
+
+/// <summary>What an aggregate knows of one group. It depends on the values alone, not on their order or on how they were merged.</summary>
+internal abstract class AggregateState
+{
+    /// <summary>Gets the bytes charged for it. They never decrease, so all cores exceed the limit if one does at any moment.</summary>
+    public virtual long Weight => 32;
+
+    /// <summary>Adds a value that is neither null nor an array. Returns false if its type does not suit.</summary>
+    public abstract bool Add(in FieldValue value, long time);
+
+    public abstract void Write(IBufferWriter<byte> destination);
+
+    /// <summary>Adds what another state of the same kind has written.</summary>
+    public abstract void Merge(ref BinaryFormReader reader);
+}
+
+internal sealed class CountState : AggregateState
+{
+    public long Count { get; private set; }
+
+    public override bool Add(in FieldValue value, long time)
+    {
+        Count++;
+        return true;
+    }
+
+    public override void Write(IBufferWriter<byte> destination) => destination.WriteInt64(Count);
+
+    public override void Merge(ref BinaryFormReader reader) => Count += reader.ReadInt64();
+}
+
+internal sealed class SumState : AggregateState
+{
+    private ExactNumber _sum;
+    private long _count;
+
+    public override long Weight => 128;
+
+    public FieldValue Sum => _count == 0 ? default : FieldValue.Of(_sum);
+
+    public FieldValue Average => _count == 0 ? default : FieldValue.Of(_sum / new ExactNumber(_count));
+
+    public override bool Add(in FieldValue value, long time)
+    {
+        if (value.AsNumber(out var number) != NumberForm.Exact) return false;
+        _sum += number;
+        _count++;
+        return true;
+    }
+
+    public override void Write(IBufferWriter<byte> destination)
+    {
+        _sum.Write(destination);
+        destination.WriteInt64(_count);
+    }
+
+    public override void Merge(ref BinaryFormReader reader)
+    {
+        _sum += ExactNumber.Read(ref reader);
+        _count += reader.ReadInt64();
+    }
+}
+
+/// <summary>The least or greatest value, or the one with the earliest or latest time. Among numbers, other values are left out.</summary>
+internal sealed class ExtremeState(bool isGreatest, bool isByTime) : AggregateState
+{
+    private long _time, _numbers, _others, _heaviest;
+
+    public override long Weight => 128 + _heaviest;
+
+    public FieldValue Best { get; private set; }
+
+    public long LeftOut => _numbers > 0 && !isByTime ? _others : 0;
+
+    public override bool Add(in FieldValue value, long time)
+    {
+        var typed = !isByTime && value.AsNumber(out var number) == NumberForm.Exact ? FieldValue.Of(number) : value;
+        if (typed.Type == FieldType.Number) _numbers++;
+        else _others++;
+        if (isByTime || typed.Type != FieldType.Number) _heaviest = Math.Max(_heaviest, typed.Weight);
+        Offer(typed, isByTime ? time : 0);
+        return true;
+    }
+
+    public override void Write(IBufferWriter<byte> destination)
+    {
+        Best.Write(destination);
+        foreach (var number in (ReadOnlySpan<long>)[_time, _numbers, _others, _heaviest]) destination.WriteInt64(number);
+    }
+
+    public override void Merge(ref BinaryFormReader reader)
+    {
+        Offer(FieldValue.Read(ref reader), reader.ReadInt64());
+        _numbers += reader.ReadInt64();
+        _others += reader.ReadInt64();
+        _heaviest = Math.Max(_heaviest, reader.ReadInt64());
+    }
+
+    private void Offer(in FieldValue value, long time)
+    {
+        if (!value.IsNull && (Best.IsNull || IsBetter(value, time))) (Best, _time) = (value, time);
+    }
+
+    private bool IsBetter(in FieldValue value, long time)
+    {
+        if (time != _time) return time > _time == isGreatest;
+        if (value.Type == FieldType.Number != (Best.Type == FieldType.Number)) return value.Type == FieldType.Number;
+        return ValueOrder.Sort(value, Best, isByTime || value.Type != FieldType.Number) is not 0 and var order && order > 0 == isGreatest;
+    }
+}
+
+/// <summary>The least distinct values, and one more to show that there are more.</summary>
+internal sealed class ValuesState : AggregateState
+{
+    public const int ValuesMax = 1_000;
+
+    private const int CharactersMax = 256 * 1024; // So that a row fits in a response.
+
+    private readonly List<FieldValue> _values = [];
+    private long _heaviest;
+
+    public override long Weight => 256 + (_values.Count * _heaviest);
+
+    public FieldValue Result(out bool isCut)
+    {
+        var characters = 0;
+        var kept = _values.Take(ValuesMax).TakeWhile(value => (characters += value.Text.Length) <= CharactersMax).ToList();
+        isCut = kept.Count < _values.Count;
+        return FieldValue.Of(kept);
+    }
+
+    public override bool Add(in FieldValue value, long time)
+    {
+        _heaviest = Math.Max(_heaviest, value.Weight);
+        if (_values.Count > ValuesMax && ValueOrder.Sort(value, _values[^1], isStrict: true) >= 0) return true;
+        if (_values.BinarySearch(value, ValueOrder.Strict) is < 0 and var at) _values.Insert(~at, value);
+        if (_values.Count > ValuesMax + 1) _values.RemoveAt(ValuesMax + 1);
+        return true;
+    }
+
+    public override void Write(IBufferWriter<byte> destination)
+    {
+        FieldValue.Of(_values).Write(destination);
+        destination.WriteInt64(_heaviest);
+    }
+
+    public override void Merge(ref BinaryFormReader reader)
+    {
+        foreach (var value in FieldValue.Read(ref reader).Items) Add(value, 0);
+        _heaviest = Math.Max(_heaviest, reader.ReadInt64());
+    }
+}

@@ -1,0 +1,132 @@
+using System.Numerics;
+using System.Runtime.InteropServices;
+using System.Text;
+using System.Text.Json;
+using System.Text.Unicode;
+using Massif.Events;
+
+namespace Massif.Cep.Stages;
+
+/// <summary>Finds the fields that events have, with their types and top values. The order of the events does not matter.</summary>
+/// <remarks>
+/// With too many label names, the first pass only counts them by hash. A second pass then keeps those with the highest such counts, so that
+/// a sender's random names do not displace the common ones.
+/// </remarks>
+public sealed class FieldCensus
+{
+    /// <summary>The most labels that are listed.</summary>
+    public const int LabelsMax = 1_000;
+
+    private const int Buckets = 1 << 18;
+
+    private static readonly EventField[] HeaderFields = [.. FieldNames.All.Where(one => (int)one >= 64 || one == EventField.Channel)];
+    private static readonly ulong TableFields = FieldNames.All.Except([.. HeaderFields, EventField.Attributes])
+        .Aggregate(0UL, (all, one) => all | (1UL << (int)one));
+
+    private readonly FieldProfile?[] _fields = new FieldProfile[byte.MaxValue + 1];
+    private readonly Dictionary<byte[], FieldProfile> _labels = new(new KeyComparer());
+    private readonly PriorityQueue<byte[], (long Count, ulong Hash)> _rarest = new();
+    private long[]? _nameCounts;
+    private long _events;
+    private bool _isSecondPass;
+
+    /// <summary>Gets whether it may have grown beyond a few MiB.</summary>
+    public bool IsLarge => _labels.Count > 64 || _nameCounts is not null;
+
+    /// <summary>Takes an event.</summary>
+    public void Add(in EventView view, FeedPlace place)
+    {
+        var draw = StableHash.Of(MemoryMarshal.AsBytes<ulong>([place.Position, (ulong)place.Index]));
+        if (!_isSecondPass)
+        {
+            _events++;
+            foreach (var field in HeaderFields) AddField(view, field, draw);
+            for (var rest = view.Mask & TableFields; rest != 0; rest &= rest - 1)
+                AddField(view, (EventField)BitOperations.TrailingZeroCount(rest), draw);
+        }
+
+        if (view.Has(EventField.Method)) Find("method"u8)?.Add(FieldType.Text, view.Text(EventField.Method), draw);
+        if (view.TryGetNumber(EventField.InvalidUser, out var flag)) Find("invalid_user"u8)?.Add(FieldType.Number, flag, draw);
+        for (var labels = view.Attributes; labels.MoveNext();)
+        {
+            if (labels.IsNumber) Find(labels.Name)?.Add(FieldType.Number, labels.Number, draw);
+            else Find(labels.Name)?.Add(FieldValue.TypeOf(labels.Value), labels.Value, draw);
+        }
+    }
+
+    /// <summary>Ends a pass. Returns whether it needs the same events again.</summary>
+    public bool NeedsAnotherPass() => _isSecondPass = _nameCounts is not null && !_isSecondPass;
+
+    /// <summary>Writes the members of the response, with at most <paramref name="top"/> values for each field.</summary>
+    public void Write(Utf8JsonWriter json, int top, bool isSample)
+    {
+        var fields = FieldNames.All.Where(one => _fields[(int)one] is not null)
+            .Select(one => (Name: FieldNames.NameOf(one), _fields[(int)one]!))
+            .Concat(_labels.Select(label => (Name: $"labels.{EventText.Decode(label.Key)}", label.Value)));
+        json.WriteNumber("count", _events);
+        json.WriteStartArray("fields");
+        foreach (var (name, profile) in fields.OrderBy(one => one.Name, StringComparer.Ordinal)) profile.Write(json, name, top);
+        json.WriteEndArray();
+        json.WriteBoolean("more", _nameCounts is not null);
+        json.WriteStartArray("notes");
+        if (isSample)
+            StageResult.WriteNote(json, "omitted", FormattableString.Invariant($"Only the newest {_events:N0} events were read."));
+        if (_nameCounts is not null)
+            StageResult.WriteNote(json, "omitted", "The events have more than 1,000 different labels. The rarer ones were left out.");
+        json.WriteEndArray();
+    }
+
+    private void AddField(in EventView view, EventField field, ulong draw)
+    {
+        if (field is EventField.Method or EventField.InvalidUser) return; // They are listed with the labels.
+        if (!(field == EventField.Flags ? EventTags.Any(view) : view.Has(field))) return;
+        var profile = _fields[(int)field] ??= new();
+        switch (FieldNames.KindOf(field))
+        {
+            case FieldKind.Time: profile.Count(FieldType.Time); break;
+            case FieldKind.Number when view.TryGetNumber(field, out var number): profile.Add(FieldType.Number, number, draw); break;
+            case FieldKind.Address:
+                Span<byte> text = stackalloc byte[IpAddress.TextLengthMax];
+                view.TryFormat(field, text, out var length);
+                profile.Add(FieldType.Address, text[..length], draw);
+                break;
+            case FieldKind.Set:
+                profile.Count(FieldType.Array);
+                foreach (var tag in EventTags.NamesOf(view)) profile.AddItem(Encoding.UTF8.GetBytes(tag), ref draw);
+                break;
+            default: profile.Add(FieldType.Text, view.Text(field), draw); break;
+        }
+    }
+
+    private FieldProfile? Find(ReadOnlySpan<byte> name)
+    {
+        var labels = _labels.GetAlternateLookup<ReadOnlySpan<byte>>();
+        if (labels.TryGetValue(name, out var known)) return known;
+        if (!Utf8.IsValid(name)) return Find(Encoding.UTF8.GetBytes(EventText.Decode(name)));
+        if (_nameCounts is null && _labels.Count < LabelsMax) return labels[name] = new();
+        if (_nameCounts is null)
+        {
+            _nameCounts = new long[Buckets];
+            foreach (var (other, profile) in _labels) _nameCounts[StableHash.Of(other) % Buckets] += profile.Events;
+            _labels.Clear();
+        }
+
+        var hash = StableHash.Of(name);
+        if (!_isSecondPass) _nameCounts[hash % Buckets]++;
+        return _isSecondPass ? Admit(name, (_nameCounts[hash % Buckets], hash)) : null;
+    }
+
+    // A name's rank is fixed, so one that is listed in the end was never displaced, and its counts are exact.
+    private FieldProfile? Admit(ReadOnlySpan<byte> name, (long, ulong) rank)
+    {
+        if (_labels.Count == LabelsMax && _rarest.TryPeek(out _, out var lowest))
+        {
+            if (rank.CompareTo(lowest) <= 0) return null;
+            _labels.Remove(_rarest.Dequeue());
+        }
+
+        var key = name.ToArray();
+        _rarest.Enqueue(key, rank);
+        return _labels[key] = new();
+    }
+}

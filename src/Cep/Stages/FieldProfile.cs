@@ -1,0 +1,80 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using Massif.Events;
+
+namespace Massif.Cep.Stages;
+
+/// <summary>The types and values of one field: exact counts while it has few values, and otherwise a sample.</summary>
+/// <remarks>The sample has the values with the highest draws. A draw is a hash of the event's place, so all cores agree.</remarks>
+internal sealed class FieldProfile
+{
+    private const int ValuesMax = 500, ValueBytesMax = 128, TopMax = 20;
+
+    private readonly long[] _types = new long[(int)FieldType.Event];
+    private readonly PriorityQueue<byte[], ulong> _sample = new();
+    private Dictionary<byte[], long>? _counts = new(new KeyComparer());
+    private ulong _lowestDraw;
+    private long _values;
+
+    public long Events => _types.Sum();
+
+    public void Count(FieldType type) => _types[(int)type]++;
+
+    public void Add(FieldType type, long number, ulong draw)
+    {
+        Span<byte> digits = stackalloc byte[20];
+        number.TryFormat(digits, out var length, default, CultureInfo.InvariantCulture);
+        Add(type, digits[..length], draw);
+    }
+
+    public void Add(FieldType type, ReadOnlySpan<byte> value, ulong draw)
+    {
+        Count(type);
+        if (type != FieldType.Array || !LabelItems.TryOpen(value, out var items)) AddItem(value, ref draw);
+        else while (items.MoveNext()) AddItem(items.Current, ref draw);
+    }
+
+    public void AddItem(ReadOnlySpan<byte> value, ref ulong draw)
+    {
+        draw = (draw * 0x9E3779B97F4A7C15) + 1;
+        _values++;
+        if (_counts is not null)
+        {
+            var lookup = _counts.GetAlternateLookup<ReadOnlySpan<byte>>();
+            CollectionsMarshal.GetValueRefOrAddDefault(lookup, CutText.Of(value, ValueBytesMax), out _)++;
+            if (_counts.Count > ValuesMax) _counts = null;
+        }
+
+        if (draw < _lowestDraw) return;
+        _sample.Enqueue(CutText.Of(value, ValueBytesMax).ToArray(), draw);
+        if (_sample.Count > ValuesMax) _sample.TryDequeue(out _, out _lowestDraw);
+    }
+
+    public void Write(Utf8JsonWriter json, string name, int top)
+    {
+        json.WriteStartObject();
+        json.WriteString("name", name);
+        json.WriteNumber("count", Events);
+        json.WriteStartArray("types");
+        foreach (var (type, _) in _types.Index().Where(one => one.Item > 0).OrderByDescending(one => one.Item))
+            json.WriteStringValue(((FieldType)type).ToString().ToLowerInvariant());
+        json.WriteEndArray();
+        if (_counts is { Count: > 0 }) json.WriteNumber("distinct", _counts.Count);
+        if (_counts is null) json.WriteBoolean("sampled", true);
+        var counts = (_counts ?? _sample.UnorderedItems.Select(one => KeyValuePair.Create(one.Element, 1L)))
+            .AggregateBy(one => EventText.Decode(one.Key), 0L, (sum, one) => sum + one.Value)
+            .OrderByDescending(one => one.Value).ThenBy(one => one.Key, StringComparer.Ordinal);
+        json.WriteStartArray("top");
+        foreach (var (value, count) in counts.Take(Math.Min(top, TopMax)))
+        {
+            json.WriteStartObject();
+            json.WriteString("value", value);
+            if (_counts is not null) json.WriteNumber("count", count);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+        json.WriteEndObject();
+    }
+}

@@ -1,0 +1,78 @@
+using System.Text;
+using Massif.Cep.Intel;
+
+namespace Massif.Cep.Stages;
+
+/// <summary>The comparison operators of expressions. One item of an array is enough to match.</summary>
+internal static class Comparisons
+{
+    public static Operand Create(string name, Operand left, Operand right, StageScope scope) => name switch
+    {
+        "<" => Ordered(left, right, scope, order => order < 0),
+        "<=" => Ordered(left, right, scope, order => order <= 0),
+        ">" => Ordered(left, right, scope, order => order > 0),
+        ">=" => Ordered(left, right, scope, order => order >= 0),
+        "contains" => Pairs(left, right, (x, y, _) => x.Text.Contains(y.Text, StringComparison.Ordinal)),
+        "starts_with" => Pairs(left, right, (x, y, _) => x.Text.StartsWith(y.Text, StringComparison.Ordinal)),
+        "ends_with" => Pairs(left, right, (x, y, _) => x.Text.EndsWith(y.Text, StringComparison.Ordinal)),
+        "like" => Like(left, right.FixedText()),
+        "matches" => Matches(left, new(right, scope)),
+        "listed_in" => Listed(left, IndicatorFinder(right.FixedText(), right.At, scope)),
+        ":" when TypedTerms.IsFullText(left.Field ?? "") => Like(left, $"*{right.FixedText()}*"),
+        ":" when right.FixedText().AsSpan().ContainsAny('*', '?') => Like(left, right.FixedText()),
+        _ => Pairs(left, right, (x, y, _) => ValueOrder.AreEqual(x, y)),
+    };
+
+    public static Operand Like(Operand left, string pattern)
+    {
+        var compiled = LikePattern.Parse(pattern);
+        return left.Passes((value, _) => compiled.Matches(Encoding.UTF8.GetBytes(value.Text)));
+    }
+
+    /// <summary>Returns a search for the first list with a value. Expiry is judged at the event's time, or else at the search's.</summary>
+    public static Func<FieldValue, StageRow, (string List, Indicator Entry)?> IndicatorFinder(string name, int at, StageScope scope)
+    {
+        if (name != IndicatorList.Any && IndicatorList.CheckName(name) is { } error) throw StageScanner.Error(at, error);
+        scope.Lists.Add(name);
+        var lists = scope.Context.Lists.Where(list => IndicatorList.Selects(name, list.Name)).ToList();
+        var (timeSlot, now) = (scope.AddInput((in view, in _) => FieldValue.OfTime(view.WindowTime), at), scope.Context.Now ?? 0);
+        return (value, row) =>
+        {
+            var time = Math.Min((row.Slots[timeSlot].IsNull ? now : row.Slots[timeSlot].Integer) / 1_000_000_000, Indicator.Never - 1);
+            var text = Encoding.UTF8.GetBytes(value.Text);
+            foreach (var list in lists)
+                if (time < list.Expires && list.Entries.Find(text, time) is { } entry) return (list.Name, entry);
+            return null;
+        };
+    }
+
+    private static Operand Listed(Operand left, Func<FieldValue, StageRow, (string, Indicator)?> find) =>
+        left.Passes((value, row) => find(value, row) is not null);
+
+    private static Operand Matches(Operand left, StagePattern pattern) => left.Passes(pattern.IsMatch);
+
+    private static Operand Ordered(Operand left, Operand right, StageScope scope, Predicate<int> isWanted)
+    {
+        var reason = scope.Omission($"Comparisons of {left.Field ?? "an expression"} that are false because the types differ");
+        return Pairs(left, right, (x, y, row) => ValueOrder.Compare(x, y) is { } order ? isWanted(order) : row.Omit(reason).IsTrue);
+    }
+
+    private static Operand Pairs(Operand left, Operand right, Func<FieldValue, FieldValue, StageRow, bool> test)
+    {
+        if (right.Literal is { IsNull: false } literal) return left.Passes((value, row) => test(value, literal, row));
+        return new(
+            row =>
+            {
+                var others = right.Of(row).Items;
+                foreach (var one in left.Of(row).Items)
+                {
+                    row.Pace();
+                    foreach (var other in others)
+                        if (test(one, other, row)) return FieldValue.Of(true);
+                }
+
+                return FieldValue.Of(false);
+            },
+            left.At);
+    }
+}

@@ -1,0 +1,236 @@
+using System.Text;
+using static Massif.Cep.Stages.StageScanner;
+
+namespace Massif.Cep.Stages;
+
+/// <summary>A stage as it was written.</summary>
+/// <param name="Name">Its name, in lowercase.</param>
+/// <param name="Text">What follows the name.</param>
+/// <param name="Aggregates">Its aggregates, if it groups rows.</param>
+/// <param name="By">The columns by which it groups. Those of a <c>timechart</c> begin with the time.</param>
+public sealed record StageOutline(string Name, string Text, IReadOnlyList<StageAggregate> Aggregates, IReadOnlyList<string> By);
+
+/// <summary>Reads stages into a <see cref="StageScope"/>. docs/detect/stages.md has their syntax.</summary>
+internal sealed class StageParser(StageScanner input, StageScope scope)
+{
+    public const int StagesMax = 32;
+
+    public static IReadOnlyList<string> Names { get; } =
+        ["where", "eval", "rex", "fields", "table", "rename", "stats", "timechart", "top", "rare", "sort", "head", "dedup", "lookup"];
+
+    public List<StageOutline> ReadAll()
+    {
+        var stages = new List<StageOutline>();
+        input.Take("|");
+        do stages.Add(Read(stages.Count + 1));
+        while (input.Take("|"));
+        return input.IsAtEnd ? stages : throw input.Expected("'|' or the end");
+    }
+
+    private StageOutline Read(int number)
+    {
+        if (number > StagesMax) throw Error(input.At, $"a query can have at most {StagesMax} stages");
+        var name = Names.FirstOrDefault(input.Take) ?? throw input.Expected($"a stage ({string.Join(", ", Names)})");
+        var (start, title) = (input.At, $"stage {number} ({name})");
+        var groups = new GroupParser(input, scope, title);
+        switch (name)
+        {
+            case "where": Where(); break;
+            case "eval": Eval(); break;
+            case "rex": Rex(); break;
+            case "fields" or "table": Fields(); break;
+            case "rename": Each(Rename); break;
+            case "stats" or "timechart": groups.Stats(isOverTime: name == "timechart"); break;
+            case "top" or "rare": groups.Rank(isTop: name == "top"); break;
+            case "sort": Sort(title); break;
+            case "head": Head(GroupParser.ReadLimit(input) ?? 10, title); break;
+            case "dedup": Dedup(groups, title); break;
+            default: Lookup(); break;
+        }
+
+        return new(name, input.Since(start), groups.Aggregates, [.. groups.Keys.Select(key => key.Name)]);
+    }
+
+    private void Each(Action<int> read)
+    {
+        do read(input.At);
+        while (input.Take(",") || !input.IsAtStageEnd);
+    }
+
+    private string ColumnName() => new ExpressionParser(input, scope).TakeAggregateColumn()?.Name ?? input.Name();
+
+    // What is also a filter on the event's own fields is evaluated as one, so that it means the same on both sides of the first pipe.
+    private void Where()
+    {
+        var (start, inputs, fields, parser) = (input.At, scope.Inputs.Count, scope.Fields.Count, new ExpressionParser(input, scope));
+        var end = PipesIn(input.Source, start).FirstOrDefault(input.Source.Length);
+        var filter = FilterOf(input.Source[start..end]);
+        try
+        {
+            var condition = parser.Any();
+            if (!input.IsAtStageEnd) throw input.Expected("an operator, AND, OR, '|' or the end");
+            if (condition.Literal is { Type: not FieldType.Boolean })
+                throw Error(start, "where needs a condition. Text to search for belongs before the first '|'");
+            if (filter is null || parser.HasComputed)
+            {
+                scope.Steps.Add(row => condition.Of(row).IsTrue);
+                return;
+            }
+        }
+        catch (PredicateException) when (filter is not null && !parser.HasComputed)
+        {
+            input.At = end;
+        }
+
+        scope.Forget(inputs, fields);
+        scope.Fields.AddRange(filter.Fields);
+        scope.Lists.AddRange(filter.Lists);
+        var bound = filter.Lists.Any() ? filter.With(scope.Context.Lists) : filter;
+        var slot = scope.AddInput((in view, in _) => FieldValue.Of(bound.Holds(view)), start);
+        scope.Steps.Add(row => row.Slots[slot].IsTrue);
+    }
+
+    private EventFilter? FilterOf(string text) =>
+        scope.HasEvents && !text.Contains('\\', StringComparison.Ordinal)
+        && TypedSearch.WordsOf(text).All(word => word.Role != TypedRole.Text)
+        && TypedSearch.TryRead(text, out var condition, out _) && EventFilter.TryParseSearch(condition, out var filter, out _)
+        && filter.Fields.All(name => scope.FindColumn(name) is null && scope.IsUnchanged(name) && !TypedTerms.IsFullText(name))
+            ? filter
+            : null;
+
+    private void Eval()
+    {
+        do
+        {
+            var (at, name) = (input.At, input.Name());
+            input.Require("=");
+            scope.Set(name, scope.Compute(new ExpressionParser(input, scope).Any().Of, at));
+        }
+        while (input.Take(","));
+    }
+
+    private void Rex()
+    {
+        var start = input.At;
+        var field = input.TakeOption("field") ? input.Name() : null;
+        var at = input.At;
+        var pattern = new StagePattern(Operand.Constant(FieldValue.Of(input.Quoted()), at), scope);
+        var source = scope.Resolve(field ?? (input.TakeOption("field") ? input.Name() : "event.original"), start).Slot;
+        var groups = pattern.GroupNames
+            .Select(name => (Name: name, Slot: scope.NewSlot(at), Before: scope.FindColumn(name)?.Slot)).ToList();
+        if (groups is []) throw Error(at, "rex needs a named group, as in \"user=(?<user>\\w+)\"");
+        foreach (var (name, slot, _) in groups) scope.Set(name, slot);
+        scope.Steps.Add(row =>
+        {
+            var match = row.Slots[source].Items.Select(item => pattern.Match(item, row)).FirstOrDefault(one => one.Success);
+            foreach (var (name, slot, before) in groups)
+            {
+                row.Slots[slot] = match?.Groups[name] is { Success: true } group ? FieldValue.InferScalar(group.Value)
+                    : before is { } kept ? row.Slots[kept] : default;
+            }
+
+            return true;
+        });
+    }
+
+    private void Fields()
+    {
+        var (start, removes) = (input.At, !input.Take("+") && input.Take("-"));
+        var (chosen, patterns) = (new List<StageColumn>(), new List<Predicate<string>>());
+        Each(at =>
+        {
+            var name = ColumnName();
+            if (!name.Contains('*', StringComparison.Ordinal) || IsQuote(input.Since(at)[^1]) || scope.FindColumn(name) is not null)
+            {
+                chosen.Add(scope.Resolve(name, at));
+                return;
+            }
+
+            var pattern = LikePattern.Parse(name);
+            patterns.Add(one => pattern.Matches(Encoding.UTF8.GetBytes(one)));
+            chosen.AddRange(scope.Columns.Where(column => patterns[^1](column.Name)));
+        });
+        var names = chosen.SelectMany(column => KeysOf(column.Name)).ToHashSet(StringComparer.Ordinal);
+        scope.Removed.Add(name => removes == ((removes && names.Contains(name)) || patterns.Exists(matches => matches(name))));
+        scope.Project([.. removes ? scope.Columns.Except(chosen) : chosen.Distinct()], start, keepsEvents: removes || patterns.Count > 0);
+        if (scope is { HasEvents: false, Columns: [] }) throw Error(start, "no column is left");
+    }
+
+    // The keys under which an event's JSON can have a field.
+    private static IEnumerable<string> KeysOf(string name) => [name, EventInputs.FullName(name), $"labels.{name}"];
+
+    private void Rename(int at)
+    {
+        var source = scope.Resolve(ColumnName(), at);
+        input.Require("as");
+        var target = source with { Name = input.Name() };
+        if ((source.Name + target.Name).Contains('*', StringComparison.Ordinal) && !scope.Columns.Contains(source))
+            throw Error(at, "rename has no wildcards");
+        scope.Columns.RemoveAll(column => column.Name == target.Name && column != source);
+        if (scope.Columns.IndexOf(source) is >= 0 and var index) scope.Columns[index] = target;
+        else scope.Columns.Add(target);
+        scope.Removed.Add(KeysOf(source.Name).ToHashSet(StringComparer.Ordinal).Contains);
+    }
+
+    private void Sort(string title)
+    {
+        var (limit, keys) = (GroupParser.ReadLimit(input), new List<OrderKey>());
+        Each(at =>
+        {
+            var isDescending = !input.Take("+") && input.Take("-");
+            keys.Add(new(scope.Resolve(ColumnName(), at).Slot, (!input.Take("asc") && input.Take("desc")) || isDescending));
+        });
+        scope.Order = scope.Order.SortedBy(keys);
+        if (limit > 0) Head(limit.Value, title);
+    }
+
+    private void Head(int count, string title)
+    {
+        var order = scope.Order;
+        scope.Collect(title, weight => new FirstRows(order, count) { WeightMax = weight }, order);
+    }
+
+    private void Dedup(GroupParser groups, string title)
+    {
+        var at = input.At;
+        if (GroupParser.ReadLimit(input) is not (null or 1)) throw Error(at, "dedup keeps one row for each value");
+        var keys = groups.ReadKeys();
+        GroupParser.RequireValues(scope, keys, title);
+        if (input.Take("sortby")) Sort(title);
+        var (order, slots) = (scope.Order, keys.Select(key => key.Slot).ToArray());
+        scope.Collect(title, weight => new UniqueRows(order, slots) { WeightMax = weight }, order);
+    }
+
+    // In quotes, "assets" is the indicator list of that name.
+    private void Lookup()
+    {
+        var (at, isQuoted, table) = (input.At, IsQuote(input.Next), input.Name());
+        var (start, isAssets) = (input.At, table == "assets" && !isQuoted);
+        var source = scope.Resolve(ColumnName(), start).Slot;
+        var prefix = input.Take("as") ? input.Name() : isAssets ? "asset" : "indicator";
+        if (!isAssets)
+        {
+            var find = Comparisons.IndicatorFinder(table, at, scope);
+            Add(["list", "value"], (item, row) =>
+                find(item, row) is var (list, entry) ? [FieldValue.Of(list), FieldValue.Of($"{entry}")] : null);
+            return;
+        }
+
+        scope.ReadsAssets = true;
+        Add(["name", "worth", "owner"], (item, _) => scope.Context.Assets.Find(new("host.name", item.Text)) is { } asset
+            ? [FieldValue.Of(asset.Name), FieldValue.Of(asset.Worth), asset.Owner.Length > 0 ? FieldValue.Of(asset.Owner) : default]
+            : null);
+
+        void Add(string[] names, Func<FieldValue, StageRow, FieldValue[]?> find)
+        {
+            var first = scope.Slots;
+            foreach (var name in names) scope.Set($"{prefix}.{name}", scope.NewSlot(at));
+            scope.Steps.Add(row =>
+            {
+                var found = row.Slots[source].Items.Select(item => find(item, row)).FirstOrDefault(values => values is not null);
+                for (var i = 0; i < names.Length; i++) row.Slots[first + i] = found?[i] ?? default;
+                return true;
+            });
+        }
+    }
+}

@@ -1,0 +1,46 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Massif.Cep.Stages;
+
+/// <summary>A regular expression in a stage. It reads the beginning of a long text, and counts that.</summary>
+internal sealed class StagePattern(Operand pattern, StageScope scope)
+{
+    private const int LengthMax = 8_192;
+
+    private readonly Regex _expression = scope.Expression(pattern.FixedText(), pattern.At);
+    private readonly int _cut = scope.Omission("Texts of which a regular expression read only the first 8,192 characters");
+
+    public IEnumerable<string> GroupNames => _expression.GetGroupNames().Where(name => !char.IsAsciiDigit(name[0]));
+
+    public bool IsMatch(FieldValue value, StageRow row) => _expression.IsMatch(Beginning(value.Text, row));
+
+    public Match Match(FieldValue value, StageRow row) => _expression.Match(Beginning(value.Text, row));
+
+    /// <summary>Replaces each match. <c>\1</c> and <c>$1</c> stand for a group. Null if the result is too long.</summary>
+    public string? Replace(FieldValue value, string replacement, StageRow row)
+    {
+        var (text, result, end) = (value.Text, new StringBuilder(), 0);
+        for (var match = Match(value, row); match.Success; end = match.Index + match.Length, match = match.NextMatch())
+        {
+            row.Pace();
+            result.Append(text, end, match.Index - end);
+            for (var at = 0; at < replacement.Length; at++)
+            {
+                var isGroup = replacement.AsSpan(at) is ['\\' or '$', >= '0' and <= '9', ..];
+                result.Append(isGroup ? match.Groups[replacement[++at] - '0'].ValueSpan : replacement.AsSpan(at, 1));
+                if (result.Length > FunctionCall.LengthMax) return null;
+            }
+        }
+
+        return result.Append(text, end, text.Length - end).ToString();
+    }
+
+    private string Beginning(string text, StageRow row)
+    {
+        row.Pace();
+        if (text.Length <= LengthMax) return text;
+        row.Omit(_cut);
+        return text[..LengthMax];
+    }
+}

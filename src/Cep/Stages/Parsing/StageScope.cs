@@ -1,0 +1,159 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using Massif.Cep.Intel;
+
+namespace Massif.Cep.Stages;
+
+/// <summary>What stages read besides events. It must be equal on all cores.</summary>
+/// <param name="Now">The value of <c>now()</c>, in nanoseconds since 1970 UTC; null if the search has none.</param>
+/// <param name="Span">The interval of a <c>timechart</c> that names none, in seconds.</param>
+public sealed record StageContext(long? Now = 0, long Span = 3_600)
+{
+    /// <summary>Gets the assets.</summary>
+    public Assets Assets { get; init; } = Assets.None;
+
+    /// <summary>Gets the indicator lists.</summary>
+    public ImmutableArray<IndicatorList> Lists { get; init; } = [];
+}
+
+/// <summary>A named slot. Its role tells a chart what it is: <c>time</c>, <c>group</c> or <c>value</c>.</summary>
+internal sealed record StageColumn(string Name, int Slot, string Role = "value");
+
+/// <summary>Steps that handle one row at a time and may drop it, and the collector that takes the rest.</summary>
+internal sealed record StageSegment(Predicate<StageRow>[] Steps, Func<long, RowCollector> Create, string Title, RowOrder? Order);
+
+/// <summary>What the stages so far have made of the rows, while they are being parsed.</summary>
+internal sealed class StageScope(StageContext context)
+{
+    private const int SlotsMax = 128, ExpressionsMax = 16;
+
+    private readonly Dictionary<string, int> _inputSlots = new(StringComparer.Ordinal);
+    private int _expressions;
+
+    public StageContext Context => context;
+
+    public int Slots { get; private set; } = StageRow.FixedSlots;
+
+    public List<(int Slot, EventInput Read)> Inputs { get; } = [];
+
+    public List<StageSegment> Segments { get; } = [];
+
+    /// <summary>Gets the steps since the last collector.</summary>
+    public List<Predicate<StageRow>> Steps { get; } = [];
+
+    public List<StageColumn> Columns { get; private set; } = [];
+
+    public RowOrder Order { get; set; } = RowOrder.NewestFirst;
+
+    /// <summary>Gets whether rows have the fields of their event besides the columns.</summary>
+    public bool HasEvents { get; private set; } = true;
+
+    /// <summary>Gets tests for the names of those fields that were removed.</summary>
+    public List<Predicate<string>> Removed { get; } = [];
+
+    public List<string> Omissions { get; } = [];
+
+    public List<string> Fields { get; } = [];
+
+    public List<string> Lists { get; } = [];
+
+    public bool ReadsAssets { get; set; }
+
+    public ExactNumber? Span { get; set; }
+
+    /// <summary>Returns whether a name is a column, or certainly meant as a field.</summary>
+    public bool Knows(string name) => FindColumn(name) is not null || EventInputs.IsField(name);
+
+    /// <summary>Returns whether rows have a field as their event has it.</summary>
+    public bool IsUnchanged(string name) =>
+        HasEvents && !Columns.Exists(column => column.Name == name) && !Removed.Exists(removes => removes(name));
+
+    public StageColumn? FindColumn(string name) => Columns.Find(column => column.Name == name)
+        ?? Columns.Find(column => Spelling(column.Name) == Spelling(name));
+
+    /// <summary>Returns the column with a name, or one for the event's field.</summary>
+    public StageColumn Resolve(string name, int at)
+    {
+        if (FindColumn(name) is { } column) return column;
+        var (fullName, names) = (EventInputs.FullName(name), Columns.Select(one => one.Name));
+        if (!HasEvents) throw StageScanner.Error(at, $"there is no column '{name}' here. The columns are {string.Join(", ", names)}");
+        if (!IsUnchanged(fullName) || !IsUnchanged(name)) throw StageScanner.Error(at, $"an earlier stage has removed or renamed '{name}'");
+        if (name == "labels") throw StageScanner.Error(at, "name one label, as in labels.route");
+        if (fullName is not ("event.id" or "@timestamp")) Fields.Add(name);
+        if (!_inputSlots.TryGetValue(fullName, out var slot)) _inputSlots[fullName] = slot = AddInput(EventInputs.Of(fullName), at);
+        return new(name, slot);
+    }
+
+    public int AddInput(EventInput read, int at)
+    {
+        Inputs.Add((NewSlot(at), read));
+        return Slots - 1;
+    }
+
+    /// <summary>Stops reading what was added after the given numbers of inputs and fields.</summary>
+    public void Forget(int inputs, int fields)
+    {
+        Slots -= Inputs.Count - inputs;
+        Inputs.RemoveRange(inputs, Inputs.Count - inputs);
+        Fields.RemoveRange(fields, Fields.Count - fields);
+        foreach (var name in _inputSlots.Keys.Where(name => _inputSlots[name] >= Slots).ToList()) _inputSlots.Remove(name);
+    }
+
+    public int NewSlot(int at) => Slots < StageRow.FixedSlots + SlotsMax
+        ? Slots++
+        : throw StageScanner.Error(at, $"stages can read and compute at most {SlotsMax} fields");
+
+    /// <summary>Adds a step that computes a new slot.</summary>
+    public int Compute(Formula formula, int at)
+    {
+        var slot = NewSlot(at);
+        Steps.Add(row =>
+        {
+            row.Slots[slot] = formula(row);
+            return true;
+        });
+        return slot;
+    }
+
+    /// <summary>Adds a column, or replaces the one with its name.</summary>
+    public void Set(string name, int slot)
+    {
+        if (Columns.FindIndex(one => one.Name == name) is >= 0 and var at) Columns[at] = Columns[at] with { Slot = slot };
+        else Columns.Add(new(name, slot));
+    }
+
+    /// <summary>Leaves only these columns.</summary>
+    public void Project(List<StageColumn> columns, int at, bool keepsEvents = false)
+    {
+        if (columns.CountBy(column => column.Name).FirstOrDefault(name => name.Value > 1).Key is { } twice)
+            throw StageScanner.Error(at, $"two columns are named '{twice}'");
+        (Columns, HasEvents) = (columns, HasEvents && keepsEvents);
+    }
+
+    /// <summary>Ends a segment. The order is that of a collector which keeps whole rows.</summary>
+    public void Collect(string title, Func<long, RowCollector> create, RowOrder? order = null)
+    {
+        Segments.Add(new([.. Steps], create, title, order));
+        Steps.Clear();
+    }
+
+    /// <summary>Registers a reason to leave something out, as a sentence that a count completes.</summary>
+    public int Omission(string reason)
+    {
+        Omissions.Add(reason);
+        return Omissions.Count - 1;
+    }
+
+    /// <summary>Compiles a regular expression for the engine that does not backtrack.</summary>
+    public Regex Expression(string pattern, int at)
+    {
+        if (++_expressions > ExpressionsMax) throw StageScanner.Error(at, $"stages can have at most {ExpressionsMax} regular expressions");
+        return MatchesExpression.Compile(pattern.Replace("(?P<", "(?<", StringComparison.Ordinal), out var error)
+            ?? throw StageScanner.Error(at, error);
+    }
+
+    // "count" and "count()" are one column, and so are "took" and "labels.took".
+    private static string Spelling(string name) => EventInputs.FullName(name.Contains('(', StringComparison.Ordinal)
+        ? name.Replace(" ", "", StringComparison.Ordinal).Replace("()", "", StringComparison.Ordinal)
+        : name);
+}

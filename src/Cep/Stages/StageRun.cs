@@ -1,0 +1,132 @@
+using System.Buffers;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using Massif.Events;
+
+namespace Massif.Cep.Stages;
+
+/// <summary>Runs stages on events. This is all that a scan knows of them.</summary>
+/// <remarks>
+/// The events may come in any order, and may be divided among several runs that are then merged: the result has the same bytes, and so has
+/// the error at a limit. One thread at a time uses a run.
+/// </remarks>
+public sealed class StageRun
+{
+    /// <summary>The most bytes that the stages keep at a time.</summary>
+    public const long BytesMax = 256 * 1024 * 1024;
+
+    private const long PageBytesMax = 32 * 1024 * 1024;
+
+    private static readonly JsonWriterOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    private readonly StageScope _scope;
+    private readonly StageSegment[] _segments;
+    private readonly StageRow _row;
+    private readonly Action<long> _pace;
+    private readonly ArrayBufferWriter<byte> _json = new();
+    private readonly long _bytesMax;
+    private RowCollector _collector;
+    private int _segment;
+
+    /// <summary>Prepares a run.</summary>
+    /// <param name="plan">The stages.</param>
+    /// <param name="limit">The most rows of the page.</param>
+    /// <param name="from">The cursor of the page; null for the first.</param>
+    /// <param name="pace">Is called often, with the bytes in use. It may block, or throw to end the run.</param>
+    /// <param name="bytesMax">The most bytes that the stages keep at a time.</param>
+    /// <exception cref="StageException">The cursor is invalid.</exception>
+    public StageRun(StagePlan plan, int limit, string? from, Action<long> pace, long bytesMax = BytesMax)
+    {
+        (_scope, _pace, _bytesMax) = (plan.Scope, pace, bytesMax);
+        var (order, first) = (_scope.Order, from is null ? null : _scope.Order.RowOf(from, _scope.Slots));
+        _segments = [.. _scope.Segments, new([.. _scope.Steps], Page, "the page", order)];
+        _collector = _segments[0].Create(bytesMax);
+        _row = new(_scope.Slots, _scope.Omissions.Count) { Pace = () => _pace(Bytes) };
+        if (plan.IsStreaming && first is not null) LastPosition = (ulong)first[StageRow.PositionSlot].Integer;
+
+        FirstRows Page(long _) => new(order, limit) { From = first, WeightMax = Math.Min(bytesMax, PageBytesMax) };
+    }
+
+    /// <summary>Gets about the bytes that it keeps.</summary>
+    public long Bytes => _collector.Weight;
+
+    /// <summary>Gets whether it has less to do if the newest events come first.</summary>
+    public bool PrefersNewestFirst => _segments[0].Order?.BeginsDescending == true;
+
+    /// <summary>Gets the position of the feed after which events cannot change the result.</summary>
+    public ulong LastPosition { get; } = ulong.MaxValue;
+
+    /// <summary>Gets the position before which further events cannot change the result.</summary>
+    public ulong FirstPosition => NewestRows?.Following is { } row ? (ulong)row[StageRow.PositionSlot].Integer : 0;
+
+    private FirstRows? NewestRows => _segments[0].Order == RowOrder.NewestFirst ? _collector as FirstRows : null;
+
+    /// <summary>Takes an event that matches the filter.</summary>
+    /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
+    public void Add(in EventView view, FeedPlace place, in EventId id)
+    {
+        var slots = _row.Slots;
+        slots[StageRow.PositionSlot] = FieldValue.OfTime((long)place.Position); // Times are the values that compare fastest.
+        slots[StageRow.IndexSlot] = FieldValue.OfTime(place.Index);
+        if (_scope.HasEvents) slots[StageRow.EventSlot] = FieldValue.OfEvent(SizeOf(view), null);
+        foreach (var (slot, read) in _scope.Inputs) slots[slot] = read(view, id);
+        if (Pass() is not { } kept || !_scope.HasEvents) return;
+        _json.ResetWrittenCount();
+        using (var json = new Utf8JsonWriter(_json, Readable)) EventJson.Write(json, view, id);
+        kept[StageRow.EventSlot] = FieldValue.OfEvent(slots[StageRow.EventSlot].Integer, _json.WrittenSpan.ToArray());
+    }
+
+    /// <summary>Returns what it has made of its events, for <see cref="Merge"/> in the same build.</summary>
+    public byte[] ToPart()
+    {
+        var part = new ArrayBufferWriter<byte>();
+        part.WriteInt32(_row.Omitted.Length);
+        foreach (var count in _row.Omitted) part.WriteVariable((ulong)count);
+        _collector.Write(part);
+        return part.WrittenSpan.ToArray();
+    }
+
+    /// <summary>Adds the part of a run with the same arguments and other events.</summary>
+    /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
+    public void Merge(ReadOnlySpan<byte> part)
+    {
+        var reader = new BinaryFormReader(part);
+        foreach (ref var count in _row.Omitted.AsSpan(0, reader.ReadInt32())) count += (long)reader.ReadVariable();
+        _collector.Merge(ref reader);
+        if (_collector.IsOverfull) throw TooLarge(_segment);
+        _pace(Bytes);
+    }
+
+    /// <summary>Runs the remaining stages, and writes the members of the response. It can be called once.</summary>
+    /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
+    public void Write(Utf8JsonWriter json, Func<bool> isFull)
+    {
+        // A scan may have skipped events then, so the counts would differ between cores.
+        if (FirstPosition > 0 || LastPosition < ulong.MaxValue) Array.Clear(_row.Omitted);
+        while (++_segment < _segments.Length)
+        {
+            var source = _collector;
+            _collector = _segments[_segment].Create(Math.Max(_bytesMax - source.Weight, _bytesMax / 8));
+            if (!source.Drain(_row, () => Pass())) throw TooLarge(_segment - 1);
+        }
+
+        new StageResult(_scope, _row).Write(json, (FirstRows)_collector, isFull);
+    }
+
+    // The JSON is made only for rows that are kept, but limits must not depend on which were kept for a while.
+    private static long SizeOf(in EventView view) =>
+        1_024 + ((view.Raw.Length + view.Values.Length) * (view.Raw.ContainsAnyExceptInRange((byte)' ', (byte)'~') ? 8L : 2L));
+
+    private FieldValue[]? Pass()
+    {
+        _pace(Bytes);
+        foreach (var step in _segments[_segment].Steps)
+            if (!step(_row)) return null;
+        var kept = _collector.Add(_row);
+        return _collector.IsOverfull ? throw TooLarge(_segment) : kept;
+    }
+
+    private StageException TooLarge(int segment) => new(
+        $"{_segments[segment].Title} exceeds the memory limit of 256 MiB, which holds about a million groups with a count. " +
+        "Narrow the search, group by fields with fewer values, count those with dc(), or keep fewer fields");
+}

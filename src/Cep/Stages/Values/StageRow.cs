@@ -1,0 +1,33 @@
+namespace Massif.Cep.Stages;
+
+/// <summary>Computes a value from a row. It cannot fail: what has no value is null.</summary>
+internal delegate FieldValue Formula(StageRow row);
+
+/// <summary>The row that is passing through the stages, and what they have left out so far.</summary>
+/// <remarks>A slot is written once per row. A column that is replaced or removed keeps its slot, so that an earlier sort holds.</remarks>
+internal sealed class StageRow(int slots, int omissions)
+{
+    /// <summary>The slots with an event's place in the feed, and with its JSON.</summary>
+    public const int PositionSlot = 0, IndexSlot = 1, EventSlot = 2, FixedSlots = 3;
+
+    public FieldValue[] Slots { get; } = new FieldValue[slots];
+
+    /// <summary>Gets what long work calls often, so that the search can yield or be canceled.</summary>
+    public required Action Pace { get; init; }
+
+    /// <summary>Gets a count for each reason to leave something out.</summary>
+    public long[] Omitted { get; } = new long[omissions];
+
+    /// <summary>Gets a description of the error of each column that was estimated.</summary>
+    public SortedDictionary<string, string> Estimates { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Counts an omission, and returns null.</summary>
+    public FieldValue Omit(int reason)
+    {
+        Omitted[reason]++;
+        return default;
+    }
+}
+
+/// <summary>Stages cannot give a result within their limits, or a cursor is invalid.</summary>
+public sealed class StageException(string message) : Exception(message);

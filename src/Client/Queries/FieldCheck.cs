@@ -1,0 +1,106 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Massif.Cep;
+using Massif.Cep.Stages;
+using Massif.Configuration;
+using Massif.Events;
+
+namespace Massif.Client.Queries;
+
+/// <summary>Finds the fields of a query that no event in its time range has, because they make a wrong result look true.</summary>
+/// <param name="search">Runs a search with the reader's rights.</param>
+public sealed partial class FieldCheck(Func<SearchRequest, CancellationToken, Task<SearchAnswer>> search)
+{
+    private const int FieldsMax = 32, SampleSize = 20_000, NearestMax = 3;
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
+
+    /// <summary>Returns a warning for each such field, with the nearest names. Only a missing or rare field takes a long search.</summary>
+    /// <param name="query">The query.</param>
+    /// <param name="request">Its search.</param>
+    /// <param name="answer">The first page of the result.</param>
+    /// <param name="cancel">Cancels the check.</param>
+    public async Task<IReadOnlyList<string>> RunAsync(
+        TypedQuery query, SearchRequest request, SearchAnswer answer, CancellationToken cancel)
+    {
+        if (answer.Json is not { } result || Doubtful(query, request, result).ToList() is not [_, ..] doubtful) return [];
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        timeout.CancelAfter(Timeout);
+        var range = new SearchRequest { Since = request.Since, Until = request.Until, Scope = answer.Scope, Limit = 1, IsUrgent = true };
+        var found = await Task.WhenAll(
+            doubtful.Take(FieldsMax).Select(name => OccursAsync($"exists {FieldSyntax.Quote(StageSyntax.FullName(name))}")));
+        var missing = doubtful.Where((_, i) => found.ElementAtOrDefault(i) == false).ToList();
+        var warnings = new List<string>();
+        if (missing.Count > 0 && await OccursAsync(null) != false)
+        {
+            var names = await NamesAsync(null);
+            if (request.Where is not null) names.AddRange(await NamesAsync(request.Where));
+            warnings.AddRange(missing.Select(name => $"No event in the time range has the field {name}.{Suggest(name, names)}"));
+        }
+
+        if (doubtful.Where((_, i) => found.ElementAtOrDefault(i) is null).ToList() is [_, ..] unknown)
+            warnings.Add($"Could not check whether any event has these fields: {string.Join(", ", unknown)}.");
+        return warnings;
+
+        async Task<bool?> OccursAsync(string? where) =>
+            (await AskAsync(range with { Where = where, NewestFirst = true }))?.Read()?.Events is { } events ? events.Count > 0 : null;
+
+        async Task<List<string>> NamesAsync(string? where) =>
+        [
+            .. (await AskAsync(range with { Kind = SearchKind.Fields, Where = where, Sample = SampleSize }))?.Read()?.Fields?
+                .Select(field => field.Name) ?? [],
+        ];
+
+        async Task<SearchAnswer?> AskAsync(SearchRequest one)
+        {
+            try
+            {
+                return await search(one, timeout.Token);
+            }
+            catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
+            {
+                return null;
+            }
+        }
+    }
+
+    /// <summary>Returns the fields of which the result does not show that they occur.</summary>
+    private static IEnumerable<string> Doubtful(TypedQuery query, SearchRequest request, JsonElement result)
+    {
+        var hasMatches = request.Kind switch
+        {
+            SearchKind.Count or SearchKind.Fields => result.GetProperty("count").GetInt64() > 0,
+            SearchKind.Events => result.GetProperty("events").GetArrayLength() > 0,
+            SearchKind.Values => result.GetProperty("values").GetArrayLength() > 0,
+            SearchKind.Times => result.GetProperty("times").GetArrayLength() > 0,
+            _ => request.Kind == SearchKind.Table && result.GetProperty("rows").GetArrayLength() > 1,
+        };
+        var tested = hasMatches && !MayMatchWithout().IsMatch(query.Condition ?? "") ? [] : query.FilterFields;
+        string[] counted = !hasMatches && request is { Kind: SearchKind.Values, Field: { } field } ? [field] : [];
+        var events = request.Kind == SearchKind.Events ? result.GetProperty("events").EnumerateArray().ToList() : [];
+        return tested.Concat(counted).Concat(query.Plan?.Fields ?? []).Distinct()
+            .Where(name => name is not ("tags" or "event.original" or "_raw" or "massif.channel" or "log.level" or "event.dataset"))
+            .Where(name => !events.Exists(one => one.TryGetProperty(name, out _)));
+    }
+
+    private static string Suggest(string name, List<string> names)
+    {
+        var (nearest, others) = (new List<string>(), names.Distinct().ToList());
+        if (FieldSuggestions.Closest(name) is { } known && FieldNames.NameOf(known) != name) nearest.Add(FieldNames.NameOf(known));
+        var byWord = others.ToLookup(WordOf);
+        if (Spelling.Closest(WordOf(name), byWord.Select(same => same.Key)) is { } word) nearest.AddRange(byWord[word]);
+        nearest.AddRange(others.Where(one => one.EndsWith($".{name.Split('.')[^1]}", StringComparison.OrdinalIgnoreCase)));
+        nearest.AddRange(others.Where(one => IsPart(name, one) || IsPart(one, name)));
+        var choice = string.Join(" or ", nearest.Distinct().Take(NearestMax).Select(FieldSyntax.Quote));
+        return choice.Length > 0 ? $" Did you mean {choice}?" : "";
+
+        static bool IsPart(string part, string whole) =>
+            WordOf(part).Length > 3 && WordOf(whole).Contains(WordOf(part), StringComparison.Ordinal);
+
+        static string WordOf(string field) => string.Concat(
+            field.Replace("labels.", "", StringComparison.Ordinal).Where(char.IsLetterOrDigit).Select(char.ToLowerInvariant));
+    }
+
+    [GeneratedRegex(@"\b(not|or)\b|!=")]
+    private static partial Regex MayMatchWithout();
+}

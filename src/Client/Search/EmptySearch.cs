@@ -1,0 +1,35 @@
+using System.Buffers;
+using System.Text.Json;
+using Massif.Cep.Stages;
+
+namespace Massif.Client;
+
+/// <summary>The results of searches in a domain that has no events, for which no core is asked.</summary>
+internal static class EmptySearch
+{
+    public static JsonElement ResultOf(SearchRequest request) => request.Kind switch
+    {
+        SearchKind.Count => JsonElement.Parse("""{"count":0}"""),
+        SearchKind.Values => JsonElement.Parse("""{"values":[],"different":0}"""),
+        SearchKind.Times => JsonElement.Parse("""{"times":[]}"""),
+        SearchKind.Rows => JsonElement.Parse("""{"rows":[],"more":false}"""),
+        SearchKind.Fields => JsonElement.Parse("""{"count":0,"fields":[],"more":false,"notes":[]}"""),
+        SearchKind.Table => TableOf(request),
+        _ => JsonElement.Parse("""{"events":[]}"""),
+    };
+
+    // A count of no events still has a row.
+    private static JsonElement TableOf(SearchRequest request)
+    {
+        var plan = StagePlan.Parse(request.Stages!, new((request.Now - DateTimeOffset.UnixEpoch)?.Ticks * 100));
+        var bytes = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(bytes))
+        {
+            json.WriteStartObject();
+            new StageRun(plan, request.Limit, null, _ => { }).Write(json, () => false);
+            json.WriteEndObject();
+        }
+
+        return JsonElement.Parse(bytes.WrittenSpan);
+    }
+}

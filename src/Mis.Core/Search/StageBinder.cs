@@ -1,0 +1,44 @@
+using Massif.Archive.Search;
+using Massif.Cep.Stages;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Mis.Core.Api;
+using Microsoft.AspNetCore.Http;
+
+namespace Massif.Mis.Core;
+
+/// <summary>Parses the stages of a search, with the assets and indicator lists that they may read.</summary>
+internal static class StageBinder
+{
+    /// <summary>Returns the question with its stages; null after an error, which the client has got.</summary>
+    public static async Task<SearchQuestion?> BindAsync(SearchQuestion question, ApiCall<SearchParameters> call, ICoreReadModel model)
+    {
+        if (question.Result is not (SearchResult.Table or SearchResult.Fields)) return question;
+        var (request, now) = (call.Request, long.MaxValue);
+        var (domain, intel, assets, revision) = await model.QueryAsync(
+            state => (state.Domain, state.Intel.Table, state.Assets.Current, state.Assets.Revision), call.Cancel);
+        if (!domain.Has(Feature.Stages)) return await FailAsync(SearchApi.StagesNeedUpgrade);
+        if (question.Result == SearchResult.Fields) return question;
+        if (request.Now is { } time && !Rfc3339.TryParse(time, out now))
+            return await FailAsync("now must be a time such as 2026-12-01T08:00:00Z");
+        var span = StageSyntax.SpanFor(question.Since, Math.Min(question.Until, now));
+        var context = new StageContext(request.Now is null ? null : now, span) { Assets = assets, Lists = intel.Lists };
+        if (!StagePlan.TryParse(request.Stages ?? "", context, out var plan, out var error)) return await FailAsync($"stages: {error}");
+        if (!plan.ReadsAssets && !plan.Lists.Any()) return question with { Stages = plan };
+
+        // A stage can look up any value, so it would reveal what the routes of the assets and the lists deny.
+        if (call.Scope.IsRestricted) return await FailAsync(SearchApi.LookupIsRestricted);
+        if ((plan.Lists.Any() && (request.Intel ?? intel.Version) != intel.Version) || (request.Assets ?? revision) != revision)
+            return await FailAsync("this core has another version of the assets or lists", StatusCodes.Status409Conflict);
+        if (plan.ReadsAssets && revision == 0) return await FailAsync("there are no assets; add them with: massif asset apply");
+        if (intel.CheckKnown(plan.Lists) is { } unknown) return await FailAsync(unknown);
+        return question with { Stages = plan, IsSelfContained = false };
+
+        async Task<SearchQuestion?> FailAsync(string message, int status = StatusCodes.Status400BadRequest)
+        {
+            await ApiAnswers.ErrorAsync(call.Context, status, message);
+            return null;
+        }
+    }
+}
