@@ -1,5 +1,6 @@
 using Massif.Archive.Members;
 using Massif.Archive.Search;
+using Massif.Cep.Stages;
 using Massif.Events;
 
 namespace Massif.Archive.Tests;
@@ -273,6 +274,9 @@ public sealed class MemberTests : IDisposable
             some with { Result = SearchResult.Count },
             all with { Result = SearchResult.Values, Field = EventField.Host },
             all with { Result = SearchResult.Times, Step = 1_000_000_000 },
+            all with { Result = SearchResult.Table, Stages = StagePlan.Parse("timechart dc(message), max(now()) by host.name", new(7, 5)) },
+            some with { Result = SearchResult.Table, Stages = StagePlan.Parse("head 9 | dedup host.name", new()) },
+            all with { Result = SearchResult.Fields, Sample = 11 },
             all with { Result = SearchResult.Rows, Sql = "SELECT host_name, count(*) AS n FROM events GROUP BY ALL ORDER BY 1" },
         ];
         foreach (var question in questions.SkipLast(mayAbstain ? 1 : 0))

@@ -28,7 +28,9 @@ public static class StageSyntax
         bool BeginsStage(int pipe)
         {
             var input = new StageScanner(query) { At = pipe + 1 };
-            return Stages.Any(input.Take) && (input.IsAtStageEnd || input.Next == '(' || char.IsWhiteSpace(query[input.At - 1]));
+            if (Stages.FirstOrDefault(input.Take) is not { } name) return false;
+            if (input.IsAtEnd || input.Next == '(' || char.IsWhiteSpace(query[input.At - 1])) return true;
+            return name == "head" && input.Next == '|'; // The others need arguments, so CEF:0|Vendor|Table|1.0 is text.
         }
     }
 

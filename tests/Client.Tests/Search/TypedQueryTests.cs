@@ -46,8 +46,8 @@ public sealed class TypedQueryTests
     }
 
     [Theory]
-    [InlineData("failed | stats count by source.ip", "STATISTICS.")]
-    [InlineData("failed|top user", "STATISTICS.")]
+    [InlineData("failed | summarize count by host", "STATISTICS.")]
+    [InlineData("failed|count", "STATISTICS.")]
     [InlineData("earliest=-1h", "TIME.")]
     [InlineData("a OR b -root", "only one side of OR")]
     [InlineData("*.ip:10.0.0.1", "source.ip, destination.ip")]
@@ -89,7 +89,7 @@ public sealed class TypedQueryTests
     [InlineData("x @timestamp>now-1h", "column 3: a query cannot compare times. TIME.")]
     [InlineData("usr.name == root", "column 1: there is no field 'usr.name'. Did you mean user.name?")]
     [InlineData("user.name == (root OR admin)", "column 1: to match one of several values, write user.name in (root, admin)")]
-    [InlineData("failed | where n > 5", "column 8: pipes are not supported. STATISTICS.")]
+    [InlineData("failed | where n > 5", "column 8: stages are not accepted here. STATISTICS.")]
     [InlineData("_exists_:user", "column 10: there is no field 'user'. Did you mean user.name?")]
     [InlineData("port:>5", "column 1: there is no field 'port'. Did you mean source.port?")]
     [InlineData("zzz == 1", "column 1: there is no field 'zzz'.")]

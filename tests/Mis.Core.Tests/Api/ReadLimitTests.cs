@@ -18,6 +18,8 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
     [InlineData("/v1/feed?from=beginning&what=alarms")]
     [InlineData("/v1/alarms")]
     [InlineData("/v1/search?first=1&last=3")]
+    [InlineData("/v1/search?first=1&last=3&result=table&stages=top%20source.ip")]
+    [InlineData("/v1/search?first=1&last=3&result=fields")]
     [InlineData("/v1/search?first=1&last=3&result=values&field=source.ip")]
     [InlineData("/v1/search?first=1&last=3&result=rows&sql=SELECT%20source_ip%20FROM%20events")]
     public async Task A_list_has_only_the_readable_channels(string path)
@@ -42,6 +44,13 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
             Assert.DoesNotContain(Hidden, body, StringComparison.Ordinal);
         }
     }
+
+    [Theory]
+    [InlineData("lookup+assets+source.ip")]
+    [InlineData("eval+x=1|where+x+listed_in+any")]
+    public async Task A_stage_cannot_probe_the_assets_or_lists(string stages) => Assert.All(
+        await GetRestrictedAsync($"/v1/search?first=1&last=3&result=table&stages={stages}"),
+        response => Assert.Contains(SearchApi.LookupIsRestricted, response.Body, StringComparison.Ordinal));
 
     [Fact]
     public async Task An_event_or_alarm_of_another_channel_is_not_found()

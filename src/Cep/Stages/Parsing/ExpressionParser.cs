@@ -103,10 +103,12 @@ internal sealed partial class ExpressionParser(StageScanner input, StageScope sc
         bool IsValue(string word)
         {
             if (word[0] is '[' or '{') throw Error(at, "a range works only on the fields of events. Use >= and <=");
+            if (name == ":" && word is ['/', .., '/'] or ['/', .., '/', 'i'])
+                throw Error(at, "put a path in quotes. For a regular expression, write FIELD matches \"EXPRESSION\"");
             if (name is ":" or "listed_in" or "like" || DateOrAddress().IsMatch(word)) return true;
             if (name is "<" or "<=" or ">" or ">=" || word == "null") return false;
             if (word is ['0', >= '0' and <= '9', ..]) return true;
-            var isNumber = new StageScanner(word.TrimStart('-')).TakeNumber() is not null;
+            var isNumber = new StageScanner(input.Source) { At = word[0] == '-' ? at + 1 : at }.TakeNumber() is not null;
             return !isNumber && !scope.Knows(string.Concat(word.TakeWhile(IsNamePart)));
         }
     }

@@ -80,6 +80,7 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
         catch (PredicateException) when (filter is not null && !parser.HasComputed)
         {
             input.At = end;
+            scope.CountExpressions(filter.Sources.Sum(source => source.AsSpan().Count(" matches ")), start);
         }
 
         scope.Forget(inputs, fields);
@@ -90,11 +91,13 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
         scope.Steps.Add(row => row.Slots[slot].IsTrue);
     }
 
+    // In a filter, a backslash escapes every character, and message=x matches any part of the message.
     private EventFilter? FilterOf(string text) =>
         scope.HasEvents && !text.Contains('\\', StringComparison.Ordinal)
         && TypedSearch.WordsOf(text).All(word => word.Role != TypedRole.Text)
         && TypedSearch.TryRead(text, out var condition, out _) && EventFilter.TryParseSearch(condition, out var filter, out _)
-        && filter.Fields.All(name => scope.FindColumn(name) is null && scope.IsUnchanged(name) && !TypedTerms.IsFullText(name))
+        && filter.Fields.All(name => scope.FindColumn(name) is null && scope.IsUnchanged(name))
+        && !(filter.Fields.Any(TypedTerms.IsFullText) && text.Contains('=', StringComparison.Ordinal))
             ? filter
             : null;
 

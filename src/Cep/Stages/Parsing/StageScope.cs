@@ -78,7 +78,7 @@ internal sealed class StageScope(StageContext context)
         var (fullName, names) = (EventInputs.FullName(name), Columns.Select(one => one.Name));
         if (!HasEvents) throw StageScanner.Error(at, $"there is no column '{name}' here. The columns are {string.Join(", ", names)}");
         if (!IsUnchanged(fullName) || !IsUnchanged(name)) throw StageScanner.Error(at, $"an earlier stage has removed or renamed '{name}'");
-        if (name == "labels") throw StageScanner.Error(at, "name one label, as in labels.route");
+        if (name == "labels" || !EventInputs.IsField(fullName)) throw StageScanner.Error(at, "name one field, as in labels.route");
         if (fullName is not ("event.id" or "@timestamp")) Fields.Add(name);
         if (!_inputSlots.TryGetValue(fullName, out var slot)) _inputSlots[fullName] = slot = AddInput(EventInputs.Of(fullName), at);
         return new(name, slot);
@@ -147,9 +147,15 @@ internal sealed class StageScope(StageContext context)
     /// <summary>Compiles a regular expression for the engine that does not backtrack.</summary>
     public Regex Expression(string pattern, int at)
     {
-        if (++_expressions > ExpressionsMax) throw StageScanner.Error(at, $"stages can have at most {ExpressionsMax} regular expressions");
+        CountExpressions(1, at);
         return MatchesExpression.Compile(pattern.Replace("(?P<", "(?<", StringComparison.Ordinal), out var error)
             ?? throw StageScanner.Error(at, error);
+    }
+
+    public void CountExpressions(int count, int at)
+    {
+        _expressions += count;
+        if (_expressions > ExpressionsMax) throw StageScanner.Error(at, $"stages can have at most {ExpressionsMax} regular expressions");
     }
 
     // "count" and "count()" are one column, and so are "took" and "labels.took".
