@@ -41,13 +41,8 @@ internal sealed record LogPosition(SourcePosition Output, SourcePosition Error, 
     /// <summary>Returns the position of a source.</summary>
     public SourcePosition Of(int source) => source == 0 ? Output : Error;
 
-    /// <summary>Returns the position after a line.</summary>
-    public LogPosition After(in LogLine line)
-    {
-        var before = Of(line.Source);
-        var after = before.After(line.Time ?? before.Time);
-        return line.Source == 0 ? this with { Output = after } : this with { Error = after };
-    }
+    /// <summary>Returns this position with another one for a source.</summary>
+    public LogPosition With(int source, SourcePosition after) => source == 0 ? this with { Output = after } : this with { Error = after };
 }
 
 /// <summary>Recognises what was read before, when the engine repeats it.</summary>
@@ -86,31 +81,28 @@ internal sealed class ContainerLog(Engine engine, ContainersOptions options, Inp
         await using var stream = await engine.LogsAsync(followed.Container.Id, followed.Position.Since, cancel);
         if (stream is null) return false;
         var cutter = new LogCutter(followed.HasTerminal, options.Messages.BytesMax, followed.Position.Open);
-        Repetition[] repetitions = [new(followed.Position.Output), new(followed.Position.Error)];
+        var messages = new ContainerMessages(followed, options, context);
         var (buffer, lines) = (new byte[BufferBytes], new List<LogLine>());
-        while (await stream.ReadAsync(buffer, cancel) is > 0 and var length)
+        try
         {
-            Cut(cutter, buffer.AsSpan(0, length), lines);
-            foreach (var line in lines) followed.Position = await PassAsync(line);
-            lines.Clear();
-            if (cutter.EngineError is { } error) throw new IOException($"the container engine reported: {error}");
+            while (await messages.WaitAsync(stream.ReadAsync(buffer, cancel).AsTask()) is > 0 and var length)
+            {
+                Cut(cutter, buffer.AsSpan(0, length), lines);
+                foreach (var line in lines) await messages.AddAsync(line);
+                lines.Clear();
+                if (cutter.EngineError is { } error) throw new IOException($"the container engine reported: {error}");
+            }
+
+            while (cutter.TryReadRest(out var line, out var rest)) await messages.AddAsync(line, rest);
+        }
+        catch (IOException) when (!cancel.IsCancellationRequested)
+        {
+            await messages.FlushAsync(); // The engine may never get past this place.
+            throw;
         }
 
-        while (cutter.TryReadRest(out var line, out var rest))
-        {
-            var position = await PassAsync(line);
-            followed.Position = rest is { } open ? position.With(open) : position; // In one step, because it is saved meanwhile.
-        }
-
+        await messages.FlushAsync();
         return true;
-
-        async ValueTask<LogPosition> PassAsync(LogLine line)
-        {
-            if (repetitions[line.Source].Contains(line.Time)) return followed.Position;
-            var facts = FactsOf(followed.Container) with { Time = line.Time };
-            if (line.Text.Length > 0) await context.Sink.Message(context.Number, line.Text, peer: null, facts);
-            return followed.Position.After(line);
-        }
     }
 
     /// <summary>

@@ -2,6 +2,7 @@ using System.IO.Enumeration;
 using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Mis.Edge.Inputs.Files;
 
 namespace Massif.Mis.Edge.Inputs.Containers;
 
@@ -39,7 +40,11 @@ public sealed record ContainersOptions(string Name) : InputOptions(Name)
     public override NamedChannel? Channel => Ledger;
 
     /// <inheritdoc />
-    public override long MemoryBytes => (long)LogsMax * (ContainerLog.BufferBytes + (2 * LogCutter.BytesOf(Messages.BytesMax)));
+    public override long MemoryBytes =>
+        (long)LogsMax * (ContainerLog.BufferBytes + ((Lines is null ? 2 : 4) * LogCutter.BytesOf(Messages.BytesMax)));
+
+    /// <summary>Gets which lines belong to one message; null if each line is one.</summary>
+    internal LineRule? Lines { get; init; }
 
     /// <summary>Reads an entry of <c>edge.containers</c>.</summary>
     public static ContainersOptions Read(string name, YamlMap entry)
@@ -53,6 +58,7 @@ public sealed record ContainersOptions(string Name) : InputOptions(Name)
             Excluded = Patterns(entry, "exclude"),
             Logs = entry.Flag("logs", true),
             Events = entry.Flag("events", true),
+            Lines = LineRule.Read(entry),
             From = FirstReads.Read(entry),
             Messages = MessageOptions.Read(entry),
             Ledger = entry.Map("ledger", required: false) is { } ledger ? ReadLedger(ledger) : null,

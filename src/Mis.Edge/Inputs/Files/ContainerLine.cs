@@ -1,3 +1,6 @@
+using System.Globalization;
+using System.Text;
+
 namespace Massif.Mis.Edge.Inputs.Files;
 
 /// <summary>The layout of one line of a CRI log or of Docker's json-file log.</summary>
@@ -18,6 +21,35 @@ internal readonly record struct ContainerLine(int TextStart, int TextEnd, bool I
 
     /// <summary>Parses a line without its line break; null if it has another format.</summary>
     public static ContainerLine? Of(ReadOnlySpan<byte> line) => line.StartsWith(DockerStart) ? OfDocker(line) : OfCri(line);
+
+    /// <summary>Decodes the first line of a text in Docker's format, as far as it fits into a buffer.</summary>
+    public static ReadOnlySpan<byte> Unescape(ReadOnlySpan<byte> text, Span<byte> buffer)
+    {
+        var length = 0;
+        while (length < buffer.Length && !text.IsEmpty && !text.StartsWith("\\n"u8))
+        {
+            if (text is [(byte)'\\', (byte)'u', _, _, _, _, ..]
+                && ushort.TryParse(text[2..6], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var unit))
+            {
+                var character = Rune.IsValid((int)unit) ? new Rune((int)unit) : Rune.ReplacementChar;
+                if (!character.TryEncodeToUtf8(buffer[length..], out var written)) break;
+                length += written;
+                text = text[6..];
+            }
+            else if (text is [(byte)'\\', var letter, ..])
+            {
+                buffer[length++] = "trbf"u8.IndexOf(letter) is >= 0 and var known ? "\t\r\b\f"u8[known] : letter;
+                text = text[2..];
+            }
+            else
+            {
+                buffer[length++] = text[0];
+                text = text[1..];
+            }
+        }
+
+        return buffer[..length];
+    }
 
     private static int StreamAt(ReadOnlySpan<byte> line)
     {

@@ -65,7 +65,7 @@ internal sealed class FileReader(FilesOptions options, InputContext context)
                 if (!part.Message.IsEmpty) await context.Sink.Message(context.Number, part.Message.ToArray(), peer: null, file.Facts);
                 if (part.Skipped > 0) Interlocked.Add(ref _skipped, part.Skipped);
                 (place, file.AwaitsRestSince) = (part.Next, null);
-                if (end == FileEnd.Overdue) end = FileEnd.Open; // A later partial line gets its own time.
+                if (end is FileEnd.Overdue or FileEnd.StreamQuiet) end = FileEnd.Open; // A later message gets its own time.
             }
         }
         finally
@@ -80,6 +80,7 @@ internal sealed class FileReader(FilesOptions options, InputContext context)
                 };
         }
 
+        if (file.Continuations != _splitter.Continuations) (file.Continuations, file.AwaitsRestSince) = (_splitter.Continuations, null);
         file.AwaitsRestSince = _splitter.AwaitsRest ? file.AwaitsRestSince ?? context.Time.GetTimestamp() : null;
         return hasMore || cancel.IsCancellationRequested ? ReadResult.More : ReadResult.AtEnd;
     }

@@ -132,12 +132,14 @@ internal sealed partial class FilesInput : IInput
     {
         if (file.Handle is { } open) file.Measure(FileStatus.Of(open) ?? throw new IOException("cannot stat the file"), _context.Time);
         var quiet = _context.Time.GetElapsedTime(file.ChangedAt);
+        var waited = file.AwaitsRestSince is { } since ? _context.Time.GetElapsedTime(since) : TimeSpan.Zero;
         end = !file.IsListed && quiet >= FinalAfter ? FileEnd.Final
+            : waited >= WaitsForRest ? FileEnd.Overdue
             : _options.Lines is not null && quiet >= QuietAfter ? FileEnd.Quiet
-            : file.AwaitsRestSince is { } since && _context.Time.GetElapsedTime(since) >= WaitsForRest ? FileEnd.Overdue
+            : _options.Lines is not null && waited >= QuietAfter ? FileEnd.StreamQuiet
             : FileEnd.Open;
         if (file.Form.IsArchive && !IsReady(file)) return false;
-        if (file.Exhausted == (file.Length, end) && file.ReadStamp == file.Stamp) return false;
+        if (file.Exhausted == (file.Length, end) && file.ReadStamp == file.Stamp && end != FileEnd.Overdue) return false;
         if (file.Handle is not null || file.TryOpen(file.Path)) return true;
         return false; // It was renamed. The next look finds it.
     }

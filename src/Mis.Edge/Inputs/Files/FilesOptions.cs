@@ -46,7 +46,7 @@ public sealed record FilesOptions(string Name) : InputOptions(Name)
             Excluded = Patterns(entry, "exclude", 0, text => text, "a name such as *.old, or a path"),
             App = entry.Text("app", ""),
             Host = entry.Text("host", Environment.MachineName),
-            Lines = entry.Map("multiline", required: false) is { } lines ? ReadLines(lines) : null,
+            Lines = LineRule.Read(entry),
             From = FirstReads.Read(entry),
             Messages = MessageOptions.Read(entry).WithYear(entry),
         };
@@ -76,26 +76,5 @@ public sealed record FilesOptions(string Name) : InputOptions(Name)
         }
 
         return patterns;
-    }
-
-    private static LineRule? ReadLines(YamlMap lines)
-    {
-        var starts = lines.Value("starts", Pattern, "a regular expression for the start of a multiline message", required: false);
-        var indent = lines.Value("continued_by", text => text == "indent" ? new LineRule(Starts: null) : null, "indent", required: false);
-        if (lines.Has("starts") == lines.Has("continued_by")) lines.Error(lines, "requires exactly one of starts and continued_by");
-        lines.End();
-        return starts ?? indent;
-    }
-
-    private static LineRule? Pattern(string text)
-    {
-        try
-        {
-            return LineRule.Of(text);
-        }
-        catch (Exception wrong) when (wrong is ArgumentException or NotSupportedException)
-        {
-            return null;
-        }
     }
 }

@@ -34,8 +34,11 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     /// <summary>Gets or sets how it stores its text.</summary>
     public TextForm Form { get; set; }
 
-    /// <summary>Gets or sets since when the rest of a partial container line is missing, as a timestamp of the input's clock.</summary>
+    /// <summary>Gets or sets since when a container's message waits for its next line, as a timestamp of the input's clock.</summary>
     public long? AwaitsRestSince { get; set; }
+
+    /// <summary>Gets or sets how many continuation lines that message had then.</summary>
+    public int Continuations { get; set; }
 
     /// <summary>Gets the open file; null while it is closed.</summary>
     public SafeFileHandle? Handle { get; private set; }

@@ -30,10 +30,10 @@ internal readonly record struct LogPlace(int At, bool Skips, JoinedLines Joined)
 /// <param name="Skipped">How many of its bytes are beyond the message limit.</param>
 internal readonly record struct LogPart(ReadOnlyMemory<byte> Message, LogPlace Next, int Skipped = 0);
 
-/// <summary>Splits the text of a log into messages, and joins the partial lines of container logs.</summary>
+/// <summary>Splits the text of a log into messages, and joins the lines of container logs for each stream.</summary>
 /// <remarks>
-/// At a partial line it looks ahead for the rest, and skips those lines when it reaches them. So a <see cref="LogPlace"/> is all that
-/// has to be saved, even if stdout and stderr are interleaved.
+/// It looks ahead for the rest of a container's message, and skips those lines when it reaches them. So a <see cref="LogPlace"/> is all
+/// that has to be saved, even if stdout and stderr are interleaved.
 /// </remarks>
 /// <param name="bytesMax">The message limit. A longer message is returned with one more byte, which shows that it was cut.</param>
 /// <param name="lines">Which lines belong together; null if each is a message.</param>
@@ -43,8 +43,11 @@ internal sealed class LogSplitter(int bytesMax, LineRule? lines, int windowBytes
     private readonly MessageCutter _cutter = new(bytesMax, lines);
     private readonly ArrayBufferWriter<byte> _joined = new();
 
-    /// <summary>Gets whether the last call of <see cref="TryTake"/> failed because the rest of a partial line is missing.</summary>
+    /// <summary>Gets whether the last call of <see cref="TryTake"/> failed because a container's message may continue.</summary>
     public bool AwaitsRest { get; private set; }
+
+    /// <summary>Gets how many continuation lines that message has so far.</summary>
+    public int Continuations { get; private set; }
 
     /// <summary>Finds the next part. False if the text ends before the part does.</summary>
     /// <param name="text">The text that was read.</param>
@@ -53,9 +56,9 @@ internal sealed class LogSplitter(int bytesMax, LineRule? lines, int windowBytes
     /// <param name="part">The part.</param>
     public bool TryTake(ReadOnlyMemory<byte> text, LogPlace place, FileEnd end, out LogPart part)
     {
-        (part, AwaitsRest) = (default, false);
+        (part, AwaitsRest, Continuations) = (default, false, 0);
         var bytes = text.Span;
-        if (lines is null && !place.Skips && ContainerLine.CanStart(bytes[place.At..]))
+        if (!place.Skips && ContainerLine.CanStart(bytes[place.At..]))
         {
             var isWindowFull = bytes.Length - place.At >= windowBytes;
             if (!TryLine(bytes, place.At, end, out var line, out var next) && !isWindowFull) return false;
@@ -63,18 +66,19 @@ internal sealed class LogSplitter(int bytesMax, LineRule? lines, int windowBytes
             {
                 if (place.Joined.Of(first) is not 0 and var left)
                 {
-                    var joined = place.Joined.With(first, !first.IsPartial ? 0 : left == JoinedLines.All ? left : left - 1);
+                    var joined = place.Joined.With(first, left != JoinedLines.All ? left - 1 : first.IsPartial ? left : 0);
                     part = new(default, new(next, Skips: false, joined), left == JoinedLines.All ? first.TextEnd - first.TextStart : 0);
                     return true;
                 }
 
-                if (first.IsPartial)
+                if (first.IsPartial || lines is not null)
                 {
                     var count = Join(bytes, line, first, next, end, out var isOpen);
                     AwaitsRest = isOpen && !isWindowFull && end is not (FileEnd.Final or FileEnd.Overdue);
                     if (AwaitsRest) return false;
                     var message = _joined.WrittenMemory[..Math.Min(_joined.WrittenCount, bytesMax + 1)];
-                    part = new(message, new(next, Skips: false, place.Joined.With(first, count)));
+                    var beyond = first.IsPartial ? 0 : Math.Max(0, line.Length - message.Length);
+                    part = new(message, new(next, Skips: false, place.Joined.With(first, count)), beyond);
                     return true;
                 }
             }
@@ -96,30 +100,66 @@ internal sealed class LogSplitter(int bytesMax, LineRule? lines, int windowBytes
         return isWhole;
     }
 
-    /// <summary>Writes the joined line, with the wrapper of its first part. Returns how many later lines it contains.</summary>
+    /// <summary>Writes the joined message, with the wrapper of its first part. Returns how many later lines it contains.</summary>
     private int Join(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> line, in ContainerLine first, int at, FileEnd end, out bool isOpen)
     {
         _joined.ResetWrittenCount();
         Append(line[..first.TextEnd]);
         if (first.Tag >= 0 && !line[first.Tag..].Contains((byte)' ')) Append(" "u8);
-        var (count, isPartial) = (0, true);
-        isOpen = false;
-        while (isPartial && _joined.WrittenCount <= bytesMax)
+        var suffix = line[first.TextEnd..];
+        var stream = new StreamLines(bytes, at, first, end);
+        AppendParts(ref stream);
+        var (count, isPartial, isCut) = (stream.Count, stream.Current.IsPartial, _joined.WrittenCount > bytesMax);
+        isOpen = stream.IsOpen;
+        if (lines is not null && !isPartial && !isCut)
         {
-            isOpen = !TryLine(bytes, at, end, out var other, out at);
-            if (isOpen || ContainerLine.Of(other) is not { } next || (next.Tag < 0) != (first.Tag < 0)) break;
-            if (next.IsError != first.IsError) continue;
-            Append(other[next.TextStart..next.TextEnd]);
-            (count, isPartial) = (count + 1, next.IsPartial);
+            count = AppendContinuations(ref stream, first, bytesMax - suffix.Length, out var mayContinue);
+            var isQuiet = end is FileEnd.Quiet or FileEnd.StreamQuiet && !stream.Current.IsPartial && bytes.EndsWith("\n"u8);
+            isOpen = mayContinue && !isQuiet;
         }
 
-        var isCut = _joined.WrittenCount > bytesMax;
-        var suffix = line[first.TextEnd..];
         if (first.Tag < 0 && _joined.WrittenCount + suffix.Length > bytesMax) CloseCutObject(first.TextStart, suffix);
         else Append(suffix);
         // A line whose rest never came keeps the tag P.
         if (first.Tag >= 0 && (isCut || !isPartial)) MemoryMarshal.AsMemory(_joined.WrittenMemory).Span[first.Tag] = (byte)'F';
         return isCut && isPartial ? JoinedLines.All : count;
+    }
+
+    private void AppendParts(ref StreamLines stream)
+    {
+        while (stream.Current.IsPartial && _joined.WrittenCount <= bytesMax && stream.MoveNext()) Append(stream.Text);
+    }
+
+    /// <summary>Appends the whole lines that continue the message and fit. Returns how many lines of the file follow its first.</summary>
+    /// <remarks>A line that does not fit begins the next message. Skipping to a first line would lose a stream that has none.</remarks>
+    private int AppendContinuations(ref StreamLines stream, in ContainerLine first, int lengthMax, out bool mayContinue)
+    {
+        var (count, length, isDocker, isOver) = (stream.Count, _joined.WrittenCount, first.Tag < 0, false);
+        var mayDescribeWrapper = !IsFirst(first.TextStart, isDocker);
+        while (stream.MoveNext())
+        {
+            // A pattern may include the wrapper. One that only matches the wrapper's time is meant for a time in the text.
+            isOver = mayDescribeWrapper && lines!.IsFirst(stream.Line) && !lines.IsFirst(stream.Line[..stream.Current.TextStart]);
+            if (!isDocker) Append("\n"u8);
+            var start = _joined.WrittenCount;
+            Append(stream.Text);
+            AppendParts(ref stream);
+            isOver = isOver || _joined.WrittenCount > lengthMax || IsFirst(start, isDocker);
+            if (isOver || stream.Current.IsPartial) break;
+            (count, Continuations) = (stream.Count, Continuations + 1);
+            if (_joined.WrittenCount > start) length = _joined.WrittenCount; // Without trailing empty lines.
+        }
+
+        _joined.ResetWrittenCount();
+        _joined.Advance(length);
+        mayContinue = stream.IsOpen && !isOver;
+        return count;
+    }
+
+    private bool IsFirst(int start, bool isDocker)
+    {
+        var text = _joined.WrittenSpan[start..];
+        return isDocker ? lines!.IsFirst(ContainerLine.Unescape(text, stackalloc byte[LineRule.BytesMax])) : lines!.IsFirst(text);
     }
 
     /// <summary>Shortens the text, so that the Docker object stays valid JSON. Spaces fill it up to the length that marks a cut.</summary>
@@ -139,4 +179,38 @@ internal sealed class LogSplitter(int bytesMax, LineRule? lines, int windowBytes
     }
 
     private void Append(ReadOnlySpan<byte> bytes) => _joined.Write(bytes[..Math.Min(bytes.Length, bytesMax + 1 - _joined.WrittenCount)]);
+
+    /// <summary>The later lines of one stream, up to the first line in another format.</summary>
+    private ref struct StreamLines(ReadOnlySpan<byte> bytes, int at, ContainerLine first, FileEnd end)
+    {
+        private readonly ReadOnlySpan<byte> _bytes = bytes;
+        private int _at = at;
+
+        public ContainerLine Current { get; private set; } = first;
+
+        public ReadOnlySpan<byte> Line { get; private set; }
+
+        public readonly ReadOnlySpan<byte> Text => Line[Current.TextStart..Current.TextEnd];
+
+        public int Count { get; private set; }
+
+        /// <summary>Gets whether the bytes have ended, so that more lines may follow.</summary>
+        public bool IsOpen { get; private set; }
+
+        public bool MoveNext()
+        {
+            while (TryLine(_bytes, _at, end, out var line, out var after))
+            {
+                _at = after;
+                if (ContainerLine.Of(line) is not { } next || (next.Tag < 0) != (Current.Tag < 0)) return false;
+                if (next.IsError != Current.IsError) continue;
+                Line = line;
+                (Current, Count) = (next, Count + 1);
+                return true;
+            }
+
+            IsOpen = true;
+            return false;
+        }
+    }
 }

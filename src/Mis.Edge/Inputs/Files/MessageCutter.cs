@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.RegularExpressions;
 
 namespace Massif.Mis.Edge.Inputs.Files;
 
@@ -11,6 +10,9 @@ internal enum FileEnd : byte
 
     /// <summary>Nothing has followed for a while, so a message with several lines is probably complete.</summary>
     Quiet,
+
+    /// <summary>More can follow, but the container stream of the next message has been quiet for a while.</summary>
+    StreamQuiet,
 
     /// <summary>More can follow, but the rest of a partial container line has been missing for too long.</summary>
     Overdue,
@@ -128,35 +130,5 @@ internal sealed class MessageCutter(int bytesMax, LineRule? lines)
         var length = bytes[at..].IndexOf((byte)'\n');
         var hole = (length < 0 ? bytes[at..] : bytes.Slice(at, length)).IndexOf(Hole);
         return hole >= 0 ? at + hole : length < 0 ? -1 : at + length + 1;
-    }
-}
-
-/// <summary>Decides which lines belong to one message.</summary>
-/// <param name="Starts">
-/// Matches at the start of the first line of each message. Null if the first line is the one that is not indented.
-/// </param>
-internal sealed record LineRule(Regex? Starts)
-{
-    /// <summary>Only this many bytes of a line are compared, so that a long line costs no more than others.</summary>
-    private const int BytesMax = 512;
-
-    /// <summary>Creates a rule from the pattern at the start of a first line.</summary>
-    /// <exception cref="ArgumentException">It is not a regular expression, or one that could take very long.</exception>
-    public static LineRule Of(string pattern) =>
-        new(new Regex($@"\A(?:{pattern})", RegexOptions.NonBacktracking | RegexOptions.CultureInvariant));
-
-    /// <summary>Returns whether a message begins with a line; null if not enough of the line is there.</summary>
-    /// <param name="bytes">The line, and what follows.</param>
-    /// <param name="end">What is known about the end of the bytes.</param>
-    public bool? Begins(ReadOnlySpan<byte> bytes, FileEnd end)
-    {
-        if (bytes.StartsWith((byte)0) || bytes.StartsWith(Encoding.UTF8.Preamble)) return true;
-        var line = bytes[..Math.Min(bytes.Length, BytesMax)];
-        var length = line.IndexOf((byte)'\n');
-        if (length >= 0) line = line[..length];
-        else if (line.Length < BytesMax && end != FileEnd.Final) return null;
-        if (Starts is null) return !line.IsEmpty && line[0] is not ((byte)' ' or (byte)'\t' or (byte)'\r');
-        Span<char> text = stackalloc char[BytesMax];
-        return Starts.IsMatch(text[..Encoding.UTF8.GetChars(line, text)]);
     }
 }

@@ -192,6 +192,21 @@ public sealed class ContainersInputTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Multiline_joins_the_lines_of_each_source_across_a_restart()
+    {
+        await _engine.StartAsync();
+        _engine.Run("web");
+        foreach (var (line, source) in new[] { ("a", 1), ("x", 2), (" b", 1), (" y", 2), ("c", 1) }) _engine.Write("web", line, source);
+        var options = Options with { Events = false, Lines = new(Starts: null) };
+        var neverQuiet = new ForwardTime { ExtendsFrom = TimeSpan.FromSeconds(1) };
+        await using (new RunningInput(options, _sink, Path.Combine(_directory, "state"), neverQuiet)) await SeeAsync("a\n b");
+        _engine.Write("web", " z", source: 2);
+        await using var input = Start(options);
+        await SeeAsync("c", "x\n y\n z");
+        Assert.Equal(3, _sink.Messages.Count);
+    }
+
+    [Fact]
     public async Task The_parsers_understand_the_life_cycle()
     {
         await _engine.StartAsync();

@@ -1,0 +1,64 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using Massif.Configuration;
+
+namespace Massif.Mis.Edge.Inputs.Files;
+
+/// <summary>Decides which lines belong to one message.</summary>
+/// <param name="Starts">
+/// Matches at the start of the first line of each message. Null if the first line is the one that is not indented.
+/// </param>
+internal sealed record LineRule(Regex? Starts)
+{
+    /// <summary>Only this many bytes of a line are compared, so that a long line costs no more than others.</summary>
+    public const int BytesMax = 512;
+
+    /// <summary>Creates a rule from the pattern at the start of a first line.</summary>
+    /// <exception cref="ArgumentException">It is not a regular expression, or one that could take very long.</exception>
+    public static LineRule Of(string pattern) =>
+        new(new Regex($@"\A(?:{pattern})", RegexOptions.NonBacktracking | RegexOptions.CultureInvariant));
+
+    /// <summary>Reads the <c>multiline</c> setting of an input; null if it has none.</summary>
+    public static LineRule? Read(YamlMap entry)
+    {
+        if (entry.Map("multiline", required: false) is not { } lines) return null;
+        var starts = lines.Value("starts", Pattern, "a regular expression for the start of a multiline message", required: false);
+        var indent = lines.Value("continued_by", text => text == "indent" ? new LineRule(Starts: null) : null, "indent", required: false);
+        if (lines.Has("starts") == lines.Has("continued_by")) lines.Error(lines, "requires exactly one of starts and continued_by");
+        lines.End();
+        return starts ?? indent;
+    }
+
+    /// <summary>Returns whether a line of a file ends the plain message before it; null if not enough of the line is there.</summary>
+    /// <param name="bytes">The line, and what follows.</param>
+    /// <param name="end">What is known about the end of the bytes.</param>
+    public bool? Begins(ReadOnlySpan<byte> bytes, FileEnd end)
+    {
+        if (bytes.StartsWith((byte)0) || bytes.StartsWith(Encoding.UTF8.Preamble)) return true;
+        var line = bytes[..Math.Min(bytes.Length, BytesMax)];
+        var length = line.IndexOf((byte)'\n');
+        if (length >= 0) line = line[..length];
+        else if (line.Length < BytesMax && end != FileEnd.Final) return null;
+        return ContainerLine.CanStart(line) || IsFirst(line);
+    }
+
+    /// <summary>Returns whether a line, without its line break, is the first of a message.</summary>
+    public bool IsFirst(ReadOnlySpan<byte> line)
+    {
+        if (Starts is null) return !line.IsEmpty && line[0] is not ((byte)' ' or (byte)'\t' or (byte)'\r');
+        Span<char> text = stackalloc char[BytesMax];
+        return Starts.IsMatch(text[..Encoding.UTF8.GetChars(line[..Math.Min(line.Length, BytesMax)], text)]);
+    }
+
+    private static LineRule? Pattern(string text)
+    {
+        try
+        {
+            return LineRule.Of(text);
+        }
+        catch (Exception wrong) when (wrong is ArgumentException or NotSupportedException)
+        {
+            return null;
+        }
+    }
+}
