@@ -1,7 +1,8 @@
 # Microsoft Defender Antivirus, from Fluent Bit, NXLog and Winlogbeat, and as XML. rule.name is the name of the threat.
 parser: windows.defender
-version: 1
+version: 2
 dataset: windows.defender
+event_data: true
 contains: Microsoft-Windows-Windows Defender
 tables:
   event:

@@ -1,7 +1,8 @@
 # The operational log of PowerShell, as the winevtlog input of Fluent Bit writes it to a file or to syslog.
 parser: windows.fluentbit.powershell
-version: 1
+version: 2
 dataset: windows.powershell
+event_data: true
 contains: '"TimeCreated"'
 tables:
   event:

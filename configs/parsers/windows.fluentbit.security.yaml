@@ -1,8 +1,9 @@
 # The Windows Security log, as the winevtlog input of Fluent Bit writes it to a file or to syslog. user.name is the account that acted or,
 # in a logon, the account that was used. destination.user.name is the account that was changed.
 parser: windows.fluentbit.security
-version: 1
+version: 2
 dataset: windows.security
+event_data: true
 contains: '"TimeCreated"'
 tables:
   event: # Security log

@@ -1,7 +1,8 @@
 # The Sysmon log, as the winevtlog input of Fluent Bit writes it to a file or to syslog.
 parser: windows.fluentbit.sysmon
-version: 1
+version: 2
 dataset: windows.sysmon
+event_data: true
 contains: '"TimeCreated"'
 tables:
   event:

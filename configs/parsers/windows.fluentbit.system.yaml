@@ -1,7 +1,8 @@
 # The Windows System log, as the winevtlog input of Fluent Bit writes it to a file or to syslog: services, starts and stops.
 parser: windows.fluentbit.system
-version: 1
+version: 2
 dataset: windows.system
+event_data: true
 contains: '"TimeCreated"'
 set:
   event.category: host

@@ -1,7 +1,8 @@
 # Failed logins to SQL Server in the Application log (event 18456), from Fluent Bit, NXLog and Winlogbeat, and as XML.
 parser: windows.mssql
-version: 1
+version: 2
 dataset: windows.eventlog
+event_data: true
 contains: 18456
 set: {event.category: authentication, event.action: login, event.outcome: failure, service.name: mssql, labels.channel: Application}
 tables:

@@ -1,7 +1,8 @@
 # The operational log of PowerShell, as Winlogbeat 7 to 9 writes it. The modules of Winlogbeat 7 move some values to ECS fields.
 parser: windows.powershell.winlogbeat
-version: 3
+version: 4
 dataset: windows.powershell
+event_data: true
 contains: ['Microsoft-Windows-PowerShell', 'PowerShellCore']
 tables:
   event:

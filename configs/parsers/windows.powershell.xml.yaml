@@ -1,7 +1,8 @@
 # The operational log of PowerShell, as XML.
 parser: windows.powershell.xml
-version: 3
+version: 4
 dataset: windows.powershell
+event_data: true
 contains: ['PowerShell/Operational<', 'PowerShellCore/Operational<']
 tables:
   event:

@@ -1,7 +1,8 @@
 # The operational log of PowerShell, as NXLog writes it with to_json().
 parser: windows.powershell
-version: 3
+version: 4
 dataset: windows.powershell
+event_data: true
 contains: '"Channel"'
 tables:
   event:

@@ -1,8 +1,9 @@
 # The Windows Security log, as NXLog writes it with to_json(). user.name is the account that acted or, in a logon, the account that was
 # used. destination.user.name is the account that was changed.
 parser: windows.security
-version: 4
+version: 5
 dataset: windows.security
+event_data: true
 contains: '"Channel"'
 tables:
   event: # Security log

@@ -1,7 +1,8 @@
 # The Sysmon log, as Winlogbeat 7 to 9 writes it. The modules of Winlogbeat 7 move some values to ECS fields.
 parser: windows.sysmon.winlogbeat
-version: 3
+version: 4
 dataset: windows.sysmon
+event_data: true
 contains: Microsoft-Windows-Sysmon
 tables:
   event:

@@ -1,7 +1,8 @@
 # The Sysmon log as XML.
 parser: windows.sysmon.xml
-version: 3
+version: 4
 dataset: windows.sysmon
+event_data: true
 contains: '>Microsoft-Windows-Sysmon/Operational<'
 tables:
   event:

@@ -1,7 +1,8 @@
 # The Sysmon log, as NXLog writes it with to_json().
 parser: windows.sysmon
-version: 3
+version: 4
 dataset: windows.sysmon
+event_data: true
 contains: '"Channel"'
 tables:
   event:

@@ -1,7 +1,8 @@
 # The Windows System log, as NXLog writes it with to_json(): services, starts and stops.
 parser: windows.system
-version: 4
+version: 5
 dataset: windows.system
+event_data: true
 contains: '"Channel"'
 set:
   event.category: host

@@ -1,7 +1,8 @@
 # Changes to Windows accounts, as Winlogbeat writes them: user.name changed destination.user.name.
 parser: windows.winlogbeat.accounts
-version: 3
+version: 4
 dataset: windows.security
+event_data: true
 contains: '"winlog"'
 tables:
   account:

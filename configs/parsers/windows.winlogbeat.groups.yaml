@@ -1,7 +1,8 @@
 # Changes to Windows groups, as Winlogbeat writes them: user.name added destination.user.name to group.name, or removed it.
 parser: windows.winlogbeat.groups
-version: 3
+version: 4
 dataset: windows.security
+event_data: true
 contains: '"winlog"'
 tables:
   group:

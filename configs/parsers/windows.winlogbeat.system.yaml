@@ -1,7 +1,8 @@
 # The Windows System log, as Winlogbeat 7 to 9 writes it: services, starts and stops.
 parser: windows.winlogbeat.system
-version: 4
+version: 5
 dataset: windows.system
+event_data: true
 contains: '"System"'
 set:
   event.category: host

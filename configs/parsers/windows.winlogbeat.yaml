@@ -1,8 +1,9 @@
 # The Windows Security log, as Winlogbeat 7 to 9 writes it. The modules of Winlogbeat 7 move some values to ECS fields. user.name is the
 # account that acted or, in a logon, the account that was used. destination.user.name is the account that was changed.
 parser: windows.winlogbeat
-version: 4
+version: 5
 dataset: windows.security
+event_data: true
 contains: '"winlog"'
 tables:
   event: # Security log

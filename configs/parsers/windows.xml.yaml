@@ -1,8 +1,9 @@
 # The Windows Security and System logs as XML, as collectors of forwarded events write them. user.name is the account that acted or, in a
 # logon, the account that was used. destination.user.name is the account that was changed.
 parser: windows.xml
-version: 4
+version: 5
 dataset: windows.security
+event_data: true
 contains: ['>Security<', '>System<']
 tables:
   event: # Security log

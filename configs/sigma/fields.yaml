@@ -3,7 +3,15 @@
 # ones give the fields their names in Massif. A field that has no name here is looked for as labels.NAME. The key null is for keywords.
 name: Massif
 priority: 50
+# event_data_mapping is for Windows: it tests both the mapped field and labels.NAME, which doubles the cost of the test.
 transformations:
+  - type: field_name_prefix_mapping
+    mapping: {winlog.event_data.: '', winlog.user_data.: '', EventData.: '', UserData.: ''}
+    rule_conditions: [{type: logsource, product: windows}]
+  - type: event_data_mapping
+    mapping: {ProcessId: process.pid}
+    rule_conditions: [{type: logsource, category: process_creation, product: windows}]
+
   # Processes and files
   - id: processes_linux
     type: add_condition
@@ -45,12 +53,16 @@ transformations:
     mapping: {TargetFilename: file.path}
     rule_conditions: [{type: logsource, category: file_event}]
 
-  # Windows: what Sysmon sees. Each kind of event has only the fields that are named here.
+  # Windows: what Sysmon sees.
   - type: add_condition
     conditions: {event.dataset: [windows.sysmon, windows.security], event.action: process_started}
     rule_conditions: [{type: logsource, category: process_creation, product: windows}]
   - type: field_name_mapping
-    mapping: {LogonId: labels.logon_id}
+    mapping:
+      LogonId: labels.logon_id
+      NewProcessName: process.executable
+      ParentProcessName: process.parent.executable
+      ProcessCommandLine: process.command_line
     rule_conditions: [{type: logsource, category: process_creation, product: windows}]
   - type: add_condition
     conditions: {event.dataset: windows.sysmon, event.action: file_time_changed}
@@ -223,14 +235,18 @@ transformations:
       Protocol: labels.transport
       Initiated: labels.initiated
       SourceIsIpv6: labels.source_is_ipv6
-      SourceIp: source.ip
       SourceHostname: source.domain
       SourcePort: source.port
       DestinationIsIpv6: labels.destination_is_ipv6
-      DestinationIp: destination.ip
       DestinationHostname: destination.domain
       DestinationPort: destination.port
     rule_conditions: [{type: logsource, category: network_connection, product: windows}]
+  - type: event_data_mapping
+    mapping: {SourceIp: source.ip, DestinationIp: destination.ip}
+    rule_cond_op: or
+    rule_conditions:
+      - {type: logsource, category: network_connection, product: windows}
+      - {type: logsource, product: windows, service: sysmon}
   - type: field_name_mapping
     mapping: {QueryName: dns.question.name, QueryStatus: labels.dns_status, QueryResults: labels.dns_answer}
     rule_conditions: [{type: logsource, category: dns_query, product: windows}]
@@ -274,9 +290,25 @@ transformations:
   - type: add_condition
     conditions: {event.dataset: windows.sysmon}
     rule_conditions: [{type: logsource, product: windows, service: sysmon}]
-  - type: field_name_mapping
-    mapping: {EventID: event.code}
+  - type: event_data_mapping
+    mapping:
+      CommandLine: process.command_line
+      Details: labels.registry_value
+      Image: process.executable
+      ParentCommandLine: labels.parent_command_line
+      ParentImage: process.parent.executable
     rule_conditions: [{type: logsource, product: windows, service: sysmon}]
+  # Other sensors add these fields to events in which Sysmon does not have them. A name with a dot has no source.
+  - type: field_name_prefix
+    prefix: enriched.
+    rule_cond_expr: sysmon and not any_event
+    rule_conditions:
+      sysmon: {type: contains_detection_item, field: event.dataset, value: windows.sysmon}
+      any_event: {type: logsource, service: sysmon}
+    field_name_conditions:
+      - type: include_fields
+        fields: [CommandLine, GrandParentCommandLine, GrandParentImage, Imphash, IntegrityLevel, OriginalFileName, ParentCommandLine,
+          ParentImage, SourceCommandLine, SourceParentImage, TargetParentImage, TargetParentProcessId, md5, sha1, sha256]
 
   # Windows: PowerShell and the logs Security and System
   - type: add_condition
@@ -292,6 +324,12 @@ transformations:
     mapping: {Payload: labels.payload, ContextInfo: labels.context}
     rule_conditions: [{type: logsource, category: ps_module, product: windows}]
   - type: add_condition
+    conditions: {event.dataset: windows.powershell}
+    rule_conditions: [{type: logsource, product: windows, service: powershell}]
+  - type: field_name_mapping
+    mapping: {ScriptBlockText: process.command_line, Path: file.path, Payload: labels.payload, ContextInfo: labels.context}
+    rule_conditions: [{type: logsource, product: windows, service: powershell}]
+  - type: add_condition
     conditions: {event.dataset: windows.security}
     rule_conditions: [{type: logsource, product: windows, service: security}]
   - type: map_string
@@ -299,6 +337,9 @@ transformations:
     rule_conditions: [{type: logsource, product: windows, service: security}]
     field_name_conditions: [{type: include_fields, fields: [Keywords]}]
   - type: field_name_mapping
+    mapping: {Keywords: event.outcome, Provider_Name: labels.source}
+    rule_conditions: [{type: logsource, product: windows, service: security}]
+  - type: event_data_mapping
     mapping:
       AccessList: labels.access_list
       AccessMask: labels.access_mask
@@ -315,19 +356,16 @@ transformations:
       CertThumbprint: labels.certificate
       ClassName: labels.class
       CommandLine: process.command_line
-      Computer: host.name
       ComputerName: host.name
       DestAddress: destination.ip
       DestPort: destination.port
       DeviceDescription: labels.device
-      EventID: event.code
       FilterName: rule.name
       FilterOrigin: labels.filter_origin
       ImpersonationLevel: labels.impersonation_level
       IpAddress: source.ip
       IpPort: source.port
       KeyLength: labels.key_length
-      Keywords: event.outcome
       LayerRTID: labels.layer
       LogonProcessName: labels.logon_process
       LogonType: labels.logon_type
@@ -350,7 +388,6 @@ transformations:
       PrivilegeList: labels.privileges
       ProcessName: process.executable
       Properties: labels.properties
-      Provider_Name: labels.source
       ProviderContextName: labels.provider_context
       RelativeTargetName: labels.share_file
       SamAccountName: labels.sam_name
@@ -393,17 +430,14 @@ transformations:
     conditions: {event.dataset: windows.system}
     rule_conditions: [{type: logsource, product: windows, service: system}]
   - type: field_name_mapping
+    mapping: {Provider_Name: labels.source, Level: log.level, Channel: labels.Channel}
+    rule_conditions: [{type: logsource, product: windows, service: system}]
+  - type: event_data_mapping
     mapping:
-      EventID: event.code
-      Provider_Name: labels.source
-      Level: log.level
       ServiceName: service.name
       ImagePath: file.path
       StartType: labels.start_type
       AccountName: user.name
-      param1: labels.param1
-      param2: labels.param2
-      param3: labels.param3
       HiveName: labels.hive
       DeviceName: labels.device
       Caption: labels.caption

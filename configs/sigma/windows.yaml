@@ -8,8 +8,6 @@ transformations:
     rule_conditions: [{type: logsource, product: windows, service: windefend}]
   - type: field_name_mapping
     mapping:
-      Computer: host.name
-      EventID: event.code
       Feature_Name: labels.feature
       NewValue: labels.new_value
       OldValue: labels.old_value
@@ -154,15 +152,31 @@ transformations:
     mapping:
       null: [event.reason, labels.Data, message]
       Channel: labels.channel
-      Computer: host.name
       Data: [event.reason, labels.Data, labels.param1, labels.param2, labels.param3]
-      EventID: event.code
       Level: log.level
-      Message: [event.reason, labels.Data]
+      Message: [event.reason, labels.Data, labels.Message]
       Provider_Name: labels.source
     rule_conditions: [{type: contains_detection_item, field: event.dataset, value: windows.eventlog}]
 
   # All Windows logs
+  - type: event_data_mapping
+    mapping: {EventType: labels.event_type}
+    rule_conditions: [{type: contains_detection_item, field: event.dataset, value: windows.sysmon}]
+  - type: event_data_mapping # Only removes the spaces from names.
+    mapping: {}
+    rule_conditions: [{type: logsource, product: windows}]
+  - type: field_name_mapping
+    mapping:
+      Computer: host.name
+      Data: [labels.Data, labels.param1, labels.param2, labels.param3]
+      EventID: event.code
+      Message: [labels.Message, message]
+    rule_conditions: [{type: logsource, product: windows}]
+  # These are not event data, so they have no source unless they are mapped above.
+  - type: field_name_prefix
+    prefix: System.
+    rule_conditions: [{type: logsource, product: windows}]
+    field_name_conditions: [{type: include_fields, fields: [Channel, EventRecordID, Keywords, Level, Opcode, Provider_Name]}]
   - type: map_string
     mapping: {'1': critical, '2': error, '3': warning, '4': informational, Information: informational}
     rule_conditions: [{type: logsource, product: windows}]

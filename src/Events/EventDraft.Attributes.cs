@@ -34,6 +34,10 @@ public sealed partial class EventDraft
         AddAttribute(AttributeReader.NumberKind, name, bytes);
     }
 
+    /// <summary>Returns how many bytes a new text attribute can have without being cut.</summary>
+    public int RoomForAttribute(ReadOnlySpan<byte> name) =>
+        ShareOf(AttributeBytesMax - _attributesLength - AttributeReader.HeadLength - name.Length, AttributeBytesSpare);
+
     /// <summary>Sets a text attribute of the edge itself, in place of another one with this name; names are 1..255 bytes.</summary>
     public void SetAttribute(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value) => SetAttribute(AttributeReader.TextKind, name, value);
 

@@ -26,6 +26,9 @@ public sealed class SourceCatalog
         known.UnionWith(fields);
     }
 
+    /// <summary>Returns whether the events of a dataset have a label for each Windows EventData value.</summary>
+    public bool GivesEventData(string dataset) => Gives(dataset, "winlog.event_data.*");
+
     /// <summary>Returns whether events of a dataset can have the field.</summary>
     public bool Gives(string dataset, string field) =>
         OfEveryEvent.Contains(field) || (_fields.TryGetValue(dataset, out var fields)

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Text;
 using Massif.Events;
 using Massif.Get.Parsers;
+using Massif.Get.Windows;
 
 namespace Massif.Get.Definitions;
 
@@ -74,7 +75,11 @@ public sealed class DefinedParser : IMessageParser
     public EventWord Dataset { get; }
 
     /// <summary>Gets the names of the fields that its events can have, except those of the header.</summary>
-    public IEnumerable<string> Fields => _forms.SelectMany(form => form.Fields).Concat(_values.Fields).Distinct();
+    public IEnumerable<string> Fields =>
+        _forms.SelectMany(form => form.Fields).Concat(_values.Fields).Concat(KeepsEventData ? ["winlog.event_data.*"] : []).Distinct();
+
+    /// <summary>Gets whether its messages are Windows events whose EventData and UserData values become labels.</summary>
+    public bool KeepsEventData { get; init; }
 
     /// <summary>Gets whether its source writes UTC without saying so.</summary>
     public bool IsUtc { get; init; }
@@ -120,6 +125,7 @@ public sealed class DefinedParser : IMessageParser
             if (TryRead(_forms[i], message, context, draft, ref rest))
             {
                 if (IsUtc) AssumeUtc(context, draft);
+                if (KeepsEventData) EventDataLabels.Read(message, draft);
                 return _forms[i];
             }
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Get.Parsers;
+using Massif.Get.Windows;
 
 namespace Massif.Get.Definitions;
 
@@ -126,24 +127,8 @@ internal sealed class XmlForm : PairForm
             if (element.IsEmpty || element[0] is (byte)'/' or (byte)'?' or (byte)'!') continue;
             SetAttributes(element, ref taker);
             var end = text.IndexOf((byte)'<');
-            if (element[^1] != '/' && end > 0) taker.Take(NameOf(element), Decode(text[..end].Trim((byte)' ')));
+            if (element[^1] != '/' && end > 0) taker.Take(EventDataXml.NameOf(element), EventDataXml.Decode(text[..end].Trim((byte)' ')));
         }
-    }
-
-    private static ReadOnlySpan<byte> NameOf(ReadOnlySpan<byte> element)
-    {
-        foreach (var mark in (ReadOnlySpan<byte>)"'\""u8)
-        {
-            ReadOnlySpan<byte> name = [.. " Name="u8, mark];
-            var at = element.IndexOf(name);
-            if (at < 0) continue;
-            var value = element[(at + name.Length)..];
-            var end = value.IndexOf(mark);
-            if (end >= 0) return value[..end];
-        }
-
-        var space = element.IndexOf((byte)' ');
-        return space < 0 ? element : element[..space];
     }
 
     // <TimeCreated SystemTime='2026-12-01T10:00:00Z'/> has its value in an attribute, with the name "TimeCreated.SystemTime".
@@ -160,12 +145,8 @@ internal sealed class XmlForm : PairForm
             var end = value.IndexOf(mark);
             if (end < 0) return;
             ReadOnlySpan<byte> path = [.. name, (byte)'.', .. rest[..equals].Trim((byte)' ')];
-            taker.Take(path, Decode(value[..end]));
+            taker.Take(path, EventDataXml.Decode(value[..end]));
             rest = value[(end + 1)..];
         }
     }
-
-    private static ReadOnlySpan<byte> Decode(ReadOnlySpan<byte> text) => text.Contains((byte)'&')
-        ? System.Text.Encoding.UTF8.GetBytes(System.Net.WebUtility.HtmlDecode(System.Text.Encoding.UTF8.GetString(text)))
-        : text;
 }

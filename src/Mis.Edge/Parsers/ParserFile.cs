@@ -45,7 +45,9 @@ public static class ParserFile
     private const int ExamplesMax = 1_000;
     private const int ApplicationsMax = 64;
 
-    private static readonly string[] KeysOfCode = ["applications", "programs", "device", "contains", "set", "utc", "exclusive"];
+    private static readonly string[] KeysOfCode =
+        ["applications", "programs", "device", "contains", "set", "utc", "exclusive", "event_data"];
+
     private static readonly string[] KeysOfMessage = ["fields", "has", "if", "keep_others", "lacks", "min_bytes", "pairs", "set", "text"];
 
     /// <summary>Reads a text. If there is a mistake, returns null, and <paramref name="errors"/> has the reasons.</summary>
@@ -82,7 +84,7 @@ public static class ParserFile
         var builtin = BuiltinOf(root, dataset);
         var applications = Texts(root, "applications", 0, ApplicationsMax);
         var (programs, isOfDevice) = (Texts(root, "programs", 0, ApplicationsMax), root.Flag("device", false));
-        var isExclusive = root.Flag("exclusive", false);
+        var (isExclusive, keepsData) = (root.Flag("exclusive", false), root.Flag("event_data", false));
         var contains = root.HasList("contains") ? Texts(root, "contains", 1, FormsMax)
             : root.Text("contains", "") is { Length: > 0 } mark ? [mark]
             : [];
@@ -93,7 +95,7 @@ public static class ParserFile
         var examples = root.Maps("examples", 1, ExamplesMax).Select(ExampleOf).ToList();
         root.End();
         if (errors.Count > before || name is null || dataset is null) return null;
-        var parser = new DefinedParser(name, dataset, applications, contains, values, forms) { IsUtc = isUtc };
+        var parser = new DefinedParser(name, dataset, applications, contains, values, forms) { IsUtc = isUtc, KeepsEventData = keepsData };
         var reader = builtin is null ? parser : BuiltinParsers.Of(builtin, parser);
         var versioned = new Versioned<IMessageParser>(reader, version) { Name = name, IsFromFile = builtin is null };
         versioned = versioned with { Programs = programs, IsOfDevice = isOfDevice || isExclusive, IsExclusive = isExclusive };

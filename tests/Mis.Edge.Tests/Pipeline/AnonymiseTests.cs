@@ -33,6 +33,20 @@ public sealed class AnonymiseTests : IDisposable
     }
 
     [Theory]
+    [InlineData(1)]
+    [InlineData(1_500)]
+    [InlineData(5_000)] // Too long for a field.
+    public void The_labels_of_Windows_event_data_keep_no_value(int words)
+    {
+        var changed = Step("fields: [user.name, source.ip, process.command_line], how: mask").Take($$"""
+            {"Hostname":"dc-1","EventID":5145,"Channel":"Security","SubjectUserName":"alice","IpAddress":"::ffff:192.0.2.77",
+            "Home":"C:\\Users\\alice","CommandLine":"{{string.Concat(Enumerable.Repeat(@"\\secret", words))}}"}
+            """.ReplaceLineEndings(""))!.Value;
+        Assert.Equal("***", Of(changed, "labels.SubjectUserName"));
+        Assert.DoesNotMatch(@"alice|192\.0\.2\.77|secret", changed.GetRawText());
+    }
+
+    [Theory]
     [InlineData("drop")]
     [InlineData("mask")]
     [InlineData("pseudonym")]

@@ -31,6 +31,25 @@ public class WindowsSourceTests
     [InlineData("category: antivirus", "Signature|startswith: PWS", Defender, 1116, "Threat Name=PWS:Win32/A", "Threat Name=PUA:Win32/A")]
     [InlineData("service: taskscheduler", @"TaskName: '\Backup'", Tasks, 141, @"TaskName=\Backup", @"TaskName=\Update")]
     [InlineData("category: ps_classic_start", @"Data|contains: 'C:\a'", "Windows PowerShell", 400, @"param3=C:\a", @"param3=C:\b")]
+    [InlineData(
+        "service: security", "UserAccountControl|contains: '%%2089'", "Security", 4738,
+        "UserAccountControl=%%2080 %%2089", "UserAccountControl=%%2080")]
+    [InlineData("service: security", "winlog.event_data.DSType: a&b", "Security", 5136, "DSType=a&b", "DSName=a&b")]
+    [InlineData("service: security", "MemberName|startswith: CN", "Security", 4728, "MemberName=CN=ann", "MemberName=-")]
+    [InlineData("service: security", "TargetServerName: a", "Security", 5378, "TargetServerName=a", "TargetServerName=b")]
+    [InlineData("service: security", "TargetServerName: [null, a]", "Security", 5378, "Package=b", "TargetServerName=b")]
+    [InlineData("service: security", "IpAddress|startswith: '::ffff:'", "Security", 4769, "IpAddress=::ffff:10.0.0.1", "IpAddress=::1")]
+    [InlineData("service: security", "IpAddress|cidr: 'fe80::/10'", "Security", 4624, "IpAddress=fe80::1", "IpAddress=::1")]
+    [InlineData("service: system", "ServiceType|contains: kernel", "System", 7045, "ServiceType=kernel mode", "ServiceType=user mode")]
+    [InlineData(
+        "category: process_creation", "{EventID: 4688, NewProcessName: a, ParentProcessName: b, ProcessId: '0x4', MandatoryLabel: c}",
+        "Security", 4688, "NewProcessName=a;ParentProcessName=b;ProcessId=0x4;MandatoryLabel=c", "NewProcessName=a;ParentProcessName=b")]
+    [InlineData("category: process_creation", "NewProcessName: a", Sysmon, 1, "Image=a", "ParentImage=a")]
+    [InlineData("category: file_delete", "IsExecutable: true", Sysmon, 23, "IsExecutable=true", "IsExecutable=false")]
+    [InlineData("service: sysmon", "{Image: a, TargetObject: b}", Sysmon, 13, "Image=a;TargetObject=b", "Image=a;TargetObject=c")]
+    [InlineData("service: powershell", "MessageTotal|gt: 2", "PowerShellCore/Operational", 4104, "MessageTotal=3", "MessageTotal=2")]
+    [InlineData("service: windefend", "Origin Name: Internet", Defender, 1116, "Origin Name=Internet", "Origin Name=Local")]
+    [InlineData("service: taskscheduler", "unheardOf: a", Tasks, 200, "unheardOf=a", "unheardOf=b")]
     public void A_rule_matches_the_events_of_every_shipper(string source, string test, string channel, int id, string found, string other)
     {
         var rule = Rule(source, test);
@@ -42,9 +61,16 @@ public class WindowsSourceTests
     public void A_rule_ignores_the_same_event_in_another_channel() =>
         Assert.DoesNotContain(WindowsLines.Of("Application", 141, "TaskName=a"), Rule("service: taskscheduler", "EventID: 141").Finds);
 
+    [Theory]
+    [InlineData("service: taskscheduler", "process.args: a")]
+    [InlineData("service: taskscheduler", "Opcode: 1")]
+    [InlineData("category: file_event", "ParentImage: a")]
+    public void A_rule_on_a_field_that_is_not_event_data_has_no_source(string source, string test) =>
+        Assert.Equal(RuleState.NoSource, Rule(source, test).State);
+
     [Fact]
-    public void A_rule_on_a_field_that_no_parser_reads_has_no_source() =>
-        Assert.Equal(RuleState.NoSource, Rule("service: taskscheduler", "UnheardOf: a").State);
+    public void A_field_that_only_Sysmon_has_is_not_missing_in_event_4688() => Assert.DoesNotContain(
+        WindowsLines.Of("Security", 4688, "NewProcessName=a"), Rule("category: process_creation", "{Image: a, Company: null}").Finds);
 
     private static TranslatedRule Rule(string source, string test) => SigmaEvents.Translate($$"""
         title: A rule

@@ -4,13 +4,14 @@ using Massif.RuleLanguages.Sigma.Reading;
 
 namespace Massif.RuleLanguages.Sigma.Pipelines;
 
-/// <summary>What the steps of a pipeline can do. They have the names and keys of pySigma.</summary>
+/// <summary>What the steps of a pipeline can do. All but <c>event_data_mapping</c> have the names and keys of pySigma.</summary>
 internal static class Transformations
 {
     /// <summary>Reads what a step does. Nothing after a mistake, which is reported.</summary>
     public static Action<PipelineRun, Func<Test, bool>> Read(YamlMap map) => map.Text("type") switch
     {
         "field_name_mapping" => Rename(MappingOf(map), static (names, field) => names.GetValueOrDefault(field)),
+        "event_data_mapping" => MapEventData(MappingOf(map)),
         "field_name_prefix_mapping" => Rename(MappingOf(map), WithOtherPrefix),
         "field_name_prefix" => Rename(map.Text("prefix"), static (prefix, field) => field.Length > 0 ? [prefix + field] : null),
         "field_name_suffix" => Rename(map.Text("suffix"), static (suffix, field) => field.Length > 0 ? [field + suffix] : null),
@@ -32,19 +33,43 @@ internal static class Transformations
         run.Rule = run.Rule with { Condition = run.Rule.Condition.Map(test => isFor(test) ? change(run, test) : test) };
 
     private static Action<PipelineRun, Func<Test, bool>> Rename<T>(T with, Func<T, string, IReadOnlyList<string>?> rename) =>
+        Change((_, test) => Rename(test, field => rename(with, field)));
+
+    private static Expression Rename(Test test, Func<string, IReadOnlyList<string>?> rename)
+    {
+        var renamed = test with { Values = [.. test.Values.Select(ReferenceOf)] };
+        return rename(test.Field) switch
+        {
+            null => renamed,
+            [var one] => renamed with { Field = one },
+            var several => new AnyOf([.. several.Select(name => renamed with { Field = name })]),
+        };
+
+        SigmaValue ReferenceOf(SigmaValue value) =>
+            value is FieldValue other && rename(other.Field) is [var name, ..] ? other with { Field = name } : value;
+    }
+
+    /// <summary>
+    /// Tests a Windows value both in the field to which it is mapped and in its own label, whose name has no spaces. The field is filled
+    /// only for some event IDs, and may be normalized. The label is missing in Snare's format, and in events that older edges parsed.
+    /// </summary>
+    private static Action<PipelineRun, Func<Test, bool>> MapEventData(Dictionary<string, IReadOnlyList<string>> names) =>
         Change((_, test) =>
         {
-            var renamed = test with { Values = [.. test.Values.Select(ReferenceOf)] };
-            return rename(with, test.Field) switch
-            {
-                null => renamed,
-                [var one] => renamed with { Field = one },
-                var several => new AnyOf([.. several.Select(name => renamed with { Field = name })]),
-            };
-
-            SigmaValue ReferenceOf(SigmaValue value) =>
-                value is FieldValue other && rename(with, other.Field) is [var name, ..] ? other with { Field = name } : value;
+            test = test with { Field = test.Field.Replace(" ", "", StringComparison.Ordinal) };
+            if (!names.ContainsKey(test.Field) || test.Values.Count == 0) return Rename(test, names.GetValueOrDefault);
+            var absent = test with { Values = [.. test.Values.Where(MeansAbsent)] };
+            var present = test with { Values = [.. test.Values.Where(value => !MeansAbsent(value))] };
+            return new AnyOf(
+            [
+                Rename(present, names.GetValueOrDefault),
+                new Test($"labels.{test.Field}", [.. present.Values.Where(value => value is not NetworkValue)]),
+                new AllOf([Rename(absent, names.GetValueOrDefault), absent with { Field = $"labels.{test.Field}" }]),
+            ]);
         });
+
+    private static bool MeansAbsent(SigmaValue value) => value is NullValue or ExistsValue { Exists: false }
+        or TextValue { Text: { Pieces.IsEmpty: true } or { IsPlain: true, Plain: "-" } };
 
     private static string[]? WithOtherPrefix(IReadOnlyDictionary<string, IReadOnlyList<string>> names, string field)
     {

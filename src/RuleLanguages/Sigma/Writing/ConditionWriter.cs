@@ -85,15 +85,19 @@ internal sealed partial class ConditionWriter(SourceCatalog catalog, params IRea
         IsOnlyForThese |= UrlWriter.IsPartOfUrl(field)
             || test.Values.Any(value => value is NullValue or TextValue { Text.Pieces.IsEmpty: true } or ExistsValue { Exists: false });
         if (UrlWriter.IsPartOfUrl(field)) return new UrlWriter(Gives).Write(field, test.Values);
-        if (!FieldWord().IsMatch(field) || !Gives(field)) return new Unknown([name], IsFilter: false);
+        if (!FieldWord().IsMatch(field) || !Gives(field, name)) return new Unknown([name], IsFilter: false);
         var others = test.Values.OfType<FieldValue>().Select(value => NameOf(value.Field)).ToList();
-        if (others.Find(other => !Gives(other.Field)) is { Name: { } missing }) return new Unknown([missing], IsFilter: false);
+        if (others.Find(other => !Gives(other.Field, other.Name)) is { Name: { } missing })
+            return new Unknown([missing], IsFilter: false);
         if (PlaceholderIn(test) is { } placeholder) return new Unknown([$"%{placeholder}%"], IsFilter: false);
         var values = test.Values.Select(value => value is FieldValue other ? other with { Field = NameOf(other.Field).Field } : value);
         return FieldWriter.Write(field, [.. values]);
     }
 
     private bool Gives(string field) => datasets.Any(dataset => catalog.Gives(dataset, field));
+
+    private bool Gives(string field, string name) =>
+        Gives(field) || (EventDataName().IsMatch(name) && datasets.Any(catalog.GivesEventData));
 
     private static string? PlaceholderIn(Test test) =>
         test.Values.OfType<TextValue>().SelectMany(value => value.Text.Placeholders).FirstOrDefault();
@@ -109,6 +113,10 @@ internal sealed partial class ConditionWriter(SourceCatalog catalog, params IRea
 
     [GeneratedRegex("^_?(filter|fp|falsepositive|exclu|legit)", RegexOptions.IgnoreCase)]
     private static partial Regex FilterName();
+
+    // Not the lower-case labels of the parsers: a test that labels.hashes is missing must not match every event 4688.
+    [GeneratedRegex(@"^(labels\.([A-Z]|param))?[A-Za-z0-9_-]+$")]
+    private static partial Regex EventDataName();
 
     [GeneratedRegex(@"^@?[A-Za-z0-9_.:@/-]+$")]
     private static partial Regex FieldWord();
