@@ -8,6 +8,9 @@ transformations:
   - type: field_name_prefix_mapping
     mapping: {winlog.event_data.: '', winlog.user_data.: '', EventData.: '', UserData.: ''}
     rule_conditions: [{type: logsource, product: windows}]
+  - type: field_name_mapping
+    mapping: {EventData: Data}
+    rule_conditions: [{type: logsource, product: windows}]
   - type: event_data_mapping
     mapping: {ProcessId: process.pid}
     rule_conditions: [{type: logsource, category: process_creation, product: windows}]
@@ -293,10 +296,14 @@ transformations:
   - type: event_data_mapping
     mapping:
       CommandLine: process.command_line
+      Contents: labels.contents
+      Destination: labels.destination
       Details: labels.registry_value
       Image: process.executable
       ParentCommandLine: labels.parent_command_line
       ParentImage: process.parent.executable
+      Query: labels.query
+      TargetObject: labels.registry_key
     rule_conditions: [{type: logsource, product: windows, service: sysmon}]
   # Other sensors add these fields to events in which Sysmon does not have them. A name with a dot has no source.
   - type: field_name_prefix

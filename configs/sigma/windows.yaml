@@ -177,6 +177,9 @@ transformations:
     prefix: System.
     rule_conditions: [{type: logsource, product: windows}]
     field_name_conditions: [{type: include_fields, fields: [Channel, EventRecordID, Keywords, Level, Opcode, Provider_Name]}]
+  - type: field_name_mapping
+    mapping: {Task: System.Task, Version: System.Version}
+    rule_conditions: [{type: contains_detection_item, field: event.dataset, value: windows.security}]
   - type: map_string
     mapping: {'1': critical, '2': error, '3': warning, '4': informational, Information: informational}
     rule_conditions: [{type: logsource, product: windows}]

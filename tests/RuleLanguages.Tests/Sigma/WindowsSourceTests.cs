@@ -64,6 +64,7 @@ public class WindowsSourceTests
     [Theory]
     [InlineData("service: taskscheduler", "process.args: a")]
     [InlineData("service: taskscheduler", "Opcode: 1")]
+    [InlineData("category: process_creation", "Version: 2")]
     [InlineData("category: file_event", "ParentImage: a")]
     public void A_rule_on_a_field_that_is_not_event_data_has_no_source(string source, string test) =>
         Assert.Equal(RuleState.NoSource, Rule(source, test).State);
