@@ -5,7 +5,7 @@ using Massif.Events;
 namespace Massif.Archive.Sql;
 
 /// <summary>
-/// Collects rows as JSON, and writes them as a table: Parquet or comma-separated values. Columns without a value are left out.
+/// Collects rows as JSON, and writes them as a table: Parquet or comma-separated values. Fields that no event has are left out.
 /// </summary>
 public sealed class TableFile : IDisposable
 {
@@ -19,6 +19,7 @@ public sealed class TableFile : IDisposable
     private readonly string _path;
     private readonly StreamWriter _rows;
     private readonly HashSet<string> _columns = new(StringComparer.Ordinal) { EventColumn.Id };
+    private readonly ResultRows _results = new();
     private bool _hasEvents;
 
     /// <summary>Creates an empty table.</summary>
@@ -27,7 +28,8 @@ public sealed class TableFile : IDisposable
 
     /// <summary>Adds a row.</summary>
     /// <param name="json">An object with its columns.</param>
-    public void Add(string json) => _rows.WriteLine(json);
+    /// <exception cref="IOException">There are too many columns.</exception>
+    public void Add(string json) => _results.Add(json);
 
     /// <summary>Adds an event. Its fields become columns with the names that SQL has for them; all labels are in one column.</summary>
     /// <param name="json">The event as <see cref="EventJson"/> writes it.</param>
@@ -51,7 +53,11 @@ public sealed class TableFile : IDisposable
 
     /// <summary>Writes a Parquet file, packed with zstd.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
-    public void WriteParquet(string path) => Copy(path, "FORMAT parquet, COMPRESSION zstd");
+    public void WriteParquet(string path)
+    {
+        foreach (var line in _results.JsonLines()) _rows.WriteLine(line);
+        Copy(_hasEvents ? EventQuery(column => column.Name) : _results.Query(Quote(_path)), path, "FORMAT parquet, COMPRESSION zstd");
+    }
 
     /// <summary>
     /// Writes comma-separated values with a line of titles (RFC 4180). Control characters are escaped as <c>\u001b</c>: a terminal that
@@ -66,7 +72,8 @@ public sealed class TableFile : IDisposable
         var path = _path + ".csv";
         try
         {
-            Copy(path, "FORMAT csv, HEADER true", WithoutFormulas);
+            if (_hasEvents) Copy(EventQuery(WithoutFormula), path, "FORMAT csv, HEADER true");
+            else await File.WriteAllLinesAsync(path, _results.CsvRecords());
             using var lines = new StreamReader(path);
             var isInCell = false; // The previous line ended inside quotes. With another separator, the next one starts a row.
             while (await lines.ReadLineAsync() is { } line)
@@ -88,7 +95,7 @@ public sealed class TableFile : IDisposable
         Directory.Delete(_directory, recursive: true);
     }
 
-    private void Copy(string path, string options, Func<DuckDBConnection, string>? columns = null)
+    private void Copy(string rows, string path, string options)
     {
         _rows.Flush();
         try
@@ -96,7 +103,6 @@ public sealed class TableFile : IDisposable
             using var database = new DuckDBConnection("DataSource=:memory:");
             database.Open();
             using var command = database.CreateCommand();
-            var rows = $"SELECT {columns?.Invoke(database) ?? "*"} FROM {Source()}";
             command.CommandText = $"COPY ({rows}) TO {Quote(Path.GetFullPath(path))} ({options})";
             command.ExecuteNonQuery();
         }
@@ -106,30 +112,18 @@ public sealed class TableFile : IDisposable
         }
     }
 
-    /// <summary>Returns all columns for SELECT, with an apostrophe before texts that begin like a formula. Numbers may begin so.</summary>
-    private string WithoutFormulas(DuckDBConnection database)
-    {
-        using var command = database.CreateCommand();
-        command.CommandText = $"SELECT column_name FROM (DESCRIBE SELECT * FROM {Source()}) WHERE column_type = 'VARCHAR'";
-        using var reader = command.ExecuteReader();
-        var texts = new List<string>();
-        while (reader.Read())
-        {
-            var name = $"\"{reader.GetString(0).Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
-            texts.Add($"CASE WHEN regexp_matches({name}, '^([\\t\\r]|[ \"]*[-=+@])') THEN '''' || {name} ELSE {name} END AS {name}");
-        }
-
-        return texts.Count == 0 ? "*" : $"* REPLACE ({string.Join(", ", texts)})";
-    }
+    /// <summary>Returns a column for SELECT, with an apostrophe before texts that begin like a formula. Numbers may begin so.</summary>
+    private static string WithoutFormula(EventColumn column) => column is { Type: ColumnType.Text, Name: var name }
+        ? $"CASE WHEN regexp_matches({name}, '^([\\t\\r]|[ \"]*[-=+@])') THEN '''' || {name} ELSE {name} END AS {name}"
+        : column.Name;
 
     // Types of events are known. Guessed ones would differ from one search to the next.
-    private string Source()
+    private string EventQuery(Func<EventColumn, string> select)
     {
-        if (!_hasEvents) return $"read_json({Quote(_path)}, format = 'newline_delimited')";
-        var columns = EventColumn.All
-            .Where(column => _columns.Contains(column.Name))
-            .Select(column => $"{column.Name}: '{column.SqlType}'");
-        return $"read_json({Quote(_path)}, format = 'newline_delimited', columns = {{{string.Join(", ", columns)}}})";
+        var columns = EventColumn.All.Where(column => _columns.Contains(column.Name)).ToList();
+        var types = string.Join(", ", columns.Select(column => $"{column.Name}: '{column.SqlType}'"));
+        return $"SELECT {string.Join(", ", columns.Select(select))} "
+            + $"FROM read_json({Quote(_path)}, format = 'newline_delimited', columns = {{{types}}})";
     }
 
     private static string Quote(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
