@@ -244,7 +244,7 @@ public sealed class EventArchive : IDisposable
             var state = _view;
             if (!state.Range.Has(question)) throw new MissingRangeException(state.Range);
             var blocks = state.Blocks;
-            if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, IsColumnar, isFull, cancel);
+            if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, _options, isFull, cancel);
             else new SearchRun(blocks, question, _cache).Write(json, isFull, cancel);
         }
         catch (MemberException failure) when (failure.IsPermanent)

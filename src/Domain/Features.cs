@@ -159,6 +159,9 @@ public enum Feature
     /// <summary>The feed's records form a hash chain, along which a core fetches those that it skipped.</summary>
     FeedChain,
 
+    /// <summary>SQL reads events as a stream even if they fit in memory, which can change the order of unsorted rows.</summary>
+    StreamedSql,
+
     /// <summary>Conditions and rules read labels as decimals, addresses and arrays, and accept the search syntax and ECS names.</summary>
     TypedFields,
 

@@ -313,6 +313,7 @@ public abstract class SearchTests(int level)
     [InlineData("SELECT length(repeat('x', 1000000000))")]
     [InlineData("SELECT a || a FROM (SELECT event_original || event_original AS a FROM events)")]
     [InlineData("WITH RECURSIVE t AS (SELECT 1 AS a UNION ALL SELECT a + 1 FROM t) SELECT count(*) FROM t")]
+    [InlineData("FROM massif_scan()")]
     [InlineData("SELECT NULL::INTEGER[100000]")]
     [InlineData("SELECT (SELECT median(length(event_original)) FROM events)")]
     public void Sql_cannot_make_large_values(string sql)

@@ -1,3 +1,4 @@
+using System.Buffers;
 using Massif.Archive.Search;
 using Massif.Archive.Sql;
 
@@ -5,9 +6,9 @@ namespace Massif.Archive.Tests;
 
 public sealed class SqlWorkerTests
 {
-    private static readonly string Endless =
-        $"SELECT sum(hash({string.Join(", ", Enumerable.Range(1, 12).Select(n => $"e{n}.position"))})) FROM "
-        + string.Join(", ", Enumerable.Range(1, 12).Select(n => $"events e{n}"));
+    private static readonly string Endless = "WITH t(n) AS (VALUES (1), (2), (3), (4), (5)) "
+        + $"SELECT sum(hash({string.Join(", ", Enumerable.Range(1, 20).Select(n => $"t{n}.n"))})) FROM "
+        + string.Join(", ", Enumerable.Range(1, 20).Select(n => $"t t{n}"));
 
     /// <summary>Each round makes the text eight times as long, and DuckDB does not count that memory.</summary>
     [Theory]
@@ -94,22 +95,73 @@ public sealed class SqlWorkerTests
         Assert.StartsWith("the SQL process ended with code 137", error.Message, StringComparison.Ordinal);
     }
 
-    /// <summary>The database's own limit must be what ends a load, so that a table within it never meets the kernel's.</summary>
-    [Fact]
-    public void A_table_may_fill_the_database_and_no_more()
+    /// <summary>The rows have 400 MB, which is more than the database may store.</summary>
+    [Theory]
+    [InlineData(false, "SELECT sum(strlen(message)) FROM events")]
+    [InlineData(true, "SELECT sum(strlen(message)) FROM events")]
+    [InlineData(true, "WITH e AS (FROM events) SELECT sum(strlen(message)) FROM e WHERE message = (SELECT max(message) FROM e)")]
+    [InlineData(true, "SELECT sum(strlen(message)) FROM events JOIN (SELECT DISTINCT message FROM events) USING (message)")]
+    public void Rows_need_not_fit_in_memory(bool streams, string sql)
     {
-        using var worker = Start("SELECT count(*) FROM events", default);
-        var (rows, text, sent) = (new RowSender(worker, "events", [new("message", ColumnType.Text)]), new byte[2_000], 0L);
+        using var worker = Start(sql, default);
+        using var chunks = new ChunkSource(_ => Enumerable.Repeat(Row(new byte[2_000]), 200_000));
+        SqlSearch.SendTable(worker, streams, "events", [new("message", ColumnType.Text)]);
+        Assert.Equal((SqlToken.Row, SqlToken.Name), (SqlSearch.Feed(worker, chunks, null), worker.Read()));
+        worker.Read(out var sum);
+        Assert.Equal("400000000"u8, sum);
+        if (streams) Assert.InRange(worker.PeakBytes, 1, SqlWorker.MaxDatabaseBytes);
+    }
+
+    [Fact]
+    public void A_join_that_stores_too_many_rows_says_so()
+    {
+        using var worker = Start("SELECT count(*) FROM events a JOIN events b USING (message)", default);
+        using var chunks = new ChunkSource(_ => Enumerable.Repeat(Row(new byte[2_000]), 200_000));
+        SqlSearch.SendTable(worker, streams: true, "events", [new("message", ColumnType.Text)]);
+        var error = Assert.Throws<SearchException>(() => SqlSearch.Feed(worker, chunks, null));
+        Assert.StartsWith("Out of Memory", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_limit_ends_the_scan()
+    {
+        var read = 0;
+        using var worker = Start("SELECT message FROM events LIMIT 1", default);
+        using var chunks = new ChunkSource(_ => Enumerable.Range(0, 1_000_000).Select(_ => Row([(byte)read++])));
+        SqlSearch.SendTable(worker, streams: true, "events", [new("message", ColumnType.Text)]);
+        while (SqlSearch.Feed(worker, chunks, null) != SqlToken.End) continue;
+        Assert.InRange(read, 1, 2 * SqlWire.ChunkRows);
+    }
+
+    [Fact]
+    public void An_error_after_the_first_rows_is_not_the_end_of_the_result()
+    {
+        using var worker = Start("SELECT message::HUGEINT AS n FROM events", default);
+        using var chunks = new ChunkSource(_ => Enumerable.Repeat(Row("1"u8), 100_000).Append(Row("x"u8)));
+        SqlSearch.SendTable(worker, streams: true, "events", [new("message", ColumnType.Text)]);
+        Assert.Equal(SqlToken.Row, SqlSearch.Feed(worker, chunks, null));
         var error = Assert.Throws<SearchException>(() =>
         {
-            for (; sent < SqlWorker.MaxBytes; sent += text.Length)
-            {
-                rows.Set(0, text);
-                rows.EndRow();
-            }
+            while (SqlSearch.Feed(worker, chunks, null) != SqlToken.End) continue;
         });
-        Assert.StartsWith("the events need too much memory", error.Message, StringComparison.Ordinal);
-        Assert.InRange(sent, 200_000_000, 300_000_000);
+        Assert.Contains("Could not convert", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_scan_continues_after_another()
+    {
+        using var chunks = new ChunkSource(request => Enumerable.Range(0, 9_000)
+            .Select(n => new ReadOnlyMemory<byte>([request.Bytes[0], (byte)(n / SqlWire.ChunkRows)])));
+        byte[][] fetches = [[7, 0], [8, 0], [7, 1], [7, 2], [7, 0], [7, 3]];
+        foreach (var fetch in fetches) Assert.Equal(fetch, chunks.Read(fetch[1], [fetch[0]])[..2].ToArray());
+    }
+
+    private static ReadOnlyMemory<byte> Row(ReadOnlySpan<byte> text)
+    {
+        var row = new ArrayBufferWriter<byte>();
+        row.Set(0, text);
+        row.EndRow();
+        return row.WrittenMemory;
     }
 
     private static string Chain(int rounds) => "'ab'" + string.Concat(Enumerable.Repeat("::BLOB::BIT::VARCHAR", rounds));
@@ -129,14 +181,7 @@ public sealed class SqlWorkerTests
     private static SqlProcess StartEndless(CancellationToken cancel)
     {
         var worker = Start(Endless, cancel);
-        var rows = new RowSender(worker, "events", [new(EventColumn.Position, ColumnType.Number)]);
-        for (var i = 0; i < 100; i++)
-        {
-            rows.Set(0, i);
-            rows.EndRow();
-        }
-
-        rows.End();
+        SqlSearch.SendTable(worker, streams: true, "events", [new(EventColumn.Position, ColumnType.Number)]);
         return worker;
     }
 }

@@ -30,6 +30,8 @@ internal sealed class TestArchive : IDisposable
             Channels = channels,
             IsColumnar = level > 1,
             Time = Time,
+            StreamsSql = level > 2,
+            OnSqlPeakMemory = bytes => SqlPeakBytes = bytes,
             Space = () => new(FreeBytes, 1L << 30),
         };
         Open = new(_options);
@@ -48,6 +50,8 @@ internal sealed class TestArchive : IDisposable
     public int DeadlineMilliseconds { get; set; }
 
     public string Directory { get; } = System.IO.Directory.CreateTempSubdirectory("massif-archive-").FullName;
+
+    public long SqlPeakBytes { get; private set; }
 
     public EventArchive Open { get; private set; }
 
@@ -75,7 +79,7 @@ internal sealed class TestArchive : IDisposable
     /// <summary>Closes the archive, and opens it at another feature level.</summary>
     public void ReopenAt(int level)
     {
-        _options = _options with { IsColumnar = level > 1 };
+        _options = _options with { IsColumnar = level > 1, StreamsSql = level > 2 };
         Reopen();
     }
 

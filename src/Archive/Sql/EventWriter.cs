@@ -1,30 +1,37 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
+using System.Text.Unicode;
 using Massif.Archive.Blocks;
 using Massif.Events;
 
 namespace Massif.Archive.Sql;
 
 /// <summary>Writes events as rows that have only the wanted columns; not thread-safe.</summary>
-internal sealed class EventWriter(RowSender rows, IReadOnlyList<EventColumn> columns)
+/// <param name="columns">The columns.</param>
+/// <param name="labels">The labels to keep; empty for all.</param>
+internal sealed class EventWriter(EventColumn[] columns, string[] labels) : IDisposable
 {
+    private readonly byte[][] _wanted = [.. labels.Select(Encoding.UTF8.GetBytes)];
     private readonly ArrayBufferWriter<byte> _labels = new();
+    private readonly Utf8JsonWriter _json = new(Stream.Null, new() { SkipValidation = true });
     private readonly Dictionary<EventFlags, byte[]> _tags = [];
 
     /// <summary>Writes an event.</summary>
-    public void Write(in EventView view, in PlacedBatch batch, int index)
+    public void Write(ArrayBufferWriter<byte> rows, in EventView view, in PlacedBatch batch, int index)
     {
-        for (var i = 0; i < columns.Count; i++)
+        for (var i = 0; i < columns.Length; i++)
         {
-            if (columns[i].Field is { } field) WriteField(i, view, field);
-            else WritePlace(i, view, batch, index);
+            if (columns[i].Field is { } field) WriteField(rows, i, view, field);
+            else WritePlace(rows, i, view, batch, index);
         }
 
         rows.EndRow();
     }
 
-    private void WritePlace(int column, in EventView view, in PlacedBatch batch, int index)
+    public void Dispose() => _json.Dispose();
+
+    private void WritePlace(ArrayBufferWriter<byte> rows, int column, in EventView view, in PlacedBatch batch, int index)
     {
         switch (columns[column].Name)
         {
@@ -37,7 +44,7 @@ internal sealed class EventWriter(RowSender rows, IReadOnlyList<EventColumn> col
         }
     }
 
-    private void WriteField(int column, in EventView view, EventField field)
+    private void WriteField(ArrayBufferWriter<byte> rows, int column, in EventView view, EventField field)
     {
         if (!view.Has(field)) return;
         Span<byte> text = stackalloc byte[IpAddress.TextLengthMax];
@@ -72,20 +79,28 @@ internal sealed class EventWriter(RowSender rows, IReadOnlyList<EventColumn> col
     private ReadOnlySpan<byte> LabelsOf(AttributeReader attributes)
     {
         _labels.ResetWrittenCount();
-        using (var json = new Utf8JsonWriter(_labels))
+        _json.Reset(_labels);
+        _json.WriteStartObject();
+        var keys = default(LabelKeys);
+        while (attributes.MoveNext())
         {
-            json.WriteStartObject();
-            var keys = default(LabelKeys);
-            while (attributes.MoveNext())
-            {
-                var name = LabelKeys.Next(attributes.Name, ref keys);
-                if (attributes.IsNumber) json.WriteNumber(name, attributes.Number);
-                else json.WriteString(name, EventText.Decode(attributes.Value));
-            }
-
-            json.WriteEndObject();
+            if (!IsWanted(attributes.Name)) continue;
+            if (Ascii.IsValid(attributes.Name)) _json.WritePropertyName(attributes.Name);
+            else _json.WritePropertyName(LabelKeys.Next(attributes.Name, ref keys));
+            if (attributes.IsNumber) _json.WriteNumberValue(attributes.Number);
+            else if (Utf8.IsValid(attributes.Value)) _json.WriteStringValue(attributes.Value);
+            else _json.WriteStringValue(EventText.Decode(attributes.Value));
         }
 
+        _json.WriteEndObject();
+        _json.Flush();
         return _labels.WrittenSpan;
+    }
+
+    private bool IsWanted(ReadOnlySpan<byte> name)
+    {
+        foreach (var wanted in _wanted)
+            if (name.SequenceEqual(wanted)) return true;
+        return _wanted.Length == 0;
     }
 }

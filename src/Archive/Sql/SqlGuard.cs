@@ -33,9 +33,8 @@ internal static class SqlGuard
         StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Checks a query of a person.</summary>
-    /// <returns>Whether it reads whole rows: by a star, or by the name of the table.</returns>
     /// <exception cref="SearchException">It is not exactly one SELECT, or has something that is not allowed.</exception>
-    public static bool Check(DuckDBConnection connection, string text)
+    public static SqlStatement Check(DuckDBConnection connection, string text)
     {
         using var command = connection.CreateCommand();
         command.CommandText = $"SELECT json_serialize_sql({Quote(text)})"; // DuckDB parses it; it translates nothing but SELECT.
@@ -43,14 +42,9 @@ internal static class SqlGuard
         if (parsed.RootElement.GetProperty("error").GetBoolean())
             throw new SearchException(parsed.RootElement.GetProperty("error_message").GetString()!.ReplaceLineEndings(" "));
         if (parsed.RootElement.GetProperty("statements").GetArrayLength() != 1) throw new SearchException("one SELECT at a time");
-        var parts = PartsOf(parsed.RootElement).ToList();
+        var parts = PartsOf(parsed.RootElement.Clone()).ToList();
         foreach (var part in parts) CheckPart(part);
-        var tables = parts.Where(part => Word(part, "type") == "BASE_TABLE")
-            .SelectMany(part => new[] { Word(part, "table_name"), Word(part, "alias") })
-            .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        return parts.Exists(part => Word(part, "class") == "STAR"
-            || (part.TryGetProperty("column_names", out var names)
-                && names.GetArrayLength() == 1 && tables.Contains(names[0].GetString())));
+        return new(text, parts);
     }
 
     private static void CheckPart(JsonElement part)
@@ -108,7 +102,8 @@ internal static class SqlGuard
         }
     }
 
-    private static string? Word(JsonElement part, string name) =>
+    /// <summary>Returns a property of a part of the syntax tree, if it is a text.</summary>
+    public static string? Word(JsonElement part, string name) =>
         part.TryGetProperty(name, out var word) && word.ValueKind == JsonValueKind.String ? word.GetString() : null;
 
     // DuckDB reads a query up to its first NUL.

@@ -42,7 +42,8 @@ internal sealed class SqlProcess : IDisposable
     /// <summary>Gets the buffer that <see cref="Send"/> empties.</summary>
     public BinaryWriter Request { get; }
 
-    public long UnsentBytes => _unsent.Length;
+    /// <summary>Gets its peak resident memory.</summary>
+    public long PeakBytes => _process.PeakWorkingSet64;
 
     /// <exception cref="SearchException">The statement has failed.</exception>
     /// <exception cref="IOException">The process has died.</exception>
@@ -72,7 +73,8 @@ internal sealed class SqlProcess : IDisposable
             value = token switch
             {
                 SqlToken.Error => throw new SearchException(_response.ReadText()),
-                SqlToken.Accepted or SqlToken.Name or SqlToken.Text or SqlToken.Literal or SqlToken.Double => _response.ReadText(ref _text),
+                SqlToken.Accepted or SqlToken.Name or SqlToken.Text or SqlToken.Literal or SqlToken.Double or SqlToken.Fetch =>
+                    _response.ReadText(ref _text),
                 _ => Enum.IsDefined(token) ? [] : throw new IOException("unknown token"),
             };
             return token;

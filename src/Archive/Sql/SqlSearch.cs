@@ -6,7 +6,7 @@ using Massif.Events;
 
 namespace Massif.Archive.Sql;
 
-/// <summary>Runs a query in SQL: sends it to a worker process, along with the events that match the rest of the question.</summary>
+/// <summary>Runs a query in SQL: sends it to a worker process, which fetches the events that match the question.</summary>
 internal static partial class SqlSearch
 {
     /// <summary>Memory of the worker in bytes.</summary>
@@ -19,7 +19,7 @@ internal static partial class SqlSearch
         Utf8JsonWriter json,
         IReadOnlyList<ArchiveBlock> blocks,
         SearchQuestion question,
-        bool isColumnar,
+        ArchiveOptions options,
         Func<bool> isFull,
         CancellationToken cancel)
     {
@@ -29,13 +29,45 @@ internal static partial class SqlSearch
         worker.Request.WriteText(question.Sql);
         worker.Send();
         if (worker.Read(out var readsWholeRows) != SqlToken.Accepted) throw InvalidOutput();
-        var columns = ColumnsIn(question.Sql, readsWholeRows is [1], isColumnar);
-        question.Turn?.Yield();
-        if (isColumnar && question.Sql.Contains(ConnectionWriter.Table, StringComparison.OrdinalIgnoreCase))
-            LoadConnections(worker, new(blocks, question), columns.Exists(column => column.Name == EventColumn.Time), cancel);
-        else Load(worker, new(blocks, question), columns, cancel);
-        question.Turn?.Release();
-        CopyRows(json, worker, question.Limit, isFull);
+        var columns = ColumnsIn(question.Sql, readsWholeRows is [1], options.IsColumnar);
+        var isConnections = options.IsColumnar && question.Sql.Contains(ConnectionRows.Table, StringComparison.OrdinalIgnoreCase);
+        if (isConnections) SendTable(worker, options.StreamsSql, ConnectionRows.Table, ConnectionRows.Columns);
+        else SendTable(worker, options.StreamsSql, "events", columns);
+        var events = new OrderedRows(new(blocks, question), question.Turn, cancel);
+        using var chunks = new ChunkSource(request => isConnections
+            ? ConnectionRows.Read(events, request.Columns, columns.Exists(column => column.Name == EventColumn.Time))
+            : ReadEvents(events, columns, request));
+        CopyRows(json, worker, chunks, question, isFull);
+        options.OnSqlPeakMemory?.Invoke(worker.PeakBytes);
+    }
+
+    public static void SendTable(SqlProcess worker, bool streams, string table, List<EventColumn> columns)
+    {
+        worker.Request.Write(streams);
+        worker.Request.WriteText(table);
+        worker.Request.Write(columns.Count);
+        foreach (var column in columns)
+        {
+            worker.Request.WriteText(column.Name);
+            worker.Request.Write((byte)column.Type);
+        }
+
+        worker.Send();
+    }
+
+    /// <summary>Sends the chunks that the worker fetches, and returns its next other token.</summary>
+    /// <remarks>A scan that fails throws here, so the worker never takes it for the end of the table.</remarks>
+    public static SqlToken Feed(SqlProcess worker, ChunkSource chunks, ISearchTurn? turn)
+    {
+        SqlToken token;
+        while ((token = worker.Read(out var request)) == SqlToken.Fetch)
+        {
+            worker.Request.WriteText(chunks.Read(BitConverter.ToInt64(request), request[sizeof(long)..]));
+            turn?.Release();
+            worker.Send();
+        }
+
+        return token;
     }
 
     /// <summary>Returns the columns whose names are in a query; all if it reads whole rows.</summary>
@@ -47,44 +79,21 @@ internal static partial class SqlSearch
         return columns.Count > 0 ? columns : [EventColumn.All[0]]; // A table needs one.
     }
 
-    private static void Load(SqlProcess worker, BlockScan scan, List<EventColumn> columns, CancellationToken cancel)
+    private static IEnumerable<ReadOnlyMemory<byte>> ReadEvents(OrderedRows events, List<EventColumn> columns, ScanRequest request)
     {
-        var rows = new RowSender(worker, "events", columns);
-        var writer = new EventWriter(rows, columns);
-        bool Take(in EventView view, in PlacedBatch batch, int index)
-        {
-            writer.Write(view, batch, index);
-            return true;
-        }
-
-        foreach (var block in scan.Blocks) scan.Read(block, Take, cancel);
-        rows.End();
+        using var writer = new EventWriter([.. request.Columns.Select(index => columns[index])], request.Labels);
+        foreach (var row in events.Read(writer.Write)) yield return row;
     }
 
-    private static void LoadConnections(SqlProcess worker, BlockScan scan, bool hasTime, CancellationToken cancel)
-    {
-        var rows = new RowSender(worker, ConnectionWriter.Table, ConnectionWriter.Columns);
-        var writer = new ConnectionWriter(rows, hasTime);
-        bool Take(in EventView view, in PlacedBatch batch, int index)
-        {
-            writer.Write(view);
-            return true;
-        }
-
-        foreach (var block in scan.Blocks) scan.Read(block, Take, cancel);
-        writer.Flush();
-        rows.End();
-    }
-
-    private static void CopyRows(Utf8JsonWriter json, SqlProcess worker, int limit, Func<bool> isFull)
+    private static void CopyRows(Utf8JsonWriter json, SqlProcess worker, ChunkSource chunks, SearchQuestion question, Func<bool> isFull)
     {
         var more = false;
         json.WriteStartObject();
         json.WriteStartArray("rows");
-        for (var number = 0; !more && worker.Read() is not SqlToken.End and var token; number++)
+        for (var number = 0; !more && Feed(worker, chunks, question.Turn) is not SqlToken.End and var token; number++)
         {
             if (token != SqlToken.Row) throw InvalidOutput();
-            more = number == limit || isFull();
+            more = number == question.Limit || isFull();
             if (!more) CopyRow(json, worker, isFull);
         }
 

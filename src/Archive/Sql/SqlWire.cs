@@ -33,16 +33,23 @@ internal enum SqlToken : byte
 
     /// <summary>A text follows that has the eight bytes of a number.</summary>
     Double,
+
+    /// <summary>A text follows: the number of a chunk in eight bytes, and a <see cref="ScanRequest"/>.</summary>
+    Fetch,
 }
 
 /// <summary>The format of the pipes between a core and its SQL worker.</summary>
 /// <remarks>
-/// The core sends the statement. After <see cref="SqlToken.Accepted"/> it sends the name of the table, its columns and its rows. A row is
-/// the index and the value of each column that has one. A text is its length in four bytes, followed by UTF-8.
+/// The core sends the statement. After <see cref="SqlToken.Accepted"/> it sends whether to stream, the name of the table and its columns.
+/// It answers each <see cref="SqlToken.Fetch"/> with a text of rows, which is empty at the end of the scan. A row is the index and the
+/// value of each column that has one. A text is its length in four bytes, followed by its bytes.
 /// </remarks>
 internal static class SqlWire
 {
-    public const byte EndOfRow = 254, EndOfTable = 255;
+    public const byte EndOfRow = 254;
+
+    /// <summary>The size of a vector in DuckDB.</summary>
+    public const int ChunkRows = 2048;
 
     /// <summary>Clients accept no longer response.</summary>
     public const int MaxTextBytes = 16 * 1024 * 1024;
@@ -65,11 +72,11 @@ internal static class SqlWire
 
     /// <summary>Reads a text into a buffer, which grows as needed.</summary>
     /// <exception cref="IOException">The input has ended, or the length is invalid.</exception>
-    public static ReadOnlySpan<byte> ReadText(this BinaryReader input, ref byte[] buffer)
+    public static ReadOnlySpan<byte> ReadText(this BinaryReader input, ref byte[] buffer, bool pinned = false)
     {
         var length = input.ReadInt32();
         if (length is < 0 or > MaxTextBytes) throw new IOException("a text has an invalid length");
-        if (length > buffer.Length) buffer = new byte[Math.Clamp(2 * buffer.Length, length, MaxTextBytes)];
+        if (length > buffer.Length) buffer = GC.AllocateArray<byte>(Math.Clamp(2 * buffer.Length, length, MaxTextBytes), pinned);
         input.BaseStream.ReadExactly(buffer, 0, length);
         return buffer.AsSpan(0, length);
     }

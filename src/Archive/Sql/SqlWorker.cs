@@ -1,5 +1,6 @@
 using System.Data;
 using DuckDB.NET.Data;
+using DuckDB.NET.Native;
 using Massif.Archive.Search;
 
 namespace Massif.Archive.Sql;
@@ -10,7 +11,7 @@ public static class SqlWorker
     /// <summary>The argument with which an application that searches an archive must call <see cref="Run"/> and do nothing else.</summary>
     public const string Argument = "--sql-worker";
 
-    /// <summary>What DuckDB allows for tables, joins and sorting. It counts neither single values nor rows being loaded.</summary>
+    /// <summary>What DuckDB allows for tables, joins and sorting. It does not count single values.</summary>
     internal const long MaxDatabaseBytes = 256 * 1000 * 1000;
 
     /// <summary>What the kernel lets the worker allocate in all.</summary>
@@ -35,6 +36,7 @@ public static class SqlWorker
             WorkerLimits.AbortOnFailedAllocation();
             Serve(database, input, output);
             output.Flush();
+            _ = input.BaseStream.ReadByte(); // The core may read the peak memory before it ends the process.
             return 0;
         }
         catch (IOException failure)
@@ -49,7 +51,7 @@ public static class SqlWorker
         var database = new DuckDBConnection("DataSource=:memory:;threads=1");
         database.Open();
 
-        // Nobody can read files, load extensions or change settings with a query.
+        // Nobody can read files or load extensions with a query.
         Execute(database, $"""
             SET temp_directory = '';
             SET memory_limit = '{MaxDatabaseBytes}B';
@@ -57,7 +59,6 @@ public static class SqlWorker
             SET autoinstall_known_extensions = false;
             SET autoload_known_extensions = false;
             SET enable_external_access = false;
-            SET lock_configuration = true;
             """);
         return database;
     }
@@ -66,14 +67,20 @@ public static class SqlWorker
     {
         try
         {
-            var sql = input.ReadText();
-            var readsWholeRows = SqlGuard.Check(database, sql);
+            var statement = SqlGuard.Check(database, input.ReadText());
             output.WriteToken(SqlToken.Accepted);
-            output.WriteText([Convert.ToByte(readsWholeRows)]);
+            output.WriteText([Convert.ToByte(statement.ReadsWholeRows)]);
             output.Flush();
-            Load(database, input);
-            WorkerLimits.LimitMemoryGrowth(MaxBytesAfterLoad);
-            Query(database, sql, output);
+            var (streams, table, columns) = (input.ReadBoolean() && !statement.NeedsTable, input.ReadText(), new List<EventColumn>());
+            for (var count = input.ReadInt32(); count > 0; count--) columns.Add(new(input.ReadText(), (ColumnType)input.ReadByte()));
+            using var reader = StartEither(database, statement, streams, (connection, asStream) =>
+            {
+                // The statistics of a stored table decide the order of joins, so they must be those of all labels.
+                var labels = asStream || statement.TableReferences == 1 ? statement.Labels() : [];
+                new ScanFunction(input, output, columns, labels).Register(connection);
+                return Start(connection, statement, table, asStream);
+            });
+            WriteRows(reader, output);
         }
         catch (Exception failure) when (failure is not IOException)
         {
@@ -88,6 +95,7 @@ public static class SqlWorker
     {
         OutOfMemoryException => SqlWire.OutOfMemory,
         DuckDBException when IsFailedAllocation(failure.Message) => SqlWire.OutOfMemory,
+        DuckDBException { ErrorType: DuckDBErrorType.Transaction } => SqlWire.OutOfMemory,
         DuckDBException or SearchException => failure.Message,
         _ => $"the result cannot be returned: {failure.Message}",
     };
@@ -95,32 +103,41 @@ public static class SqlWorker
     private static bool IsFailedAllocation(string message) => message.Contains("bad_alloc", StringComparison.Ordinal)
         || message.Contains("bad allocation", StringComparison.Ordinal) || message.Contains("Allocation failure", StringComparison.Ordinal);
 
-    private static void Load(DuckDBConnection database, BinaryReader input)
+    /// <summary>Starts a statement on the stream or on a stored table, and on the other if it runs out of memory.</summary>
+    /// <remarks>Without the statistics of a table, DuckDB may store the larger side of a join.</remarks>
+    private static DuckDBDataReader StartEither(
+        DuckDBConnection database, SqlStatement statement, bool streams, Func<DuckDBConnection, bool, DuckDBDataReader> start)
     {
-        var (table, columns) = (input.ReadText(), new EventColumn[input.ReadInt32()]);
-        for (var i = 0; i < columns.Length; i++) columns[i] = new(input.ReadText(), (ColumnType)input.ReadByte());
-        Execute(database, $"CREATE TABLE {table} ({string.Join(", ", columns.Select(column => $"{column.Name} {column.SqlType}"))})");
-
-        // Not disposed after a failure, because that would try to append the same rows again.
-        var rows = new ColumnWriter(database.NativeConnection, table, columns);
-        byte[] text = [];
-        while (input.ReadByte() is not SqlWire.EndOfTable and var index)
+        try
         {
-            if (index == SqlWire.EndOfRow) rows.EndRow();
-            else if (columns[index].Type == ColumnType.Text) rows.Set(index, input.ReadText(ref text));
-            else rows.Set(index, input.ReadInt64());
+            return start(database, streams);
         }
-
-        rows.End();
-        rows.Dispose();
+        catch (DuckDBException failure) when (IsOutOfMemory(failure) && (streams ? statement.TableReferences > 1 : !statement.NeedsTable))
+        {
+            database.Close();
+            return start(Open(), !streams);
+        }
     }
 
-    private static void Query(DuckDBConnection database, string sql, BinaryWriter output)
+    // A commit that runs out of memory is reported as a failed transaction.
+    private static bool IsOutOfMemory(DuckDBException failure) =>
+        failure.ErrorType is DuckDBErrorType.OutOfMemory or DuckDBErrorType.Transaction;
+
+    private static DuckDBDataReader Start(DuckDBConnection database, SqlStatement statement, string table, bool streams)
     {
-        using var command = database.CreateCommand();
-        command.CommandText = sql;
+        if (streams) Execute(database, "SET disabled_optimizers = 'common_subplan'"); // It stores the rows of equal subqueries.
+        Execute(database, "SET lock_configuration = true");
+        Execute(database, $"CREATE {(streams ? "VIEW" : "TABLE")} {table} AS FROM {ScanFunction.Name}()");
+        WorkerLimits.LimitMemoryGrowth(MaxBytesAfterLoad);
+        var text = streams ? statement.WithInlinedCtes() : statement.Text;
+        var command = database.CreateCommand();
+        command.CommandText = text == statement.Text ? text : SqlGuard.Check(database, text).Text;
         command.UseStreamingMode = true;
-        using var reader = command.ExecuteReader(CommandBehavior.SingleResult);
+        return command.ExecuteReader(CommandBehavior.SingleResult);
+    }
+
+    private static void WriteRows(DuckDBDataReader reader, BinaryWriter output)
+    {
         while (reader.Read())
         {
             output.WriteToken(SqlToken.Row);

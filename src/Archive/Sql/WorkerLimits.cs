@@ -14,7 +14,7 @@ internal static partial class WorkerLimits
     /// <exception cref="IOException">The system does not allow it.</exception>
     public static void Isolate()
     {
-        // If the parent has died before this, the input ends before a table is complete, so no statement runs.
+        // If the parent has died before this, the input ends before the table is described, so no statement runs.
         Check(ControlProcess(SetParentDeathSignal, KillSignal, 0, 0, 0), "prctl");
         // A dump would have events in it. A crash handler would ignore the limit 0, but the kernel calls none at the limit 1.
         if (SetLimit(CoreSize, [1, 1]) != 0) Lower(CoreSize, 0);

@@ -41,6 +41,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     private long _skipped;
     private bool _hasExplainedLevel;
 
+    /// <inheritdoc cref="ArchiveOptions.StreamsSql"/>
+    public bool StreamsSql { get; init; }
+
     /// <inheritdoc cref="ArchiveOptions.IsColumnar"/>
     public bool IsColumnar { get; init; }
 
@@ -119,6 +122,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         var archive = Open.Archive ?? new EventArchive(new(settings.Directory, settings.Days)
         {
             Channels = [.. settings.Channels.Select(one => new KeptChannel(one.Name, one.Days, one.LimitBytes))],
+            StreamsSql = StreamsSql,
             IsColumnar = IsColumnar,
             Members = Members is null ? null : new ArchiveMembers(Members, time, logger),
             Time = time,

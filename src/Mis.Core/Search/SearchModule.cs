@@ -44,6 +44,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         var keeper = new ArchiveKeeper(model, settings, TimeProvider.System, core.Logger)
         {
             Shared = shared,
+            StreamsSql = core.Domain.Has(Feature.StreamedSql),
             IsColumnar = isColumnar,
             Members = members,
             OnProgress = model.ReportArchivedAsync,
