@@ -151,10 +151,14 @@ public sealed partial class EventDraft
         else AppendText(field, text);
     }
 
-    /// <summary>Removes a text field.</summary>
-    public void RemoveText(EventField field)
+    /// <summary>Removes the category, the action, the outcome or a field of the table.</summary>
+    public void Remove(EventField field)
     {
-        SetText(field, []);
+        if (field == EventField.Category) Category = EventCategory.None;
+        if (field == EventField.Action) Action = null;
+        if (field == EventField.Outcome) Outcome = EventOutcome.None;
+        if (!Has(field)) return;
+        if (!IsIn(EventFormat.NumberFields, field)) SetBytes(field, 0, 0);
         _mask &= ~(1UL << (int)field);
     }
 

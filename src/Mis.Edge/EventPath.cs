@@ -252,6 +252,7 @@ internal sealed class EventPath
     {
         parsed.CopyTo(_draft);
         _audit.Complete(_draft, receipt.Context.PeerAddress);
+        ForbiddenFields.Enforce(_draft, receipt.Context);
         if (adjustsTime) EventTranslator.AdjustTime(_draft, receipt.Context);
         _draft.Time ??= receipt.DefaultTime;
         _event.Set(_draft);
@@ -311,6 +312,7 @@ internal sealed class EventPath
             if (AgentReport.TryFill(text, known, connection.Context, withLines: _pipeline?.Hides != true, _draft))
             {
                 _draft.Flags |= frame.Flags;
+                if (_draft.Dataset != Datasets.Massif) ForbiddenFields.Enforce(_draft, connection.Context);
                 PassReport(_inputs[connection.Input], isCut, connection.Now);
                 return true;
             }

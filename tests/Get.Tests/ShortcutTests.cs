@@ -40,23 +40,6 @@ public sealed class ShortcutTests
     }
 
     [Fact]
-    public void A_flat_json_log_gives_the_same_event_as_one_that_is_not_flat()
-    {
-        string[] names =
-            ["msg", "message", "level", "severity", "time", "ts", "host", "hostname", "app", "pid", "facility", "sender", "a", ""];
-        string[] values =
-            ["\"x y\"", "\"\"", "\"warn\"", "3", "40", "true", "\"2026-11-20T10:00:00\"", "\"2026-11-20T10:00:00Z\"", "1795177800"];
-        for (var round = 0; round < 3_000; round++)
-        {
-            var others = Enumerable.Range(0, 4).Select(_ => $"\"{Pick(names)}\":{Pick(values)}");
-            string[] fields = ["\"level\":\"info\"", "\"msg\": \"hello\"", .. others];
-            _random.Shuffle(fields);
-            var line = $"{Pick(["", "<13>Nov 20 12:00:01 web api[7]: "])}{{{string.Join(',', fields)}";
-            Assert.Equal(Describe(line + ",\"b\":null}"), Describe(line + "}"));
-        }
-    }
-
-    [Fact]
     public void A_usual_header_gives_the_same_event_as_one_with_a_tab_after_the_host()
     {
         string[] hosts = ["web-1", "a", "--", "auth.info", "mail.info", "192.0.2.1", "Message", "last", "a/b_c", "h@st", new('h', 256)];

@@ -13,27 +13,10 @@ internal sealed class UriTarget : FieldTarget
 
     public override void Set(ReadOnlySpan<byte> value, scoped in ReceiveContext context, EventDraft draft)
     {
-        if (SchemeLength(value) is > 0 and var scheme)
-        {
-            value = value[scheme..];
-            var end = value.IndexOfAny((byte)'/', (byte)'?') is >= 0 and var at ? at : value.Length;
-            var host = UrlTarget.HostOf(value[..end]);
-            if (!host.IsEmpty && !draft.Has(EventField.UrlDomain)) draft.SetText(EventField.UrlDomain, host);
-            value = value[end..];
-            if (!value.StartsWith("/"u8)) draft.SetText(EventField.UrlPath, "/"u8);
-        }
-
-        var query = value.IndexOf((byte)'?');
-        if (query != 0 && !value.IsEmpty) draft.SetText(EventField.UrlPath, query < 0 ? value : value[..query]);
-        if (query >= 0 && query + 1 < value.Length) draft.SetText(EventField.UrlQuery, value[(query + 1)..]);
-    }
-
-    /// <summary>Returns the length of a leading scheme including "://", or 0.</summary>
-    internal static int SchemeLength(ReadOnlySpan<byte> value)
-    {
-        var letters = 0;
-        while (letters < value.Length && char.IsAsciiLetter((char)value[letters])) letters++;
-        return letters > 0 && value[letters..].StartsWith("://"u8) ? letters + "://"u8.Length : 0;
+        var uri = new UriParts(value);
+        if (!uri.Host.IsEmpty && !draft.Has(EventField.UrlDomain)) draft.SetText(EventField.UrlDomain, uri.Host);
+        if (!uri.Path.IsEmpty) draft.SetText(EventField.UrlPath, uri.Path);
+        if (!uri.Query.IsEmpty) draft.SetText(EventField.UrlQuery, uri.Query);
     }
 }
 
@@ -55,7 +38,7 @@ internal sealed class RequestTarget : FieldTarget
         else
         {
             draft.AddAttribute("request"u8, value);
-            var hasTarget = target.StartsWith("/"u8) || UriTarget.SchemeLength(target) > 0;
+            var hasTarget = target.StartsWith("/"u8) || UriParts.SchemeLength(target) > 0;
             if (!hasTarget || value[..space].ContainsAnyExceptInRange((byte)'A', (byte)'Z')) return;
         }
 

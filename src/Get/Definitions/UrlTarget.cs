@@ -18,7 +18,7 @@ internal sealed class UrlTarget : FieldTarget
         var scheme = value.IndexOf("://"u8);
         var rest = scheme < 0 || value[..scheme].ContainsAny((byte)'/', (byte)'?') ? value : value[(scheme + 3)..];
         var end = rest.IndexOfAny((byte)'/', (byte)'?', (byte)'#');
-        var host = HostOf(end < 0 ? rest : rest[..end]);
+        var host = UriParts.HostOf(end < 0 ? rest : rest[..end]);
         if (!host.IsEmpty) draft.SetText(EventField.UrlDomain, host);
         if (end < 0) return;
         rest = rest[end..];
@@ -26,13 +26,5 @@ internal sealed class UrlTarget : FieldTarget
         var query = rest.IndexOf((byte)'?');
         if (query != 0 && !rest.IsEmpty) draft.SetText(EventField.UrlPath, query < 0 ? rest : rest[..query]);
         if (query >= 0 && query + 1 < rest.Length) draft.SetText(EventField.UrlQuery, rest[(query + 1)..]);
-    }
-
-    /// <summary>Returns the host without a user name and port. An address of IPv6 has brackets.</summary>
-    internal static ReadOnlySpan<byte> HostOf(ReadOnlySpan<byte> authority)
-    {
-        authority = authority[(authority.LastIndexOf((byte)'@') + 1)..];
-        if (authority.StartsWith("["u8) && authority.IndexOf((byte)']') is > 0 and var end) return authority[1..end];
-        return authority.IndexOf((byte)':') is >= 0 and var port ? authority[..port] : authority;
     }
 }

@@ -13,12 +13,18 @@ internal static class JsonEscapes
     private const int UnitBytes = 6; // The length of an escape with four digits.
 
     /// <summary>Returns the text of a string. The escape of half a character stays as it is, like a byte that is not UTF-8.</summary>
-    /// <param name="text">What stands between the quotation marks. A reader of JSON has checked the form of its escapes.</param>
+    /// <param name="text">What stands between the quotation marks. Invalid escapes stay too.</param>
     public static ReadOnlySpan<byte> Remove(ReadOnlySpan<byte> text)
     {
         if (!text.Contains((byte)'\\')) return text;
         var plain = new byte[text.Length];
-        var rest = plain.AsSpan();
+        return plain.AsSpan(0, Remove(text, plain));
+    }
+
+    /// <summary>Writes the text of a string to a buffer of at least the same length, and returns its length.</summary>
+    public static int Remove(ReadOnlySpan<byte> text, Span<byte> plain)
+    {
+        var rest = plain;
         while (text.IndexOf((byte)'\\') is >= 0 and var at)
         {
             text[..at].CopyTo(rest);
@@ -28,11 +34,13 @@ internal static class JsonEscapes
         }
 
         text.CopyTo(rest);
-        return plain.AsSpan(0, plain.Length - rest.Length + text.Length);
+        return plain.Length - rest.Length + text.Length;
     }
 
     private static Rune CharacterOf(ReadOnlySpan<byte> escape, out int length)
     {
+        length = 1;
+        if (escape.Length < 2 || !"\"\\/bfnrtu"u8.Contains(escape[1])) return new('\\');
         length = 2;
         var letter = (char)escape[1];
         if (letter != 'u') return new(letter switch { 'b' => '\b', 'f' => '\f', 'n' => '\n', 'r' => '\r', 't' => '\t', _ => letter });
@@ -40,11 +48,15 @@ internal static class JsonEscapes
         var unit = UnitOf(escape);
         if (Rune.TryCreate(unit, out var character)) return character;
         length = 2 * UnitBytes;
-        if (escape[UnitBytes..].StartsWith("\\u"u8) && Rune.TryCreate(unit, UnitOf(escape[UnitBytes..]), out character)) return character;
+        var next = escape[Math.Min(UnitBytes, escape.Length)..];
+        if (next.StartsWith("\\u"u8) && Rune.TryCreate(unit, UnitOf(next), out character)) return character;
         length = 1; // The letter and the digits follow as ordinary text.
         return new('\\');
     }
 
-    private static char UnitOf(ReadOnlySpan<byte> escape) =>
-        (char)ushort.Parse(escape[2..UnitBytes], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
+    // Invalid digits count as half a character.
+    private static char UnitOf(ReadOnlySpan<byte> escape) => escape.Length >= UnitBytes
+        && ushort.TryParse(escape[2..UnitBytes], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var unit)
+            ? (char)unit
+            : '\ud800';
 }

@@ -61,6 +61,9 @@ public sealed record MessageFacts
     /// <summary>Gets further names and values, which the event has as <c>labels.NAME</c>.</summary>
     public IReadOnlyList<MessageLabel> Labels { get; init; } = [];
 
+    /// <summary>Gets the fields that the input of an agent forbids the message to set.</summary>
+    public ForbiddenFields Forbidden { get; init; }
+
     /// <summary>Gets the ledger channel of a record that the edge has signed, which is not parsed; empty for other messages.</summary>
     public ReadOnlyMemory<byte> RecordChannel { get; init; }
 

@@ -36,6 +36,12 @@ public readonly record struct ReceiveContext
     /// <summary>Gets what the input knows of this message besides; null if everything stands in the message.</summary>
     public MessageFacts? Known { get; init; }
 
+    /// <summary>Gets the fields that the sender may not set.</summary>
+    public ForbiddenFields Forbidden { get; init; }
+
+    /// <summary>Gets whether the message was published over MQTT. Subscribers filter on labels, so every field is one.</summary>
+    internal bool IsPublished { get; init; }
+
     /// <summary>Gets the parsers that are left out because they fail; null for none.</summary>
     public ParserFailures? Failures { get; init; }
 

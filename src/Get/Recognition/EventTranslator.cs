@@ -4,6 +4,7 @@ using Massif.Get.Framing;
 using Massif.Get.Parsers;
 using Massif.Get.Parsers.Syslog;
 using Massif.Get.Records;
+using Massif.Get.Structured;
 using Massif.Get.Unwrapping;
 
 namespace Massif.Get.Recognition;
@@ -46,7 +47,7 @@ public sealed class EventTranslator(ParserList parsers)
             {
                 draft.Reset(message.Payload);
                 TopicEvent.Mark(draft, message);
-                Parse(context, draft);
+                Parse(context with { IsPublished = true }, draft);
                 if (hasFailed) context.Failures!.EndLine();
                 break;
             }
@@ -56,7 +57,6 @@ public sealed class EventTranslator(ParserList parsers)
             }
         }
 
-        JsonPayload.Read(draft);
         if (!draft.Text(EventField.Host).IsEmpty) return;
         draft.SetText(EventField.Host, message.Client);
         draft.Flags &= ~EventFlags.NoHost;
@@ -72,6 +72,7 @@ public sealed class EventTranslator(ParserList parsers)
         if (context.Known is { Forwarded.IsEmpty: false } forwarded)
         {
             ForwardedEvent.Fill(forwarded, draft);
+            ForbiddenFields.Enforce(draft, context);
             if (!context.DefersTime) AdjustTime(draft, context);
             return;
         }
@@ -83,6 +84,8 @@ public sealed class EventTranslator(ParserList parsers)
             draft.Flags |= EventFlags.Empty;
             draft.SetText(EventField.Message, text);
             context.Known?.AddTo(draft);
+            SchemaFields.Fill(context, draft);
+            ForbiddenFields.Enforce(draft, context);
             return;
         }
 
@@ -99,9 +102,13 @@ public sealed class EventTranslator(ParserList parsers)
         draft.SetText(EventField.Message, message);
         if (!isPlain || isInRecord) ControlCharacters.Mark(message, draft);
         _messages.Read(message.TrimStart((byte)' '), context, draft);
+        if (context.IsPublished && draft.ParserName is null) JsonLogParser.ReadPublished(context, draft);
+        if (context.Known is not null && draft.ParserName is null) SchemaFields.Fill(context, draft);
         if (isInRecord) draft.SetText(EventField.Message, record);
         if (context.Known is not null) draft.RenameAttributesLikeFields();
+        ForbiddenFields.Enforce(draft, context);
         context.Audit?.Complete(draft, context.PeerAddress);
+        ForbiddenFields.Enforce(draft, context); // Twice, as when another thread completes the record.
         if (!context.DefersTime) AdjustTime(draft, context);
     }
 

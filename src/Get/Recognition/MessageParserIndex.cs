@@ -26,6 +26,8 @@ internal sealed class MessageParserIndex
     {
         var programs = parsers.SelectMany(one => isOwnLog || one.IsExclusive ? one.Programs : []).ToHashSet(StringComparer.Ordinal);
         var names = parsers.SelectMany(one => one.Parser.Applications).Concat(programs).ToHashSet(StringComparer.Ordinal);
+        NamedParser[] fallbacks = [.. parsers.Where(one => one.IsFallback).Select(Named)];
+        Fallbacks = new(fallbacks, fallbacks, _filters);
         _forAll = Order(For(null), null);
         _forProcesses = Order(For(null).Where(one => !one.IsExclusive), null);
         _byName = new Entry?[BitOperations.RoundUpToPowerOf2(4 * (uint)names.Count + 1)];
@@ -39,8 +41,11 @@ internal sealed class MessageParserIndex
         _forUnnamed = string.IsNullOrEmpty(assumed) ? _forAll : _byName[PlaceOf(Encoding.UTF8.GetBytes(assumed))]?.Parsers ?? _forAll;
 
         IEnumerable<Versioned<IMessageParser>> For(string? app) =>
-            parsers.Where(one => !isOwnLog || ReadsLogOf(one, app, app is not null && programs.Contains(app)));
+            parsers.Where(one => !one.IsFallback && (!isOwnLog || ReadsLogOf(one, app, app is not null && programs.Contains(app))));
     }
+
+    /// <summary>Gets the parsers for what is left of any application's messages.</summary>
+    public Candidates Fallbacks { get; }
 
     /// <summary>Returns the parsers for the messages of an application.</summary>
     /// <param name="app">The name of the application, without a path.</param>
@@ -88,9 +93,10 @@ internal sealed class MessageParserIndex
             .Where(one => one.Parser.Applications.Count == 0 || (app is not null && one.Parser.Applications.Contains(app)))
             .OrderBy(one => one.IsLast ? 3 : !one.IsFromFile ? 0 : one.Parser.Applications.Count > 0 ? 1 : 2)
             .ToList();
-        static NamedParser Named(Versioned<IMessageParser> one) => new(one.Parser, one.Name, one.Version);
         return new([.. all.Select(Named)], [.. all.Where(one => Names(one, app)).Select(Named)], _filters);
     }
+
+    private static NamedParser Named(Versioned<IMessageParser> one) => new(one.Parser, one.Name, one.Version);
 
     private sealed record Entry(byte[] Name, Candidates Parsers, Candidates OfProcess);
 }

@@ -1,6 +1,7 @@
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Parsers.Syslog;
+using Massif.Get.Structured;
 using Massif.Get.Unwrapping;
 
 namespace Massif.Get.Recognition;
@@ -39,7 +40,9 @@ internal sealed class MessageReader(ParserList parsers)
         if (TryReadWithFirstWord(index, message, context, draft)) return;
         var decoded = SyslogEscapes.DecodeTabs(message);
         if (decoded.Length < message.Length && TryRead(candidates, app, decoded, context, draft)) return;
+        if (TryRead(index.Fallbacks, app, message, context, draft)) return;
         BodyRecognizer.ReadUnknown(message, draft);
+        TextLayout.Read(message, context, draft);
     }
 
     /// <summary>A program may begin its lines with a timestamp. Only parsers with a pattern for it get that timestamp.</summary>
@@ -99,7 +102,7 @@ internal sealed class MessageReader(ParserList parsers)
         whole[word.Length] = (byte)' ';
         message.CopyTo(whole[(word.Length + 1)..]);
         if (!TryRead(index.For([], hasProcessId: false), [], whole, context, draft)) return false;
-        draft.RemoveText(EventField.App);
+        draft.Remove(EventField.App);
         draft.SetText(EventField.Message, whole);
         return true;
     }

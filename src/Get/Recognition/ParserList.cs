@@ -2,7 +2,7 @@ using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Parsers.Sshd;
 using Massif.Get.Parsers.Syslog;
-using Massif.Get.Records;
+using Massif.Get.Structured;
 using Massif.Get.Unwrapping;
 
 namespace Massif.Get.Recognition;
@@ -17,6 +17,9 @@ public readonly record struct Versioned<T>(T Parser, byte Version)
 
     /// <summary>Gets whether it is tried only when no other parser knows the message.</summary>
     public bool IsLast { get; init; }
+
+    /// <summary>Gets whether it is tried even later, when the others have also failed with the damage of relays undone.</summary>
+    public bool IsFallback { get; init; }
 
     /// <summary>Gets the programs whose own logs it reads. In the log of one of them, only the parsers that name it are tried.</summary>
     public IReadOnlyList<string> Programs { get; init; } = [];
@@ -51,6 +54,8 @@ public sealed record ParserList(IReadOnlyList<Versioned<IHeaderParser>> Headers,
         [
             new(new SshdParser(), Version: 5) { Name = Datasets.Sshd },
             new(new PamParser(), Version: 3) { Name = Datasets.Pam },
-            new(new JsonLogParser(), Version: 3) { Name = EventWord.Of("json"), IsLast = true },
+            new(new JsonLogParser(), Version: 4) { Name = JsonLogParser.Name, IsLast = true },
+            new(new KlogParser(), Version: 1) { Name = EventWord.Of("klog"), IsFallback = true },
+            new(new LogfmtParser(), Version: 1) { Name = EventWord.Of("logfmt"), IsFallback = true },
         ]);
 }

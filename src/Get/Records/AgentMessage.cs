@@ -87,6 +87,7 @@ public static class AgentMessage
         if (facts.MayHaveHeader) WriteParameter(to, "header"u8, "yes"u8);
         if (facts.HostCounts) WriteParameter(to, "fixed"u8, "host"u8);
         if (facts.IsShipped) WriteParameter(to, "shipped"u8, "yes"u8);
+        if (!facts.Forbidden.IsEmpty) WriteParameter(to, "forbidden"u8, Encoding.ASCII.GetBytes(facts.Forbidden.ToString()));
         if (!facts.Text.IsEmpty) WriteParameter(to, "text"u8, CutText.Of(facts.Text.Span, TextBytesMax));
         if (!isHost) WriteParameter(to, "host"u8, facts.Host.Span);
         if (!isApp) WriteParameter(to, "app"u8, facts.App.Span);
@@ -150,6 +151,8 @@ public static class AgentMessage
             else if (reader.Name.SequenceEqual("header"u8)) facts = facts with { MayHaveHeader = true };
             else if (reader.Name.SequenceEqual("fixed"u8)) facts = facts with { HostCounts = true };
             else if (reader.Name.SequenceEqual("shipped"u8)) facts = facts with { IsShipped = true };
+            else if (reader.Name.SequenceEqual("forbidden"u8))
+                facts = facts with { Forbidden = ForbiddenFields.Parse(Encoding.Latin1.GetString(value)) };
             else if (reader.Name.SequenceEqual("text"u8)) facts = facts with { Text = value };
             else if (reader.Name.SequenceEqual("host"u8)) facts = facts with { Host = value };
             else if (reader.Name.SequenceEqual("app"u8)) facts = facts with { App = value };

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Collections.Frozen;
 using System.Text;
 
 namespace Massif.Get.Records;
@@ -16,43 +17,81 @@ internal enum Fact
 
     /// <summary>A severity that can also be a number of pino.</summary>
     Level,
+
+    /// <summary>A severity that must be a word.</summary>
+    LevelWord,
+
+    /// <summary>The severity number of OpenTelemetry.</summary>
+    OtelSeverity,
     Facility,
+
+    /// <summary>The message of a structured line.</summary>
+    Text,
 }
 
-/// <summary>The names that common senders give to host, program, time and the like. Upper and lower case are the same.</summary>
+/// <summary>The meaning of a name.</summary>
+/// <param name="Fact">What its value says.</param>
+/// <param name="Rank">Of several names for the same thing, the lowest wins.</param>
+/// <param name="IsLabelToo">Whether it stays a label even if it wins, because released queries or the schema need that.</param>
+/// <param name="IsVague">Whether programs also use the name for their own data.</param>
+internal readonly record struct FactName(Fact Fact, byte Rank, bool IsLabelToo, bool IsVague);
+
+/// <summary>The names that common senders give to host, program, time and the like. Case matters only for the message.</summary>
 internal static class FactNames
 {
     private const int LengthMax = 32;
 
+    // In the order of precedence. A plus marks FactName.IsLabelToo, and a question mark FactName.IsVague.
+    private static readonly (Fact Fact, string Names)[] Table =
+    [
+        (Fact.Host, "log.syslog.hostname+ syslog.hostname _hostname host.name host hostname"),
+        (Fact.Host, "resource.host.name+ resource.attributes.host.name+"),
+        (Fact.App, "syslog_identifier syslog.appname appname ident programname program app app_name"),
+        (Fact.App, "log.syslog.appname+ syslog.identifier+ process.name service.name+ journald.process.name+"),
+        (Fact.App, "resource.service.name+ resource.attributes.service.name+"),
+        (Fact.ProcId, "_pid syslog_pid syslog.procid procid proc_id pid log.syslog.procid+ process.pid+ syslog.pid+ journald.pid+"),
+        (Fact.Time, "_source_realtime_timestamp @timestamp @t timestamp time ts isodate timemillis asctime datetime"),
+        (Fact.Time, "instant.epochsecond+ timestamp.seconds+ timestampseconds+ record.time.timestamp+ t.$date+ timeunixnano+"),
+        (Fact.Time, "time_unix_nano+ time_iso8601+ time_local+ _time+ t+ date? msec+? eventtime+? event_time+? start_time+?"),
+        (Fact.Level, "log.level levelname level @l @level level_name loglevel lvl"),
+        (Fact.Severity, "severity otel.log.severity.text"),
+        (Fact.LevelWord, "severity_text+ severitytext+ log_level+ level.name+ record.level.name+"),
+        (Fact.OtelSeverity, "severity_number+ severitynumber+"),
+        (Fact.Severity, "log.syslog.severity.code+ log.syslog.priority+ syslog.priority+ pri? priority?"),
+        (Fact.LevelWord, "l+ at+"),
+        (Fact.Facility, "syslog_facility facility log.syslog.facility.code+ syslog.facility+"),
+        (Fact.Text, "msg message event Message @m @message RenderedMessage @mt MessageTemplate"),
+        (Fact.Text, "fields.message+ record.message+ jsonPayload.message+ textPayload+ short_message+ MESSAGE+ body+ Body+ M+"),
+    ];
+
+    private static readonly FrozenDictionary<string, FactName>.AlternateLookup<ReadOnlySpan<char>> ByName = Table
+        .SelectMany(row => row.Names.Split(' ').Select(name => (row.Fact, Name: name)))
+        .Select((one, rank) => KeyValuePair.Create(
+            one.Name.TrimEnd('+', '?'), new FactName(one.Fact, (byte)rank, one.Name.AsSpan().Contains('+'), one.Name.EndsWith('?'))))
+        .ToFrozenDictionary(StringComparer.Ordinal).GetAlternateLookup<ReadOnlySpan<char>>();
+
     /// <summary>Returns the meaning of a field that stands beside the text of a message.</summary>
-    public static Fact Of(ReadOnlySpan<byte> name)
+    public static FactName Of(ReadOnlySpan<byte> name)
     {
-        Span<char> lower = stackalloc char[LengthMax];
-        if (name.Length > LengthMax || Ascii.ToLower(name, lower, out var length) != OperationStatus.Done) return Fact.None;
-        return lower[..length] switch
-        {
-            "host" or "hostname" or "host.name" or "_hostname" or "syslog.hostname" => Fact.Host,
-            "app" or "appname" or "app_name" or "program" or "programname" or "ident" or "service.name" => Fact.App,
-            "syslog_identifier" or "syslog.appname" or "process.name" => Fact.App,
-            "pid" or "procid" or "proc_id" or "process.pid" or "syslog_pid" or "_pid" or "syslog.procid" => Fact.ProcId,
-            "time" or "date" or "timestamp" or "@timestamp" or "_source_realtime_timestamp" => Fact.Time,
-            "ts" => Fact.Time, // zap.
-            "@t" or "asctime" or "datetime" or "timemillis" => Fact.Time, // Serilog, Python, Monolog, Log4j.
-            "isodate" => Fact.Time, // syslog-ng, whose DATE has neither year nor zone.
-            "severity" or "priority" or "pri" or "otel.log.severity.text" => Fact.Severity,
-            "level" or "log.level" or "levelname" or "level_name" or "loglevel" or "lvl" or "@l" or "@level" => Fact.Level,
-            "facility" or "syslog_facility" => Fact.Facility,
-            _ => Fact.None,
-        };
+        Span<char> text = stackalloc char[LengthMax];
+        if (Ascii.ToUtf16(name, text, out var length) != OperationStatus.Done) return default;
+        if (ByName.TryGetValue(text[..length], out var found) || !name.ContainsAnyInRange((byte)'A', (byte)'Z')) return found;
+        Ascii.ToLower(name, text, out _);
+        return ByName.TryGetValue(text[..length], out found) && found.Fact != Fact.Text ? found : default;
     }
+
+    /// <summary>Returns the name of the nanoseconds that belong to a field with whole seconds; empty if there is none.</summary>
+    public static ReadOnlySpan<byte> FractionOf(ReadOnlySpan<byte> name) =>
+        name.SequenceEqual("instant.epochSecond"u8) ? "instant.nanoOfSecond"u8
+        : name.SequenceEqual("timestamp.seconds"u8) ? "timestamp.nanos"u8
+        : name.SequenceEqual("timestampSeconds"u8) ? "timestampNanos"u8 : [];
 
     /// <summary>
     /// Returns the meaning of a field of an object that is an event itself. Its parser knows it better: in a log of web requests,
     /// <c>host</c> is the web site.
     /// </summary>
-    public static Fact OfEvent(ReadOnlySpan<byte> name)
-    {
-        var fact = Of(name);
-        return fact == Fact.Time || (fact == Fact.Host && name.Length > "host"u8.Length) ? fact : Fact.None;
-    }
+    public static FactName OfEvent(ReadOnlySpan<byte> name) =>
+        Of(name) is { IsLabelToo: false } one && (one.Fact == Fact.Time || (one.Fact == Fact.Host && name.Length > "host"u8.Length))
+            ? one
+            : default;
 }

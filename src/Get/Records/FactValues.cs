@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Text;
+using System.Globalization;
 using System.Text;
 using Massif.Get.Parsers.Syslog;
 
@@ -9,15 +10,63 @@ namespace Massif.Get.Records;
 internal static class FactValues
 {
     private const int WordMax = 16;
+    private const int NumberBytesMax = 40;
+    private const long TimeMax = 9_200_000_000_000_000_000; // The year 2261. Adding a fraction cannot overflow.
 
-    /// <summary>
-    /// Reads a time: ISO 8601, or seconds since 1970 with or without a fraction, or whole milliseconds, microseconds or nanoseconds.
-    /// </summary>
-    /// <returns>Nanoseconds since 1970 UTC; null if it is not a time.</returns>
-    public static long? Time(ReadOnlySpan<byte> text)
+    /// <summary>Reads a date and time, or the seconds, milliseconds, microseconds or nanoseconds since 1970.</summary>
+    /// <param name="text">The value.</param>
+    /// <param name="offsetMinutes">The zone of a time that names none.</param>
+    /// <param name="isUsual">Whether it is ISO 8601 or a number without exponent. Other forms also stay labels.</param>
+    public static ClaimedTime Time(ReadOnlySpan<byte> text, int offsetMinutes, out bool isUsual)
+    {
+        isUsual = true;
+        var iso = IsoTimestamp.Read(text, offsetMinutes);
+        if (iso.Length > 0) return iso.Length == text.Length ? iso : Date(text, offsetMinutes);
+        if (Epoch(text) is { } epoch) return new(text.Length, epoch, null, default);
+        isUsual = false;
+        Span<byte> plain = stackalloc byte[NumberBytesMax];
+        return text.Length <= NumberBytesMax && decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+            && number.TryFormat(plain, out var length, default, CultureInfo.InvariantCulture)
+                ? new(text.Length, Epoch(plain[..length]), null, default)
+                : Date(text, offsetMinutes);
+    }
+
+    /// <summary>Reads a date and time at the start of a text. Its length is 0 if there is none.</summary>
+    public static ClaimedTime Date(ReadOnlySpan<byte> text, int offsetMinutes) =>
+        IsoTimestamp.Read(text, offsetMinutes) is { Length: > 0 } iso
+            ? ProgramLog.AddZone(iso, text, offsetMinutes)
+            : WrittenDate.Read(text, offsetMinutes);
+
+    /// <summary>Reads the nanoseconds within a second; 0 if it is something else.</summary>
+    public static int Nanoseconds(ReadOnlySpan<byte> text) => Number(text, 999_999_999) ?? 0;
+
+    /// <summary>Reads a severity from 0 to 7; null if it is something else.</summary>
+    /// <param name="fact">Which numbers are possible.</param>
+    /// <param name="text">The value.</param>
+    /// <param name="isUsual">False for an abbreviation that few libraries use, which also stays a label.</param>
+    public static int? Level(Fact fact, ReadOnlySpan<byte> text, out bool isUsual)
+    {
+        isUsual = true;
+        if (Number(text, 600) is { } number)
+        {
+            return fact switch
+            {
+                Fact.Severity => Pri(text) & 7,
+                Fact.Level => OfLibrary(number),
+                Fact.OtelSeverity => OfOpenTelemetry(number),
+                _ => null,
+            };
+        }
+
+        if (Word(text) is { } level) return level;
+        isUsual = false;
+        return ProgramLog.ShortLevel(text);
+    }
+
+    /// <summary>Reads a number without exponent as nanoseconds since 1970 UTC; null if it is no time.</summary>
+    public static long? Epoch(ReadOnlySpan<byte> text)
     {
         var digits = text.IndexOfAnyExceptInRange((byte)'0', (byte)'9');
-        if (digits is >= 0 and < 9) return IsoTimestamp.Read(text, defaultOffsetMinutes: 0).Nanoseconds;
         var unit = (digits < 0 ? text.Length : digits) switch
         {
             9 or 10 => 1_000_000_000L,
@@ -26,7 +75,7 @@ internal static class FactValues
             19 => 1L,
             _ => 0L,
         };
-        if (unit == 0 || !Utf8Parser.TryParse(text, out long whole, out var length) || whole > long.MaxValue / unit) return null;
+        if (unit == 0 || !Utf8Parser.TryParse(text, out long whole, out var length) || whole > TimeMax / unit) return null;
         var nanoseconds = whole * unit;
         if (length == text.Length) return nanoseconds;
         if (text[length] != '.') return null;
@@ -41,11 +90,8 @@ internal static class FactValues
         return nanoseconds;
     }
 
-    /// <summary>Reads a severity as a word, or a number of syslog: 0 to 7, or a PRI up to 191.</summary>
-    /// <returns>0 to 7; null if it is something else.</returns>
-    public static int? Severity(ReadOnlySpan<byte> text)
+    private static int? Word(ReadOnlySpan<byte> text)
     {
-        if (Pri(text) is { } pri) return pri & 7;
         Span<char> lower = stackalloc char[WordMax];
         return Lower(text, lower) switch
         {
@@ -61,10 +107,24 @@ internal static class FactValues
         };
     }
 
-    /// <summary>Reads a severity as above, or a number of pino and Bunyan (10 to 60) or of Monolog (100 to 600).</summary>
-    /// <returns>0 to 7; null if it is something else.</returns>
-    public static int? Level(ReadOnlySpan<byte> text) => Number(text, 600) switch
+    // OpenTelemetry, Logs Data Model, appendix B: the example for syslog, the other way round.
+    private static int? OfOpenTelemetry(int number) => number switch
     {
+        >= 1 and <= 8 => 7,
+        9 => 6,
+        >= 10 and <= 12 => 5,
+        >= 13 and <= 16 => 4,
+        17 => 3,
+        18 => 2,
+        19 or 20 => 1,
+        >= 21 and <= 24 => 0,
+        _ => null,
+    };
+
+    // The numbers of syslog, of pino and Bunyan (10 to 60), and of Monolog (100 to 600).
+    private static int? OfLibrary(int number) => number switch
+    {
+        <= 7 => number,
         10 or 20 or 100 => 7,
         30 or 200 => 6,
         250 => 5,
@@ -73,7 +133,7 @@ internal static class FactValues
         60 or 500 => 2,
         550 => 1,
         600 => 0,
-        _ => Severity(text),
+        _ => null,
     };
 
     /// <summary>Reads a facility as a word of syslog or a number.</summary>

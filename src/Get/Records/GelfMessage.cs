@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using System.Text.Json;
 
 namespace Massif.Get.Records;
@@ -48,7 +47,7 @@ public static class GelfMessage
         if (WindowsRecord.FromGelf(root, fields) is { } windows) return windows;
         foreach (var field in root.EnumerateObject())
         {
-            var name = JsonMarshal.GetRawUtf8PropertyName(field);
+            var name = JsonParts.NameOf(field);
             var value = JsonParts.TextOf(field.Value);
             if (name.StartsWith("_"u8)) fields.Take(FactNames.Of(name[1..]), name[1..], value);
             else if (!IsStandard(name)) fields.Take(FactNames.Of(name), name, value);

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
 using Massif.Get.Parsers;
@@ -52,7 +51,7 @@ public static class HecEvents
         {
             foreach (var field in more.EnumerateObject())
             {
-                var name = JsonMarshal.GetRawUtf8PropertyName(field);
+                var name = JsonParts.NameOf(field);
                 fields.Take(FactNames.Of(name), name, JsonParts.TextOf(field.Value));
             }
         }

@@ -117,4 +117,7 @@ internal static class JsonParts
         var whole = JsonMarshal.GetRawUtf8Value(value);
         return value.ValueKind == JsonValueKind.String ? JsonEscapes.Remove(whole[1..^1]) : whole;
     }
+
+    /// <summary>Returns the name of a field without escapes.</summary>
+    public static ReadOnlySpan<byte> NameOf(JsonProperty field) => JsonEscapes.Remove(JsonMarshal.GetRawUtf8PropertyName(field));
 }

@@ -21,17 +21,14 @@ internal static class JsonRecord
         {
             if (MessageOf(value) is { } message)
             {
-                Take(value, message, isOfShipper: true, [], fields);
+                Take(value, message, [], fields);
                 var record = new SentRecord(JsonParts.TextOf(message).ToArray(), fields.Facts);
                 return fields.IsFull ? record.Within(JsonParts.TextOf(value).ToArray()) : record;
             }
 
             if (WindowsRecord.FromFluentBit(value, fields) is { } windows) return windows;
             foreach (var field in value.EnumerateObject())
-            {
-                var name = JsonMarshal.GetRawUtf8PropertyName(field);
-                fields.TrySet(FactNames.OfEvent(name), JsonParts.TextOf(field.Value));
-            }
+                fields.Offer(FactNames.OfEvent(JsonParts.NameOf(field)), JsonParts.TextOf(field.Value));
         }
 
         return new(JsonParts.TextOf(value).ToArray(), fields.Facts);
@@ -43,17 +40,14 @@ internal static class JsonRecord
     /// <summary>Takes all fields of an object, also those in objects inside.</summary>
     /// <param name="value">The object.</param>
     /// <param name="message">Its field with the text, which is left out.</param>
-    /// <param name="isOfShipper">
-    /// Whether a log shipper has written the fields. In what a program writes, <c>host</c> can be the web site that a visitor asked for.
-    /// </param>
     /// <param name="path">The name of the object with a dot between its parts; empty for the whole one.</param>
     /// <param name="fields">Gets the fields.</param>
-    public static void Take(JsonElement value, JsonElement message, bool isOfShipper, ReadOnlySpan<byte> path, RecordFields fields)
+    private static void Take(JsonElement value, JsonElement message, ReadOnlySpan<byte> path, RecordFields fields)
     {
         foreach (var field in value.EnumerateObject())
         {
             if (field.Value.ValueKind == JsonValueKind.Null || IsSame(message, field.Value)) continue;
-            var own = JsonMarshal.GetRawUtf8PropertyName(field);
+            var own = JsonParts.NameOf(field);
             if (path.Length + own.Length > RecordFields.NameBytesMax)
             {
                 fields.IsFull = true; // Before the copy: an object with a long name can have thousands of fields.
@@ -61,9 +55,8 @@ internal static class JsonRecord
             }
 
             var name = path.IsEmpty ? own : (byte[])[.. path, (byte)'.', .. own];
-            var fact = isOfShipper || !name.SequenceEqual("host"u8) ? FactNames.Of(name) : Fact.None;
-            if (field.Value.ValueKind == JsonValueKind.Object) Take(field.Value, message, isOfShipper, name, fields);
-            else fields.Take(fact, name, JsonParts.TextOf(field.Value));
+            if (field.Value.ValueKind == JsonValueKind.Object) Take(field.Value, message, name, fields);
+            else fields.Take(FactNames.Of(name), name, JsonParts.TextOf(field.Value));
         }
     }
 

@@ -3,10 +3,9 @@ using Massif.Get.Parsers;
 
 namespace Massif.Get.Records;
 
-/// <summary>Collects the fields of one message. What was given first counts, and what comes later becomes a label.</summary>
+/// <summary>Collects the fields of one message. What was given counts, then the best name. The rest become labels.</summary>
 /// <param name="given">What is already known.</param>
-/// <param name="labelBytesMax">Most bytes of labels.</param>
-internal sealed class RecordFields(MessageFacts given, int labelBytesMax = RecordFields.LabelBytesMax)
+internal sealed class RecordFields(MessageFacts given)
 {
     /// <summary>Most bytes of labels: the parser of the message needs room for its own.</summary>
     public const int LabelBytesMax = EventDraft.AttributeBytesMax * 3 / 4;
@@ -15,6 +14,8 @@ internal sealed class RecordFields(MessageFacts given, int labelBytesMax = Recor
     public const int NameBytesMax = 255;
 
     private readonly List<MessageLabel> _labels = [.. given.Labels];
+    private readonly Dictionary<Fact, (int Rank, MessageLabel Unlabeled)> _chosen = [];
+    private byte[] _fractionName = [];
     private MessageFacts _facts = given;
     private int _bytes = given.Labels.Sum(BytesOf);
 
@@ -34,16 +35,34 @@ internal sealed class RecordFields(MessageFacts given, int labelBytesMax = Recor
     };
 
     /// <summary>Takes a field for what it says, or as a label.</summary>
-    public void Take(Fact fact, ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
+    public void Take(FactName meaning, ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
     {
-        if (!TrySet(fact, value)) AddLabel(name, value);
+        var hasRival = _chosen.TryGetValue(KindOf(meaning.Fact), out var rival);
+        if (!Offer(meaning, value, out var isUsual))
+        {
+            if (!name.IsEmpty && name.SequenceEqual(_fractionName))
+                (_facts, _fractionName) = (_facts with { Time = _facts.Time + FactValues.Nanoseconds(value) }, []);
+            AddLabel(name, value);
+            return;
+        }
+
+        if (meaning.Fact == Fact.Time) _fractionName = FactNames.FractionOf(name).ToArray();
+        AddLabel(rival.Unlabeled.Name.Span, rival.Unlabeled.Value.Span);
+        if (hasRival || meaning.IsLabelToo || !isUsual) AddLabel(name, value);
+        else _chosen[KindOf(meaning.Fact)] = (meaning.Rank, new(name.ToArray(), value.ToArray()));
     }
+
+    /// <summary>Takes a field for what it says, but never as a label.</summary>
+    public void Offer(FactName meaning, ReadOnlySpan<byte> value) => Offer(meaning, value, out _);
+
+    /// <summary>Keeps later fields from replacing what is known so far.</summary>
+    public void Settle() => _chosen.Clear();
 
     /// <summary>Adds a label.</summary>
     public void AddLabel(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
     {
         if (name.IsEmpty || value.IsEmpty) return;
-        if (name.Length > NameBytesMax || value.Length > labelBytesMax - _bytes)
+        if (name.Length > NameBytesMax || value.Length > LabelBytesMax - _bytes)
         {
             IsFull = true;
             return;
@@ -54,29 +73,54 @@ internal sealed class RecordFields(MessageFacts given, int labelBytesMax = Recor
     }
 
     /// <summary>Sets what a field says; false if it is already known, or has no such value.</summary>
-    public bool TrySet(Fact fact, ReadOnlySpan<byte> value)
+    public bool TrySet(Fact fact, ReadOnlySpan<byte> value) => !Has(fact) && TryReplace(fact, value, out _);
+
+    /// <summary>Returns whether a value can name a host, program or process.</summary>
+    public static bool IsName(ReadOnlySpan<byte> value) => value.Length is > 0 and <= NameBytesMax;
+
+    private static Fact KindOf(Fact fact) => fact is Fact.Level or Fact.LevelWord or Fact.OtelSeverity ? Fact.Severity : fact;
+
+    private bool Offer(FactName meaning, ReadOnlySpan<byte> value, out bool isUsual)
     {
-        if (fact == Fact.None) return false;
+        isUsual = true;
+        var kind = KindOf(meaning.Fact);
+        var mayWin = !Has(kind) || (_chosen.TryGetValue(kind, out var rival) && meaning.Rank < rival.Rank);
+        if (!mayWin || !TryReplace(meaning.Fact, value, out isUsual)) return false;
+        _chosen[kind] = (meaning.Rank, default);
+        return true;
+    }
+
+    private bool Has(Fact fact) => KindOf(fact) switch
+    {
+        Fact.Host => !_facts.Host.IsEmpty,
+        Fact.App => !_facts.App.IsEmpty,
+        Fact.ProcId => !_facts.ProcId.IsEmpty,
+        Fact.Time => _facts.Time is not null,
+        Fact.Facility => _facts.Facility is not null,
+        Fact.Severity => _facts.Severity is not null,
+        _ => true,
+    };
+
+    private bool TryReplace(Fact fact, ReadOnlySpan<byte> value, out bool isUsual)
+    {
+        isUsual = true;
         var before = _facts;
-        _facts = fact switch
+        _facts = KindOf(fact) switch
         {
-            Fact.Host when _facts.Host.IsEmpty && IsName(value) => _facts with { Host = value.ToArray() },
-            Fact.App when _facts.App.IsEmpty && IsName(value) => _facts with { App = value.ToArray() },
-            Fact.ProcId when _facts.ProcId.IsEmpty && IsName(value) => _facts with { ProcId = value.ToArray() },
-            Fact.Time when _facts.Time is null && FactValues.Time(value) is { } time => _facts with { Time = time },
-            Fact.Facility when _facts.Facility is null && FactValues.Facility(value) is { } facility => _facts with { Facility = facility },
-            Fact.Severity when _facts.Severity is null && FactValues.Severity(value) is { } severity => _facts with
+            Fact.Host when IsName(value) => _facts with { Host = value.ToArray() },
+            Fact.App when IsName(value) => _facts with { App = value.ToArray() },
+            Fact.ProcId when IsName(value) => _facts with { ProcId = value.ToArray() },
+            Fact.Time when FactValues.Time(value, offsetMinutes: 0, out isUsual).Nanoseconds is { } time => _facts with { Time = time },
+            Fact.Facility when FactValues.Facility(value) is { } facility => _facts with { Facility = facility },
+            Fact.Severity when FactValues.Level(fact, value, out isUsual) is { } severity => _facts with
             {
                 Severity = severity,
-                Facility = _facts.Facility ?? (FactValues.Pri(value) is > 7 and var pri ? pri >> 3 : null),
+                Facility = _facts.Facility ?? (fact == Fact.Severity && FactValues.Pri(value) is > 7 and var pri ? pri >> 3 : null),
             },
-            Fact.Level when _facts.Severity is null && FactValues.Level(value) is { } level => _facts with { Severity = level },
             _ => _facts,
         };
         return !ReferenceEquals(before, _facts);
     }
-
-    private static bool IsName(ReadOnlySpan<byte> value) => value.Length is > 0 and <= NameBytesMax;
 
     private static int BytesOf(MessageLabel label) => label.Name.Length + label.Value.Length + 4; // With their lengths.
 }

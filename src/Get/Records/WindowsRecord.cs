@@ -131,7 +131,7 @@ internal static class WindowsRecord
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
             out var time)
-            ? FactValues.Time(Encoding.UTF8.GetBytes(time.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture)))
+            ? FactValues.Epoch(Encoding.UTF8.GetBytes(time.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture)))
             : null;
 
     private static ArrayBufferWriter<byte> Begin(long? time, JsonElement root, ReadOnlySpan<byte> hostName)

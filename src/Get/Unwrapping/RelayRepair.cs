@@ -29,7 +29,7 @@ internal static class RelayRepair
         if (!isTight && !isOfCisco && (!isRfc5424 || (SyslogTag.IsProgramName(app) && !BeginsDate(app, message)))) return kept;
 
         byte[] whole = [.. app, .. isTight ? ":"u8 : isOfCisco ? ": "u8 : " "u8, .. message];
-        draft.RemoveText(EventField.App);
+        draft.Remove(EventField.App);
         return whole;
     }
 
@@ -72,7 +72,7 @@ internal static class RelayRepair
         if (IsNumber(text) || !draft.Has(EventField.Host) || draft.Has(EventField.MsgId)) return message;
         var isOpen = message.IndexOfAny((byte)'[', (byte)']') is >= 0 and var bracket && message[bracket] == ']'; // It ended at a space.
         byte[] whole = [(byte)'[', .. text, .. isOpen ? " "u8 : "] "u8, .. message];
-        draft.RemoveText(EventField.ProcId);
+        draft.Remove(EventField.ProcId);
         return whole;
     }
 

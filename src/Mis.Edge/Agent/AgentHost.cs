@@ -249,6 +249,7 @@ internal sealed class AgentHost : IInputHost
     {
         if (!AgentMessage.TryRead(message, out var text, out var known) || known.Report is not null) return false;
         var facts = known.Facts with { Labels = [.. connection.Facts!.Labels, .. known.Facts.Labels.Select(label => label.AsClaimed())] };
+        facts = facts with { Forbidden = facts.Forbidden.With(connection.Input.Options.Messages.Forbidden) };
         connection.Input.Count(isCut);
         var most = Math.Max(connection.Input.Options.Messages.BytesMax, MessageBytesMax);
         Write(text, known with { Facts = facts, IsCut = known.IsCut || isCut }, most);
@@ -258,6 +259,7 @@ internal sealed class AgentHost : IInputHost
     private void Add(InputState input, ReadOnlySpan<byte> text, MessageFacts facts, IpAddress? peer, bool isCut, in ClockReading now)
     {
         input.Count(isCut);
+        if (input.Options.Messages.Forbidden is { IsEmpty: false } forbidden) facts = facts with { Forbidden = forbidden };
         var zones = input.Options.Messages.Zones?.ForMessage(peer, facts.Host.Span, text);
         // An edge that does not know the zone uses the offset, which is right for all lines since the last clock change.
         var offset = zones?.Zone is { } zone

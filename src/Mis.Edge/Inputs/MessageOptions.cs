@@ -1,4 +1,5 @@
 using Massif.Configuration;
+using Massif.Events;
 using Massif.Get.Parsers;
 
 namespace Massif.Mis.Edge.Inputs;
@@ -38,7 +39,10 @@ public sealed record MessageOptions
     /// <summary>Gets the year of the first line of each connection or file, if it has none; null if the edge assumes it.</summary>
     public int? Year { get; init; }
 
-    /// <summary>Reads the optional keys <c>mode</c>, <c>max_message_bytes</c>, <c>default_timezone</c> and <c>timezones</c>.</summary>
+    /// <summary>Gets the fields that senders may not set.</summary>
+    public ForbiddenFields Forbidden { get; init; }
+
+    /// <summary>Reads the optional keys that all inputs have.</summary>
     public static MessageOptions Read(YamlMap map)
     {
         ArgumentNullException.ThrowIfNull(map);
@@ -51,6 +55,7 @@ public sealed record MessageOptions
             BytesMax = (int)map.Integer("max_message_bytes", 480, BytesLimitMax, 64 * 1024), // The minimum is that of RFC 5424 section 6.1.
             DefaultTimezoneMinutes = (int)zone.BaseUtcOffset.TotalMinutes,
             Zones = named is null && senders.Count == 0 ? null : new(named, senders),
+            Forbidden = ReadForbidden(map),
         };
     }
 
@@ -65,6 +70,23 @@ public sealed record MessageOptions
 
     /// <summary>Returns the years of a log that begins now; null without <see cref="Year"/>.</summary>
     internal LogYears? NewYears() => Year is { } year ? new(year, DefaultTimezoneMinutes) : null;
+
+    private static ForbiddenFields ReadForbidden(YamlMap map)
+    {
+        var (all, names) = (default(ForbiddenFields), ForbiddenFields.Possible.Select(FieldNames.NameOf).ToList());
+        foreach (var item in map.List("forbidden_fields", 0, names.Count))
+        {
+            var name = (item as YamlScalar)?.Text ?? "";
+            if (FieldNames.TryParse(name, out var field) && ForbiddenFields.Possible.Contains(field))
+                all = all.With(ForbiddenFields.Parse(name));
+            else if (!FieldNames.TryParse(name, out _) && Spelling.Closest(name, names) is { } meant)
+                map.Error(item, $"is not a field; did you mean '{meant}'?");
+            else
+                map.Error(item, "is not a field that can be forbidden", string.Join(", ", names));
+        }
+
+        return all;
+    }
 
     private static List<SenderZone> ReadSenderZones(YamlMap entries)
     {

@@ -73,6 +73,7 @@ internal sealed class InputState(InputOptions options, int number, Counters coun
     {
         DefaultOffsetMinutes = (short)options.Messages.DefaultTimezoneMinutes,
         Zones = options.Messages.Zones,
+        Forbidden = options.Messages.Forbidden,
         PeerAddress = AddressOf(peer),
         PeerPort = (ushort)(peer?.Port ?? 0),
         PeerSubject = subject is null ? default : Encoding.UTF8.GetBytes(subject[..Math.Min(subject.Length, SubjectCharactersMax)]),

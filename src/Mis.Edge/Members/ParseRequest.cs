@@ -50,6 +50,7 @@ internal sealed class ParseRequest
         Bytes(context.PeerSubject.Span);
         Value(context.Transport);
         Value(context.Replay);
+        Value(context.Forbidden);
         Value(DefersTime(receipt));
         Value(context.Known is not null);
         if (context.Known is { } known) Write(known);
@@ -72,6 +73,7 @@ internal sealed class ParseRequest
         Bytes(known.Origin.Span);
         Bytes(known.Forwarded.Span);
         Value(known.LeftOutBytes);
+        Value(known.Forbidden);
         Value(known.Labels.Count);
         for (var i = 0; i < known.Labels.Count; i++)
         {
@@ -136,6 +138,7 @@ internal sealed class ParseRequestReader
             PeerSubject = Bytes(),
             Transport = Value<EventTransport>(),
             Replay = Value<bool>(),
+            Forbidden = Value<ForbiddenFields>(),
             DefersTime = Value<bool>(),
             Known = Value<bool>() ? ReadFacts() : null,
         },
@@ -161,6 +164,7 @@ internal sealed class ParseRequestReader
         Origin = Bytes(),
         Forwarded = Bytes(),
         LeftOutBytes = Value<int>(),
+        Forbidden = Value<ForbiddenFields>(),
         Labels = ReadLabels(),
     };
 

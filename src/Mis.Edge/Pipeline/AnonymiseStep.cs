@@ -1,6 +1,7 @@
 using System.Text;
 using Massif.Configuration;
 using Massif.Events;
+using Massif.Get.Structured;
 
 namespace Massif.Mis.Edge.Pipeline;
 
@@ -39,7 +40,10 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         if (form is AnonymousForm.Drop or AnonymousForm.Mask) map.Refuse("key_file", "requires how: pseudonym");
         map.Know(one => one.Text("key_file"));
         map.End();
-        return () => new AnonymiseStep(SetOf(names), SetOf(others), form ?? AnonymousForm.Drop, pseudonyms);
+        // Structured logs and forbidden_fields put the value of a field into a label with the same name.
+        var twins = names.Select(name => name.Field).OfType<EventField>()
+            .Select(field => ((EventField?)null, (string?)FieldNames.NameOf(field))).Except(others).ToList();
+        return () => new AnonymiseStep(SetOf([.. names, .. twins]), SetOf(others), form ?? AnonymousForm.Drop, pseudonyms);
     }
 
     /// <summary>Returns a step that also leaves these labels unchanged, unless they are among its fields.</summary>
@@ -55,6 +59,8 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
     public StepResult Take(EventDraft draft, in EventView view, bool isParsed)
     {
         _replacements.Clear();
+        var isGeneric = view.Dataset.SequenceEqual(Datasets.Generic.Utf8);
+        isParsed &= !isGeneric || !view.ParserName.IsEmpty; // Otherwise a shipper has sent the fields beside the line.
         foreach (var field in named.Fields)
         {
             if (view.TryGetAddress(field, out var address)) Add(address, isParsed && IsFromLine(field));
@@ -65,6 +71,7 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         {
             if (one.IsNumber || !(named.Has(one.Name) || named.Has(LabelNames.First(one.Name)))) continue;
             Add(one.Value, isFromLine: CutText.IsCut(one.Value, view.Flags)); // The line can have the rest of a value that was cut.
+            if (isGeneric) HideFieldsOf(one, draft, view);
         }
 
         if (_replacements.IsEmpty) return StepResult.Passed;
@@ -104,12 +111,26 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         return (int)field < 64 && !isWhole && FieldNames.KindOf(field) is FieldKind.Text or FieldKind.Address ? (field, null) : null;
     }
 
-    private void Add(IpAddress address, bool isFromLine) => _replacements.Add(address, form switch
+    /// <summary>Hides the fields that were filled from a label, where replacing its text would not reach them.</summary>
+    private void HideFieldsOf(AttributeReader label, EventDraft draft, in EventView view)
+    {
+        foreach (var field in SchemaNames.FieldsOf(LabelNames.First(label.Name)))
+        {
+            if (named.Has(field) || excepted.Has(field)) continue;
+            var isText = (int)field < 64 && FieldNames.KindOf(field) == FieldKind.Text;
+            if (view.TryGetAddress(field, out var address) && ReplacementOf(address) is { } other) draft.SetAddress(field, other);
+            else if (!isText || !view.Text(field).SequenceEqual(label.Value)) draft.Remove(field);
+        }
+    }
+
+    private void Add(IpAddress address, bool isFromLine) => _replacements.Add(address, ReplacementOf(address), isFromLine);
+
+    private IpAddress? ReplacementOf(IpAddress address) => form switch
     {
         AnonymousForm.Mask => new(address.Value & (address.IsIPv4 ? UInt128.MaxValue << 8 : UInt128.MaxValue << 80)),
         AnonymousForm.Pseudonym => pseudonyms!.Of(address),
         _ => null,
-    }, isFromLine);
+    };
 
     private void Add(ReadOnlySpan<byte> text, bool isFromLine)
     {

@@ -56,6 +56,7 @@ public sealed class AgentMessageTests
             MayHaveHeader = true,
             Host = "web1"u8.ToArray(),
             HostCounts = true,
+            Forbidden = ForbiddenFields.Parse("source.ip @timestamp"),
             PeerSubject = "CN=printer"u8.ToArray(),
             App = "shop"u8.ToArray(),
             ProcId = "42"u8.ToArray(),

@@ -61,8 +61,8 @@ public sealed class HecEventsTests
 
     [Theory]
     [InlineData("""{"line":"GET /a","source":"stdout","tag":"4f1c"}""", "GET /a", "source=stdout tag=4f1c")]
-    [InlineData("""{"line":{"a":1},"source":"stderr","attrs":{"zone":"eu"}}""", """{"a":1}""", "source=stderr attrs.zone=eu")]
-    [InlineData("""{"line":"12","source":"main.go"}""", """{"line":"12","source":"main.go"}""", "")]
+    [InlineData("""{"line":{"a":1},"source":"stderr","attrs":{"zone":"eu"}}""", """{"a":1}""", "source=stderr attrs.zone=eu a=1")]
+    [InlineData("""{"line":"12","source":"main.go"}""", """{"line":"12","source":"main.go"}""", "line=12 source=main.go")]
     public void The_line_of_a_container_from_Docker_is_the_message(string sent, string message, string labels)
     {
         var read = Assert.Single(Events($$"""{"event":{{sent}},"time":"1795176001.250000","host":"web1"}"""));

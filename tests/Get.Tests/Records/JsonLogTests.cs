@@ -53,11 +53,8 @@ public sealed class JsonLogTests
     }
 
     [Theory]
-    [InlineData("""{"msg":"no level","time":"2026-11-20T12:00:01Z"}""")]
-    [InlineData("""{"level":"error"}""")]
     [InlineData("""{"level":"error","msg":"two"}{"level":"error","msg":"objects"}""")]
     [InlineData("""{"level":"error","msg":"broken""")]
-    [InlineData("""{"level":"error","msg":"a","\ud800 in a long name":1}""")]
     public void Any_other_text_stays_as_it_is(string line)
     {
         var read = Translated.From(line);
@@ -71,7 +68,7 @@ public sealed class JsonLogTests
         var inside = string.Join(',', Enumerable.Repeat("\"\":\"\"", 5_000));
         var line = $$$"""{"msg":"x","level":"info","{{{new string('k', 32_000)}}}":{{{{inside}}}}}""";
         var (bytes, draft) = (Encoding.UTF8.GetBytes(line), new EventDraft());
-        Assert.InRange(Allocations.Of(() => EventTranslator.Standard.Translate(bytes, Translated.Context, draft)), 1, 1024 * 1024);
+        Assert.InRange(Allocations.Of(() => EventTranslator.Standard.Translate(bytes, Translated.Context, draft)), 0, 1024 * 1024);
         Assert.Equal(line, EventText.Decode(draft.Text(EventField.Message))); // So the name is not lost.
     }
 

@@ -22,11 +22,13 @@ public sealed class ParseRequestTests
         PeerSubject = "a"u8.ToArray(),
         Transport = EventTransport.Tls,
         Replay = true,
+            Forbidden = ForbiddenFields.Parse("source.ip"),
         Known = new()
         {
             MayHaveHeader = true,
             Host = "b"u8.ToArray(),
             HostCounts = true,
+            Forbidden = ForbiddenFields.Parse("user.name"),
             PeerSubject = "c"u8.ToArray(),
             App = "d"u8.ToArray(),
             IsShipped = true,

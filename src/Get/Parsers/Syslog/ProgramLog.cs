@@ -102,12 +102,29 @@ internal static class ProgramLog
         return true;
     }
 
+    /// <summary>Returns the severity for an abbreviation of Serilog, zerolog, logrus or .NET; null for other words.</summary>
+    public static int? ShortLevel(ReadOnlySpan<byte> word)
+    {
+        Span<char> text = stackalloc char[4];
+        if (Ascii.ToUtf16(word, text, out var length) != OperationStatus.Done) return null;
+        return text[..length] switch
+        {
+            "PNC" or "PANI" => 0,
+            "FTL" or "FATA" => 2,
+            "ERRO" or "fail" => 3,
+            "WRN" => 4,
+            "INF" => 6,
+            "DBG" or "DEBU" or "TRC" or "TRAC" or "trce" or "VRB" => 7,
+            _ => null,
+        };
+    }
+
     private static bool IsLevel(ReadOnlySpan<byte> word)
     {
         Span<char> lower = stackalloc char[LevelMax];
         if (word.Length > LevelMax || Ascii.ToLower(word, lower, out var length) != OperationStatus.Done) return false;
         return lower[..length] is "emerg" or "emergency" or "panic" or "alert" or "crit" or "critical" or "fatal" or "severe"
             or "err" or "error" or "warn" or "warning" or "notice" or "info" or "information" or "debug" or "trace" or "verbose"
-            or "log" or "detail" or "hint" or "statement" or "stdout" or "stderr";
+            or "log" or "detail" or "hint" or "statement" or "stdout" or "stderr" || ShortLevel(word) is not null;
     }
 }

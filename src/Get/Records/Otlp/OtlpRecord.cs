@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Runtime.InteropServices;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 
@@ -47,9 +46,11 @@ internal sealed class OtlpRecord : IDisposable
         var fields = new RecordFields(new());
         fields.TrySet(Fact.Time, Member(root, "time"u8));
         fields.TrySet(Fact.Time, Member(root, "observed"u8)); // The time of the collector, if the record has none.
-        if (SeverityOf(Member(root, "severity"u8)) is { } severity) fields.TrySet(Fact.Severity, [(byte)('0' + severity)]);
-        fields.TrySet(Fact.Severity, Member(root, "severityText"u8));
+        fields.TrySet(Fact.OtelSeverity, Member(root, "severity"u8));
+        var level = Member(root, "severityText"u8);
+        if (!fields.TrySet(Fact.Severity, level) && fields.Facts.Severity is null) fields.AddLabel("severity_text"u8, level);
         Take(root, "resource"u8, fields);
+        fields.Settle();
         Take(root, "attributes"u8, fields);
         fields.AddLabel("otel.scope.name"u8, Member(root, "scope"u8));
         if (!root.TryGetProperty("body"u8, out var body)) return new(text, fields.Facts);
@@ -74,25 +75,11 @@ internal sealed class OtlpRecord : IDisposable
         if (!root.TryGetProperty(name, out var attributes)) return;
         foreach (var one in attributes.EnumerateObject())
         {
-            var key = JsonMarshal.GetRawUtf8PropertyName(one);
+            var key = JsonParts.NameOf(one);
             fields.Take(FactNames.Of(key), key, JsonParts.TextOf(one.Value));
         }
     }
 
     private static ReadOnlySpan<byte> Member(JsonElement root, ReadOnlySpan<byte> name) =>
         root.TryGetProperty(name, out var value) ? JsonParts.TextOf(value) : [];
-
-    // OpenTelemetry, Logs Data Model, appendix B: the example for syslog, the other way round.
-    private static int? SeverityOf(ReadOnlySpan<byte> number) => FactValues.Pri(number) switch
-    {
-        >= 1 and <= 8 => 7,
-        9 => 6,
-        >= 10 and <= 12 => 5,
-        >= 13 and <= 16 => 4,
-        17 => 3,
-        18 => 2,
-        19 or 20 => 1,
-        >= 21 and <= 24 => 0,
-        _ => null,
-    };
 }

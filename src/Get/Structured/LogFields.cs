@@ -1,0 +1,84 @@
+using Massif.Get.Parsers;
+using Massif.Get.Records;
+
+namespace Massif.Get.Structured;
+
+/// <summary>The names and values of one structured line, in any syntax. They are collected first, as the line may be invalid.</summary>
+/// <remarks>A thread reuses its memory, so it can have only one list at a time. Parts of the line are not copied.</remarks>
+internal ref struct LogFields
+{
+    private const int LabelsMax = 3_000; // More than fit into an event.
+    private const int CountMax = 4_096; // The rest is for names with a meaning, so that padding does not hide them.
+
+    [ThreadStatic]
+    private static Storage? _ofThread;
+
+    private readonly Storage _storage;
+    private readonly ReadOnlySpan<byte> _line;
+    private int _copied;
+
+    public LogFields(ReadOnlySpan<byte> line)
+    {
+        _line = line;
+        _storage = _ofThread ??= new();
+    }
+
+    public int Count { get; private set; }
+
+    /// <summary>Gets or sets whether a field was left out.</summary>
+    public bool IsFull { get; set; }
+
+    public readonly ReadOnlySpan<byte> Name(int index) => TextOf(_storage.Entries[index].Name);
+
+    public readonly ReadOnlySpan<byte> Value(int index) => TextOf(_storage.Entries[index].Value);
+
+    /// <summary>Returns whether a value is a string, and not a number, boolean or array.</summary>
+    public readonly bool IsText(int index) => _storage.Entries[index].IsText;
+
+    /// <summary>Returns the first value with this name; empty if there is none.</summary>
+    public readonly ReadOnlySpan<byte> Find(scoped ReadOnlySpan<byte> name)
+    {
+        for (var i = 0; i < Count; i++)
+            if (_storage.Entries[i].Name.Length == name.Length && Name(i).SequenceEqual(name)) return Value(i);
+        return [];
+    }
+
+    public void Add(scoped ReadOnlySpan<byte> name, scoped ReadOnlySpan<byte> value, bool isEscaped = false, bool isText = true)
+    {
+        if (name.IsEmpty) return;
+        if (name.Length > RecordFields.NameBytesMax || Count == CountMax
+            || (Count >= LabelsMax && FactNames.Of(name).Fact == Fact.None && SchemaNames.Of(name) is null))
+        {
+            IsFull = true;
+            return;
+        }
+
+        if (Count == _storage.Entries.Length) Array.Resize(ref _storage.Entries, 2 * Count);
+        _storage.Entries[Count++] = new(Keep(name, isEscaped: false), Keep(value, isEscaped), isText);
+    }
+
+    private Part Keep(scoped ReadOnlySpan<byte> text, bool isEscaped)
+    {
+        if (!isEscaped && _line.Overlaps(text, out var at)) return new(at, text.Length);
+        if (_copied + text.Length > _storage.Bytes.Length) Array.Resize(ref _storage.Bytes, 2 * (_copied + text.Length));
+        var copy = _storage.Bytes.AsSpan(_copied);
+        if (!isEscaped) text.CopyTo(copy);
+        var part = new Part(~_copied, isEscaped ? JsonEscapes.Remove(text, copy) : text.Length);
+        _copied += part.Length;
+        return part;
+    }
+
+    private readonly ReadOnlySpan<byte> TextOf(Part part) =>
+        part.Start >= 0 ? _line.Slice(part.Start, part.Length) : _storage.Bytes.AsSpan(~part.Start, part.Length);
+
+    /// <summary>A part of the line or, with the complement of its start, of the copied bytes.</summary>
+    private readonly record struct Part(int Start, int Length);
+
+    private readonly record struct Entry(Part Name, Part Value, bool IsText);
+
+    private sealed class Storage
+    {
+        public Entry[] Entries = new Entry[64];
+        public byte[] Bytes = new byte[2048];
+    }
+}
