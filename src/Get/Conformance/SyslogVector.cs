@@ -13,6 +13,10 @@ internal static class SyslogVector
 {
     private static readonly string[] Formats = ["raw", "rfc3164", "rfc5424", "cisco", "kmsg"];
 
+    // The vectors describe headers, so the time and message inside a structured body must not replace theirs.
+    private static readonly EventTranslator Translator =
+        new(ParserList.Standard with { Messages = [.. ParserList.Standard.Messages.Where(one => !one.IsLast && !one.IsFallback)] });
+
     public static void Run(JsonElement vector, Differences differences)
     {
         var expected = vector.GetProperty("expect");
@@ -25,7 +29,7 @@ internal static class SyslogVector
 
         var input = Input(vector);
         var draft = new EventDraft();
-        EventTranslator.Standard.Translate(input, Context(vector), draft);
+        Translator.Translate(input, Context(vector), draft);
         var builder = new BatchBuilder();
         if (!builder.TryAdd(draft) || !BatchReader.TryOpen(builder.Build(), out var batch, out var reason))
         {

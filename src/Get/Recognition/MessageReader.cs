@@ -33,6 +33,15 @@ internal sealed class MessageReader(ParserList parsers)
         // PAM writes to the journal in the name of any program. What a program only prints there cannot choose the facility.
         var index = isOwnLog && known!.Facility is not (Auth or AuthPrivate) ? _ownLogs : _messages;
         var candidates = index.For(app, draft.Has(EventField.ProcId));
+        Parse(index, candidates, app, message, context, draft);
+        // An outsider can inject lines into the error log of nginx. Rules exclude its dataset, but not that of a structured line.
+        if (isOwnLog && candidates.IsOfProgram && draft.Dataset == Datasets.Generic) SchemaFields.Declassify(draft);
+    }
+
+    private static void Parse(
+        MessageParserIndex index, Candidates candidates, ReadOnlySpan<byte> app, ReadOnlySpan<byte> message,
+        in ReceiveContext context, EventDraft draft)
+    {
         if (candidates.IsOfProgram
             ? TryReadWithOwnTime(index, candidates, app, message, context, draft)
             : TryRead(candidates, app, message, context, draft)) return;
@@ -43,6 +52,9 @@ internal sealed class MessageReader(ParserList parsers)
         if (TryRead(index.Fallbacks, app, message, context, draft)) return;
         BodyRecognizer.ReadUnknown(message, draft);
         TextLayout.Read(message, context, draft);
+        if (!char.IsAsciiDigit((char)message[0])) return;
+        MessagePrefixes.ReadTime(message, context, out _, out var rest); // Go's log package puts a time before the pairs.
+        if (!rest.IsEmpty && !candidates.IsOfProgram) TryRead(index.Fallbacks, app, rest, context, draft);
     }
 
     /// <summary>A program may begin its lines with a timestamp. Only parsers with a pattern for it get that timestamp.</summary>

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Buffers.Text;
 using System.Globalization;
 using System.Text;
+using Massif.Events;
 using Massif.Get.Parsers.Syslog;
 
 namespace Massif.Get.Records;
@@ -24,6 +25,8 @@ internal static class FactValues
         if (iso.Length > 0) return iso.Length == text.Length ? iso : Date(text, offsetMinutes);
         if (Epoch(text) is { } epoch) return new(text.Length, epoch, null, default);
         isUsual = false;
+        if (text is [>= (byte)'A', ..] && BsdTimestamp.Read(text, 0, offsetMinutes) is { Length: > 0 } bsd)
+            return (bsd.Flags & EventFlags.YearAssumed) == 0 ? bsd : default;
         Span<byte> plain = stackalloc byte[NumberBytesMax];
         return text.Length <= NumberBytesMax && decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             && number.TryFormat(plain, out var length, default, CultureInfo.InvariantCulture)

@@ -14,7 +14,8 @@ internal static class LogRecord
     public static void Fill(ref LogFields fields, bool isJson, scoped in ReceiveContext context, EventDraft draft)
     {
         Choice text = default, level = default, time = default, host = default, app = default, procId = default;
-        var (severity, claimed, hasLevelName, hasPriority) = (0, default(ClaimedTime), false, false);
+        // After a number that could be a syslog priority, the level stays a label too, as in Choice.Offer.
+        var (severity, claimed, hasLevelName, hasNumber) = (0, default(ClaimedTime), false, false);
         for (var i = 0; i < fields.Count; i++)
         {
             var meaning = FactNames.Of(fields.Name(i));
@@ -27,12 +28,13 @@ internal static class LogRecord
                     break;
                 // The number in "priority" is that of a job or ticket.
                 case Fact.Severity when meaning.IsVague && FactValues.Pri(value) is not null:
-                    hasPriority |= !level.IsMade;
+                    hasNumber |= !level.IsMade;
                     break;
                 case Fact.Severity or Fact.Level or Fact.LevelWord or Fact.OtelSeverity:
                     hasLevelName = true;
-                    if (FactValues.Level(meaning.Fact, value, out var isKnown) is not { } code) break;
-                    if (level.Offer(i, meaning, isKnown && !hasPriority)) severity = code;
+                    var code = FactValues.Level(meaning.Fact, value, out var isKnown);
+                    if (code is null) hasNumber |= FactValues.Pri(value) is not null;
+                    else if (level.Offer(i, meaning, isKnown && !hasNumber)) severity = code.Value;
                     break;
                 // In what a program logs, "host" can be the web site that a visitor asked for.
                 case Fact.Host when RecordFields.IsName(value) && (context.IsPublished || !fields.Name(i).SequenceEqual("host"u8)):

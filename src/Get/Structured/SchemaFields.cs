@@ -37,6 +37,12 @@ internal static class SchemaFields
         Fill(fields, 0, ofLine, knowsContainer, draft);
     }
 
+    /// <summary>Removes the category and action, unless they are those of an access log.</summary>
+    public static void Declassify(EventDraft draft)
+    {
+        if (draft.Action != HttpRequest) (draft.Category, draft.Action) = (EventCategory.None, null);
+    }
+
     private static void Fill(in LogFields fields, int from, int to, bool knowsContainer, EventDraft draft)
     {
         var (conventions, client, status, target) = (0, 0, 0, 0);

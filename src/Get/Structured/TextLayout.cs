@@ -8,7 +8,7 @@ namespace Massif.Get.Structured;
 
 /// <summary>
 /// Finds the time and level with which logging libraries begin a line of text, in either order. Between them can stand punctuation,
-/// numbers, anything in brackets, and one name. The message stays as it is.
+/// numbers, anything in brackets, and one name or several with separators. The message stays as it is.
 /// </summary>
 internal static class TextLayout
 {
@@ -50,7 +50,7 @@ internal static class TextLayout
             }
 
             if (hasTime && Digits.Run(word, 0) == word.Length) continue;
-            if (!hasTime || hasName) break;
+            if (!hasTime || (hasName && text is not [(byte)' ', (byte)'-' or (byte)'|', ..])) break;
             hasName = true;
         }
 

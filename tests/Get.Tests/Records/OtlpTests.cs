@@ -23,7 +23,8 @@ public sealed class OtlpTests
         Assert.Equal(("web1", "shop", "disk full"), (read[EventField.Host], read[EventField.App], read[EventField.Message]));
         Assert.Equal(("2026-11-20T12:00:01.250000000Z", 3), (read.Time, read.View.Severity));
         Assert.Equal(
-                ["service.name=shop", "region=eu", "n=7", "list=[true,1.5]", "trace_id=5b8e", "otel.scope.name=store"], SentLinesTests.Labels(read));
+            ["service.name=shop", "region=eu", "n=7", "list=[true,1.5]", "trace_id=5b8e", "otel.scope.name=store"],
+            SentLinesTests.Labels(read));
     }
 
     [Theory]

@@ -29,6 +29,8 @@ public sealed class StructuredLogTests
     [InlineData("{'date':'2027-01-01T00:00:00Z','priority':1,'@timestamp':'%','level':50,'message':'no'}")]
     [InlineData("{'date':'2027-01-01T00:00:00Z','priority':1,'@timestamp':'%','level':50,'msg':'no'}")]
     [InlineData("time='%' level=error msg=no")]
+    [InlineData("2026/11/20 12:00:01.250 level=error msg=no")]
+    [InlineData("{'time':'Fri Nov 20 12:00:01.250 UTC 2026','level':'error','msg':'no'}")]
     [InlineData("t=% at=error msg='no' empty=")]
     [InlineData("E1120 12:00:01.250000       7 a.go:48] no")]
     [InlineData("E20261120 12:00:01.250000 7 a.cc:48] 'no' a=1")]
@@ -96,7 +98,7 @@ public sealed class StructuredLogTests
 
     [Theory]
     [InlineData("% ERROR 1 --- [main] o.s.App : no")]
-    [InlineData("2026-11-20 12:00:01,250 - shop.cart - ERROR - no")]
+    [InlineData("2026-11-20 12:00:01,250 - shop.cart - MainThread - ERROR - no")]
     [InlineData("2026-11-20 12:00:01.250 [pool-1 thread 2] ERROR c.s.Pay - no")]
     [InlineData("2026-11-20 12:00:01.250 | ERROR    | a:b:1 - no")]
     [InlineData("2026-11-20 13:00:01.250 +01:00 [ERR] no")]

@@ -59,8 +59,19 @@ public sealed class OwnLogTests
         {
             var message = EventText.Decode(Read(example.Line, null).Text(EventField.Message));
             var read = Read(message, new() { App = "nginx"u8.ToArray() });
+            if (read.Dataset == Datasets.Generic && read.Action?.Text == "http_request") continue; // As nginx's own JSON.
             Assert.False(read.Has(EventField.SourceAddress) || read.Has(EventField.UserName), message);
         }
+    }
+
+    [Theory]
+    [InlineData("""{"event":{"category":"authentication","action":"login"},"source.ip":"192.0.2.1"}""")]
+    [InlineData("event.category=authentication event.action=login source.ip=192.0.2.1")]
+    public void A_structured_line_in_the_log_of_nginx_is_no_login(string line)
+    {
+        Assert.Equal("login", Read(line, new() { App = "shop"u8.ToArray() }).Action?.Text);
+        var read = Read(line, new() { App = "nginx"u8.ToArray() });
+        Assert.Equal((EventCategory.None, null), (read.Category, read.Action));
     }
 
     [Fact]

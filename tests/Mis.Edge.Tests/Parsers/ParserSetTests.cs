@@ -15,7 +15,7 @@ public sealed class ParserSetTests : IDisposable
     {
         var listed = ParserPage.Of(ParserSet.Standard, []).Parsers;
         Assert.Equal(ParserSet.Standard.Names, listed.Select(one => one.Parser));
-        Assert.Equal(["generic"], listed.Where(one => one.File.Length == 0).Select(one => one.Dataset));
+        Assert.Equal(["generic", "generic", "generic"], listed.Where(one => one.File.Length == 0).Select(one => one.Dataset));
     }
 
     [Fact]
