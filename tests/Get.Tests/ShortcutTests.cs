@@ -65,7 +65,5 @@ public sealed class ShortcutTests
         return all;
     }
 
-    private string Pick(string[] choices) => choices[_random.Next(choices.Length)];
-
     private byte[] Bytes(string alphabet, int length) => _random.GetItems<byte>(Encoding.ASCII.GetBytes(alphabet), length);
 }

@@ -1,6 +1,6 @@
 using System.Buffers;
-using System.Collections.Frozen;
 using System.Text;
+using Massif.Get.Parsers;
 
 namespace Massif.Get.Records;
 
@@ -64,20 +64,16 @@ internal static class FactNames
         (Fact.Text, "fields.message+ record.message+ jsonPayload.message+ textPayload+ short_message+ MESSAGE+ body+ Body+ M+"),
     ];
 
-    private static readonly FrozenDictionary<string, FactName>.AlternateLookup<ReadOnlySpan<char>> ByName = Table
+    private static readonly NameTable<FactName> ByName = new(Table
         .SelectMany(row => row.Names.Split(' ').Select(name => (row.Fact, Name: name)))
-        .Select((one, rank) => KeyValuePair.Create(
-            one.Name.TrimEnd('+', '?'), new FactName(one.Fact, (byte)rank, one.Name.AsSpan().Contains('+'), one.Name.EndsWith('?'))))
-        .ToFrozenDictionary(StringComparer.Ordinal).GetAlternateLookup<ReadOnlySpan<char>>();
+        .Select((one, rank) => (
+            one.Name.TrimEnd('+', '?'), new FactName(one.Fact, (byte)rank, one.Name.AsSpan().Contains('+'), one.Name.EndsWith('?')))));
 
     /// <summary>Returns the meaning of a field that stands beside the text of a message.</summary>
     public static FactName Of(ReadOnlySpan<byte> name)
     {
-        Span<char> text = stackalloc char[LengthMax];
-        if (Ascii.ToUtf16(name, text, out var length) != OperationStatus.Done) return default;
-        if (ByName.TryGetValue(text[..length], out var found) || !name.ContainsAnyInRange((byte)'A', (byte)'Z')) return found;
-        Ascii.ToLower(name, text, out _);
-        return ByName.TryGetValue(text[..length], out found) && found.Fact != Fact.Text ? found : default;
+        var found = ByName.Find(name);
+        return found.Fact != Fact.None || !name.ContainsAnyInRange((byte)'A', (byte)'Z') ? found : OfLowerCase(name);
     }
 
     /// <summary>Returns the name of the nanoseconds that belong to a field with whole seconds; empty if there is none.</summary>
@@ -94,4 +90,11 @@ internal static class FactNames
         Of(name) is { IsLabelToo: false } one && (one.Fact == Fact.Time || (one.Fact == Fact.Host && name.Length > "host"u8.Length))
             ? one
             : default;
+
+    private static FactName OfLowerCase(ReadOnlySpan<byte> name)
+    {
+        Span<byte> lower = stackalloc byte[LengthMax];
+        if (Ascii.ToLower(name, lower, out var length) != OperationStatus.Done) return default;
+        return ByName.Find(lower[..length]) is { Fact: not Fact.Text } found ? found : default;
+    }
 }

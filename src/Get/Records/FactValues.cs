@@ -46,7 +46,7 @@ internal static class FactValues
     /// <summary>Reads a severity from 0 to 7; null if it is something else.</summary>
     /// <param name="fact">Which numbers are possible.</param>
     /// <param name="text">The value.</param>
-    /// <param name="isUsual">False for an abbreviation that few libraries use, which also stays a label.</param>
+    /// <param name="isUsual">False for a padded word or a rare abbreviation, which also stays a label.</param>
     public static int? Level(Fact fact, ReadOnlySpan<byte> text, out bool isUsual)
     {
         isUsual = true;
@@ -63,7 +63,7 @@ internal static class FactValues
 
         if (Word(text) is { } level) return level;
         isUsual = false;
-        return ProgramLog.ShortLevel(text);
+        return ProgramLog.ShortLevel(text) ?? Word(text.Trim((byte)' '));
     }
 
     /// <summary>Reads a number without exponent as nanoseconds since 1970 UTC; null if it is no time.</summary>

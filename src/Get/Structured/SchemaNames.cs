@@ -1,6 +1,3 @@
-using System.Buffers;
-using System.Collections.Frozen;
-using System.Text;
 using Massif.Events;
 using Massif.Get.Parsers;
 
@@ -28,8 +25,6 @@ internal sealed record SchemaName(EventField Field, Convention Convention);
 /// <remarks>No name leads to the dataset, tags, channel, <c>massif.*</c> or <c>log.source.*</c>, so a line cannot forge them.</remarks>
 public static class SchemaNames
 {
-    private const int LengthMax = 64;
-
     private static readonly (EventField Field, string Aliases, string Nginx, string Request)[] Others =
     [
         (EventField.SourceAddress, "client.ip client.address source.address http.client_ip httpRequest.remoteIp data.srcip",
@@ -55,8 +50,7 @@ public static class SchemaNames
     // OpenTelemetry's exporters for files and consoles nest the attributes.
     private static readonly string[] Prefixes = ["", "attributes.", "Attributes.", "resource.", "Resource.", "resource.attributes."];
 
-    private static readonly FrozenDictionary<string, SchemaName>.AlternateLookup<ReadOnlySpan<char>> ByName =
-        All().ToFrozenDictionary(one => one.Name, one => one.Meaning, StringComparer.Ordinal).GetAlternateLookup<ReadOnlySpan<char>>();
+    private static readonly NameTable<SchemaName> ByName = new(All());
 
     /// <summary>Returns the fields that can hold the value of a label, or a part of it.</summary>
     public static EventField[] FieldsOf(ReadOnlySpan<byte> label) => Of(label) switch
@@ -67,13 +61,7 @@ public static class SchemaNames
     };
 
     /// <summary>Returns the meaning of a name; null if it is only a label.</summary>
-    internal static SchemaName? Of(ReadOnlySpan<byte> name)
-    {
-        Span<char> text = stackalloc char[LengthMax];
-        return Ascii.ToUtf16(name, text, out var length) == OperationStatus.Done && ByName.TryGetValue(text[..length], out var found)
-            ? found
-            : null;
-    }
+    internal static SchemaName? Of(ReadOnlySpan<byte> name) => ByName.Find(name);
 
     private static IEnumerable<(string Name, SchemaName Meaning)> All() => ForbiddenFields.OfContent
         .SelectMany(field => Rows(FieldNames.NameOf(field), field, Convention.Ecs))

@@ -63,6 +63,7 @@ public sealed class StructuredLogTests
     [Theory]
     [InlineData("'roles':['a', 1],'ok':true,'gr\\u00f6\\u00dfe':{'\\u00e9':1}", "labels.roles=[\"a\", 1]|labels.ok=true|labels.größe.é=1")]
     [InlineData("'level':'silly'", "labels.level=silly|log.level=notice")]
+    [InlineData("'level':'WARN '", "log.level=warning")]
     [InlineData("'level':35", "labels.level=35|log.level=notice")]
     [InlineData("'priority':1,'level':'info'", "labels.priority=1|labels.level=info|log.level=informational")]
     [InlineData("'level':'info','t':'%'", $"labels.t=2026-11-20T12:00:01.250Z|{Time}")]
