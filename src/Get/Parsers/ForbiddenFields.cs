@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Numerics;
+using System.Runtime.CompilerServices;
 using System.Text;
 using Massif.Events;
 
@@ -43,6 +44,7 @@ public readonly record struct ForbiddenFields(ulong Bits)
     }
 
     /// <summary>Moves the forbidden values of an event to labels. What a local input knows itself takes their place.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static void Enforce(EventDraft draft, in ReceiveContext context)
     {
         if (context.Known is { Forbidden.IsEmpty: false } ofAgent) ofAgent.Forbidden.Enforce(draft, ofAgent);

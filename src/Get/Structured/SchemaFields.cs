@@ -37,10 +37,13 @@ internal static class SchemaFields
         Fill(fields, 0, ofLine, knowsContainer, draft);
     }
 
-    /// <summary>Removes the category and action, unless they are those of an access log.</summary>
+    /// <summary>Empties the schema again, except for what an access log says.</summary>
     public static void Declassify(EventDraft draft)
     {
-        if (draft.Action != HttpRequest) (draft.Category, draft.Action) = (EventCategory.None, null);
+        if (draft.Action == HttpRequest || draft.ParserName is null) return;
+        (draft.Category, draft.Action) = (EventCategory.None, null);
+        if (draft.Has(EventField.HttpStatus) || draft.Has(EventField.UrlPath)) return;
+        for (var i = 0; i < ForbiddenFields.OfContent.Count; i++) draft.Remove(ForbiddenFields.OfContent[i]);
     }
 
     private static void Fill(in LogFields fields, int from, int to, bool knowsContainer, EventDraft draft)
