@@ -5,7 +5,8 @@ namespace Massif.Cep;
 
 /// <summary>Creates conditions on the alarms of some rules, which have their own fields and those of their keys.</summary>
 /// <param name="keyNames">The key fields of these rules; null if they are not known, which allows any.</param>
-internal sealed class AlarmConditions(IReadOnlyList<string>? keyNames) : RecordTests<Alarm>([])
+/// <param name="isTyped">False for the language of feature level 2.</param>
+internal sealed class AlarmConditions(IReadOnlyList<string>? keyNames, bool isTyped) : RecordTests<Alarm>([], isTyped)
 {
     // Only first revisions are counted.
     private static readonly RecordField<Alarm>[] Own = [.. AlarmFields.Own.Where(one => one.Name != AlarmFields.Revision)];
@@ -15,23 +16,23 @@ internal sealed class AlarmConditions(IReadOnlyList<string>? keyNames) : RecordT
         keyNames is null ? "" : $"; these alarms have {RuleError.Join(keyNames.Union(Own.Select(one => one.Name)))}";
 
     /// <summary>Returns the name that alarms use for an entry of a rule's key.</summary>
-    public static string NameOf(string written)
+    public static string NameOf(string written, bool isTyped)
     {
         var name = written.EndsWith('?') ? written[..^1] : written;
-        return ConditionField.TryParse(name, out var field) ? field.Name : name;
+        return ConditionField.TryParse(name, isTyped, out var field) ? field.Name : name;
     }
 
     /// <summary>Returns whether every alarm has a field. It hides a key field of the same name.</summary>
     public static bool IsOwn(RecordField<Alarm> field) => Own.Contains(field);
 
     /// <summary>Returns whether a field can be used as a number.</summary>
-    public static bool IsNumber(RecordField<Alarm> field) =>
-        field.Kind == FieldKind.Number || (ConditionField.TryParse(field.Name, out var known) && known.IsLabel);
+    public static bool IsNumber(RecordField<Alarm> field, bool isTyped) =>
+        field.Kind == FieldKind.Number || (ConditionField.TryParse(field.Name, isTyped, out var known) && known.IsLabel);
 
     /// <inheritdoc />
     public override bool TryFind(string name, [MaybeNullWhen(false)] out RecordField<Alarm> field)
     {
-        var isOfEvent = ConditionField.TryParse(name, out var known);
+        var isOfEvent = ConditionField.TryParse(name, IsTyped, out var known);
         if (isOfEvent) name = known.Name;
         field = Array.Find(Own, one => one.Name == name);
         if (field is not null) return true;
@@ -44,15 +45,10 @@ internal sealed class AlarmConditions(IReadOnlyList<string>? keyNames) : RecordT
     }
 
     /// <inheritdoc />
-    public override Predicate<Alarm> Equal(RecordField<Alarm> field, List<Token> values)
-    {
-        if (field.Kind != FieldKind.Address) return base.Equal(field, values);
-        var networks = values.ConvertAll(TokenValues.Network);
-        return alarm => field.Read(alarm).Any(text => IpAddress.TryParse(text, out var address)
-            && networks.Exists(network => address.Value >= network.First.Value && address.Value <= network.Last.Value));
-    }
+    public override Predicate<Alarm> Equal(RecordField<Alarm> field, List<Token> values) =>
+        field.Kind == FieldKind.Address ? InNetworks(field, values) : base.Equal(field, values);
 
     /// <inheritdoc />
     public override Predicate<Alarm> Compare(RecordField<Alarm> field, Token op, Token value) =>
-        base.Compare(IsNumber(field) ? field with { Kind = FieldKind.Number } : field, op, value);
+        base.Compare(!IsTyped && IsNumber(field, isTyped: false) ? field with { Kind = FieldKind.Number } : field, op, value);
 }

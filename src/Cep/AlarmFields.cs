@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using Massif.Events;
 
@@ -28,6 +29,15 @@ public static class AlarmFields
     /// <summary>Gets the fields.</summary>
     public static IReadOnlyList<RecordField<Alarm>> All { get; } = [.. Own, .. FieldNames.All.Where(KeyReader.CanRead).Select(OfKey)];
 
+    /// <summary>Reads a condition on alarms. With types, it can also test the labels and ECS names in their keys.</summary>
+    public static bool TryParse(
+        string text, [NotNullWhen(true)] out Predicate<Alarm>? holds, [NotNullWhen(false)] out string? error, bool isTyped = true)
+    {
+        var read = ConditionReader.Read(text, isTyped ? new WithLabels() : new RecordTests<Alarm>(All, isTyped: false));
+        (holds, error) = (read.Condition, read.Error?.ToString());
+        return holds is not null;
+    }
+
     private static RecordField<Alarm> OfKey(EventField field) =>
         new(FieldNames.NameOf(field), FieldNames.KindOf(field), alarm => alarm.Key
             .Where(one => FieldNames.TryParse(one.Field, out var known) && known == field) // A rule can use another name for it.
@@ -37,4 +47,10 @@ public static class AlarmFields
         };
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
+
+    private sealed class WithLabels() : RecordTests<Alarm>(AlarmFields.All, isTyped: true)
+    {
+        public override bool TryFind(string name, [MaybeNullWhen(false)] out RecordField<Alarm> field) =>
+            base.TryFind(name, out field) || new AlarmConditions(null, isTyped: true).TryFind(name, out field);
+    }
 }

@@ -9,7 +9,8 @@ namespace Massif.Cep;
 /// <param name="rule">The rule.</param>
 /// <param name="chains">Finds the rules that it counts.</param>
 /// <param name="errors">Gets the errors.</param>
-internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChains? chains, List<RuleError> errors)
+/// <param name="isTyped">False for the language of feature level 2.</param>
+internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChains? chains, List<RuleError> errors, bool isTyped)
 {
     /// <summary>Returns the names of the rule's key fields, as its alarms have them.</summary>
     public ImmutableArray<string> KeyNames() => [.. KeyOf([], [], 0).Select(one => one.Field.Name)];
@@ -22,7 +23,8 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
     {
         var (where, key) = (Read(rule.AlarmsOf, rule.Where, 0), KeyOf(rule.AlarmsOf, [], 0));
         var field = property.Length == 0 ? null : Find(rule.AlarmsOf, name, isOptional: false, property, 0);
-        if (isNumber && field is not null && !AlarmConditions.IsNumber(field)) Report(property, $"'{name}' is not a number", 0);
+        if (isNumber && field is not null && !AlarmConditions.IsNumber(field, isTyped))
+            Report(property, $"'{name}' is not a number", 0);
         return [new([.. rule.AlarmsOf.Distinct()], key, alarm => where(alarm) ? ValueOf(alarm, field, isNumber) : null)];
     }
 
@@ -50,12 +52,13 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
         return [.. patterns.Select(pattern => PartOf([pattern]))];
     }
 
-    private static long? ValueOf(Alarm alarm, RecordField<Alarm>? field, bool isNumber)
+    private long? ValueOf(Alarm alarm, RecordField<Alarm>? field, bool isNumber)
     {
         if (field is null) return 1;
         var text = AlarmPart.BytesOf(alarm, field);
         if (text.IsEmpty) return null;
         if (!isNumber) return TextNumbers.Compute(text);
+        if (isTyped) return Amount.TryPack(text, out var packed, out _) ? packed : null;
         return Utf8Parser.TryParse(text, out long number, out var read) && read == text.Length
             ? Math.Clamp(number, 0, RuleDefinition.AmountMax)
             : null;
@@ -79,8 +82,8 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
     private Predicate<Alarm> Read(IReadOnlyList<string> ids, string text, int step)
     {
         if (text.Length == 0) return _ => true;
-        var tests = ConditionsOf(ids);
-        if (PredicateParser<Predicate<Alarm>, RecordField<Alarm>>.TryParse(text, tests, out var condition, out var error)) return condition;
+        var (condition, _, error) = ConditionReader.Read(text, ConditionsOf(ids));
+        if (error is null) return condition!;
         errors.Add(new(index, "where", error.Column, error.Message, step));
         return _ => false;
     }
@@ -93,7 +96,7 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
         var key = new List<(RecordField<Alarm> Field, bool IsOptional)>();
         foreach (var written in names)
         {
-            var (name, isOptional) = (AlarmConditions.NameOf(written), written.EndsWith('?'));
+            var (name, isOptional) = (AlarmConditions.NameOf(written, isTyped), written.EndsWith('?'));
             if (key.Exists(one => one.Field.Name == name)) Report("key", $"'{name}' is listed twice", step);
             else if (Find(ids, name, isOptional, "key", step) is { } field) key.Add((field, isOptional));
         }
@@ -104,7 +107,7 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
     /// <summary>Finds a field of a key or an aggregation. A rule whose alarms lack a required one could never be counted.</summary>
     private RecordField<Alarm>? Find(IReadOnlyList<string> ids, string name, bool isOptional, string property, int step)
     {
-        if (!new AlarmConditions(null).TryFind(name, out var field) || field.Kind == FieldKind.Set)
+        if (!new AlarmConditions(null, isTyped).TryFind(name, out var field) || field.Kind == FieldKind.Set)
         {
             Report(property, $"'{name}' is not a text, keyword, address or number field", step);
             return null;
@@ -119,7 +122,7 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
     private AlarmConditions ConditionsOf(IReadOnlyList<string> ids)
     {
         var counted = ids.Distinct().Select(id => chains?.Find(id)).ToList();
-        return new(counted.Contains(null) ? null : [.. counted.SelectMany(one => chains!.KeyNamesOf(one!))]);
+        return new(counted.Contains(null) ? null : [.. counted.SelectMany(one => chains!.KeyNamesOf(one!))], isTyped);
     }
 
     private void Report(string property, string message, int step) => errors.Add(new(index, property, 0, message, step));

@@ -95,7 +95,7 @@ internal sealed class KeyTable
         if (_rule.Kind != RuleKind.FirstSeen && _keys.TrySetOnly(key, _rule.Kind == RuleKind.Distinct ? item with { Count = 1 } : item))
         {
             var only = _keys.ItemsOf(key);
-            reached = _rule.Test?.Holds(only, out start) ?? _rule.WeightOf(only[0]) >= _rule.Threshold;
+            reached = _rule.Test?.Holds(only, out start) ?? _rule.WeightOf(only[0]).Reaches(_rule.Threshold);
             OccurrenceCount++;
         }
         else

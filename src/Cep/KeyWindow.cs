@@ -12,7 +12,7 @@ internal struct KeyWindow
     private Occurrence[] _items;
     private int _length;
     private int _recent; // The first item inside the window of the newest one.
-    private long _sum; // The sum of the weights from there on.
+    private Amount _sum; // The sum of the weights from there on.
 
     /// <summary>Creates a window with a copy of some events.</summary>
     /// <exception cref="FormatException">The items are not in the order of time.</exception>
@@ -53,7 +53,7 @@ internal struct KeyWindow
         if (rule.Test is not null) return FindWindowWith(item.Time, rule.Test, rule.WindowNanoseconds, ref start, ref end);
         if (!inOrder) return FindWindowWith(item.Time, rule, ref start, ref end);
         start = _recent;
-        return _sum >= rule.Threshold;
+        return _sum.Reaches(rule.Threshold);
     }
 
     /// <summary>The same for a rule that counts different values.</summary>
@@ -83,7 +83,7 @@ internal struct KeyWindow
                 continue;
             }
 
-            if (i >= _recent) _sum -= other.Count;
+            if (i >= _recent) _sum -= new Amount(other.Count);
             other = other with { Count = 0 };
         }
 
@@ -211,7 +211,7 @@ internal struct KeyWindow
             _items[pair] = other with
             {
                 Count = CountOf(one, other),
-                Value = Math.Min(one.Value + other.Value, RuleDefinition.AmountMax),
+                Value = (Amount.Unpack(one.Value) + Amount.Unpack(other.Value)).Pack(),
             };
         }
 
@@ -309,11 +309,11 @@ internal struct KeyWindow
     {
         var window = rule.WindowNanoseconds;
         start = IndexAfter(time - window);
-        long sum = 0;
+        var sum = default(Amount);
         for (var i = start; i < end; i++) sum += rule.WeightOf(_items[i]);
         while (true)
         {
-            if (sum >= rule.Threshold) return true;
+            if (sum.Reaches(rule.Threshold)) return true;
             if (end == _length || _items[end].Time - window >= time) return false;
             sum += rule.WeightOf(_items[end]);
             var first = _items[end++].Time - window;
@@ -345,7 +345,7 @@ internal struct KeyWindow
 
     private void SumRecent(Rule rule)
     {
-        _sum = 0;
+        _sum = default;
         _recent = 0;
         if (_length == 0) return;
         _recent = IndexAfter(_items[_length - 1].Time - rule.WindowNanoseconds);

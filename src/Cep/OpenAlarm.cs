@@ -59,7 +59,10 @@ internal sealed class OpenAlarm(
     public Occurrence Latest { get; set; }
 
     /// <summary>Gets what the rule measured so far.</summary>
-    public long Count { get; set; }
+    public Amount Total { get; set; }
+
+    /// <summary>Gets the count for the next revision.</summary>
+    public long Count => Total.Count;
 
     /// <summary>Gets the count in the last revision.</summary>
     public long CountTold { get; set; }
@@ -89,12 +92,12 @@ internal sealed class OpenAlarm(
     /// <param name="now">Agreed time.</param>
     /// <param name="origin">Where it came from.</param>
     /// <param name="evidence">The evidence, if it is a counted alarm.</param>
-    public void Add(in Occurrence item, long count, long now, in EventOrigin origin, AlarmEvidence? evidence)
+    public void Add(in Occurrence item, Amount count, long now, in EventOrigin origin, AlarmEvidence? evidence)
     {
         if (evidence is not null) (Edges, Channels) = (evidence.Edges.Aggregate(Edges, With), evidence.Channels.Aggregate(Channels, With));
         Edges = With(Edges, origin.Stream.Edge);
         Channels = With(Channels, origin.Channel);
-        Count = Math.Min(count, CountMax);
+        Total = count.Whole < CountMax ? count : new(CountMax);
         if (item.Time >= Latest.Time) Latest = item;
         if (Events.Count < (evidence is null ? EventsMax : AlarmsMax)) Events.Add(item);
         else EventsOmitted = int.CreateSaturating((long)EventsOmitted + (evidence?.Events.Length + evidence?.EventsOmitted ?? 1));

@@ -42,7 +42,7 @@ internal sealed class OpenAlarms
     public int Changed => _changed.Count;
 
     /// <summary>Adds an event to an alarm.</summary>
-    public void Continue(OpenAlarm alarm, in Occurrence item, long count, long now, StreamTable streams)
+    public void Continue(OpenAlarm alarm, in Occurrence item, Amount count, long now, StreamTable streams)
     {
         var isFirstChange = alarm.Due == OpenAlarm.Never;
         alarm.Add(item, count, now, streams[item.Stream], streams.EvidenceOf(item.Stream));

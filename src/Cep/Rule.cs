@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 
 namespace Massif.Cep;
@@ -51,6 +52,7 @@ public sealed class Rule
         WindowNanoseconds = definition.WindowSeconds * NanosecondsPerSecond;
         CloseNanoseconds = definition.CloseSeconds * NanosecondsPerSecond;
         LearnNanoseconds = definition.LearnSeconds * NanosecondsPerSecond;
+        Threshold = Amount.Of(definition.Threshold);
         KeyNames = keyNames;
         KeyBytesMax = parts.Select(part => part.Key.BytesMax).Concat(alarmParts.Select(part => part.KeyBytesMax)).DefaultIfEmpty().Max();
         EventBytes = CountsAlarms ? AlarmEvidence.Bytes : KeyTable.EventBytes;
@@ -101,7 +103,7 @@ public sealed class Rule
 
     internal bool ReadsTexts { get; }
 
-    internal long Threshold => Definition.Threshold;
+    internal Amount Threshold { get; }
 
     internal long WindowNanoseconds { get; }
 
@@ -110,12 +112,14 @@ public sealed class Rule
     internal long LearnNanoseconds { get; }
 
     /// <summary>Returns what an event adds to the sum over the window.</summary>
-    internal long WeightOf(in Occurrence item) => Kind == RuleKind.Sum ? item.Value : Kind == RuleKind.Distinct ? item.Count : 1;
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal Amount WeightOf(in Occurrence item) =>
+        Kind == RuleKind.Sum ? Amount.Unpack(item.Value) : new(Kind == RuleKind.Distinct ? item.Count : 1);
 
     /// <summary>Returns the sum over a window.</summary>
-    internal long SumOf(ReadOnlySpan<Occurrence> window)
+    internal Amount SumOf(ReadOnlySpan<Occurrence> window)
     {
-        long sum = 0;
+        var sum = default(Amount);
         foreach (ref readonly var item in window) sum += WeightOf(item);
         return sum;
     }
@@ -136,7 +140,7 @@ public sealed class Rule
         bytes.WriteByte((byte)definition.Severity);
         bytes.WriteText(definition.Where);
         WriteTexts(bytes, definition.Key);
-        bytes.WriteInt64(definition.Threshold);
+        bytes.WriteInt64(Amount.Of(definition.Threshold).Whole);
         WriteTexts(bytes, [definition.Distinct, definition.Sum, definition.Average, definition.Percentile, definition.FirstSeen]);
         bytes.WriteInt32(definition.PercentileOf);
         bytes.WriteInt32(definition.LearnSeconds);
@@ -159,6 +163,7 @@ public sealed class Rule
             WriteTexts(bytes, [.. process.Activities.Select(activity => activity.Where)]);
         }
 
+        if (Amount.Of(definition.Threshold).Fraction is > 0 and var fraction) bytes.WriteInt64(fraction);
         return SHA256.HashData(bytes.WrittenSpan);
     }
 

@@ -5,7 +5,7 @@ using Massif.Events;
 namespace Massif.Cep;
 
 /// <summary>Checks one definition and makes a <see cref="Rule"/> of it. All mistakes are reported.</summary>
-internal sealed class RuleCompiler(int index, RuleDefinition definition, List<RuleError> errors)
+internal sealed class RuleCompiler(int index, RuleDefinition definition, List<RuleError> errors, bool isTyped)
 {
     /// <summary>The step of an answer in a rule that waits for one.</summary>
     public const int AnswerStep = 1;
@@ -57,14 +57,15 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
         var isNumber = kind is RuleKind.Sum or RuleKind.Test;
         WindowTest? test = property switch
         {
-            "average" => new AverageReaches(definition.Threshold),
-            "percentile" => new PercentileReaches(definition.PercentileOf, definition.Threshold),
+            "average" => new AverageReaches(Amount.Of(definition.Threshold)),
+            "percentile" => new PercentileReaches(definition.PercentileOf, Amount.Of(definition.Threshold)),
             _ => null,
         };
         if (definition.AlarmsOf.Count > 0)
             return new(definition, kind, where, keyNames, [], Alarms.OfMeasure(property, name, isNumber), test);
         EventValue? value = property.Length == 0 ? new CountOfEvent()
             : Find(property, name, isNumber) is not { } field ? null
+            : isNumber && isTyped ? new AmountOfField(field)
             : isNumber ? new NumberOfField(field)
             : new TextOfField(field);
         return value is null ? null : new(definition, kind, where, keyNames, [new(EventKey, value)], [], test);
@@ -131,11 +132,11 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
 
     private string NameOfSteps => definition.InOrder ? "sequence" : "all_of";
 
-    private AlarmPartCompiler Alarms => new(index, definition, Chains, errors);
+    private AlarmPartCompiler Alarms => new(index, definition, Chains, errors, isTyped);
 
     // Parsed on first use, because a key that only alarms fill can have fields that events lack.
-    private RuleKey EventKey =>
-        field ??= RuleKey.Parse(definition.Key, message => Report(definition.Process is null ? "key" : "process.case", 0, message));
+    private RuleKey EventKey => field ??=
+        RuleKey.Parse(definition.Key, isTyped, message => Report(definition.Process is null ? "key" : "process.case", 0, message));
 
     private void CheckStep(RuleStep step, int number)
     {
@@ -146,23 +147,23 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
     }
 
     private RuleKey KeyOf(RuleStep step, int number) =>
-        step.Key.Count == 0 ? EventKey : RuleKey.Parse(step.Key, message => errors.Add(new(index, "key", 0, message, number)));
+        step.Key.Count == 0 ? EventKey : RuleKey.Parse(step.Key, isTyped, message => errors.Add(new(index, "key", 0, message, number)));
 
     private Condition? Read(string property, string text, int step = 0)
     {
-        if (PredicateParser<Condition, ConditionField>.TryParse(text, Tests, out var condition, out var error, RuleDefinition.SearchesMax))
-            return condition;
+        var (condition, _, error) = ConditionReader.Read(text, Tests.At(isTyped), RuleDefinition.SearchesMax);
+        if (error is null) return condition;
         errors.Add(new(index, property, error.Column, error.Message, step));
         return null;
     }
 
     private ConditionField? Find(string property, string name, bool isNumber = false)
     {
-        if (!ConditionField.TryParse(name, out var field))
+        if (!ConditionField.TryParse(name, isTyped, out var field))
             Report(property, 0, $"there is no field '{name}'");
         else if (isNumber && field is { IsLabel: false, Kind: not FieldKind.Number })
             Report(property, 0, $"'{name}' is not a number");
-        else if (!field.IsLabel && !KeyReader.CanRead(field.Field))
+        else if (field.IsLabel ? field.Sources is { IsUnion: true } : !KeyReader.CanRead(field.Field))
             Report(property, 0, $"'{name}' must be a text, keyword, address or number field");
         else
             return field;
@@ -183,7 +184,11 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
         var most = used.Length == 0 ? RuleDefinition.ThresholdMax
             : used[0] == "distinct" ? RuleDefinition.DistinctMax
             : RuleDefinition.AmountMax;
-        CheckRange("threshold", definition.Threshold, 1, most);
+        var places = isTyped && used is ["sum" or "average" or "percentile", ..] ? Amount.Places : 0;
+        if (decimal.Round(definition.Threshold, places) != definition.Threshold)
+            Report("threshold", 0, places == 0 ? "must be a whole number" : $"can have at most {Amount.Places} decimal places");
+        else
+            CheckRange("threshold", long.CreateSaturating(decimal.Ceiling(definition.Threshold)), 1, most);
         if (definition.Threshold > 1 && used.Length > 0 && used[0] is "first_seen" or "sequence" or "all_of" or "unless")
             Report("threshold", 0, $"cannot be combined with '{used[0]}'");
     }

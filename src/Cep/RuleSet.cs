@@ -9,14 +9,16 @@ namespace Massif.Cep;
 /// <summary>The rules of a replica, checked and compiled. Replicas with different rules raise different alarms.</summary>
 public sealed class RuleSet
 {
-    internal RuleSet(ImmutableArray<Rule> rules)
+    private RuleSet? _counterpart;
+
+    internal RuleSet(ImmutableArray<Rule> rules, bool isTyped = true)
     {
-        Rules = rules;
+        (Rules, IsTyped) = (rules, isTyped);
         ReadsTexts = rules.Any(rule => rule.ReadsTexts);
         Lists = [.. rules.SelectMany(rule => rule.Lists).Distinct()];
         HaveAbsence = rules.Any(rule => rule.Kind is RuleKind.Absence or RuleKind.Process);
         HaveChains = rules.Any(rule => rule.CountsAlarms);
-        var chains = new RuleChains([.. rules.Select(rule => rule.Definition)]);
+        var chains = new RuleChains([.. rules.Select(rule => rule.Definition)], isTyped);
         (IsComplete, ChainOrder) = (chains.IsComplete, [.. chains.Order]);
         Counting = (from rule in rules.Index() from part in rule.Item.AlarmParts from id in part.Rules select (id, rule.Index, part))
             .ToLookup(one => one.id, one => (one.Index, one.part), StringComparer.Ordinal);
@@ -29,6 +31,9 @@ public sealed class RuleSet
 
     /// <summary>Gets the rules in the order of the file, which is also the order of alarms for one event.</summary>
     public ImmutableArray<Rule> Rules { get; }
+
+    /// <inheritdoc cref="EventFilter.IsTyped"/>
+    public bool IsTyped { get; }
 
     /// <summary>Gets whether a rule reads a text. Otherwise the raw lines of a batch need not be unpacked.</summary>
     public bool ReadsTexts { get; }
@@ -94,15 +99,19 @@ public sealed class RuleSet
     }
 
     /// <summary>Returns the same rules with <see cref="Indicators"/>, for tests outside of a core.</summary>
-    public RuleSet With(ImmutableArray<IndicatorList> lists) => new(Rules) { Indicators = lists };
+    public RuleSet With(ImmutableArray<IndicatorList> lists) => new(Rules, IsTyped) { Indicators = lists };
+
+    /// <summary>Returns the same rules and digests with or without types; this set if they are not valid that way.</summary>
+    public RuleSet At(bool isTyped) => isTyped == IsTyped ? this : _counterpart ??=
+        TryCreate([.. Rules.Select(rule => rule.Definition)], out var other, out _, !IsComplete, isTyped) ? other.With(Indicators) : this;
 
     /// <summary>Returns the same rules, reading the lists of a source.</summary>
     internal RuleSet Reading(IndicatorSource source)
     {
         if (Lists.IsEmpty) return this;
-        var (tests, chains) = (FieldTests.ForRules(source), new RuleChains([.. Rules.Select(rule => rule.Definition)]));
-        return new([.. Rules.Select((rule, i) =>
-            rule.Lists.IsEmpty ? rule : new RuleCompiler(i, rule.Definition, []) { Tests = tests, Chains = chains }.Compile()!)]);
+        var (tests, chains) = (FieldTests.ForRules(source), new RuleChains([.. Rules.Select(rule => rule.Definition)], IsTyped));
+        return new([.. Rules.Select((rule, i) => rule.Lists.IsEmpty ? rule
+            : new RuleCompiler(i, rule.Definition, [], IsTyped) { Tests = tests, Chains = chains }.Compile()!)], IsTyped);
     }
 
     /// <summary>Checks and compiles rules; all mistakes are reported together.</summary>
@@ -110,18 +119,20 @@ public sealed class RuleSet
     /// <param name="rules">Gets the set.</param>
     /// <param name="errors">Gets the mistakes.</param>
     /// <param name="isPartial">Whether they may count the alarms of rules that are not among them.</param>
+    /// <param name="isTyped">False for the language of feature levels 1 and 2.</param>
     /// <returns>Whether there were no mistakes.</returns>
     public static bool TryCreate(
         IReadOnlyList<RuleDefinition> definitions,
         [NotNullWhen(true)] out RuleSet? rules,
         out ImmutableArray<RuleError> errors,
-        bool isPartial = false)
+        bool isPartial = false,
+        bool isTyped = true)
     {
         ArgumentNullException.ThrowIfNull(definitions);
         var found = new List<RuleError>();
         var compiled = ImmutableArray.CreateBuilder<Rule>();
         var ids = new HashSet<string>(StringComparer.Ordinal);
-        var chains = new RuleChains(definitions);
+        var chains = new RuleChains(definitions, isTyped);
         for (int i = 0, processes = 0; i < definitions.Count && found.Count < RuleError.ErrorsMax; i++)
         {
             if (definitions[i].Process is not null && ++processes > ProcessDefinition.ProcessesMax)
@@ -130,14 +141,14 @@ public sealed class RuleSet
                 continue;
             }
 
-            if (new RuleCompiler(i, definitions[i], found) { Chains = chains }.Compile() is { } rule) compiled.Add(rule);
+            if (new RuleCompiler(i, definitions[i], found, isTyped) { Chains = chains }.Compile() is { } rule) compiled.Add(rule);
             if (!ids.Add(definitions[i].Id)) found.Add(new(i, "id", 0, $"'{definitions[i].Id}' is a duplicate rule ID"));
         }
 
         if (!isPartial) chains.CheckIds(found);
         chains.CheckLimits(found);
         errors = [.. found.Distinct()]; // Several steps can use the rule's key.
-        rules = errors.IsEmpty ? new(compiled.ToImmutable()) : null;
+        rules = errors.IsEmpty ? new(compiled.ToImmutable(), isTyped) : null;
         return rules is not null;
     }
 

@@ -75,7 +75,7 @@ public sealed record RuleChanges(
         ("alarms_of", string.Join(", ", rule.AlarmsOf)),
         ("where", rule.Where),
         ("key", string.Join(", ", rule.Key)),
-        ("threshold", rule.Process is null ? $"{rule.Threshold}" : ""),
+        ("threshold", rule.Process is null ? FormattableString.Invariant($"{rule.Threshold}") : ""),
         ("distinct", rule.Distinct),
         ("sum", rule.Sum),
         ("average", rule.Average),

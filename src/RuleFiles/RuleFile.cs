@@ -14,21 +14,22 @@ public static class RuleFile
     public const int RulesMax = 5_000;
 
     // A decision is read where it is checked, noted and applied. To compile thousands of rules takes seconds.
-    private static readonly ConditionalWeakTable<string, RuleSet> Known = [];
+    private static readonly ConditionalWeakTable<string, RuleSet> Typed = [], Untyped = [];
 
-    /// <summary>Reads a text; <paramref name="file"/> is its name in messages.</summary>
-    public static RuleSet? Parse(string file, string text, ConfigErrors errors)
+    /// <summary>Reads a text; <paramref name="file"/> is its name in messages. Feature levels 1 and 2 are not typed.</summary>
+    public static RuleSet? Parse(string file, string text, ConfigErrors errors, bool isTyped = true)
     {
         ArgumentNullException.ThrowIfNull(text);
-        if (Known.TryGetValue(text, out var known)) return known;
+        var cache = isTyped ? Typed : Untyped;
+        if (cache.TryGetValue(text, out var known)) return known;
         if (PackedText.Unpack(text, out var error) is not { } plain)
         {
             errors.Add(file, 1, "packed", error);
             return null;
         }
 
-        var rules = Read(YamlDocument.Parse(file, plain, errors), errors);
-        if (rules is not null) Known.AddOrUpdate(text, rules);
+        var rules = Read(YamlDocument.Parse(file, plain, errors), errors, isTyped: isTyped);
+        if (rules is not null) cache.AddOrUpdate(text, rules);
         return rules;
     }
 
@@ -42,6 +43,20 @@ public static class RuleFile
         ArgumentNullException.ThrowIfNull(rules);
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(errors);
+        if (!domain.Has(Feature.TypedFields) && rules.At(isTyped: false).IsTyped)
+        {
+            _ = RuleSet.TryCreate([.. rules.Rules.Select(rule => rule.Definition)], out _, out var found, isPartial: true, isTyped: false);
+            foreach (var (index, property) in found.Select(error => (error.Rule, error.Property)).Distinct())
+            {
+                var rule = rules.Rules[index].Definition;
+                var what = property != "where" ? "this value"
+                    : rule.EventConditions().Select(EventFilter.UntypedRefusal).FirstOrDefault(one => one is not null) ?? "this condition";
+                errors.Add(file, 0, $"{rule.Id}.{property}", Feature.TypedFields.UpgradeMessage($"{what} requires"));
+            }
+
+            return false;
+        }
+
         if (domain.Has(Feature.ExtendedRules)) return true;
         var newer = rules.Rules.FirstOrDefault(rule => NewerKeyOf(rule) is not null);
         if (newer is null) return true;
@@ -60,14 +75,14 @@ public static class RuleFile
     };
 
     /// <summary>Reads a parsed document; null if there is none, or if it has errors.</summary>
-    public static RuleSet? Read(YamlMap? root, ConfigErrors errors, bool isPartial = false)
+    public static RuleSet? Read(YamlMap? root, ConfigErrors errors, bool isPartial = false, bool isTyped = true)
     {
         if (root is null) return null;
         var before = errors.Count;
         var maps = root.Maps("rules", 1, RulesMax);
         root.End();
-        if (RuleSet.TryCreate([.. maps.Select(RuleReader.Read)], out var rules, out var failures, isPartial) && errors.Count == before)
-            return rules;
+        var definitions = maps.Select(map => RuleReader.Read(map, isTyped)).ToList();
+        if (RuleSet.TryCreate(definitions, out var rules, out var failures, isPartial, isTyped) && errors.Count == before) return rules;
 
         // A key that is missing or malformed is already reported. Its default value must not cause a second message.
         var told = errors.Items.Select(error => error.Key).ToHashSet(StringComparer.Ordinal);

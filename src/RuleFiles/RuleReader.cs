@@ -1,3 +1,4 @@
+using System.Globalization;
 using Massif.Cep;
 using Massif.Cep.Intel;
 using Massif.Configuration;
@@ -11,7 +12,7 @@ internal static class RuleReader
     private const int ExamplesMax = 50, LinesMax = 200, AttackMax = 32;
 
     /// <summary>Reads the rule and its examples.</summary>
-    public static RuleDefinition Read(YamlMap map)
+    public static RuleDefinition Read(YamlMap map, bool isTyped)
     {
         var sequence = map.Maps("sequence", 0, RuleDefinition.StepsMax);
         var all = map.Maps("all_of", 0, RuleDefinition.StepsMax);
@@ -32,7 +33,8 @@ internal static class RuleReader
             Where = map.Text("where", steps.Count + alarmsOf.Count > 0 || process is not null ? "" : null),
             Key = TextsOf(process ?? map, process is null ? "key" : "case", 1, RuleDefinition.KeyFieldsMax, "the name of a field"),
             Process = process is null ? null : ProcessReader.Read(process),
-            Threshold = map.Integer("threshold", 1, HasAmount(map) ? RuleDefinition.AmountMax : RuleDefinition.ThresholdMax, 1),
+            Threshold = isTyped && HasAmount(map) ? AmountOf(map)
+                : map.Integer("threshold", 1, HasAmount(map) ? RuleDefinition.AmountMax : RuleDefinition.ThresholdMax, 1),
             Distinct = map.Text("distinct", ""),
             Sum = map.Text("sum", ""),
             Average = map.Text("average", ""),
@@ -75,6 +77,16 @@ internal static class RuleReader
         var period = map.Text(Key, "");
         if (map.Has(Key) && !KeepPeriod.IsValid(period)) map.Error(Key, $"must be {KeepPeriod.Syntax}");
         return period.Length > 0 ? period : null;
+    }
+
+    private static decimal AmountOf(YamlMap map)
+    {
+        const string Key = "threshold";
+        var text = map.Text(Key, "1").Replace("_", "", StringComparison.Ordinal);
+        if (decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var amount)
+            && amount is > 0 and <= RuleDefinition.AmountMax) return amount;
+        map.Error(Key, FormattableString.Invariant($"must be a number above 0 and at most {RuleDefinition.AmountMax}"));
+        return 1;
     }
 
     private static bool HasAmount(YamlMap map) => map.Has("sum") || map.Has("average") || map.Has("percentile");

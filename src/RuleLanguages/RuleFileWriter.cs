@@ -44,7 +44,7 @@ public static class RuleFileWriter
         Add("first_seen", rule.FirstSeen, rule.FirstSeen.Length > 0);
         Add("percentile_of", Number(rule.PercentileOf), rule.Percentile.Length > 0);
         Add("learn_seconds", Number(rule.LearnSeconds), rule.FirstSeen.Length > 0);
-        Add("threshold", Number(rule.Threshold), rule.Threshold > 1);
+        Add("threshold", Number(rule.Threshold), rule.Threshold != 1);
         Add(rule.InOrder ? "sequence" : "all_of", "", rule.Steps.Count > 0);
         foreach (var step in rule.Steps) Write(text, step, $"{indent}    - ", $"{indent}      ");
         Add("unless", "", rule.Unless is not null);
@@ -83,7 +83,7 @@ public static class RuleFileWriter
         if (reaction.NeedsApproval) text.Append(indent).Append("approval: true\n");
     }
 
-    private static string Number(long number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string Number(decimal number) => number.ToString(CultureInfo.InvariantCulture);
 
     private static string List(IEnumerable<string> texts) => $"[{string.Join(", ", texts.Select(InQuotes))}]";
 

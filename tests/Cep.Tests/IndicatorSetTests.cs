@@ -66,7 +66,7 @@ public sealed class IndicatorSetTests
         Assert.Contains("in rules and in searches", error, StringComparison.Ordinal);
     }
 
-    private static Indicator Entry(string text, uint expires = Indicator.Never) => new(IndicatorKey.Parse(text), expires);
+    internal static Indicator Entry(string text, uint expires = Indicator.Never) => new(IndicatorKey.Parse(text), expires);
 
     private static Indicator? Find(IndicatorSet set, string value) => set.Find(Encoding.UTF8.GetBytes(value), time: 1);
 

@@ -12,7 +12,7 @@ public sealed class RuleFileTests
         var rules = LocalRules.Load(Path.Combine(AppContext.BaseDirectory, "ssh-bruteforce.yaml"), errors);
         Assert.Empty(errors.Items);
         var rule = Assert.Single(rules!.Rules).Definition;
-        Assert.Equal(("ssh-bruteforce", 5, 60, 14_400), (rule.Id, rule.Threshold, rule.WindowSeconds, rule.CloseSeconds));
+        Assert.Equal(("ssh-bruteforce", 5m, 60, 14_400), (rule.Id, rule.Threshold, rule.WindowSeconds, rule.CloseSeconds));
         Assert.Equal(["source.ip"], rule.Key);
     }
 

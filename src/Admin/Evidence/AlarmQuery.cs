@@ -12,6 +12,7 @@ internal static class AlarmQuery
     /// <summary>Returns the condition for the events that a rule counts under the alarm's key; null if no search can express it.</summary>
     public static string? OfRule(AlarmRecord alarm, RuleDefinition rule)
     {
+        rule = rule.WithConditions(EventFilter.Expand);
         var patterns = rule.Process is { } process ? [.. process.Activities.Select(activity => new RuleStep { Where = activity.Where })]
             : rule.Steps.Count > 0 ? rule.Steps.Where(step => rule.AlarmsOfStep(step).Count == 0).ToList()
             : rule.AlarmsOf.Count == 0 ? [new RuleStep { Where = "" }]
@@ -20,12 +21,12 @@ internal static class AlarmQuery
         var alternatives = patterns.GroupBy(step => KeyOf(step.Key.Count > 0 ? step.Key : rule.Key))
             .Select(steps => All(steps.Key, Any(steps.Select(step => step.Where))));
         var measured = $"{rule.Distinct}{rule.Sum}{rule.Average}{rule.Percentile}{rule.FirstSeen}";
-        var query = All(rule.Where, measured.Length > 0 ? $"exists {measured}" : "", Any(alternatives));
+        var query = All(rule.Where, measured.Length > 0 ? $"exists {Spell(NameOf(measured))}" : "", Any(alternatives));
         // An indicator list may have changed since the alarm.
         return query.Length <= MaxLength && EventFilter.TryParseSearch(query, out var filter, out _) && !filter.Lists.Any() ? query : null;
 
-        string KeyOf(IReadOnlyList<string> fields) => All([.. rule.Key.Zip(fields.Select(field => field.TrimEnd('?')), (name, field) =>
-            alarm.Key.TryGetValue(name.TrimEnd('?'), out var value) ? Term(field, value) : $"not exists {field}")]);
+        string KeyOf(IReadOnlyList<string> fields) => All([.. rule.Key.Zip(fields.Select(NameOf), (name, field) =>
+            alarm.Key.TryGetValue(NameOf(name), out var value) ? Term(field, value) : $"not exists {Spell(field)}")]);
     }
 
     /// <summary>Returns the condition for all events with the alarm's key; null if it has none.</summary>
@@ -35,6 +36,7 @@ internal static class AlarmQuery
     // A key has only the start of a long value, and U+FFFD in place of invalid UTF-8.
     private static string Term(string field, string value)
     {
+        field = Spell(field);
         var exact = value.Split('\uFFFD')[0];
         var isWhole = exact == value && Encoding.UTF8.GetByteCount(value) < KeyReader.ValueBytesMax;
         string[] terms = isWhole
@@ -42,6 +44,12 @@ internal static class AlarmQuery
             : [$"{field} starts_with {Quote(exact)}", $"exists {field}"];
         return Array.Find(terms, term => EventFilter.TryParseSearch(term, out _, out _)) ?? "";
     }
+
+    private static string NameOf(string written) => FieldSyntax.Unquote(written.TrimEnd('?'));
+
+    // Feature levels 1 and 2 accept a colon in a name, but no quotes.
+    private static string Spell(string name) =>
+        name.Replace(':', '_') is var plain && FieldSyntax.Quote(plain) == plain ? name : FieldSyntax.Quote(name);
 
     private static string All(params string[] conditions) => Join("and", [.. conditions.Where(one => one.Length > 0)]);
 

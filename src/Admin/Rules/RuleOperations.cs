@@ -45,6 +45,7 @@ internal static class RuleOperations
             CultureInfo.InvariantCulture, $"Domain {session.Domain.Name}, {before.Rules.Length} rules -> {after.Rules.Length}:"));
         foreach (var line in plan.Changes.ToLines()) session.Say($"  {line}");
         if (plan.Changes.Removed.Count > 0 && advice is not null) session.Say(advice);
+        foreach (var warning in UntypedRules.Warnings(plan.Edited, session.Domain)) session.Say(warning);
         session.Confirm(yes || plan.Changes.None);
         await session.ReplaceRulesAsync(session.RulesRead!, packed, cancel);
         session.Say($"All cores use {after.Rules.Length} rules now.");

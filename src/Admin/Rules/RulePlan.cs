@@ -17,6 +17,9 @@ internal sealed record RulePlan(RuleSet Before, RuleSet After, string Packed)
     /// <summary>Gets the differences.</summary>
     public RuleChanges Changes { get; } = RuleChanges.Between(Before, After);
 
+    /// <summary>Gets the rules that are new or changed.</summary>
+    public IEnumerable<RuleDefinition> Edited => Changes.Added.Concat(Changes.Changed.Select(change => change.After));
+
     /// <summary>Validates a new rule file, also against the feature level if the domain is known. Returns null on error.</summary>
     public static RulePlan? Create(string current, string next, DomainDescription? domain, out IReadOnlyList<string> errors)
     {
@@ -28,9 +31,9 @@ internal sealed record RulePlan(RuleSet Before, RuleSet After, string Packed)
             return null;
         }
 
-        var packed = PackedText.Pack(next);
-        errors = CheckSize(packed) is { } tooLarge ? [tooLarge] : [];
-        return errors.Count == 0 ? new(before, after, packed) : null;
+        var plan = new RulePlan(before, after, PackedText.Pack(next));
+        errors = CheckSize(plan.Packed) is { } tooLarge ? [tooLarge] : UntypedRules.Errors(plan.Edited, domain);
+        return errors.Count == 0 ? plan : null;
     }
 
     /// <summary>Returns an error if packed rules are too long for a decision.</summary>

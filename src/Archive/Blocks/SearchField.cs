@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Text;
 using System.Text.Unicode;
+using Massif.Cep;
 using Massif.Events;
 
 namespace Massif.Archive.Blocks;
@@ -14,6 +15,7 @@ public sealed class SearchField
 
     private const int ValueBytesMax = 1_024; // Longer values are truncated.
     private const string LabelPrefix = "labels.";
+    private const char TypedMark = '=';
 
     private readonly byte[]? _label;
     private readonly FieldKind _kind;
@@ -32,17 +34,35 @@ public sealed class SearchField
     /// <summary>Gets whether an event has at most one value in it.</summary>
     public bool IsSingleValued => IsLabel || _kind is not (FieldKind.Set or FieldKind.Attributes);
 
+    /// <summary>Gets the fields that an ECS name stands for, of which the first present counts; null for other names.</summary>
+    internal SearchField[]? Places { get; private init; }
+
+    /// <summary>Gets the name for members and caches, which also tells how it was resolved.</summary>
+    internal string Key => Places is null ? Name : TypedMark + Name;
+
     /// <summary>Converts a field of the schema.</summary>
     public static implicit operator SearchField(EventField field) => new(field, FieldNames.NameOf(field), null);
 
-    /// <summary>Finds a field by its name; null if there is none.</summary>
-    public static SearchField? Find(string name)
+    /// <summary>Finds a field by its name; null if there is none. With types, it can be quoted, or an ECS name.</summary>
+    public static SearchField? Find(string name, bool isTyped = true)
     {
+        if (isTyped) name = FieldSyntax.Unquote(name);
+        if (isTyped && FieldSyntax.PlacesOf(name) is [var first, ..] places && (places.Count > 1 || first.Label == name))
+        {
+            return new(EventField.Attributes, name, [])
+            {
+                Places = [.. places.Select(one => one.Label.Length == 0 ? one.Field : OfLabel(one.Label))],
+            };
+        }
+
         if (FieldNames.TryParse(name, out var field)) return field;
         return name.Length > LabelPrefix.Length && name.StartsWith(LabelPrefix, StringComparison.Ordinal)
-            ? new(EventField.Attributes, name, Encoding.UTF8.GetBytes(name[LabelPrefix.Length..]))
+            ? OfLabel(name[LabelPrefix.Length..])
             : null;
     }
+
+    /// <summary>Finds a field by its <see cref="Key"/>.</summary>
+    internal static SearchField? FromKey(string key) => key is [TypedMark, .. var name] ? Find(name) : Find(key, isTyped: false);
 
     /// <summary>Truncates a text and replaces invalid UTF-8, so that texts that are displayed alike are counted together.</summary>
     internal static ReadOnlySpan<byte> Normalize(ReadOnlySpan<byte> text)
@@ -58,6 +78,19 @@ public sealed class SearchField
     /// <summary>Reads the value to count: an address in binary, anything else as text. False if the event lacks the field.</summary>
     internal bool TryRead(in EventView view, Span<byte> buffer, out ReadOnlySpan<byte> value)
     {
+        if (Places is not null)
+        {
+            value = default;
+            foreach (var place in Places)
+            {
+                if (!place.TryRead(view, buffer, out value)) continue;
+                if (place._kind == FieldKind.Address && view.TryFormat(place.Id, buffer, out var length)) value = buffer[..length];
+                return true;
+            }
+
+            return false;
+        }
+
         if (_kind == FieldKind.Address)
         {
             value = NormalizeAddress(view.Stored(Id), buffer);
@@ -78,6 +111,13 @@ public sealed class SearchField
     /// <summary>Returns bytes that sort like the value, with numbers before texts; empty if the event lacks the field.</summary>
     internal ReadOnlySpan<byte> ReadSortKey(in EventView view, Span<byte> buffer)
     {
+        if (Places is not null)
+        {
+            foreach (var place in Places)
+                if (place.ReadSortKey(view, buffer) is { IsEmpty: false } key) return key;
+            return [];
+        }
+
         if (view.TryGetAddress(Id, out var address))
         {
             BinaryPrimitives.WriteUInt128BigEndian(buffer, address.Value);
@@ -95,6 +135,8 @@ public sealed class SearchField
         else Truncate(text).CopyTo(buffer[1..]);
         return buffer[..(1 + (number is null ? Truncate(text).Length : sizeof(long)))];
     }
+
+    private static SearchField OfLabel(string label) => new(EventField.Attributes, LabelPrefix + label, Encoding.UTF8.GetBytes(label));
 
     private static ReadOnlySpan<byte> Truncate(ReadOnlySpan<byte> text) => text.Length > ValueBytesMax ? text[..ValueBytesMax] : text;
 

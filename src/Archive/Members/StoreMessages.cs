@@ -98,7 +98,7 @@ internal static class StoreMessages
             writer.Write(channel.Key);
             writer.Write(channel.Value);
         });
-        writer.WriteList(question.Where?.Sources ?? [], writer.Write);
+        writer.WriteList(question.Where is { IsTyped: true } typed ? ["", .. typed.Sources] : question.Where?.Sources ?? [], writer.Write);
         writer.Write(question.Since);
         writer.Write(question.Until);
         writer.Write(question.NewestFirst);
@@ -109,9 +109,9 @@ internal static class StoreMessages
             writer.Write(from.Index);
         }
 
-        writer.Write(question.Field.Name);
-        writer.Write(question.SplitBy?.Name ?? "");
-        writer.Write(question.SortBy?.Name ?? "");
+        writer.Write(question.Field.Key);
+        writer.Write(question.SplitBy?.Key ?? "");
+        writer.Write(question.SortBy?.Key ?? "");
         writer.Write(question.Step);
         writer.Write(question.Limit);
         writer.Write(question.Cursor ?? "");
@@ -126,20 +126,24 @@ internal static class StoreMessages
     {
         Result = (SearchResult)reader.ReadByte(),
         Channels = reader.ReadList(() => (reader.ReadString(), reader.ReadUInt64())).ToDictionary(),
-        Where = reader.ReadList(() => Parse(reader.ReadString())).Aggregate(default(EventFilter), (all, one) => all?.And(one) ?? one),
+        Where = Parse([.. reader.ReadList(reader.ReadString)]),
         Since = reader.ReadInt64(),
         Until = reader.ReadInt64(),
         NewestFirst = reader.ReadBoolean(),
         From = reader.ReadBoolean() ? new FeedPlace(reader.ReadUInt64(), reader.ReadInt32()) : null,
-        Field = SearchField.Find(reader.ReadString()) ?? throw new InvalidDataException("unknown field"),
-        SplitBy = SearchField.Find(reader.ReadString()),
-        SortBy = SearchField.Find(reader.ReadString()),
+        Field = SearchField.FromKey(reader.ReadString()) ?? throw new InvalidDataException("unknown field"),
+        SplitBy = SearchField.FromKey(reader.ReadString()),
+        SortBy = SearchField.FromKey(reader.ReadString()),
         Step = reader.ReadInt64(),
         Limit = reader.ReadInt32(),
         Cursor = reader.ReadString() is [_, ..] cursor ? cursor : null,
         Stages = reader.ReadBoolean() ? StagePlan.Parse(reader.ReadString(), new(reader.ReadInt64(), reader.ReadInt64())) : null,
     };
 
-    private static EventFilter Parse(string condition) =>
-        EventFilter.TryParseSearch(condition, out var filter, out var error) ? filter : throw new InvalidDataException($"where: {error}");
+    // An empty first text marks typed conditions.
+    private static EventFilter? Parse(string[] conditions) => conditions.SkipWhile(text => text.Length == 0)
+        .Select(text => EventFilter.TryParseSearch(text, out var filter, out var error, isTyped: conditions[0].Length == 0)
+            ? filter
+            : throw new InvalidDataException($"where: {error}"))
+        .Aggregate(default(EventFilter), (all, one) => all?.And(one) ?? one);
 }

@@ -24,7 +24,8 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
 
     private readonly string _key = Digest(
     [
-        Invariant($"{question.Result} {question.Step} {question.CountedField?.Name}"), .. question.Where?.Sources ?? [],
+        Invariant($"{question.Result} {question.Step} {question.CountedField?.Key} {question.Where?.IsTyped}"),
+        .. question.Where?.Sources ?? [],
     ]);
 
     private long _cachedBytes;

@@ -34,7 +34,8 @@ internal sealed class BlockScan
         _question = question;
         _chance = question.Where?.Translate(new ChanceMaker());
         Kinds = question.Where?.Translate(new KindTestMaker());
-        if (question.Result == SearchResult.Values) Kinds = KindTestMaker.Requiring(question.Field.Id, Kinds);
+        if (question.Result == SearchResult.Values && question.Field.Places is null)
+            Kinds = KindTestMaker.Requiring(question.Field.Id, Kinds);
         _channels = [.. question.Channels.Select(one => (Encoding.UTF8.GetBytes(one.Key), one.Value))];
         var firsts = question.Channels.Values.Append(question.First).ToList();
         (_earliest, _latest) = (firsts.Min(), firsts.Max());

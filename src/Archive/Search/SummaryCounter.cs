@@ -68,7 +68,7 @@ internal sealed class SummaryCounter(SearchQuestion question, KindTest? test)
         if (matches is null || head.First < first || head.Last > question.Last) return (null, null);
         if (_field is null || _hasColumn) return (true, null);
         if (_field.Id == EventField.Channel) return (true, kind.Channel.ToArray());
-        if (!kind.TryGetValue(_field.Id, out var value)) return (null, null);
+        if (_field.Places is not null || !kind.TryGetValue(_field.Id, out var value)) return (null, null);
         return (true, value.IsEmpty ? null : value.ToArray());
     }
 

@@ -45,8 +45,8 @@ internal sealed class ContentFilter
             : null;
         if (error is not null) return null;
         if (topicFilter != Topic.Alarms)
-            return EventFilter.ParseSubscription(text, out error) is { } events ? new(text, events, null) : null;
-        return RecordFilter.TryParse(text, AlarmFields.All, out var alarms, out error) ? new(text, null, alarms) : null;
+            return EventFilter.TryParse(text, out var events, out error) ? new(text, events, null) : null;
+        return AlarmFields.TryParse(text, out var alarms, out error) ? new(text, null, alarms) : null;
     }
 
     /// <summary>Returns whether it holds for a message of an ordered lane.</summary>

@@ -23,7 +23,7 @@ internal static class AlarmMaker
             Replayed = table.Edge is not null,
             First = FirstOf(window, streams),
             Last = window[^1].Time,
-            Count = table.Rule.SumOf(window),
+            Count = table.Rule.SumOf(window).Count,
             EventsOmitted = omitted,
             Events = events,
         };

@@ -8,12 +8,12 @@ public static class CaselessCondition
     /// <summary>Returns a condition for which upper and lower case of texts are equal; null if the condition compares no letters.</summary>
     public static string? Of(string condition)
     {
-        if (!PredicateScanner.TryScan(condition, out var tokens, out _)) return null;
+        if (!PredicateScanner.TryScan(condition, out var tokens, out _, isTyped: true)) return null;
         var (parts, isOther) = (new List<string>(), false);
         for (var at = 0; tokens[at].Kind != TokenKind.End; at++)
         {
-            parts.Add(tokens[at].InCondition);
-            if (tokens[at].Kind != TokenKind.Word || !ConditionField.TryParse(tokens[at].Text, out var field)
+            parts.Add(tokens[at].ForLabel);
+            if (tokens[at].Kind is not (TokenKind.Word or TokenKind.Name) || !ConditionField.TryResolve(tokens[at].Text, out var field)
                 || field.Kind != FieldKind.Text || AffixesOf(tokens[at + 1]) is not var (before, after)) continue;
             var (first, last) = (at + 2, at + 2);
             if (tokens[first] is { Kind: TokenKind.Symbol, Text: "(" })

@@ -7,10 +7,14 @@ namespace Massif.Cep;
 /// <param name="Label">The name of the attribute; empty for a field of the schema.</param>
 internal readonly record struct ConditionField(EventField Field, string Label)
 {
-    private const string LabelPrefix = "labels.";
+    /// <summary>What precedes the name of a label.</summary>
+    public const string LabelPrefix = "labels.";
+
+    /// <summary>Gets the places of a name that stands for others. It is tested like a label, and <see cref="Label"/> is the name.</summary>
+    public FieldSources? Sources { get; private init; }
 
     /// <summary>Gets the name as in rules.</summary>
-    public string Name => IsLabel ? LabelPrefix + Label : FieldNames.NameOf(Field);
+    public string Name => Sources is not null ? Label : IsLabel ? LabelPrefix + Label : FieldNames.NameOf(Field);
 
     /// <summary>Gets how to read its values.</summary>
     public FieldKind Kind => IsLabel ? FieldKind.Text : FieldNames.KindOf(Field);
@@ -24,6 +28,19 @@ internal readonly record struct ConditionField(EventField Field, string Label)
     /// <summary>Finds a field by its name. The late mark is none: edges and rules see events without it.</summary>
     public static bool TryParse(string name, out ConditionField field) =>
         TryParseInSearch(name, out field) && field.Field != EventField.Late;
+
+    /// <summary>Finds the field of a rule's key or aggregation. With types, it can be quoted, or an ECS name.</summary>
+    public static bool TryParse(string written, bool isTyped, out ConditionField field) =>
+        (isTyped && TryResolve(FieldSyntax.Unquote(written), out field)) || TryParse(written, out field);
+
+    /// <summary>Finds a field of the schema other than the late mark, a label or an ECS name.</summary>
+    public static bool TryResolve(string name, out ConditionField field)
+    {
+        var sources = FieldSources.Of(name);
+        if (TryParseInSearch(name, out field) && sources!.Fields.Length == 1) return field.Field != EventField.Late;
+        field = new(EventField.Attributes, name) { Sources = sources };
+        return sources is not null;
+    }
 
     /// <summary>Finds a field that a search can read.</summary>
     public static bool TryParseInSearch(string name, out ConditionField field)

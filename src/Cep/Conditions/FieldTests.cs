@@ -18,15 +18,10 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
     /// <summary>Gets the instance for searches, which also know the late mark.</summary>
     public static FieldTests SearchMaker { get; } = ForSearch(new());
 
-    /// <summary>Gets the instance for subscriptions, which no two nodes need to evaluate alike.</summary>
-    public static FieldTests SubscriptionMaker { get; } = new(ExpressionNeedle.Of) { ComparesDecimals = true };
-
     /// <inheritdoc />
     public string Hint => "";
 
     private bool IsForSearch { get; init; }
-
-    private bool ComparesDecimals { get; init; }
 
     private IndicatorSource? Source { get; init; }
 
@@ -35,6 +30,13 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
 
     /// <summary>Returns an instance for searches that read the given lists.</summary>
     public static FieldTests ForSearch(IndicatorSource lists) => new(ExpressionNeedle.Of) { Source = lists, IsForSearch = true };
+
+    /// <summary>Returns these tests with types, or as feature levels 1 and 2 have them.</summary>
+    public IConditionMaker<Condition, ConditionField> At(bool isTyped) => isTyped ? new TypedTests(this) : this;
+
+    /// <inheritdoc />
+    public FieldShape ShapeOf(ConditionField field) =>
+        new(field.Kind, field.IsLabel, field.Kind == FieldKind.Word ? WordsOf(field.Field) : []);
 
     /// <inheritdoc />
     public bool TryFind(string name, out ConditionField field) =>
@@ -114,13 +116,16 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
     }
 
     /// <inheritdoc />
-    public Condition ListedIn(ConditionField field, Token op, Token list)
+    public Condition ListedIn(ConditionField field, Token op, Token list) => ListedIn(field, op, list, readsItems: false);
+
+    /// <summary>Returns the test of an indicator list, which can also look up each item of an array.</summary>
+    public Condition ListedIn(ConditionField field, Token op, Token list, bool readsItems)
     {
         if (Source is null) throw new PredicateException(op, NoLists);
         if (field.Kind is not (FieldKind.Text or FieldKind.Address))
             throw new PredicateException(op, $"'listed_in' works only with address and text fields; '{field.Name}' is neither");
         if (list.Text != IndicatorList.Any && IndicatorList.CheckName(list.Text) is { } error) throw new PredicateException(list, error);
-        return new ListedIn(field, list.Text, Source);
+        return new ListedIn(field, list.Text, Source, readsItems);
     }
 
     /// <inheritdoc />
@@ -128,7 +133,6 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
     {
         if (field.Kind != FieldKind.Number && !field.IsLabel)
             throw new PredicateException(op, $"'{op.Text}' works only with numbers; '{field.Name}' is not a number");
-        if (ComparesDecimals && field.IsLabel) return new LabelDecimal(field.Label, op.Text, value);
         var number = TokenValues.Number(value);
         var (least, most) = op.Text switch
         {

@@ -19,6 +19,14 @@ internal static class FieldText
         in EventView view, in ConditionField field, ReadOnlySpan<byte> label, Span<byte> buffer, out ReadOnlySpan<byte> text)
     {
         text = default;
+        if (field.Sources is { } sources)
+        {
+            var places = sources.Fields.AsSpan();
+            for (var i = 0; i < places.Length; i++)
+                if (TryRead(view, in places[i], sources.Labels[i], buffer, out text)) return true;
+            return false;
+        }
+
         if (field.IsLabel)
         {
             var attributes = view.Attributes;

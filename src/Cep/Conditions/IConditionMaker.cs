@@ -1,7 +1,14 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
+using Massif.Events;
 
 namespace Massif.Cep;
+
+/// <summary>What the search syntax needs to know of a field.</summary>
+/// <param name="Kind">How its values are compared.</param>
+/// <param name="IsLabel">Whether its values can have any type.</param>
+/// <param name="Words">The values of an enum.</param>
+internal sealed record FieldShape(FieldKind Kind, bool IsLabel, ImmutableArray<string> Words);
 
 /// <summary>Makes the conditions that <see cref="PredicateParser{TCondition, TField}"/> reads, for one kind of record.</summary>
 /// <remarks>A test throws <see cref="PredicateException"/> if the field cannot be tested like that, or never has the value.</remarks>
@@ -11,6 +18,12 @@ internal interface IConditionMaker<TCondition, TField>
 {
     /// <summary>Gets what follows in the message when there is no field of a name; empty for nothing.</summary>
     string Hint { get; }
+
+    /// <summary>Gets whether quoted names and the search syntax are accepted, unlike at feature levels 1 and 2.</summary>
+    bool IsTyped => false;
+
+    /// <summary>Describes a field.</summary>
+    FieldShape ShapeOf(TField field);
 
     /// <summary>Finds a field by its name.</summary>
     bool TryFind(string name, [MaybeNullWhen(false)] out TField field);

@@ -6,7 +6,7 @@ using Massif.Events;
 namespace Massif.Cep;
 
 /// <summary>True if a field matches an indicator that had not expired at the time of the event.</summary>
-internal sealed class ListedIn(ConditionField field, string name, IndicatorSource source) : Condition
+internal sealed class ListedIn(ConditionField field, string name, IndicatorSource source, bool readsItems) : Condition
 {
     private readonly byte[] _label = Encoding.UTF8.GetBytes(field.Label);
     private readonly bool _isAddress = field.Kind == FieldKind.Address;
@@ -28,7 +28,15 @@ internal sealed class ListedIn(ConditionField field, string name, IndicatorSourc
         scoped ReadOnlySpan<byte> text = default;
         Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
         return (_isAddress ? view.TryGetAddress(field.Field, out address) : FieldText.TryRead(view, field, _label, buffer, out text))
-            && IsListed(view, address, text);
+            && (IsListed(view, address, text) || (readsItems && IsItemListed(view, text)));
+    }
+
+    private bool IsItemListed(in EventView view, ReadOnlySpan<byte> text)
+    {
+        if (!LabelItems.TryOpen(text, out var items)) return false;
+        while (items.MoveNext())
+            if (IsListed(view, default, items.Current)) return true;
+        return false;
     }
 
     // Many sensors log a URL only in parts.

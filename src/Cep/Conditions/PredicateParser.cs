@@ -3,6 +3,9 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Massif.Cep;
 
+/// <summary>A field that a condition names, with its comparison. <c>exists</c> has no operator.</summary>
+internal sealed record FieldUse(string Name, string Operator, List<Token> Values);
+
 /// <summary>Reads the predicate language of rules.</summary>
 /// <remarks>
 /// <code>
@@ -34,6 +37,8 @@ internal sealed class PredicateParser<TCondition, TField>
     private PredicateParser(List<Token> tokens, IConditionMaker<TCondition, TField> make, int searchesMax) =>
         (_tokens, _make, _searchesMax) = (tokens, make, searchesMax);
 
+    private List<FieldUse>? Uses { get; init; }
+
     private Token Current => _tokens[_at];
 
     /// <summary>Reads a predicate. The error has the column of the first mistake.</summary>
@@ -42,13 +47,14 @@ internal sealed class PredicateParser<TCondition, TField>
         IConditionMaker<TCondition, TField> make,
         [NotNullWhen(true)] out TCondition? condition,
         [NotNullWhen(false)] out PredicateError? error,
-        int searchesMax = SearchesMax)
+        int searchesMax = SearchesMax,
+        List<FieldUse>? uses = null)
     {
         condition = null;
-        if (!PredicateScanner.TryScan(text, out var tokens, out error)) return false;
+        if (!PredicateScanner.TryScan(text, out var tokens, out error, make.IsTyped)) return false;
         try
         {
-            var parser = new PredicateParser<TCondition, TField>(tokens, make, searchesMax);
+            var parser = new PredicateParser<TCondition, TField>(tokens, make, searchesMax) { Uses = uses };
             var parsed = parser.Any();
             if (parser.Current.Kind != TokenKind.End) throw parser.Expected("'and', 'or' or the end");
             condition = parsed;
@@ -98,9 +104,10 @@ internal sealed class PredicateParser<TCondition, TField>
     {
         var field = Field(out var name);
         var op = Take();
+        if (Uses is not null) Uses[^1] = Uses[^1] with { Operator = op.Text };
         return op.Text switch
         {
-            _ when op.Kind is TokenKind.Quoted or TokenKind.End => throw NoOperator(op, name),
+            _ when op.Kind is not (TokenKind.Word or TokenKind.Symbol) => throw NoOperator(op, name),
             "==" => _make.Equal(field, [Value()]),
             "!=" => _make.Not(_make.Equal(field, [Value()])),
             "in" => _make.Equal(field, Values()),
@@ -136,15 +143,26 @@ internal sealed class PredicateParser<TCondition, TField>
     private TField Field(out string name)
     {
         var token = Current;
-        if (token.Kind != TokenKind.Word) throw Expected("a field name");
+        if (token.Kind != TokenKind.Word && !(_make.IsTyped && token.Kind is TokenKind.Name or TokenKind.Quoted))
+            throw Expected("a field name");
         if (!_make.TryFind(token.Text, out var field)) throw Error(token, $"there is no field '{token.Text}'{_make.Hint}");
         _at++;
         name = token.Text;
+
+        // The colon of labels.size:>5 belongs to the search syntax.
+        if (_make.IsTyped && token is { Kind: TokenKind.Word, Text: [.. var bare, ':'] } && Current.Text is ['<' or '>', ..]
+            && _make.TryFind(bare, out var meant))
+            (field, name) = (meant, bare);
+        Uses?.Add(new(name, "", []));
         return field;
     }
 
-    private Token Value() =>
-        Current.Kind is TokenKind.Word or TokenKind.Quoted ? Take() : throw Expected("a value");
+    private Token Value()
+    {
+        if (Current.Kind is not (TokenKind.Word or TokenKind.Quoted)) throw Expected("a value");
+        Uses?[^1].Values.Add(Current);
+        return Take();
+    }
 
     private List<Token> Values()
     {
@@ -160,7 +178,7 @@ internal sealed class PredicateParser<TCondition, TField>
     // Words of the language are never quoted, so a quoted "and" is a value.
     private bool TryTake(string text)
     {
-        if (Current.Kind is TokenKind.Quoted or TokenKind.End || Current.Text != text) return false;
+        if (Current.Kind is not (TokenKind.Word or TokenKind.Symbol) || Current.Text != text) return false;
         _at++;
         return true;
     }
@@ -179,7 +197,7 @@ internal static class PredicateParser
         [NotNullWhen(true)] out Condition? condition,
         [NotNullWhen(false)] out PredicateError? error,
         int searchesMax = PredicateParser<Condition, ConditionField>.SearchesMax,
-        FieldTests? maker = null) =>
+        IConditionMaker<Condition, ConditionField>? maker = null) =>
         PredicateParser<Condition, ConditionField>.TryParse(text, maker ?? FieldTests.Maker, out condition, out error, searchesMax);
 }
 

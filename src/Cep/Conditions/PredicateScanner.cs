@@ -6,7 +6,10 @@ namespace Massif.Cep;
 /// <summary>A mistake in a predicate.</summary>
 /// <param name="Column">Its column, from 1.</param>
 /// <param name="Message">The mistake, and how to correct it.</param>
-internal sealed record PredicateError(int Column, string Message);
+internal sealed record PredicateError(int Column, string Message)
+{
+    public override string ToString() => FormattableString.Invariant($"column {Column}: {Message}");
+}
 
 internal enum TokenKind : byte
 {
@@ -15,6 +18,9 @@ internal enum TokenKind : byte
 
     /// <summary>A value in quotes; <see cref="Token.Text"/> does not contain them.</summary>
     Quoted,
+
+    /// <summary>A field name in a spelling that no value has, such as <c>labels."a b"</c>.</summary>
+    Name,
 
     /// <summary>One of <c>( ) , == != &lt; &lt;= &gt; &gt;=</c>.</summary>
     Symbol,
@@ -28,10 +34,15 @@ internal readonly record struct Token(TokenKind Kind, string Text, int Column)
     /// <summary>Gets the token as a condition has it.</summary>
     public string InCondition => Kind == TokenKind.Symbol ? Text : Quote(Text);
 
+    /// <summary>Gets the same for the value of a label, where quotes make text of a number, a boolean or an address.</summary>
+    public string ForLabel => Kind == TokenKind.Quoted && IsValue.HasType(Text) ? InQuotes(Text) : InCondition;
+
     /// <summary>Returns a value with quotes if it needs them.</summary>
-    public static string Quote(string value) => value.Length > 0 && value.All(PredicateScanner.IsWordPart)
-        ? value
-        : $"\"{value.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"";
+    public static string Quote(string value) => value.Length > 0 && value.All(PredicateScanner.IsWordPart) ? value : InQuotes(value);
+
+    /// <summary>Returns a value with quotes.</summary>
+    public static string InQuotes(string value) =>
+        $"\"{value.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"";
 
     public override string ToString() => Kind == TokenKind.End ? "the end" : $"'{Text}'";
 }
@@ -42,7 +53,7 @@ internal static class PredicateScanner
     private static readonly string[] Symbols = ["==", "!=", "<=", ">=", "<", ">", "(", ")", ","];
 
     /// <summary>Returns the tokens, the last of which is <see cref="TokenKind.End"/>.</summary>
-    public static bool TryScan(string text, out List<Token> tokens, [NotNullWhen(false)] out PredicateError? error)
+    public static bool TryScan(string text, out List<Token> tokens, [NotNullWhen(false)] out PredicateError? error, bool isTyped = false)
     {
         tokens = [];
         error = null;
@@ -64,6 +75,10 @@ internal static class PredicateScanner
                 }
 
                 tokens.Add(new(TokenKind.Quoted, value, column));
+            }
+            else if (isTyped && ReadName(text, ref at) is { } name)
+            {
+                tokens.Add(new(TokenKind.Name, name, column));
             }
             else if (IsWordPart(c))
             {
@@ -102,6 +117,16 @@ internal static class PredicateScanner
 
         value = result.ToString();
         return at++ < text.Length;
+    }
+
+    private static string? ReadName(string text, ref int at)
+    {
+        if (FieldSyntax.ReadQuoted(text, ref at) is { } quoted) return quoted;
+        var end = at;
+        var name = FieldSyntax.Read(text, ref end);
+        if (Ascii.IsValid(name)) return null;
+        at = end;
+        return name;
     }
 
     private static string? SymbolAt(string text, int at) =>

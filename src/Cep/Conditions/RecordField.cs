@@ -12,4 +12,7 @@ public sealed record RecordField<T>(string Name, FieldKind Kind, Func<T, IEnumer
 {
     /// <summary>Gets the values that a word can have.</summary>
     public ImmutableArray<string> Words { get; init; } = [];
+
+    /// <summary>Gets whether its values can have any type, as those of labels and of ECS names outside the schema.</summary>
+    internal bool IsLabel => Kind == FieldKind.Text && ConditionField.TryResolve(Name, out var known) && known.IsLabel;
 }

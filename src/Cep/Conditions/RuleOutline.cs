@@ -112,6 +112,8 @@ public static class RuleOutline
         Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
         // A label is found by its bytes, so any name marks the field as one.
         if (!FieldText.TryRead(view, new(field, label.IsEmpty ? "" : nameof(label)), label, buffer, out var text)) return false;
+        if (!label.IsEmpty && text is [(byte)'[', ..]) steps -= text.Length;
+        if (!label.IsEmpty && AnyItem.HidesNeedles(text)) return true;
         while (!reader.AtEnd)
             if ((steps -= text.Length + 1) < 0 || Contains(text, (int)reader.ReadVariable(), reader.ReadInt32())) return true;
         return false;

@@ -27,20 +27,46 @@ internal static class TokenValues
     /// <summary>Returns the first and last address of a network such as <c>10.0.0.0/8</c>, or twice a single address.</summary>
     public static (IpAddress First, IpAddress Last) Network(Token value)
     {
-        var parts = value.Text.Split('/');
-        var address = Address(value with { Text = parts[0] });
-        if (parts.Length == 1) return (address, address);
-        var bits = address.IsIPv4 ? 32 : 128;
-        if (parts.Length > 2 || !int.TryParse(parts[1], NumberStyles.None, CultureInfo.InvariantCulture, out var prefix) || prefix > bits)
-            throw new PredicateException(value, $"'{value.Text}' is not a network, such as 10.0.0.0/8");
-        var hosts = prefix == bits ? UInt128.Zero : UInt128.MaxValue >> (128 - (bits - prefix));
-        return (new(address.Value & ~hosts), new(address.Value | hosts));
+        if (TryNetwork(value.Text, out var network)) return network;
+        _ = Address(value with { Text = value.Text.Split('/')[0] });
+        throw new PredicateException(value, $"'{value.Text}' is not a network, such as 10.0.0.0/8");
     }
 
-    /// <summary>Returns a number, one below the largest long at most, so that "greater than" can use the next number.</summary>
-    public static long Number(Token value) =>
-        long.TryParse(value.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            && number is > long.MinValue and < long.MaxValue
-            ? number
-            : throw new PredicateException(value, $"'{value.Text}' is not a number");
+    /// <summary>Reads a network or a single address.</summary>
+    public static bool TryNetwork(string text, out (IpAddress First, IpAddress Last) network)
+    {
+        network = default;
+        var parts = text.Split('/');
+        if (parts.Length > 2 || !IpAddress.TryParse(Encoding.UTF8.GetBytes(parts[0]), out var address)) return false;
+        var bits = address.IsIPv4 ? 32 : 128;
+        var prefix = bits;
+        if (parts.Length > 1 && (!int.TryParse(parts[1], NumberStyles.None, CultureInfo.InvariantCulture, out prefix) || prefix > bits))
+            return false;
+        var hosts = prefix == bits ? UInt128.Zero : UInt128.MaxValue >> (128 - (bits - prefix));
+        network = (new(address.Value & ~hosts), new(address.Value | hosts));
+        return true;
+    }
+
+    /// <summary>Returns an integer.</summary>
+    public static long Number(Token value) => TryNumber(value.Text, out var number) ? number : throw NoNumber(value);
+
+    /// <summary>Reads an integer, one below the largest long at most, so that "greater than" can use the next number.</summary>
+    public static bool TryNumber(string text, out long number) =>
+        long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out number)
+        && number is > long.MinValue and < long.MaxValue;
+
+    /// <summary>Returns a number that can have a fraction and an exponent.</summary>
+    public static ExactNumber Exact(Token value) => ExactNumber.Parse(value.Text, out var number) switch
+    {
+        NumberForm.Exact => number,
+        NumberForm.BeyondLimits => throw new PredicateException(value, ExactNumber.Limits),
+        _ => new(Number(value)),
+    };
+
+    /// <summary>Rewrites a number such as <c>22.0</c> for a field that holds integers.</summary>
+    public static Token Whole(Token value) => Exact(value).ToString() is var text && TryNumber(text, out _)
+        ? value with { Text = text }
+        : throw new PredicateException(value, $"'{value.Text}' is not a number that this field can have; it holds 64-bit integers");
+
+    private static PredicateException NoNumber(Token value) => new(value, $"'{value.Text}' is not a number");
 }

@@ -12,6 +12,9 @@ internal abstract class EventValue
 
     /// <summary>Reads the value; false if the event has none and does not count.</summary>
     public abstract bool TryRead(in EventView view, TextNumbers numbers, out long value);
+
+    /// <summary>Returns whether the event has a value that is no number or out of range, where the rule needs a number.</summary>
+    public virtual bool IsUnusable(in EventView view) => false;
 }
 
 /// <summary>How many events it represents.</summary>
@@ -24,7 +27,36 @@ internal sealed class CountOfEvent : EventValue
     }
 }
 
-/// <summary>The number in a field, at least 0.</summary>
+/// <summary>The number in a field as a packed <see cref="Amount"/>.</summary>
+internal sealed class AmountOfField(ConditionField field) : EventValue
+{
+    private readonly byte[] _label = Encoding.UTF8.GetBytes(field.Label);
+
+    public override bool ReadsTexts => @field.IsLabel;
+
+    public override bool TryRead(in EventView view, TextNumbers numbers, out long value) => TryRead(view, out value, out _);
+
+    public override bool IsUnusable(in EventView view)
+    {
+        _ = TryRead(view, out _, out var isUsable);
+        return !isUsable;
+    }
+
+    private bool TryRead(in EventView view, out long value, out bool isUsable)
+    {
+        if (field.Sources is null && FieldNumber.TryRead(view, field, _label, out value))
+        {
+            (value, isUsable) = (Math.Clamp(value, 0, Amount.Max), value is >= 0 and <= Amount.Max);
+            return true;
+        }
+
+        (value, isUsable) = (0, true);
+        Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
+        return FieldText.TryRead(view, field, _label, buffer, out var text) && Amount.TryPack(text, out value, out isUsable);
+    }
+}
+
+/// <summary>The integer in a field, at least 0, for feature levels 1 and 2.</summary>
 internal sealed class NumberOfField(ConditionField field) : EventValue
 {
     private readonly byte[] _label = Encoding.UTF8.GetBytes(field.Label);

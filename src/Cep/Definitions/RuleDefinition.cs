@@ -30,7 +30,7 @@ public sealed record RuleDefinition
     public const int DistinctMax = 700;
 
     /// <summary>Largest sum, average or percentile.</summary>
-    public const long AmountMax = 1L << 48;
+    public const long AmountMax = Amount.Max;
 
     /// <summary>Most texts and patterns that the conditions of a rule can look for in each event.</summary>
     public const int SearchesMax = 4_096;
@@ -81,8 +81,8 @@ public sealed record RuleDefinition
     /// </summary>
     public required IReadOnlyList<string> Key { get; init; }
 
-    /// <summary>Gets the measure that raises an alarm, from 1.</summary>
-    public long Threshold { get; init; } = 1;
+    /// <summary>Gets the measure that raises an alarm. Only a sum, an average or a percentile can have a fraction.</summary>
+    public decimal Threshold { get; init; } = 1;
 
     /// <summary>Gets the field whose different values are counted; empty for none.</summary>
     public string Distinct { get; init; } = "";
@@ -136,6 +136,22 @@ public sealed record RuleDefinition
 
     /// <summary>Gets examples, which are checked before the rule is applied. They have no influence on alarms.</summary>
     public IReadOnlyList<RuleExample> Examples { get; init; } = [];
+
+    /// <summary>Returns its conditions on events.</summary>
+    public IEnumerable<string> EventConditions() =>
+        Steps.Where(step => AlarmsOfStep(step).Count == 0).Select(step => step.Where).Prepend(AlarmsOf.Count == 0 ? Where : "")
+            .Append(Unless is { AlarmsOf: [] } ? Unless.Where : "").Concat(Process?.Activities.Select(one => one.Where) ?? [])
+            .Where(condition => condition.Length > 0);
+
+    /// <summary>Returns the same rule with its conditions on events rewritten.</summary>
+    public RuleDefinition WithConditions(Func<string, string> rewrite) => this with
+    {
+        Where = AlarmsOf.Count == 0 ? rewrite(Where) : Where,
+        Steps = [.. Steps.Select(step => AlarmsOfStep(step).Count == 0 ? step with { Where = rewrite(step.Where) } : step)],
+        Unless = Unless is { AlarmsOf: [] } ? Unless with { Where = rewrite(Unless.Where) } : Unless,
+        Process = Process is null ? null
+            : Process with { Activities = [.. Process.Activities.Select(one => one with { Where = rewrite(one.Where) })] },
+    };
 
     /// <summary>Returns the IDs of the rules whose alarms one of <see cref="Steps"/> counts; empty if it counts events.</summary>
     public IReadOnlyList<string> AlarmsOfStep(RuleStep step) => step is { AlarmsOf: [_, ..] own } ? own : AlarmsOf;

@@ -67,26 +67,26 @@ internal sealed class InAnyOrder(ImmutableArray<int> counts) : WindowTest
 }
 
 /// <summary>The average of the values reaches the threshold.</summary>
-internal sealed class AverageReaches(long threshold) : WindowTest
+internal sealed class AverageReaches(Amount threshold) : WindowTest
 {
     public override bool Holds(ReadOnlySpan<Occurrence> window, out int first)
     {
         first = 0;
-        var sum = Int128.Zero;
-        foreach (ref readonly var item in window) sum += item.Value;
-        return sum >= (Int128)threshold * window.Length;
+        var sum = default(Amount);
+        foreach (ref readonly var item in window) sum += Amount.Unpack(item.Value);
+        return sum.Units >= threshold.Units * window.Length;
     }
 }
 
 /// <summary>A percentile of the values reaches the threshold, by the nearest rank.</summary>
-internal sealed class PercentileReaches(int percent, long threshold) : WindowTest
+internal sealed class PercentileReaches(int percent, Amount threshold) : WindowTest
 {
     public override bool Holds(ReadOnlySpan<Occurrence> window, out int first)
     {
         first = 0;
         var below = 0;
         foreach (ref readonly var item in window)
-            if (item.Value < threshold) below++;
+            if (!Amount.Unpack(item.Value).Reaches(threshold)) below++;
         var rank = ((percent * window.Length) + 99) / 100; // From 1.
         return below < rank;
     }

@@ -381,7 +381,7 @@ public sealed class CorrelationEngine
                     continue;
                 }
 
-                foreach (ref readonly var item in window) Add(open, item, open.Count + 1);
+                foreach (ref readonly var item in window) Add(open, item, new(open.Count + 1));
                 table.Clear(key, window[^1].Time);
             }
 
@@ -408,11 +408,11 @@ public sealed class CorrelationEngine
             return;
         }
 
-        var count = open.Count + rule.WeightOf(item);
+        var count = open.Total + rule.WeightOf(item);
         if (rule.Kind is RuleKind.Distinct or RuleKind.FirstSeen)
         {
             var isReached = open.Table.Add(open.Key, hash, item, out _, out var window);
-            if (rule.Kind == RuleKind.Distinct) count = Math.Max(open.Count, rule.SumOf(window));
+            if (rule.Kind == RuleKind.Distinct) count = new(Math.Max(open.Count, rule.SumOf(window).Whole));
             else if (!isReached) return; // The value is known.
         }
 
@@ -430,7 +430,7 @@ public sealed class CorrelationEngine
             Raised = LatestTime,
             First = alarm.First,
             Latest = window[^1],
-            Count = alarm.Count,
+            Total = table.Rule.SumOf(window),
             CountTold = alarm.Count,
         };
         _state.Open.Add(open);
@@ -438,13 +438,13 @@ public sealed class CorrelationEngine
         if (table.Rule.Kind is RuleKind.Sum or RuleKind.Test)
         {
             foreach (ref readonly var item in table.After(key, window))
-                Add(open, item, open.Count + table.Rule.WeightOf(item));
+                Add(open, item, open.Total + table.Rule.WeightOf(item));
         }
 
         table.Clear(key, window[^1].Time);
     }
 
-    private void Add(OpenAlarm alarm, in Occurrence item, long count) =>
+    private void Add(OpenAlarm alarm, in Occurrence item, Amount count) =>
         _state.Open.Continue(alarm, item, count, LatestTime, _state.Streams);
 
     private void RaiseEarlier(KeyTable table, int key, ReadOnlySpan<Occurrence> window, ICorrelationOutput output)

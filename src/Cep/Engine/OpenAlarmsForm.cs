@@ -24,7 +24,8 @@ internal static class OpenAlarmsForm
             destination.WriteInt64(alarm.Raised);
             destination.WriteTexts(alarm.Edges);
             destination.WriteTexts(alarm.Channels);
-            destination.WriteInt64(alarm.Count);
+            if (alarm.Total.Fraction > 0) destination.WriteInt64(-alarm.Total.Fraction);
+            destination.WriteInt64(alarm.Total.Whole);
             destination.WriteInt64(alarm.CountTold);
             destination.WriteInt64(alarm.Due);
             destination.WriteInt32(alarm.EventsOmitted);
@@ -43,7 +44,7 @@ internal static class OpenAlarmsForm
             var (key, id) = (reader.ReadBytes().ToArray(), ReadId(ref reader));
             var (revision, first, raised) = (reader.ReadInt32(), reader.ReadInt64(), reader.ReadInt64());
             var (edgesOfAlarm, channels) = (reader.ReadTexts(), reader.ReadTexts());
-            var (count, told) = (reader.ReadInt64(), reader.ReadInt64());
+            var (total, told) = (ReadTotal(ref reader), reader.ReadInt64());
             var (due, omitted) = (reader.ReadInt64(), reader.ReadInt32());
             EngineSnapshot.ReadItems(ref reader, items, streams);
             if (items.Count == 0) throw new FormatException("An open alarm has no event.");
@@ -54,7 +55,7 @@ internal static class OpenAlarmsForm
                 First = first,
                 Raised = raised,
                 Latest = items[0],
-                Count = count,
+                Total = total,
                 CountTold = told,
                 Due = due,
                 EventsOmitted = omitted,
@@ -63,6 +64,9 @@ internal static class OpenAlarmsForm
             state.Open.Add(alarm);
         }
     }
+
+    private static Amount ReadTotal(ref BinaryFormReader reader) =>
+        reader.ReadInt64() is var first && first < 0 ? new(reader.ReadInt64(), -first) : new(first);
 
     private static AlarmId ReadId(ref BinaryFormReader reader)
     {

@@ -16,10 +16,12 @@ public static class Level1Needles
     public static RuleSet ApplyTo(RuleSet rules)
     {
         ArgumentNullException.ThrowIfNull(rules);
-        return rules.Rules.Any(IsAffected) ? new([.. rules.Rules.Select(rule => IsAffected(rule) ? Compile(rule) : rule)]) : rules;
+        return rules.Rules.Any(IsAffected)
+            ? new([.. rules.Rules.Select(rule => IsAffected(rule) ? Compile(rule) : rule)], isTyped: false)
+            : rules;
     }
 
-    private static Rule Compile(Rule rule) => new RuleCompiler(0, rule.Definition, []) { Tests = Tests }.Compile()!;
+    private static Rule Compile(Rule rule) => new RuleCompiler(0, rule.Definition, [], isTyped: false) { Tests = Tests }.Compile()!;
 
     private static bool IsAffected(Rule rule) =>
         rule.Definition.Steps.Append(rule.Definition.Unless).Select(step => step?.Where).Append(rule.Definition.Where).Any(IsAffected);

@@ -25,6 +25,9 @@ public sealed class BatchMatches
     /// <summary>Gets how many events it had.</summary>
     public int Events { get; internal set; }
 
+    /// <summary>Gets how many values of sums, averages and percentiles were no numbers or out of range. Needs typed rules.</summary>
+    public int UnusableValues { get; internal set; }
+
     /// <summary>Gets the quality of the edge's clock at its last events; null without events.</summary>
     public TimeQuality? Quality { get; internal set; }
 
@@ -44,7 +47,7 @@ public sealed class BatchMatches
     {
         _items.Clear();
         _replayed.Clear();
-        (_keyBytes, IsReadable, Events, Quality) = (0, false, 0, null);
+        (_keyBytes, IsReadable, Events, Quality, UnusableValues) = (0, false, 0, null, 0);
     }
 
     /// <summary>Returns the place for the next key.</summary>
@@ -64,6 +67,7 @@ public sealed class BatchMatches
     /// <summary>Adds the matches that some other rules have in the same batch. The result cannot be written.</summary>
     internal void Merge(BatchMatches other, Predicate<int> isWantedRule)
     {
+        UnusableValues += other.UnusableValues;
         var needsSort = _items.Count > 0;
         foreach (ref readonly var match in other.Items)
         {
@@ -96,6 +100,7 @@ public sealed class BatchMatches
 
         foreach (var time in _replayed) destination.WriteInt64(time);
         destination.Write(_keys.AsSpan(0, _keyBytes));
+        if (UnusableValues > 0) destination.WriteInt32(UnusableValues);
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote; null if it is something else, or does not fit the rules.</summary>
@@ -127,7 +132,9 @@ public sealed class BatchMatches
         }
 
         for (; replayed > 0; replayed--, bytes = bytes[sizeof(long)..]) found._replayed.Add(BinaryPrimitives.ReadInt64LittleEndian(bytes));
-        return found._keyBytes == found._keys.Length ? found : null;
+        var rest = bytes[found._keyBytes..];
+        if (rest.Length == sizeof(int)) found.UnusableValues = BinaryPrimitives.ReadInt32LittleEndian(rest);
+        return rest.IsEmpty || found.UnusableValues > 0 ? found : null;
     }
 }
 

@@ -27,8 +27,7 @@ public sealed class ConditionPart
 
     /// <summary>Reads a condition; false if it is invalid. It reads the indicator lists of <paramref name="rules"/>.</summary>
     public static bool TryParse(string text, [NotNullWhen(true)] out ConditionPart? condition, RuleSet? rules = null) =>
-        PredicateParser<ConditionPart, ConditionField>.TryParse(
-            text, new ConditionPartMaker(rules?.Indicators ?? []), out condition, out _, RuleDefinition.SearchesMax);
+        (condition = ConditionReader.Read(text, new ConditionPartMaker(rules), RuleDefinition.SearchesMax).Condition) is not null;
 
     /// <summary>Returns whether it is true for a valid event.</summary>
     public bool Holds(in EventView view) => _condition.Holds(view);
@@ -36,7 +35,7 @@ public sealed class ConditionPart
     /// <summary>Returns a field of an event as text; null if the event lacks it, or if there is no such field.</summary>
     public static string? ValueOf(in EventView view, string name)
     {
-        if (!ConditionField.TryParse(name, out var field)) return null;
+        if (!ConditionField.TryParse(name, isTyped: true, out var field)) return null;
         if (field.Kind == FieldKind.Set) return EventTags.Any(view) ? string.Join(", ", EventTags.NamesOf(view)) : null;
         Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
         return FieldText.TryRead(view, field, Encoding.UTF8.GetBytes(field.Label), buffer, out var text) && text.Length > 0
@@ -48,9 +47,16 @@ public sealed class ConditionPart
 }
 
 /// <summary>Makes the same conditions as <see cref="FieldTests"/>, and keeps their texts.</summary>
-internal sealed class ConditionPartMaker(ImmutableArray<Intel.IndicatorList> lists) : IConditionMaker<ConditionPart, ConditionField>
+internal sealed class ConditionPartMaker(RuleSet? rules) : IConditionMaker<ConditionPart, ConditionField>
 {
-    private FieldTests Tests { get; } = FieldTests.ForRules(new() { Lists = lists });
+    private IConditionMaker<Condition, ConditionField> Tests { get; } =
+        FieldTests.ForRules(new() { Lists = rules?.Indicators ?? [] }).At(rules?.IsTyped != false);
+
+    /// <inheritdoc />
+    public bool IsTyped => Tests.IsTyped;
+
+    /// <inheritdoc />
+    public FieldShape ShapeOf(ConditionField field) => Tests.ShapeOf(field);
 
     /// <inheritdoc />
     public string Hint => Tests.Hint;
@@ -113,7 +119,7 @@ internal sealed class ConditionPartMaker(ImmutableArray<Intel.IndicatorList> lis
         Test(field, $"{op.Text} {Shown(value)}", condition);
 
     private static ConditionPart Test(ConditionField field, string rest, Condition condition) =>
-        new($"{field.Name} {rest}", condition, [], [field.Name]);
+        new($"{FieldSyntax.Quote(field.Name)} {rest}", condition, [], [field.Name]);
 
     private static string Shown(List<Token> values) => $"({string.Join(", ", values.Select(Shown))})";
 

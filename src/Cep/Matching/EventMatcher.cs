@@ -29,7 +29,7 @@ public sealed class EventMatcher
         ArgumentNullException.ThrowIfNull(rules);
         (_rules, _channels) = (rules.Reading(_source), [.. channels.Select(Encoding.UTF8.GetBytes)]);
         _source.Lists = rules.Indicators;
-        (_index, _ofLists) = (new(_rules.Rules), new(_rules.Rules, skips: rule => rule.Lists.IsEmpty));
+        (_index, _ofLists) = (new(_rules.Rules, rules.IsTyped), new(_rules.Rules, rules.IsTyped, skips: rule => rule.Lists.IsEmpty));
     }
 
     /// <summary>Gets or sets the indicator lists that the rules read.</summary>
@@ -50,6 +50,9 @@ public sealed class EventMatcher
 
     /// <summary>Gets a callback that receives the index of a rule whenever an event matches it but lacks a key field.</summary>
     public Action<int>? OnMissingKey { get; init; }
+
+    /// <summary>Gets a callback that receives the index of a rule for each of <see cref="BatchMatches.UnusableValues"/>.</summary>
+    public Action<int>? OnUnusableValue { get; init; }
 
     /// <summary>Finds the matches of a packed batch.</summary>
     /// <param name="payload">The batch as its edge packed it. One that is not right is as unreadable here as everywhere.</param>
@@ -119,7 +122,14 @@ public sealed class EventMatcher
             if (_rules.Rules[rule].WhereBeyondHeader?.Holds(view) == false) continue;
             foreach (var part in _rules.Rules[rule].Parts)
             {
-                if (!part.Value.TryRead(view, _numbers, out var value)) continue;
+                var hasValue = part.Value.TryRead(view, _numbers, out var value);
+                if (value is 0 or Amount.Max && part.Value.IsUnusable(view))
+                {
+                    found.UnusableValues++;
+                    OnUnusableValue?.Invoke(rule);
+                }
+
+                if (!hasValue) continue;
                 var length = part.Key.Read(view, found.NextKey());
                 if (length < 0)
                 {

@@ -23,15 +23,16 @@ internal sealed class RuleIndex
 
     private readonly ImmutableArray<Rule> _rules;
     private readonly Predicate<Rule> _skips;
+    private readonly bool _isTyped;
     private readonly ulong[] _withText;
     private readonly ImmutableArray<FieldTexts> _fields;
     private readonly Dictionary<byte[], HeaderRules?> _headers = new(new KeyComparer());
     private readonly Dictionary<byte[], HeaderRules?>.AlternateLookup<ReadOnlySpan<byte>> _knownHeaders;
     private readonly ulong[] _found;
 
-    public RuleIndex(ImmutableArray<Rule> rules, Predicate<Rule>? skips = null)
+    public RuleIndex(ImmutableArray<Rule> rules, bool isTyped, Predicate<Rule>? skips = null)
     {
-        (_rules, _skips) = (rules, skips ?? (_ => false));
+        (_rules, _isTyped, _skips) = (rules, isTyped, skips ?? (_ => false));
         _knownHeaders = _headers.GetAlternateLookup<ReadOnlySpan<byte>>();
         _withText = new ulong[(rules.Length / Bits) + 1];
         _found = new ulong[_withText.Length];
@@ -64,7 +65,7 @@ internal sealed class RuleIndex
     {
         if (header.Fields.Length == 0) return header.Always;
         _found.AsSpan().Clear();
-        foreach (var field in header.Fields) _fields[field].Find(view, _found);
+        foreach (var field in header.Fields) _fields[field].Find(view, _found, _isTyped);
         for (var i = 0; i < _found.Length; i++) _found[i] = (_found[i] & header.Sometimes[i]) | header.Always[i];
         return _found;
     }
@@ -131,10 +132,16 @@ internal sealed class RuleIndex
             return false;
         }
 
-        public void Find(in EventView view, ulong[] found)
+        public void Find(in EventView view, ulong[] found, bool isTyped)
         {
             Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
             if (!FieldText.TryRead(view, _field, _label, buffer, out var text)) return;
+            if (isTyped && _field.IsLabel && AnyItem.HidesNeedles(text))
+            {
+                for (var i = 0; i < found.Length; i++) found[i] |= _rules[i];
+                return;
+            }
+
             _index.Any(text, (this, found), static (state, number, _) =>
             {
                 var rules = state.Item1._rulesOf[number];

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.Text;
 using Massif.Events;
@@ -11,6 +12,8 @@ namespace Massif.Cep;
 /// </remarks>
 internal ref struct LabelItems
 {
+    private static readonly SearchValues<byte> WordEnds = SearchValues.Create(Separators);
+
     private ReadOnlySpan<byte> _rest;
 
     private LabelItems(ReadOnlySpan<byte> text) => _rest = text;
@@ -61,7 +64,7 @@ internal ref struct LabelItems
     {
         if (text is not [(byte)'"' or (byte)'{', ..])
         {
-            var word = text[..Math.Max(0, text.IndexOfAny(Separators))];
+            var word = text[..Math.Max(0, text.IndexOfAny(WordEnds))];
             var isLiteral = word.SequenceEqual("true"u8) || word.SequenceEqual("false"u8) || word.SequenceEqual("null"u8);
             return isLiteral || ExactNumber.Parse(word, out _) != NumberForm.None ? word.Length : 0;
         }

@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using Massif.Events;
 using static Massif.Cep.TypedSearchScanner;
 
 namespace Massif.Cep;
@@ -38,22 +38,25 @@ public enum TypedRole
 /// <param name="Field">The field of a value.</param>
 public sealed record TypedWord(int Index, string Text, TypedRole Role, string? Field = null);
 
-/// <summary>Translates words, addresses, KQL and Lucene into a condition of the rule language, which is all that cores know.</summary>
+/// <summary>Translates words, addresses, KQL and Lucene into a condition of the rule language.</summary>
 /// <remarks>
 /// A search that is a condition already stays as it is. Precedence, nesting and the types of values are left to the parser of conditions.
 /// docs/detect/search.md lists the forms.
 /// </remarks>
 public sealed class TypedSearch
 {
-    private const int MaxLength = 4096;
+    internal const int MaxLength = 4096;
+
     private const string Existence = "_exists_", Absence = "_missing_";
     private const string WordEnd = """(?![^\s()"'])""";
     private const string WordOperators = "starts_with|ends_with|contains|like|matches|same_as|has|listed_in";
 
+    private static readonly TypedTests Tests = new(FieldTests.SearchMaker);
     private static readonly Regex Joiner = Form($@"(?<and>&&|(?i:and){WordEnd})|\|\||(?i:or){WordEnd}");
     private static readonly Regex Negation = Form($@"(not|NOT|!){WordEnd}|Not(?=\s+(\(|[\w.]+\.\w+\s*:))"); // "404 Not Found" is text.
     private static readonly Regex Prefix = Form(@"[-+!](?![-+!=\s)]|0[0-9]|$)"); // Not --force, != or the time zone -0500.
-    private static readonly Regex FieldAndColon = Form("""(?<quote>"?)(?<name>[@\w./-]+)\k<quote>\s*(:|=(?!=))""");
+    private static readonly Regex Colon = Form(":|=(?!=)");
+    private static readonly Regex Alternatives = Form("""(?<value>"[^"]*"|[^\s()"]+)(\s+(?i:or)\s+(?<value>"[^"]*"|[^\s()"]+))+\s*\)""");
     private static readonly Regex AnyField = Form(@"\*\s*:(?![0-9])"); // Not the listening address *:80.
     private static readonly Regex Operator = Form($@"(?<name>[=!<>]=|[<>]|({WordOperators}){WordEnd}|in(?=\s*\())");
     private static readonly Regex SqlOperator = Form($@"(?i:(?<not>not\s+)?(?<name>{WordOperators}|in){WordEnd})");
@@ -62,7 +65,7 @@ public sealed class TypedSearch
     private static readonly Regex Range = Form("""[\[{]\s*"?(?<low>[^\s"]+)"?\s+(?i:TO)\s+"?(?<high>[^\s"\]}]+)"?\s*(?<close>[\]}])?""");
     private static readonly Regex Slashes = Form(@"/(?!\s)(?<body>((?!\s(?i:and|or)\s)[^/\\]|\\.)+)(?<![\s:])/(?<caseless>i)?(?![^\s)^])");
     private static readonly Regex Metacharacter = new(@"\.\*|[\[({|\\^$+?]");
-    private static readonly Regex MayHoldPath = new(@"^(url\.[pq]|file\.|labels\.|message$)|\.(original|executable|command_line)$");
+    private static readonly Regex MayHoldPath = new(@"^(url\.[pq]|file\.|message$)|\.(original|executable|command_line)$");
 
     private readonly string _typed;
     private readonly TypedSearchScanner _input;
@@ -70,9 +73,20 @@ public sealed class TypedSearch
     private readonly List<(int Written, int Typed)> _offsets = [];
     private readonly List<TypedWord> _words = [];
     private readonly Stack<Level> _levels = new([new(null)]);
+    private readonly Func<string, FieldShape?> _shapeOf;
+    private readonly bool _isStrict;
     private bool _isAfterTerm, _isAfterAlternative, _isModified;
+    private int _comparisonEnd = -1;
 
-    private TypedSearch(string typed) => (_typed, _input) = (typed, new(typed) { At = 0 });
+    /// <summary>Prepares a translation.</summary>
+    /// <param name="typed">The text.</param>
+    /// <param name="shapeOf">Finds a field.</param>
+    /// <param name="isStrict">Whether to apply <see cref="StrictSyntax"/>.</param>
+    internal TypedSearch(string typed, Func<string, FieldShape?> shapeOf, bool isStrict = false) =>
+        (_typed, _input, _shapeOf, _isStrict) = (typed, new(typed) { At = 0 }, shapeOf, isStrict);
+
+    /// <summary>Gets the result of <see cref="Read"/>.</summary>
+    internal string Condition => _condition.ToString();
 
     /// <summary>Translates a search.</summary>
     /// <param name="typed">The search as typed.</param>
@@ -82,40 +96,42 @@ public sealed class TypedSearch
     {
         (condition, error) = (typed, null);
         if (IsCondition(typed)) return true;
-        var search = new TypedSearch(typed);
-        if ((search.Translate() ?? search.Validate()) is { } found)
-        {
-            (condition, error) = (null, string.Create(CultureInfo.InvariantCulture, $"column {found.Column}: {found.Message}"));
-            return false;
-        }
-
-        condition = search._condition.ToString();
-        return true;
+        var search = new TypedSearch(typed, ShapeInSearch);
+        error = search.Read(ErrorInSearch)?.ToString();
+        condition = error is null ? search.Condition : null;
+        return error is null;
     }
 
     /// <summary>Returns how the parts of a search are interpreted, whether or not the search is valid.</summary>
     public static IReadOnlyList<TypedWord> WordsOf(string typed)
     {
-        var search = new TypedSearch(typed);
+        var search = new TypedSearch(typed, ShapeInSearch);
         _ = search.Translate();
         return search._words;
     }
 
-    // The rule language would read labels.size:>5 as a comparison of the label "size:".
-    private static bool IsCondition(string text) => PredicateParser.TryParse(text, out _, out _, maker: FieldTests.SearchMaker)
-        && PredicateScanner.TryScan(text, out var tokens, out _)
-        && !tokens.Exists(token => token is { Kind: TokenKind.Word, Text: [.., ':'] } && IsField(token.Text));
-
-    private static bool IsField(string name) => ConditionField.TryParseInSearch(name, out _);
-
-    private static PredicateException Error(int at, string message) => new(new(TokenKind.Word, "", at + 1), message);
-
-    private PredicateError? Validate()
+    /// <summary>Translates the text and has the result parsed. Returns the first error, with its column in the typed text.</summary>
+    internal PredicateError? Read(Func<string, PredicateError?> parse)
     {
-        if (PredicateParser.TryParse(_condition.ToString(), out _, out var error, maker: FieldTests.SearchMaker)) return null;
+        if (Translate() is { } invalid) return invalid;
+        if (parse(Condition) is not { } error) return null;
         var at = error.Column > _condition.Length ? _typed.Length : _offsets.FindLast(one => one.Written < error.Column).Typed;
         return error with { Column = at + 1 };
     }
+
+    // Feature levels 1 and 2 would read labels.size:>5 as a comparison of the label "size:".
+    private static bool IsCondition(string text) => ErrorInSearch(text) is null
+        && PredicateScanner.TryScan(text, out var tokens, out _, isTyped: true)
+        && !tokens.Exists(token => token is { Kind: TokenKind.Word, Text: [.., ':'] } && FieldSyntax.IsField(token.Text));
+
+    private static PredicateError? ErrorInSearch(string condition) =>
+        PredicateParser.TryParse(condition, out _, out var error, maker: Tests) ? null : error;
+
+    private static FieldShape? ShapeInSearch(string name) => Tests.TryFind(name, out var field) ? Tests.ShapeOf(field) : null;
+
+    private static PredicateException Error(int at, string message) => new(new(TokenKind.Word, "", at + 1), message);
+
+    private bool IsField(string name) => _shapeOf(name) is not null;
 
     private PredicateError? Translate()
     {
@@ -146,7 +162,7 @@ public sealed class TypedSearch
         else if (_input.Peek(Proximity) is not null)
             throw Error(at, "proximity searches are not supported. Omit the quotes to find the words anywhere in a line");
         else if (_input.Take(Negation) is not null) Modify(negates: true, at);
-        else if (_input.Take(Prefix) is { } prefix) ReadPrefix(prefix, level);
+        else if (!level.ListsOptions && _input.Take(Prefix) is { } prefix) ReadPrefix(prefix, level);
         else if (_input.Take('(')) Open(level.Field, at);
         else if (TakeField() is { } field) ReadAfterColon(field);
         else if (level.Field is not null) ReadValue(level.Field, isInGroup: true);
@@ -167,11 +183,17 @@ public sealed class TypedSearch
 
     private string? TakeField()
     {
-        if (_input.Peek(FieldAndColon)?.Groups["name"] is not { } name) return null;
-        if (IsField(name.Value)) _words.Add(new(name.Index, name.Value, TypedRole.Field));
-        else if (name.Value is not (Existence or Absence)) return null;
-        _input.Take(FieldAndColon);
-        return name.Value;
+        var at = _input.At;
+        var name = _input.TakeName();
+        if (_input.Peek(Colon) is null || !(name is Existence or Absence || IsField(name)))
+        {
+            _input.At = at;
+            return null;
+        }
+
+        if (IsField(name)) Note(at, TypedRole.Field);
+        _input.Take(Colon);
+        return name;
     }
 
     private void ReadAfterColon(string field)
@@ -186,27 +208,28 @@ public sealed class TypedSearch
         var at = _input.At;
 
         // A field has one value, so f:(a b) can only mean either.
-        var isAlternative = isInGroup && !TypedTerms.IsFullText(field) && field != "tags";
-        if (!ConditionField.TryParseInSearch(field, out var known))
+        var (known, name) = (_shapeOf(field), FieldSyntax.Quote(field));
+        var isAlternative = isInGroup && !TypedTerms.IsFullText(field) && known?.Kind != FieldKind.Set;
+        if (known is null)
         {
-            Term($"{(field == Absence ? "not " : "")}exists {Value().Token.InCondition}", at);
+            Term($"{(field == Absence ? "not " : "")}exists {(TakeQuotedField() ?? Value()).Token.InCondition}", at);
             Note(at, TypedRole.Field);
         }
-        else if (_input.Take(Comparator) is { } comparator) Term($"{field} {comparator.Value} {Value().Token.InCondition}", at);
-        else if (TakeRange(known) is { } range) Term(range, at, isAlternative);
+        else if (_input.Take(Comparator) is { } op) Term($"{name} {op.Value} {TypedTerms.Literal(known, Value().Token)}", at);
+        else if (TakeRange(name, known) is { } range) Term(range, at, isAlternative);
         else if (TakeExpression(field) is { } expression) Term(expression, at, isAlternative);
         else
         {
-            Term(TypedTerms.Equal(field, Value()), at, isAlternative);
+            Term(TypedTerms.Equal(name, Value(), known), at, isAlternative);
             Note(at, TypedRole.Value, field);
         }
     }
 
-    private string? TakeRange(ConditionField field)
+    private string? TakeRange(string name, FieldShape field)
     {
         if (_input.Take(Range) is not { } range) return null;
         if (!range.Groups["close"].Success) throw Error(range.Index, "the range is not closed. Write [LOW TO HIGH]");
-        return TypedTerms.Range(field, Bound("low"), Bound("high"), range.Value[0] == '[', range.Value[^1] == ']');
+        return TypedTerms.Range(name, field, Bound("low"), Bound("high"), range.Value[0] == '[', range.Value[^1] == ']');
 
         Token Bound(string name) => new(TokenKind.Word, range.Groups[name].Value, range.Groups[name].Index + 1);
     }
@@ -215,10 +238,11 @@ public sealed class TypedSearch
     {
         if (_input.Peek(Slashes) is not { } match) return null;
         var body = match.Groups["body"].Value;
-        if (MayHoldPath.IsMatch(field) && !Metacharacter.IsMatch(body)) return null; // As in url.path:/admin/.
+        if ((MayHoldPath.IsMatch(field) || _shapeOf(field) is { IsLabel: true }) && !Metacharacter.IsMatch(body))
+            return null; // As in url.path:/admin/.
         _input.Take(Slashes);
         Note(match.Index, TypedRole.Expression, field);
-        return TypedTerms.Matches(field, body, match.Groups["caseless"].Success);
+        return TypedTerms.Matches(FieldSyntax.Quote(field), body, match.Groups["caseless"].Success);
     }
 
     private void ReadTerm(int at)
@@ -229,6 +253,8 @@ public sealed class TypedSearch
             return;
         }
 
+        if (TakeQuotedField() is { } quoted && TryComparison(quoted.Token, at)) return;
+        _input.At = at;
         var value = _input.Next();
         if (value.Token.Kind == TokenKind.Word)
         {
@@ -236,13 +262,23 @@ public sealed class TypedSearch
             Note(at, TypedRole.Text);
         }
 
+        if (_isStrict) StrictSyntax.CheckText(_typed, value.Token, IsField, isAfterComparison: at == _comparisonEnd);
         Term(TypedTerms.InLine(value), at);
+    }
+
+    private TypedValue? TakeQuotedField()
+    {
+        var (at, end) = (_input.At, _input.At);
+        if (FieldSyntax.ReadQuoted(_typed, ref end) is not { } name || name is "message" or "tags" || !IsField(name)) return null;
+        _input.At = end;
+        return new(new(TokenKind.Word, name, at + 1), name);
     }
 
     private bool TryExists(string word, int at)
     {
         var next = _input.At;
-        if (word is "exists" or "EXISTS" && _input.Next().Token is { Kind: TokenKind.Word } name && IsField(name.Text))
+        if (word is "exists" or "EXISTS" && (TakeQuotedField() ?? _input.Next()).Token is { Kind: TokenKind.Word } name
+            && IsField(name.Text))
         {
             Note(next, TypedRole.Field);
             Term($"exists {name.InCondition}", at);
@@ -262,20 +298,26 @@ public sealed class TypedSearch
         if (comparison.Groups["not"].Success) Modify(negates: true, at);
         Term(field.InCondition, at);
         Write(comparison.Groups["name"].Value.ToLowerInvariant(), comparison.Index);
-        for (var isInList = Copy() == "("; isInList && !_input.IsAtEnd;) isInList = Copy() != ")";
+        var compared = comparison.Groups["name"].Value.ToUpperInvariant() is "==" or "!=" or "IN" or "HAS" ? _shapeOf(field.Text) : null;
+        if (comparison.Value == "same_as" && TakeQuotedField() is { Token: var other }) Write(other.InCondition, other.Column - 1);
+        else for (var isInList = Copy(compared) == "("; isInList && !_input.IsAtEnd;) isInList = Copy(compared) != ")";
+        _comparisonEnd = _input.At;
         return true;
     }
 
-    private string Copy()
+    private string Copy(FieldShape? compared)
     {
-        var token = _input.Next().Token;
-        if (token.Kind != TokenKind.End) Write(token.InCondition, token.Column - 1);
+        var value = _input.Next();
+        var token = value.Token;
+        if (_isStrict) StrictSyntax.CheckValue(token, hasLiteralWildcard: compared is not null && value.HasWildcard);
+        if (token.Kind != TokenKind.End) Write(TypedTerms.Literal(compared, token), token.Column - 1);
         return token.InCondition;
     }
 
     private TypedValue Value()
     {
         var value = _input.Next();
+        if (_isStrict) StrictSyntax.CheckValue(value.Token);
         return value.Token.Kind is TokenKind.Word or TokenKind.Quoted
             ? value
             : throw new PredicateException(value.Token, $"a value was expected instead of {value.Token}");
@@ -299,7 +341,16 @@ public sealed class TypedSearch
     {
         Term("(", at);
         _isAfterTerm = false;
-        _levels.Push(new(field));
+        _levels.Push(new(field) { ListsOptions = field is not null && ListsOptions(field) });
+    }
+
+    // KQL reads f:(-t or -c) as two values. As exclusions, they would match every event.
+    private bool ListsOptions(string field)
+    {
+        if (TypedTerms.IsFullText(field) || _shapeOf(field)?.Kind != FieldKind.Text || _input.Peek(Alternatives) is not { } list)
+            return false;
+        var options = list.Groups["value"].Captures.Count(value => value.Value is ['-', not '-', ..]);
+        return options >= (ConditionField.TryParseInSearch(field, out _) ? 2 : 1);
     }
 
     private void Join(bool isOr, int at)
@@ -322,6 +373,8 @@ public sealed class TypedSearch
     /// <summary>The whole search or a pair of parentheses, whose values belong to a field in <c>FIELD:(...)</c>.</summary>
     private sealed record Level(string? Field)
     {
+        public bool ListsOptions { get; init; }
+
         public bool HasOr { get; set; }
 
         public TypedWord? Prefix { get; set; }

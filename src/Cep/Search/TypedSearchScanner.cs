@@ -56,6 +56,15 @@ internal sealed class TypedSearchScanner(string text)
         return true;
     }
 
+    /// <summary>Consumes what could be the name of a field, and returns it without quotes.</summary>
+    public string TakeName()
+    {
+        var end = At;
+        var name = FieldSyntax.Read(text, ref end);
+        At = end;
+        return name;
+    }
+
     /// <summary>Consumes a word, a quoted text or a symbol.</summary>
     /// <exception cref="PredicateException">A quote is not closed.</exception>
     public TypedValue Next()

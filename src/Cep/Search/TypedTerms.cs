@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Numerics;
+using System.Text;
 using Massif.Events;
 
 namespace Massif.Cep;
@@ -32,12 +34,31 @@ internal static class TypedTerms
     }
 
     /// <summary>Returns the condition for <c>FIELD:VALUE</c>.</summary>
-    public static string Equal(string field, TypedValue value)
+    public static string Equal(string field, TypedValue value, FieldShape? shape = null)
     {
         if (value is { HasWildcard: true, Pattern: "*" }) return $"exists {field}";
         if (IsFullText(field)) return $"{field} like {Token.Quote(Anywhere(value.Pattern))}";
         if (value.HasWildcard) return $"{field} like {Token.Quote(value.Pattern)}";
-        return $"{field} {(field == "tags" ? "has" : "==")} {Token.Quote(value.Token.Text)}";
+        return $"{field} {(shape?.Kind == FieldKind.Set ? "has" : "==")} {Literal(shape, value.Token)}";
+    }
+
+    /// <summary>Writes a value that a field is compared with. Enums ignore case, and levels have their usual other names.</summary>
+    public static string Literal(FieldShape? field, Token value)
+    {
+        if (field is not { Kind: FieldKind.Word } || value.Text.Length == 0 || !Ascii.IsValid(value.Text))
+            return field is { IsLabel: true } ? value.ForLabel : value.InCondition;
+        var word = value.Text.ToLowerInvariant() switch
+        {
+            var same when field.Words.Contains(same) => same,
+            "emerg" or "panic" => "emergency",
+            "crit" or "fatal" => "critical",
+            "err" or "severe" => "error",
+            "warn" => "warning",
+            "info" or "information" => "informational",
+            "trace" or "verbose" => "debug",
+            var other => other,
+        };
+        return field.Words.Contains(word) ? word : value.InCondition;
     }
 
     /// <summary>Returns the condition for <c>FIELD:/EXPRESSION/</c>. As in Lucene, it must match the whole of a keyword.</summary>
@@ -46,22 +67,34 @@ internal static class TypedTerms
 
     /// <summary>Returns the condition for <c>FIELD:[LOW TO HIGH]</c>, where <c>*</c> is an open end.</summary>
     /// <exception cref="PredicateException">The range is empty or does not suit the field.</exception>
-    public static string Range(ConditionField field, Token low, Token high, bool includesLow, bool includesHigh)
+    public static string Range(string name, FieldShape field, Token low, Token high, bool includesLow, bool includesHigh)
     {
-        var (name, hasLow, hasHigh) = (field.Name, low.Text != "*", high.Text != "*");
+        var (hasLow, hasHigh) = (low.Text != "*", high.Text != "*");
         if (!hasLow && !hasHigh) return $"exists {name}";
-        if (field.Kind == FieldKind.Address) return $"{name} in ({string.Join(", ", Networks(low, high, includesLow, includesHigh))})";
+        if (field.Kind == FieldKind.Address || (field.IsLabel && IpAddress.TryParse((hasLow ? low : high).Text, out _)))
+            return $"{name} in ({string.Join(", ", Networks(low, high, includesLow, includesHigh))})";
         var isNumber = field.Kind == FieldKind.Number || field.IsLabel;
+        if (field.IsLabel || (isNumber && (low.Text + high.Text).AsSpan().ContainsAny(".eE")))
+        {
+            var (from, to) = (hasLow ? TokenValues.Exact(low) : default, hasHigh ? TokenValues.Exact(high) : default);
+            if (hasLow && hasHigh && from.CompareTo(to) >= (includesLow && includesHigh ? 1 : 0)) throw Empty(low);
+            return Between($"{(includesLow ? ">=" : ">")} {Bound(low)}", $"{(includesHigh ? "<=" : "<")} {Bound(high)}");
+        }
+
         if (!isNumber && !(low.Text + high.Text).All(char.IsAsciiDigit)) throw NotOrdered();
         var first = hasLow ? TokenValues.Number(low) + (includesLow ? 0 : 1) : long.MinValue;
         var last = hasHigh ? TokenValues.Number(high) - (includesHigh ? 0 : 1) : long.MaxValue;
         if (first > last) throw Empty(low);
-        var (above, below) = ($"{name} >= {Format(first)}", $"{name} <= {Format(last)}");
-        if (isNumber) return hasLow && hasHigh ? $"({above} and {below})" : hasLow ? above : below;
+        if (isNumber) return Between($">= {Format(first)}", $"<= {Format(last)}");
 
         // Windows event IDs and user IDs are text.
         if (last - first >= MaxCodes) throw NotOrdered();
         return $"{name} in ({string.Join(", ", Enumerable.Range(0, (int)(last - first) + 1).Select(i => Format(first + i)))})";
+
+        string Bound(Token bound) => hasLow && hasHigh ? Token.InQuotes(bound.Text) : bound.InCondition; // See ComparesTo.IsBound.
+
+        string Between(string above, string below) =>
+            hasLow && hasHigh ? $"({name} {above} and {name} {below})" : $"{name} {(hasLow ? above : below)}";
 
         static string Format(long number) => number.ToString(CultureInfo.InvariantCulture);
 
@@ -74,17 +107,16 @@ internal static class TypedTerms
 
     private static IEnumerable<string> Networks(Token low, Token high, bool includesLow, bool includesHigh)
     {
-        if (!IpAddress.TryParse(low.Text, out var from) || !IpAddress.TryParse(high.Text, out var to) || !from.IsIPv4 || !to.IsIPv4)
-            throw new PredicateException(
-                low, "an address range needs two IPv4 addresses. Otherwise write a network, such as 2001:db8::/32");
-        var (first, last) = ((long)(from.Value & uint.MaxValue), (long)(to.Value & uint.MaxValue));
-        (first, last) = (includesLow ? first : first + 1, includesHigh ? last : last - 1);
+        if (!IpAddress.TryParse(low.Text, out var from) || !IpAddress.TryParse(high.Text, out var to) || from.IsIPv4 != to.IsIPv4)
+            throw new PredicateException(low, "an address range needs two IPv4 addresses or two IPv6 addresses");
+        var (first, last) = ((BigInteger)from.Value + (includesLow ? 0 : 1), (BigInteger)to.Value - (includesHigh ? 0 : 1));
         if (first > last) throw Empty(low);
         while (first <= last)
         {
-            var hostBits = (int)Math.Min(long.TrailingZeroCount(first), long.Log2(last - first + 1));
-            yield return string.Create(CultureInfo.InvariantCulture, $"{IpAddress.FromIPv4((uint)first)}/{32 - hostBits}");
-            first += 1L << hostBits;
+            var start = new IpAddress((UInt128)first);
+            var hostBits = Math.Min((int)UInt128.TrailingZeroCount(start.Value), (int)BigInteger.Log2(last - first + 1));
+            yield return string.Create(CultureInfo.InvariantCulture, $"{start}/{(start.IsIPv4 ? 32 : 128) - hostBits}");
+            first += BigInteger.One << hostBits;
         }
     }
 

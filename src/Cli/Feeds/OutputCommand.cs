@@ -2,6 +2,7 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Outputs;
 
 namespace Massif.Cli;
@@ -192,13 +193,16 @@ internal static class OutputCommand
     private static async Task ChangeAsync(
         DomainSession session, Func<OutputList, string> change, CancellationToken cancel, string? file = null)
     {
-        await OutputOperations.ChangeAsync(session, present => Checked(change(present)), cancel);
+        await OutputOperations.ChangeAsync(session, present => Checked(present, change(present)), cancel);
         session.Show("The cores have agreed on it. See: massif output ls");
 
-        string Checked(string text)
+        string Checked(OutputList present, string text)
         {
             var errors = new ConfigErrors();
-            if (OutputEdit.Check(file ?? "outputs", text, errors, session.Domain.FeatureLevel) is not null) return text;
+            var next = OutputEdit.Check(file ?? "outputs", text, errors, session.Domain.FeatureLevel);
+            if (next is not null && !session.Domain.Has(Feature.TypedFields))
+                foreach (var warning in OutputEdit.CheckUntyped(present, next)) session.Say(warning);
+            if (errors.None) return text;
             throw file is null ? Failure.Invalid(errors.Items.Select(OutputEdit.InOptions)) : Failure.Of(errors.Items);
         }
     }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -39,12 +40,31 @@ internal static class OutputEdit
         foreach (var output in outputs.Outputs)
         {
             if (OutputCondition.ErrorIn(output) is { } error) output.Map.Error("where", error);
+            else if (!Feature.TypedFields.IsAt(featureLevel) && OutputCondition.ErrorIn(output, FeatureLevels.Level2) is not null)
+                output.Map.Error("where", Feature.TypedFields.UpgradeMessage("this condition requires"));
             // Only the client can check this: at level 1, the cores must accept what release 0.1.0 accepts.
             if (!Feature.Idmef.IsAt(featureLevel) && FormatKinds.IsIdmef(output.Format))
                 output.Map.Error("format", Feature.Idmef.UpgradeMessage($"is {output.Format}, which requires"));
         }
 
         return errors.None ? outputs : null;
+    }
+
+    /// <summary>Checks new conditions that a domain without typed fields accepts. Adds errors, and returns warnings.</summary>
+    public static List<string> CheckUntyped(OutputList present, OutputList next)
+    {
+        var warnings = new List<string>();
+        foreach (var output in next.Outputs)
+        {
+            if (output is not { Content: OutputContent.Events or OutputContent.Gaps, Where: { } where }
+                || present.Outputs.Any(old => old.Name == output.Name && old.Where == where)) continue;
+            if (EventFilter.UntypedRefusal(where) is { } what)
+                output.Map.Error("where", Feature.TypedFields.UpgradeMessage($"{what} requires"));
+            else if (EventFilter.UntypedWarning(where) is { } warning)
+                warnings.Add($"Warning: {output.Name}: {warning} Run: {Features.UpgradeCommand}");
+        }
+
+        return warnings;
     }
 
     /// <summary>

@@ -2,7 +2,10 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Client;
+using Massif.Configuration;
+using Massif.Domain;
 using Massif.Mis.Edge.Parsers;
+using Massif.RuleFiles;
 
 namespace Massif.Cli;
 
@@ -88,7 +91,7 @@ internal static class BacktestCommand
 
         if (new LoadedRules(parse.GetValue(File) ?? "rules", rules).Complete(wanted, others, parse) is not { } all) return ExitCodes.Usage;
         var domain = isOfDomain || parse.GetResult(Domain) is { Implicit: false } ? parse.GetValue(Domain) : null;
-        var run = await DomainLists.AddAsync(all, domain, parse, cancel);
+        var run = await DomainLists.AddAsync(session is null ? all : AtLevel(all, session.Domain, parse), domain, parse, cancel);
         if (await ResultOfAsync(parse, session, run, wanted.Rules.Length == 1, cancel) is not { } result) return ExitCodes.Failed;
         var ids = wanted.Rules.Select(rule => rule.Definition.Id).ToHashSet(StringComparer.Ordinal);
         var shown = result with { Alarms = [.. result.Alarms.Where(alarm => ids.Contains(alarm.Rule.Id))] };
@@ -97,6 +100,17 @@ internal static class BacktestCommand
         foreach (var warning in result.Warnings(run))
             await parse.InvocationConfiguration.Error.WriteLineAsync($"Warning: {Output.Printable(warning)}");
         return result.IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
+    }
+
+    /// <summary>Returns the rules as the domain would evaluate them.</summary>
+    private static RuleSet AtLevel(RuleSet rules, DomainDescription domain, ParseResult parse)
+    {
+        if (domain.Has(Feature.TypedFields)) return rules;
+        var (untyped, errors) = (rules.At(isTyped: false), new ConfigErrors());
+        if (untyped.IsTyped && !RuleFile.CheckLevel("rules", rules, domain, errors)) throw Failure.Of(errors.Items);
+        foreach (var warning in UntypedRules.Warnings(LoadedRules.DefinitionsOf(rules), domain))
+            parse.InvocationConfiguration.Error.WriteLine(warning);
+        return untyped;
     }
 
     private static async Task<BacktestResult?> ResultOfAsync(

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
 using Massif.Archive.Blocks;
+using Massif.Cep;
 using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Client.Queries;
@@ -122,7 +123,9 @@ internal static class SearchCommand
         field.Validators.Add(result =>
         {
             if (result.Tokens is not [{ Value: var name }]) return;
-            if (SearchField.Find(name) is not { } known)
+            if (FieldSyntax.IsField(name) && SearchField.Find(name) is null)
+                result.AddError($"--count-by: {name} stands for several fields. Use: massif search \"* | top {name}\"");
+            else if (SearchField.Find(name) is not { } known)
                 result.AddError($"--count-by: {Output.Printable(UnknownField(name))}");
             else if (known.Id == EventField.Flags)
                 result.AddError("--count-by: tags are not supported. To count one tag: massif search \"tags has NAME\" --count");

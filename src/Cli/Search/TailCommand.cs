@@ -1,8 +1,11 @@
 using System.CommandLine;
 using System.Globalization;
+using Massif.Admin;
+using Massif.Cep;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Client.Queries;
+using Massif.Domain;
 
 namespace Massif.Cli;
 
@@ -86,6 +89,9 @@ internal static class TailCommand
     {
         using var client = await OperatorAccess.ConnectAsync(parse, cancel);
         var (output, error) = (PipeOutput.Of(parse), parse.InvocationConfiguration.Error);
+        if (await client.CheckLevelAsync(request.Where, cancel) is { } refusal) throw Failure.NotDone(Output.Printable(refusal));
+        if (request.Where is { } where && EventFilter.UntypedWarning(where) is { } warning && await client.IsUntypedAsync(cancel))
+            await error.WriteLineAsync($"Warning: {Output.Printable(warning)} Run: {Features.UpgradeCommand}");
         var tail = client.OpenTail(request);
         long printed = 0;
         try

@@ -63,14 +63,13 @@ public static class FieldSuggestions
     /// <summary>Returns the field for which this is another name, as opposed to a misspelling; null if there is none.</summary>
     internal static EventField? Synonym(string name) => Known.TryGetValue(Normalize(name), out var field) ? field : null;
 
-    /// <summary>Returns the counterpart of a nested field of Elastic or Wazuh; null if there is none.</summary>
+    /// <summary>Returns whether a name begins like the ECS names that hold numbers and addresses, unlike most host names.</summary>
+    internal static bool IsInFieldSet(string name) => name.Split('.') is ["related" or "source" or "destination" or "event", _, ..];
+
+    /// <summary>Returns the counterpart of a nested field of Wazuh; null if there is none.</summary>
     internal static string? OfOtherTool(string name) => name.Split('.') switch
     {
-        [("source" or "destination") and var side, "geo", "country_iso_code"] => $"labels.{side}_country",
-        [("source" or "destination") and var side, "geo", "city_name"] => $"labels.{side}_city",
-        [("source" or "destination") and var side, "as", "number"] => $"labels.{side}_asn",
-        ["url", "full" or "original"] => "labels.url",
-        ["winlog" or "data", .., var last] when Synonym(last) is { } field => FieldNames.NameOf(field),
+        ["data", .., var last] when Synonym(last) is { } field => FieldNames.NameOf(field),
         _ => null,
     };
 

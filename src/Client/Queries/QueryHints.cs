@@ -69,6 +69,12 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
             return new($"'{test.Value}' is searched as text. Did you mean {meant}?", Replace(word.Index, test.Length, meant));
         }
 
+        if (OddLabel().Match(word.Text) is { Success: true } label)
+        {
+            var meant = FieldSyntax.Quote(label.Value);
+            return new($"'{word.Text}' is searched as text. Write the name as {meant}.", Replace(word.Index, label.Length, meant));
+        }
+
         if (Pair().Match(query, word.Index) is { Success: true } pair) return IsInCall(word) ? null : ForPair(pair);
         return word.Text.Contains('.', StringComparison.Ordinal) && FieldNames.TryParse(word.Text, out _)
             ? new($"'{word.Text}' is searched as text because no operator follows it. Write {word.Text}:VALUE, or exists {word.Text}.")
@@ -89,8 +95,8 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
     public string? ErrorIn(TypedWord field)
     {
         var after = field.Index + field.Text.Length;
-        var isKnown = FieldNames.TryParse(field.Text, out var known);
-        if (!isKnown && !IsLabel(field.Text))
+        var isKnown = FieldNames.TryParse(FieldSyntax.Unquote(field.Text), out var known);
+        if (!isKnown && !IsField(field.Text))
             return FieldFor(field.Text) is { } meant ? $"there is no field '{field.Text.TrimEnd(':')}'. Did you mean {meant}?" : null;
         if (isKnown && FieldNames.KindOf(known) == FieldKind.Time && TimeComparison().IsMatch(query, after))
             return $"a query cannot compare times. {TimeAdvice()}";
@@ -112,7 +118,8 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
             // Log lines are full of "program: text", "host:port", "image:1.2" and "scheme:path".
             if (pair.Groups["space"].Success && !name.Contains('.', StringComparison.Ordinal)) return null;
             if (value.All(char.IsAsciiDigit) && field is { } near && FieldNames.KindOf(near) != FieldKind.Number) field = null;
-            if (field is null && (value.Length == 0 || char.IsAsciiDigit(value[0]) || Identifier().IsMatch(pair.Value))) return null;
+            if (field is null && (value.Length == 0 || char.IsAsciiDigit(value[0]) || Identifier().IsMatch(pair.Value))
+                && !FieldSuggestions.IsInFieldSet(name)) return null;
         }
 
         var problem = $"There is no field '{name}', so '{pair.Value.TrimEnd()}' is searched as text.";
@@ -134,11 +141,11 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
 
     private static string? FieldFor(string name)
     {
-        if (FieldNames.TryParse(name, out _) || IsLabel(name)) return name;
+        if (IsField(name)) return name;
         return FieldSuggestions.Closest(name) is { } field ? FieldNames.NameOf(field) : null;
     }
 
-    private static bool IsLabel(string name) => name.StartsWith("labels.", StringComparison.Ordinal);
+    private static bool IsField(string name) => FieldSyntax.IsField(FieldSyntax.Unquote(name));
 
     private string TimeAdvice() => QueryTimeRange.In(query) is { } range && advice.ForRange is { } exact ? exact(range) : advice.TimeRange;
 
@@ -151,6 +158,9 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
 
     [GeneratedRegex(@"\G[^\s|]*\|\s*(count|tail|summarize|project)\b")]
     private static partial Regex PipeCommand();
+
+    [GeneratedRegex(@"^labels\.[^:=]+(?=[:=])")]
+    private static partial Regex OddLabel();
 
     // Options such as -i and -rf, and negative numbers.
     [GeneratedRegex(@"\G-([A-Za-z]{1,3}|\d+)(?![^\s)])")]

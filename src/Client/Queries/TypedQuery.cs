@@ -67,7 +67,7 @@ public sealed record TypedQuery(string? Condition, string? Error, IReadOnlyList<
             return new(condition, null, [.. found.Take(MaxHints)])
             {
                 HintsIfEmpty = [.. ifEmpty.Distinct().Take(MaxHints)],
-                FilterFields = [.. words.Where(word => word.Role == TypedRole.Field).Select(word => word.Text)],
+                FilterFields = [.. words.Where(word => word.Role == TypedRole.Field).Select(word => FieldSyntax.Unquote(word.Text))],
             };
         }
 

@@ -3,6 +3,7 @@ using Massif.Cep;
 using Massif.Cep.Intel;
 using Massif.Cep.Stages;
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Client;
 
@@ -13,8 +14,23 @@ public static class SearchClient
     public static async Task<SearchAnswer> SearchAsync(this VotingClient client, SearchRequest request, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(request);
+        var error = await client.CheckLevelAsync(request.Where, cancel);
+        if (request is { Kind: SearchKind.Values, Field: { } field } && !field.StartsWith("labels.", StringComparison.Ordinal))
+            error ??= await client.CheckLevelAsync($"exists {field}", cancel);
+        if (error is not null) return new(null, new(0, 0), [], error);
         return await client.InSearchSlotAsync(() => AskAsync(client, request, cancel), cancel);
     }
+
+    /// <summary>Returns an error if the domain's feature level cannot evaluate a condition; otherwise null.</summary>
+    public static async Task<string?> CheckLevelAsync(this VotingClient client, string? where, CancellationToken cancel) =>
+        where is not null && EventFilter.UntypedRefusal(where) is { } what && await client.IsUntypedAsync(cancel)
+            ? Feature.TypedFields.UpgradeMessage($"{what} requires")
+            : null;
+
+    /// <summary>Returns whether the domain is known to lack typed fields. The local description may be older than an upgrade.</summary>
+    public static async Task<bool> IsUntypedAsync(this VotingClient client, CancellationToken cancel) =>
+        client.Options.Follower?.Current.Has(Feature.TypedFields) != true
+        && (await client.GetFeaturesAsync(cancel)).ActiveLevel is { } level && !Feature.TypedFields.IsAt(level);
 
     /// <summary>
     /// Returns since when a search had events to look at, if older ones were deleted or too few replicas answered for them. So a reader

@@ -14,7 +14,11 @@ namespace Massif.Mis.Core.Api;
 /// <param name="Request">The parameters.</param>
 /// <param name="Scope">What the client may read.</param>
 /// <param name="Cancel">Cancelled when the client is gone or the response timeout has passed.</param>
-internal sealed record ApiCall<TRequest>(HttpContext Context, TRequest Request, ReadScope Scope, CancellationToken Cancel);
+internal sealed record ApiCall<TRequest>(HttpContext Context, TRequest Request, ReadScope Scope, CancellationToken Cancel)
+{
+    /// <summary>Gets whether the domain has <see cref="Feature.TypedFields"/>.</summary>
+    public bool IsTyped { get; init; }
+}
 
 /// <summary>Connects endpoints to their handlers. It binds parameters, enforces read limits and applies the timeout.</summary>
 internal sealed class ApiRouter(
@@ -86,7 +90,7 @@ internal sealed class ApiRouter(
         {
             if (ApiParameter.Bind<TRequest>(name => TextOf(context.Request, name), out var error) is { } request)
             {
-                await handle(new(context, request, scope, cancel));
+                await handle(new(context, request, scope, cancel) { IsTyped = Trust.Has(Feature.TypedFields) });
                 return;
             }
 

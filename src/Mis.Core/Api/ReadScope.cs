@@ -17,7 +17,8 @@ internal sealed class ReadScope
         if (channels is null) return;
         var names = string.Join(", ", channels.Select(name => $"\"{name}\""));
         var condition = channels.Count == 0 ? "not exists massif.channel" : $"massif.channel in ({names})"; // Every event has one.
-        if (!EventFilter.TryParse(condition, out _filter, out var error)) throw new ArgumentException(error, nameof(channels));
+        if (!EventFilter.TryParse(condition, out _filter, out var error, isTyped: false))
+            throw new ArgumentException(error, nameof(channels));
     }
 
     /// <summary>Gets the scope without a restriction.</summary>

@@ -23,7 +23,7 @@ internal readonly record struct OutputItem(OutputItemHead Head, ReadOnlyMemory<b
 /// <param name="featureLevel">The feature level of the domain.</param>
 internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnation, ulong, ReadOnlyMemory<byte>?> read, int featureLevel)
 {
-    private readonly OutputCondition _condition = OutputCondition.Of(definition);
+    private readonly OutputCondition _condition = OutputCondition.Of(definition, featureLevel);
     private readonly BatchUnpacker _unpacker = new();
     private BatchBuilder? _builder;
 

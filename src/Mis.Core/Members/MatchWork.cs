@@ -10,9 +10,11 @@ namespace Massif.Mis.Core.Members;
 /// <summary>A member's part of correlation: it finds the matches of the batches that its core sends. Its only state is the rules.</summary>
 internal sealed class MatchWork : IMemberWork
 {
+    private const string TypedMark = " typed";
+
     /// <summary>Returns the setup for a set of rules: a line with their digest, a line with the channels, and their text.</summary>
     public static byte[] SetupOf(RuleSet rules, string text, IEnumerable<string> channels) =>
-        Encoding.UTF8.GetBytes($"{Convert.ToHexString(rules.Digest.AsSpan())}\n{string.Join(' ', channels)}\n{text}");
+        Encoding.UTF8.GetBytes($"{DigestOf(rules)}\n{string.Join(' ', channels)}\n{text}");
 
     /// <summary>Returns the request for a batch.</summary>
     public static byte[] RequestOf(int unpackedLength, ReadOnlySpan<byte> payload)
@@ -29,10 +31,13 @@ internal sealed class MatchWork : IMemberWork
         if (Encoding.UTF8.GetString(setup.Span).Split('\n', 3) is not [var digest, var channels, var text])
             throw new InvalidDataException("the rules are incomplete");
         var rules = text.Length == 0 ? RuleSet.Empty : RuleFile.Parse("rules", text, new());
-        if (rules is null || Convert.ToHexString(rules.Digest.AsSpan()) != digest)
+        rules = rules?.At(isTyped: digest.EndsWith(TypedMark, StringComparison.Ordinal));
+        if (rules is null || DigestOf(rules) != digest)
             throw new InvalidDataException("the text of the rules differs from the rules of the core");
         return () => new Worker(new(rules, [.. channels.Split(' ')]));
     }
+
+    private static string DigestOf(RuleSet rules) => Convert.ToHexString(rules.Digest.AsSpan()) + (rules.IsTyped ? TypedMark : "");
 
     private sealed class Worker(EventMatcher matcher) : IMemberWorker
     {

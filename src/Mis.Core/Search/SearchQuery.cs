@@ -15,7 +15,7 @@ internal static class SearchQuery
     private const int ChannelsMax = 64; // More than a domain has, because removed ones may still have events.
 
     /// <summary>Parses a request. Returns null and an error if it is invalid.</summary>
-    public static SearchQuestion? Read(SearchParameters request, ReadScope scope, out string error)
+    public static SearchQuestion? Read(SearchParameters request, ReadScope scope, bool isTyped, out string error)
     {
         error = "";
         if (!TryChannels(request.Channels ?? "", out var channels)) error = "channels must be names and positions: debug:8000,payments:1";
@@ -36,14 +36,14 @@ internal static class SearchQuery
             NewestFirst = request.Order == "newest",
             MayEstimate = request.Accuracy == "bounded",
         };
-        question = ReadWhere(request, ReadResult(request, question, ref error), ref error);
+        question = ReadWhere(request, ReadResult(request, question, isTyped, ref error), isTyped, ref error);
         return error.Length > 0 ? null : question with { Where = scope.Narrow(question.Where) };
     }
 
-    private static SearchQuestion ReadResult(SearchParameters request, SearchQuestion question, ref string error)
+    private static SearchQuestion ReadResult(SearchParameters request, SearchQuestion question, bool isTyped, ref string error)
     {
         var result = Enum.Parse<SearchResult>(request.Result, ignoreCase: true);
-        var field = result == SearchResult.Values ? SearchField.Find(request.Field ?? "") : question.Field;
+        var field = result == SearchResult.Values ? SearchField.Find(request.Field ?? "", isTyped) : question.Field;
         if (field is null) error = $"there is no field '{request.Field}'";
         if (request.SplitBy is not null && result != SearchResult.Times) error = "split_by requires result=times";
         if (request.SortBy is not null && (result != SearchResult.Events || question.From is not null))
@@ -57,30 +57,31 @@ internal static class SearchQuery
         {
             Result = result,
             Field = field ?? question.Field,
-            SplitBy = ReadField(request.SplitBy, "split", ref error),
-            SortBy = ReadField(request.SortBy, "sort", ref error),
+            SplitBy = ReadField(request.SplitBy, "split", isTyped, ref error),
+            SortBy = ReadField(request.SortBy, "sort", isTyped, ref error),
             Sql = request.Sql ?? "",
             Step = step * 1_000_000_000,
         };
     }
 
-    private static SearchField? ReadField(string? name, string verb, ref string error)
+    private static SearchField? ReadField(string? name, string verb, bool isTyped, ref string error)
     {
         if (name is null) return null;
-        var field = SearchField.Find(name);
+        var field = SearchField.Find(name, isTyped);
         if (field is null) error = $"there is no field '{name}'";
         else if (!field.IsSingleValued) error = $"cannot {verb} by '{name}', because it has several values";
         return field;
     }
 
-    private static SearchQuestion ReadWhere(SearchParameters request, SearchQuestion question, ref string error)
+    private static SearchQuestion ReadWhere(SearchParameters request, SearchQuestion question, bool isTyped, ref string error)
     {
         var (since, until) = (question.Since, question.Until);
         if ((request.Since is { } from && !Rfc3339.TryParse(from, out since))
             || (request.Until is { } to && !Rfc3339.TryParse(to, out until)))
             error = "since and until must be times such as 2026-12-01T08:00:00Z";
         EventFilter? filter = null;
-        if (request.Where is { } where && !EventFilter.TryParseSearch(where, out filter, out var invalid)) error = $"where: {invalid}";
+        if (request.Where is { } where && !EventFilter.TryParseSearch(where, out filter, out var invalid, isTyped))
+            error = $"where: {invalid}";
         return question with { Since = since, Until = until, Where = filter };
     }
 

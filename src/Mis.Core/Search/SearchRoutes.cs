@@ -77,7 +77,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
         }
 
         if (await ArchiveAsync(context) is not { } archive) return;
-        if (SearchQuery.Read(call.Request, call.Scope, out var error) is not { } parsed)
+        if (SearchQuery.Read(call.Request, call.Scope, call.IsTyped, out var error) is not { } parsed)
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, error);
             return;

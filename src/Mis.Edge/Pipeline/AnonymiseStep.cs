@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Cep;
 using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Structured;
@@ -101,6 +102,7 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
 
     private static (EventField? Field, string? Label)? NameOf(string name)
     {
+        name = FieldSyntax.Unquote(name);
         if (!FieldNames.TryParse(name, out var field))
         {
             var isLabel = name.Length > LabelPrefix.Length && name.StartsWith(LabelPrefix, StringComparison.Ordinal);
@@ -108,7 +110,9 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         }
 
         var isWhole = field is EventField.Message or EventField.StructuredData or EventField.TimestampText;
-        return (int)field < 64 && !isWhole && FieldNames.KindOf(field) is FieldKind.Text or FieldKind.Address ? (field, null) : null;
+        return (int)field < 64 && !isWhole && FieldNames.KindOf(field) is FieldKind.Text or FieldKind.Address
+            ? (field, field == EventField.Method ? name[LabelPrefix.Length..] : null) // A label can have this name too.
+            : null;
     }
 
     /// <summary>Hides the fields that were filled from a label, where replacing its text would not reach them.</summary>

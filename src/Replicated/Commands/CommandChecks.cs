@@ -88,6 +88,8 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
     }
 
     /// <summary>Each edge has parsers of its own, so only the edge knows their names.</summary>
-    private static string? ValueRefusal(string setting, string value) => EdgeSetting.RefusalOf(setting, value)
-        ?? (setting == EdgeSetting.Filter && !EventFilter.TryParse(value, out _, out var error) ? $"{setting}: {error}" : null);
+    private string? ValueRefusal(string setting, string value) => EdgeSetting.RefusalOf(setting, value)
+        ?? (setting == EdgeSetting.Filter && !EventFilter.TryParse(value, out _, out var error, domain.Has(Feature.TypedFields))
+            ? $"{setting}: {error}"
+            : null);
 }

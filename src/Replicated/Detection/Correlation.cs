@@ -37,6 +37,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private readonly Counters.Counter _unreadable;
     private readonly Counters.Counter _late;
     private readonly Counters.Counter _forgotten;
+    private readonly Counters.Counter _unusable;
 
     /// <summary>Creates one without state.</summary>
     /// <param name="domain">The domain.</param>
@@ -53,6 +54,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         (_domain, _cases, _raised) = (domain, cases ?? new(counters), raised);
         (Clocks, _inTime) = (new(domain), new(domain));
         _channels = [.. domain.Channels.Select(channel => channel.Name)];
+        rules = rules.At(domain.Has(Feature.TypedFields));
         _engine = new(AtLevel(rules)) { Channels = _channels };
         Rules = rules;
         _compiled = ("", rules);
@@ -63,6 +65,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _alarmsDropped = counters.Of("massif_alarms_dropped_total");
         _late = counters.Of("massif_batches_late_total");
         _forgotten = counters.Of("massif_rule_keys_forgotten_total");
+        _unusable = counters.Of("massif_rule_values_unusable_total");
         _unreadable = counters.Of("massif_batches_unreadable_total");
     }
 
@@ -228,7 +231,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _rulesText = Encoding.UTF8.GetString(TakePart(ref state));
         if (_rulesText.Length > 0)
         {
-            Use(_compiled.Text == _rulesText ? _compiled.Rules : RuleFile.Parse("rules", _rulesText, new())
+            Use(_compiled.Text == _rulesText ? _compiled.Rules
+                : RuleFile.Parse("rules", _rulesText, new(), _domain.Has(Feature.TypedFields))
+                ?? RuleFile.Parse("rules", _rulesText, new(), isTyped: false) // As RuleSet.At, if types make the rules invalid.
                 ?? throw new FormatException("This version cannot read the rules of the domain."));
         }
         else
@@ -265,6 +270,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         var matches = UsableAhead?.Take(header) is { } ahead
             ? _engine.Matcher.Complete(ahead, payload.Span, header.UnpackedLength)
             : _early.Take(header.Instance) ?? _engine.Find(payload.Span, header.UnpackedLength);
+        _unusable.Add(matches.UnusableValues);
         Clocks.Take(header.Instance.Stream.Source, matches.Quality);
         _targets.BeginBatch(stream, header.Instance.Seq, payload, header.UnpackedLength);
         if (_engine.OnBatch(stream, header.Instance.Seq, matches, this) == BatchOutcome.Unreadable) _unreadable.Add();
@@ -276,6 +282,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
     private void Use(RuleSet rules)
     {
+        rules = rules.At(_domain.Has(Feature.TypedFields));
         _early.Clear();
         _eventsBefore += _engine.Counters.Events;
         _forgottenBefore += _engine.ForgottenKeys;

@@ -41,16 +41,17 @@ public sealed class OutputCondition
     /// <summary>Returns the mistake in the condition of an output; null if there is none.</summary>
     public static string? ErrorIn(OutputDefinition output, int featureLevel = FeatureLevels.Newest)
     {
+        var isTyped = Feature.TypedFields.IsAt(featureLevel);
         if (output is { Content: OutputContent.Changes, Where: { } where })
-            return RecordFilter.TryParse(where, ChangeFieldsAt(featureLevel), out _, out var error) ? null : error;
-        TryRead(output, out var failure);
+            return RecordFilter.TryParse(where, ChangeFieldsAt(featureLevel), out _, out var error, isTyped) ? null : error;
+        TryRead(output, isTyped, out var failure);
         return failure;
     }
 
     /// <summary>Returns the condition of an output, which was checked when it was decided.</summary>
-    internal static OutputCondition Of(OutputDefinition output)
+    internal static OutputCondition Of(OutputDefinition output, int featureLevel)
     {
-        var condition = TryRead(output, out _);
+        var condition = TryRead(output, Feature.TypedFields.IsAt(featureLevel), out _);
         Invariant.Holds(condition is not null);
         return condition!;
     }
@@ -62,7 +63,7 @@ public sealed class OutputCondition
     // A reset of time moves the times at which alarms were closed.
     private static bool IsAlarmWork(PastDecision decision) => decision.Kind == DecisionKind.Alarms || PastDecision.ResetsTime(decision);
 
-    private static OutputCondition? TryRead(OutputDefinition output, out string? error)
+    private static OutputCondition? TryRead(OutputDefinition output, bool isTyped, out string? error)
     {
         ArgumentNullException.ThrowIfNull(output);
         error = null;
@@ -70,27 +71,27 @@ public sealed class OutputCondition
         if (content is OutputContent.Events or OutputContent.Gaps)
         {
             var filter = default(EventFilter);
-            if (where is not null && !EventFilter.TryParse(where, out filter, out error)) return null;
+            if (where is not null && !EventFilter.TryParse(where, out filter, out error, isTyped)) return null;
             return new(content, content == OutputContent.Events ? filter : filter is null ? Losses : Losses.And(filter), null);
         }
 
         if (content is OutputContent.Alarms or OutputContent.Incidents)
-            return OfAlarms(where, isForPeople: content == OutputContent.Incidents, out error);
+            return OfAlarms(where, isForPeople: content == OutputContent.Incidents, isTyped, out error);
         if (where is null) return new(content, null, null);
         Predicate<ReadOnlyMemory<byte>>? holds = content switch
         {
-            OutputContent.Changes => On(where, ChangeFields, data => PastDecision.FromJson(data.Span), out error),
-            _ => On(where, FaultFields, data => NodeFault.FromJson(data.Span), out error),
+            OutputContent.Changes => On(where, ChangeFields, data => PastDecision.FromJson(data.Span), isTyped, out error),
+            _ => On(where, FaultFields, data => NodeFault.FromJson(data.Span), isTyped, out error),
         };
         return holds is null ? null : new(content, null, holds);
     }
 
     /// <summary>An output gets each alarm once, when it is raised. One whose condition names the revision gets the changes too.</summary>
-    private static OutputCondition? OfAlarms(string? where, bool isForPeople, out string? error)
+    private static OutputCondition? OfAlarms(string? where, bool isForPeople, bool isTyped, out string? error)
     {
         error = null;
         var holds = new Predicate<Alarm>(_ => true);
-        if (where is not null && !RecordFilter.TryParse(where, AlarmFields.All, out holds, out error)) return null;
+        if (where is not null && !AlarmFields.TryParse(where, out holds, out error, isTyped)) return null;
         var changes = isForPeople || where?.Contains(AlarmFields.Revision, StringComparison.Ordinal) == true;
         return new(OutputContent.Alarms, null, Holds) { HasAlarmWork = isForPeople };
 
@@ -98,8 +99,8 @@ public sealed class OutputCondition
     }
 
     private static Predicate<ReadOnlyMemory<byte>>? On<T>(
-        string where, IReadOnlyList<RecordField<T>> fields, Func<ReadOnlyMemory<byte>, T> read, out string? error) =>
-        RecordFilter.TryParse(where, fields, out var holds, out error) ? data => holds(read(data)) : null;
+        string where, IReadOnlyList<RecordField<T>> fields, Func<ReadOnlyMemory<byte>, T> read, bool isTyped, out string? error) =>
+        RecordFilter.TryParse(where, fields, out var holds, out error, isTyped) ? data => holds(read(data)) : null;
 
     private static IReadOnlyList<RecordField<PastDecision>> ChangeFieldsAt(int level) =>
     [

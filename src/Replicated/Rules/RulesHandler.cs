@@ -22,7 +22,8 @@ internal sealed class RulesHandler(
     protected override Request? Parse(string text, ConfigErrors errors)
     {
         var (file, replaces) = !domain.Has(Feature.Receipts) ? new(text, null) : RulesDecision.Parse(text);
-        return RuleFile.Parse("rules", file, errors) is { } rules && RuleFile.CheckLevel("rules", rules, domain, errors)
+        var isTyped = domain.Has(Feature.TypedFields);
+        return RuleFile.Parse("rules", file, errors, isTyped) is { } rules && RuleFile.CheckLevel("rules", rules, domain, errors)
             ? new(file, rules, replaces)
             : null;
     }

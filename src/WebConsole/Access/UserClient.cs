@@ -33,8 +33,8 @@ internal sealed class UserClient(VotingClient client, CurrentUser user)
     {
         if (string.IsNullOrWhiteSpace(where)) return Limit;
         if (Limit is not { } limit) return where;
-        return EventFilter.TryParseSearch(where, out _, out var error)
-            ? $"{limit} and ({where})"
+        return EventFilter.TryParseSearch(where, out var filter, out var error)
+            ? $"{limit} and ({filter.Sources[0]})"
             : throw new ArgumentException(error, nameof(where));
     }
 

@@ -160,7 +160,7 @@ public sealed class PredicateTests
             WindowSeconds = 0,
             CloseSeconds = -1,
             Key = ["nothing", "tags"],
-            Where = "x",
+            Where = "x == 1",
         };
         Assert.False(RuleSet.TryCreate([TestBatches.Rule(), bad, TestBatches.Rule()], out _, out var errors));
         Assert.Equal(

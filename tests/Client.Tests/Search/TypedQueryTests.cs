@@ -54,8 +54,9 @@ public sealed class TypedQueryTests
     [InlineData("user:{name:x}", "Nested queries")]
     [InlineData("[1 TO 5]", "A range without a known field")]
     [InlineData("country:CN", "There is no field 'country'")]
-    [InlineData("winlog.event_id:4625", "Did you mean event.code:4625?")]
-    [InlineData("source.as.number:15169", "Did you mean labels.source_asn:15169?")]
+    [InlineData("data.win.system.eventID:4625", "Did you mean event.code:4625?")]
+    [InlineData("NOT related.ipp:10.0.0.1", "There is no field 'related.ipp'")]
+    [InlineData("labels.f[a]:b", "Write the name as labels.\"f[a]\".")]
     [InlineData("ip:nowhere", "Did you mean the field source.ip?")]
     [InlineData("user.name root", "user.name:VALUE")]
     public void Syntax_without_a_direct_equivalent_is_explained(string typed, string text)

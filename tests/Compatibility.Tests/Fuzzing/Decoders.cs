@@ -151,7 +151,7 @@ internal static class Decoders
         return
         [
             OfText(text => Evaluate(EventFilter.TryParse(text, out var filter, out _) ? filter : null)),
-            OfText(text => Evaluate(EventFilter.ParseSubscription(text, out _))),
+            OfText(text => Evaluate(EventFilter.TryParse(text, out var untyped, out _, isTyped: false) ? untyped : null)),
             OfText(text => Evaluate(
                 TypedSearch.TryRead(text, out var condition, out _) && EventFilter.TryParseSearch(condition, out var filter, out _)
                     ? filter

@@ -52,6 +52,9 @@ internal sealed record BacktestResult(IReadOnlyList<PastAlarm> Alarms, long Even
     /// <inheritdoc cref="RuleRun.MissingKeys"/>
     public IReadOnlyList<long> MissingKeys { get; init; } = [];
 
+    /// <inheritdoc cref="RuleRun.UnusableValues"/>
+    public IReadOnlyList<long> UnusableValues { get; init; } = [];
+
     /// <inheritdoc cref="RuleRun.HasEvicted"/>
     public bool HasEvicted { get; init; }
 
@@ -79,6 +82,13 @@ internal sealed record BacktestResult(IReadOnlyList<PastAlarm> Alarms, long Even
             var fields = rule.Key.Concat(rule.Steps.SelectMany(step => step.Key)).Where(name => !name.EndsWith('?')).Distinct();
             var events = FormattableString.Invariant($"{skipped:N0} matching event{(skipped == 1 ? "" : "s")}");
             yield return $"{rule.Id} skipped {events} with a missing key field ({string.Join(", ", fields)}).";
+        }
+
+        foreach (var (rule, count) in rules.Rules.Select(rule => rule.Definition).Zip(UnusableValues).Where(one => one.Second > 0))
+        {
+            var values = FormattableString.Invariant($"{count:N0} value{(count == 1 ? "" : "s")}");
+            yield return $"{rule.Id} could not use {values} of {rule.Sum}{rule.Average}{rule.Percentile}: text is skipped, " +
+                "a negative number counts as 0, and one above 2^48 as 2^48.";
         }
 
         if (HasEvicted) yield return "the rules reached their memory limit and evicted keys, so alarms may be missing.";
@@ -131,6 +141,7 @@ internal sealed class Backtest
         return new([.. _alarms.Values], _events, _events == 0 ? 0 : _start, _run.Now)
         {
             MissingKeys = _run.MissingKeys,
+            UnusableValues = _run.UnusableValues,
             HasEvicted = _run.HasEvicted,
             Processes = _run.Processes,
         };

@@ -17,7 +17,7 @@ internal sealed class RuleRun : ICorrelationOutput
     private readonly CorrelationEngine _engine;
     private readonly EventMatcher _matcher;
     private readonly BatchMatches _matches = new();
-    private readonly long[] _missingKeys;
+    private readonly long[] _missingKeys, _unusable;
     private readonly EdgeProbes _probes;
     private readonly BatchBuilder _batch = new();
     private readonly EventDraft _alert = new();
@@ -37,7 +37,12 @@ internal sealed class RuleRun : ICorrelationOutput
         _raised = raised;
         _engine = new(rules, new() { EventsPerAlarm = 1 });
         _missingKeys = new long[rules.Rules.Length];
-        _matcher = new(rules, _engine.Channels) { OnMissingKey = rule => _missingKeys[rule]++ };
+        _unusable = new long[rules.Rules.Length];
+        _matcher = new(rules, _engine.Channels)
+        {
+            OnMissingKey = rule => _missingKeys[rule]++,
+            OnUnusableValue = rule => _unusable[rule]++,
+        };
         _hasProcesses = _engine.Processes.Count > 0;
         _waits = _hasProcesses || rules.Rules.Any(rule => rule.Definition.Unless is not null);
     }
@@ -47,6 +52,9 @@ internal sealed class RuleRun : ICorrelationOutput
 
     /// <summary>Gets, for each rule in order, how many matching events it skipped because they lack a key field.</summary>
     public IReadOnlyList<long> MissingKeys => _missingKeys;
+
+    /// <summary>Gets for each rule how many values to aggregate were no numbers or out of range.</summary>
+    public IReadOnlyList<long> UnusableValues => _unusable;
 
     /// <summary>Gets the statistics of each process; complete after <see cref="End"/>.</summary>
     public IReadOnlyList<ProcessStatistics> Processes => _engine.Processes;

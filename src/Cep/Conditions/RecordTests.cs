@@ -6,36 +6,20 @@ using Massif.Events;
 
 namespace Massif.Cep;
 
-/// <summary>Conditions in the language of rules on records that are no events, for example on alarms.</summary>
-public static class RecordFilter
-{
-    /// <summary>Reads a condition. The error names the column of the first mistake.</summary>
-    /// <param name="text">The condition.</param>
-    /// <param name="fields">The fields of the record.</param>
-    /// <param name="holds">Gets the condition. It cannot fail.</param>
-    /// <param name="error">Gets the first mistake.</param>
-    public static bool TryParse<T>(
-        string text,
-        IReadOnlyList<RecordField<T>> fields,
-        [NotNullWhen(true)] out Predicate<T>? holds,
-        [NotNullWhen(false)] out string? error)
-    {
-        error = null;
-        var tests = new RecordTests<T>(fields);
-        if (PredicateParser<Predicate<T>, RecordField<T>>.TryParse(text, tests, out holds, out var failure)) return true;
-        error = string.Create(CultureInfo.InvariantCulture, $"column {failure.Column}: {failure.Message}");
-        return false;
-    }
-}
-
 /// <summary>Creates conditions on records with these fields.</summary>
-internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : IConditionMaker<Predicate<T>, RecordField<T>>
+internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields, bool isTyped) : IConditionMaker<Predicate<T>, RecordField<T>>
 {
     private const int NamesShown = 8;
 
     /// <inheritdoc />
     public virtual string Hint => $"; there are {string.Join(", ", fields.Take(NamesShown).Select(one => one.Name))}"
         + (fields.Count > NamesShown ? " and others" : "");
+
+    /// <inheritdoc />
+    public bool IsTyped => isTyped;
+
+    /// <inheritdoc />
+    public FieldShape ShapeOf(RecordField<T> field) => new(field.Kind, field.IsLabel, field.Words);
 
     /// <inheritdoc />
     public virtual bool TryFind(string name, [MaybeNullWhen(false)] out RecordField<T> field) =>
@@ -58,11 +42,15 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : ICondition
     {
         switch (field.Kind)
         {
+            case FieldKind.Text when isTyped && field.IsLabel:
+                return Passes(field, new IsValue(field.Name, values));
+            case FieldKind.Address when isTyped:
+                return InNetworks(field, values);
             case FieldKind.Address:
                 var addresses = values.Select(TokenValues.Address).ToList();
                 return Test(field, text => IpAddress.TryParse(text, out var address) && addresses.Contains(address));
             case FieldKind.Number:
-                var numbers = values.Select(TokenValues.Number).ToList();
+                var numbers = values.Select(value => TokenValues.Number(isTyped ? TokenValues.Whole(value) : value)).ToList();
                 return Test(field, text => TryReadNumber(text, out var number) && numbers.Contains(number));
             case FieldKind.Set:
                 throw new PredicateException(values[0], $"'{field.Name}' is a set: write '{field.Name} has {values[0].Text}'");
@@ -86,13 +74,13 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : ICondition
     public Predicate<T> Like(RecordField<T> field, Token op, List<Token> patterns)
     {
         var test = new IsLike([.. patterns.Select(pattern => LikePattern.Parse(pattern.Text))]);
-        return Test(field, text => test.Holds(Encoding.UTF8.GetBytes(text)));
+        return Passes(field, test);
     }
 
     /// <inheritdoc />
     public Predicate<T> Matches(RecordField<T> field, Token op, Token expression) =>
         MatchesExpression.Parse(expression.Text, out var error) is { } test
-            ? Test(field, text => test.Holds(Encoding.UTF8.GetBytes(text)))
+            ? Passes(field, test)
             : throw new PredicateException(expression, error);
 
     /// <inheritdoc />
@@ -106,11 +94,13 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : ICondition
     /// <inheritdoc />
     public Predicate<T> Has(RecordField<T> field, Token op, Token value) => field.Kind == FieldKind.Set
         ? Test(field, text => text == value.Text)
+        : isTyped && field.IsLabel ? Equal(field, [value])
         : throw new PredicateException(op, $"'has' works only with sets; '{field.Name}' is not a set");
 
     /// <inheritdoc />
     public virtual Predicate<T> Compare(RecordField<T> field, Token op, Token value)
     {
+        if (isTyped && (field.Kind == FieldKind.Number || field.IsLabel)) return Passes(field, new ComparesTo(op, value));
         if (field.Kind != FieldKind.Number)
             throw new PredicateException(op, $"'{op.Text}' works only with numbers; '{field.Name}' is not a number");
         var limit = TokenValues.Number(value);
@@ -123,7 +113,27 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields) : ICondition
         });
     }
 
-    private static Predicate<T> Test(RecordField<T> field, Func<string, bool> test) => record => field.Read(record).Any(test);
+    /// <summary>Returns the test of an address against addresses and networks.</summary>
+    protected Predicate<T> InNetworks(RecordField<T> field, List<Token> values)
+    {
+        var networks = values.ConvertAll(TokenValues.Network);
+        return Test(field, text => IpAddress.TryParse(text, out var address)
+            && networks.Exists(network => address.Value >= network.First.Value && address.Value <= network.Last.Value));
+    }
+
+    private Predicate<T> Passes(RecordField<T> field, TextTest test) => Test(field, text => test.Holds(Encoding.UTF8.GetBytes(text)));
+
+    private Predicate<T> Test(RecordField<T> field, Func<string, bool> test) => isTyped && field.IsLabel
+        ? record => field.Read(record).SelectMany(WithItems).Any(test)
+        : record => field.Read(record).Any(test);
+
+    private static List<string> WithItems(string text)
+    {
+        List<string> values = [text];
+        if (!LabelItems.TryOpen(Encoding.UTF8.GetBytes(text), out var items)) return values;
+        while (items.MoveNext()) values.Add(Encoding.UTF8.GetString(items.Current));
+        return values;
+    }
 
     private static RecordField<T> OfText(RecordField<T> field, Token op) => field.Kind is FieldKind.Text or FieldKind.Word
         ? field

@@ -1,0 +1,181 @@
+using System.Buffers.Text;
+using System.Collections.Immutable;
+using System.Text;
+using Massif.Events;
+
+namespace Massif.Cep;
+
+/// <summary>The text passes a test, or it is an array with an item that does.</summary>
+internal sealed class AnyItem(TextTest test) : TextTest
+{
+    public override ImmutableArray<byte[]> Needles => test.Needles;
+
+    /// <summary>Returns whether a label can pass a test without containing its needles, because of escapes or an exponent.</summary>
+    public static bool HidesNeedles(ReadOnlySpan<byte> text)
+    {
+        if (text is not [(byte)'[', ..]) return HasExponent(text);
+        if (!LabelItems.TryOpen(text, out var items)) return false;
+        if (text.Contains((byte)'\\')) return true;
+        while (items.MoveNext())
+            if (HasExponent(items.Current)) return true;
+        return false;
+    }
+
+    public override bool Holds(ReadOnlySpan<byte> text)
+    {
+        if (test.Holds(text)) return true;
+        if (text is not [(byte)'[', ..] || !LabelItems.TryOpen(text, out var items)) return false;
+        while (items.MoveNext())
+            if (test.Holds(items.Current)) return true;
+        return false;
+    }
+
+    private static bool HasExponent(ReadOnlySpan<byte> text) =>
+        text is [<= (byte)'9', ..] && text.ContainsAny("eE"u8) && ExactNumber.Parse(text, out _) != NumberForm.None;
+}
+
+/// <summary>The text is a number that is less or greater than a limit.</summary>
+internal sealed class ComparesTo : TextTest
+{
+    private readonly ExactNumber _limit;
+    private readonly int _side;
+    private readonly bool _includesLimit;
+
+    public ComparesTo(Token op, Token limit)
+    {
+        (_limit, _side, _includesLimit) = (TokenValues.Exact(limit), op.Text[0] == '<' ? -1 : 1, op.Text.Length > 1);
+        IsBound = limit.Kind == TokenKind.Quoted;
+        var (floor, ceiling) = (_limit.Floor(), -(-_limit).Floor());
+        var least = _side < 0 ? long.MinValue : _includesLimit ? ceiling : floor + 1;
+        var most = _side > 0 ? long.MaxValue : _includesLimit ? floor : ceiling - 1;
+        (Least, Most) = least > most ? (1, 0) : (long.CreateSaturating(least), long.CreateSaturating(most));
+    }
+
+    /// <summary>Gets whether the limit is quoted, which is how the search syntax writes the two bounds of a range.</summary>
+    public bool IsBound { get; }
+
+    /// <summary>Gets the smallest integer that passes; above <see cref="Most"/> if none does.</summary>
+    public long Least { get; }
+
+    /// <summary>Gets the largest integer that passes.</summary>
+    public long Most { get; }
+
+    public override bool Holds(ReadOnlySpan<byte> text)
+    {
+        if (Utf8Parser.TryParse(text, out long whole, out var read) && read == text.Length) return whole >= Least && whole <= Most;
+        if (ExactNumber.Parse(text, out var number) == NumberForm.None) return false;
+        var order = Math.Sign(number.CompareTo(_limit));
+        return order == 0 ? _includesLimit : order == _side;
+    }
+}
+
+/// <summary>The text passes two tests.</summary>
+internal sealed class PassesBoth(TextTest first, TextTest second) : TextTest
+{
+    public override bool Holds(ReadOnlySpan<byte> text) => first.Holds(text) && second.Holds(text);
+}
+
+/// <summary>The text is one of some values. An unquoted number, boolean, address or network also matches by its meaning.</summary>
+internal sealed class IsValue : TextTest
+{
+    private readonly IsOneOf _texts;
+    private readonly List<ExactNumber> _numbers = [];
+    private readonly List<byte[]> _booleans = [];
+    private readonly List<(IpAddress First, IpAddress Last)> _networks = [];
+    private readonly IsOneOf? _ipv4;
+
+    /// <summary>Creates the test for the field with a name.</summary>
+    public IsValue(string name, List<Token> values)
+    {
+        var (needles, integers, ipv4) = (new List<byte[]>(), new List<byte[]>(), new List<byte[]>());
+        var isVersion = name.Contains("version", StringComparison.OrdinalIgnoreCase); // 1.1 is not 1.10.
+        var isEcsAddress = name.EndsWith(".ip", StringComparison.Ordinal) && EcsNames.Has(name); // KQL quotes networks.
+        foreach (var value in values)
+        {
+            var text = Encoding.UTF8.GetBytes(value.Text);
+            needles.Add(text);
+            if (value.Kind == TokenKind.Quoted && !isEcsAddress) continue;
+            if (!isVersion && TryReadNumber(text, out var number) && !IsIdentifier(text, number))
+            {
+                _numbers.Add(number);
+                var shortest = Encoding.UTF8.GetBytes(number.ToString());
+                needles[^1] = shortest.AsSpan().Contains((byte)'e') ? [] : shortest;
+                if (number.Exponent >= 0 && text.AsSpan().ContainsAny(".eE"u8)) integers.Add(shortest);
+            }
+            else if (IsBoolean(text)) _booleans.Add(text);
+            else if (!TokenValues.TryNetwork(value.Text, out var network)) continue;
+            else if (!text.AsSpan().ContainsAny("/:"u8)) ipv4.Add(text);
+            else _networks.Add(network);
+        }
+
+        _texts = new([.. values.Select(value => Encoding.UTF8.GetBytes(value.Text)), .. integers]);
+        _ipv4 = ipv4.Count > 0 ? new([.. ipv4]) : null;
+        Needles = _networks.Count > 0 ? [] : [.. needles];
+    }
+
+    public override ImmutableArray<byte[]> Needles { get; }
+
+    /// <summary>Returns whether quotes around a value can change what it matches.</summary>
+    public static bool HasType(string value) =>
+        ExactNumber.Parse(value, out _) != NumberForm.None || IsBoolean(Encoding.UTF8.GetBytes(value))
+        || TokenValues.TryNetwork(value, out _);
+
+    public override bool Holds(ReadOnlySpan<byte> text)
+    {
+        if (_texts.Holds(text) || (_ipv4 is not null && text.StartsWith("::ffff:"u8) && _ipv4.Holds(text[7..]))) return true;
+        // Integers of a usual length were compared as text.
+        if (_numbers.Count > 0 && (text.Length > 30 || text.ContainsAny(".eE"u8)) && TryReadNumber(text, out var number))
+        {
+            foreach (var one in _numbers)
+                if (one.Exponent == number.Exponent && one.Mantissa == number.Mantissa) return true;
+        }
+
+        foreach (var one in _booleans)
+            if (Ascii.EqualsIgnoreCase(text, one)) return true;
+        if (_networks.Count == 0 || !IpAddress.TryParse(text, out var address)) return false;
+        foreach (var (first, last) in _networks)
+            if (address.Value >= first.Value && address.Value <= last.Value) return true;
+        return false;
+    }
+
+    private static bool IsBoolean(ReadOnlySpan<byte> text) =>
+        Ascii.EqualsIgnoreCase(text, "true"u8) || Ascii.EqualsIgnoreCase(text, "false"u8);
+
+    // As programs write numbers, which excludes 007, +49 and 0e12.
+    private static bool TryReadNumber(ReadOnlySpan<byte> text, out ExactNumber number)
+    {
+        number = default;
+        return text.TrimStart((byte)'-') is [(byte)'0'] or [(byte)'0', (byte)'.', _, ..] or [>= (byte)'1' and <= (byte)'9', ..]
+            && ExactNumber.Parse(text, out number) == NumberForm.Exact;
+    }
+
+    // 1e5 can be hexadecimal, and the zero of 1.10 is typed because it matters.
+    private static bool IsIdentifier(ReadOnlySpan<byte> text, ExactNumber number) =>
+        text.ContainsAny("eE"u8) ? !text.ContainsAny(".-"u8) : number.Exponent < 0 && text[^1] == '0';
+}
+
+/// <summary>Compares a label with a limit, without formatting the integers that are stored in binary.</summary>
+internal sealed class LabelCompares(ConditionField field, ComparesTo limit) : Condition
+{
+    private readonly byte[] _label = Encoding.UTF8.GetBytes(field.Label);
+    private readonly AnyItem _test = new(limit);
+
+    public ConditionField Field => @field;
+
+    public ComparesTo Limit { get; } = limit;
+
+    public override bool ReadsTexts => true;
+
+    public override T Translate<T>(IFilterTranslator<T> translator) => translator.Other();
+
+    public override Condition OfHeader() => new Exists(EventField.Attributes);
+
+    public override byte[] Outline() => RuleOutline.Text(field, []);
+
+    public override bool Holds(in EventView view)
+    {
+        var labels = view.Attributes;
+        return labels.Find(_label)
+            && (labels.IsNumber ? labels.Number >= Limit.Least && labels.Number <= Limit.Most : _test.Holds(labels.Value));
+    }
+}

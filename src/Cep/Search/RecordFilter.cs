@@ -1,0 +1,25 @@
+using System.Diagnostics.CodeAnalysis;
+
+namespace Massif.Cep;
+
+/// <summary>Conditions on records that are no events, for example on alarms.</summary>
+public static class RecordFilter
+{
+    /// <summary>Reads a condition. The error names the column of the first mistake.</summary>
+    /// <param name="text">The condition.</param>
+    /// <param name="fields">The fields of the record.</param>
+    /// <param name="holds">Gets the condition. It cannot fail.</param>
+    /// <param name="error">Gets the first mistake.</param>
+    /// <param name="isTyped">False for the language of feature levels 1 and 2.</param>
+    public static bool TryParse<T>(
+        string text,
+        IReadOnlyList<RecordField<T>> fields,
+        [NotNullWhen(true)] out Predicate<T>? holds,
+        [NotNullWhen(false)] out string? error,
+        bool isTyped = true)
+    {
+        var read = ConditionReader.Read(text, new RecordTests<T>(fields, isTyped));
+        (holds, error) = (read.Condition, read.Error?.ToString());
+        return holds is not null;
+    }
+}
