@@ -22,7 +22,7 @@ namespace Massif.Cep;
 /// key has thousands of events, and replicas write this state every few hundred batches. Version 9 is written only if
 /// a rule counts alarms; each counted alarm is then listed as a stream, with its <see cref="AlarmEvidence"/>.
 /// Version 10 is written only if a process has had an event: version 8 or 9 with its version byte, then <see cref="ProcessSnapshot"/>.
-/// Only typed rules have fractions: a value is a packed <see cref="Amount"/>, and the negated fraction of a count precedes it as an i64.
+/// Only typed rules have fractions: a value is a packed <see cref="Amount"/>, and a negated revision announces fraction:i64 after count.
 /// </remarks>
 internal static class EngineSnapshot
 {

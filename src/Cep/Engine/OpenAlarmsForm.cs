@@ -19,13 +19,14 @@ internal static class OpenAlarmsForm
             destination.WriteBytes(alarm.Key);
             alarm.Id.Write(destination.GetSpan(AlarmId.Length));
             destination.Advance(AlarmId.Length);
-            destination.WriteInt32(alarm.Revision);
+            var hasFraction = alarm.Total.Fraction > 0;
+            destination.WriteInt32(hasFraction ? -alarm.Revision : alarm.Revision);
             destination.WriteInt64(alarm.First);
             destination.WriteInt64(alarm.Raised);
             destination.WriteTexts(alarm.Edges);
             destination.WriteTexts(alarm.Channels);
-            if (alarm.Total.Fraction > 0) destination.WriteInt64(-alarm.Total.Fraction);
             destination.WriteInt64(alarm.Total.Whole);
+            if (hasFraction) destination.WriteInt64(alarm.Total.Fraction);
             destination.WriteInt64(alarm.CountTold);
             destination.WriteInt64(alarm.Due);
             destination.WriteInt32(alarm.EventsOmitted);
@@ -44,14 +45,14 @@ internal static class OpenAlarmsForm
             var (key, id) = (reader.ReadBytes().ToArray(), ReadId(ref reader));
             var (revision, first, raised) = (reader.ReadInt32(), reader.ReadInt64(), reader.ReadInt64());
             var (edgesOfAlarm, channels) = (reader.ReadTexts(), reader.ReadTexts());
-            var (total, told) = (ReadTotal(ref reader), reader.ReadInt64());
+            var (total, told) = (new Amount(reader.ReadInt64(), revision < 0 ? reader.ReadInt64() : 0), reader.ReadInt64());
             var (due, omitted) = (reader.ReadInt64(), reader.ReadInt32());
             EngineSnapshot.ReadItems(ref reader, items, streams);
             if (items.Count == 0) throw new FormatException("An open alarm has no event.");
             if (rule < 0) continue; // The rule was changed or removed.
             var alarm = new OpenAlarm(state.TableOf(rule, replaying), key, id, edgesOfAlarm, channels)
             {
-                Revision = revision,
+                Revision = revision < 0 ? -revision : revision,
                 First = first,
                 Raised = raised,
                 Latest = items[0],
@@ -64,9 +65,6 @@ internal static class OpenAlarmsForm
             state.Open.Add(alarm);
         }
     }
-
-    private static Amount ReadTotal(ref BinaryFormReader reader) =>
-        reader.ReadInt64() is var first && first < 0 ? new(reader.ReadInt64(), -first) : new(first);
 
     private static AlarmId ReadId(ref BinaryFormReader reader)
     {
