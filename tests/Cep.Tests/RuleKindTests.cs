@@ -212,7 +212,7 @@ public sealed class RuleKindTests
         {
             Sum = "user.name",
             Attack = ["1110"],
-            Steps = [new() { Where = "a" }, new() { Where = Failures, Count = 0 }],
+            Steps = [new() { Where = "a == 1" }, new() { Where = Failures, Count = 0 }],
         };
         Assert.False(RuleSet.TryCreate([wrong], out _, out var errors));
         Assert.Equal(

@@ -20,6 +20,7 @@ public sealed class TypedQueryTests
     [InlineData("ip:fe80::1", "source.ip:fe80::1")]
     [InlineData("source.prot:22", "source.port:22")]
     [InlineData("host:LabSZ", "host.name:LabSZ")]
+    [InlineData("labels.f[a]:b", "labels.\"f[a]\":b")]
     [InlineData("path:/admin", "url.path:/admin")]
     [InlineData("status=failed", "event.outcome:failure")]
     [InlineData("status:404", "http.response.status_code:404")]
@@ -56,7 +57,6 @@ public sealed class TypedQueryTests
     [InlineData("country:CN", "There is no field 'country'")]
     [InlineData("data.win.system.eventID:4625", "Did you mean event.code:4625?")]
     [InlineData("NOT related.ipp:10.0.0.1", "There is no field 'related.ipp'")]
-    [InlineData("labels.f[a]:b", "Write the name as labels.\"f[a]\".")]
     [InlineData("ip:nowhere", "Did you mean the field source.ip?")]
     [InlineData("user.name root", "user.name:VALUE")]
     public void Syntax_without_a_direct_equivalent_is_explained(string typed, string text)
