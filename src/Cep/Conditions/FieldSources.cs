@@ -22,7 +22,7 @@ internal sealed record FieldSources(ImmutableArray<ConditionField> Fields, bool 
         if (!EcsNames.Has(name)) return null;
         if (GeoIpLabelOf(name) is { } located) return new([Label(located), Label(name)]); // A sender must not overrule the edge.
         if (name.Length > EventData.Length && name.StartsWith(EventData, StringComparison.Ordinal))
-            return new([Label(name), Label(name[EventData.Length..]), .. Places(EquivalentsOfEventData(name[EventData.Length..]))]);
+            return new([Label(name), Label(name[EventData.Length..])]);
         return new([Label(name), .. Places(EquivalentsOf(name))], IsUnion: name.StartsWith("related.", StringComparison.Ordinal));
     }
 
@@ -68,28 +68,6 @@ internal sealed record FieldSources(ImmutableArray<ConditionField> Fields, bool 
         "registry.path" => "registry_key",
         "winlog.event_id" => "event.code",
         "winlog.channel" => "channel",
-        _ => "",
-    };
-
-    private static string EquivalentsOfEventData(string name) => name switch
-    {
-        "TargetUserName" => "target_user destination.user.name user.name",
-        "SubjectUserName" => "source.user.name",
-        "IpAddress" or "SourceIp" => "source.ip",
-        "IpPort" or "SourcePort" => "source.port",
-        "DestinationIp" => "destination.ip",
-        "DestinationPort" => "destination.port",
-        "Image" or "NewProcessName" or "ProcessName" => "process.executable",
-        "ParentImage" or "ParentProcessName" => "process.parent.executable",
-        "CommandLine" or "ScriptBlockText" => "process.command_line",
-        "TargetFilename" or "ImageLoaded" or "ImagePath" or "ObjectName" => "file.path",
-        "ServiceName" => "service.name",
-        "QueryName" => "dns.question.name",
-        "AuthenticationPackageName" => "labels.method",
-        "TargetObject" => "registry_key",
-        // The Windows parsers store LogonType as logon_type.
-        _ when name.All(char.IsAsciiLetter) =>
-            string.Concat(name.Select(c => char.IsAsciiLetterUpper(c) ? $"_{char.ToLowerInvariant(c)}" : $"{c}")).TrimStart('_'),
         _ => "",
     };
 }
