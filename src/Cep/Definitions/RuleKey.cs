@@ -5,7 +5,7 @@ using Massif.Events;
 namespace Massif.Cep;
 
 /// <summary>Reads the values by which a rule tells entities apart: for each field one length byte and the value as text.</summary>
-internal sealed class RuleKey
+public sealed class RuleKey
 {
     private readonly ImmutableArray<Part> _parts;
 

@@ -8,12 +8,12 @@ namespace Massif.Mis.Edge.Pipeline;
 /// Lets the first event of each key go on. Those that follow in a window of time become one event, with their count and the times of the
 /// first and the last. It goes on when the window ends, or earlier if a sender waits for it; then the next ones become another event.
 /// </summary>
-internal sealed class AggregateStep(long seconds, EventField[] key) : PipelineStep
+internal sealed class AggregateStep(long seconds, string[] key) : PipelineStep
 {
     private const int AnyInput = -1;
 
     // So that no event says anything about another channel, and a success does not become one more failure.
-    private readonly EventKey _key = new([.. key, EventField.Channel], withKind: true);
+    private readonly EventKey _key = new([.. key, FieldNames.NameOf(EventField.Channel)], withKind: true);
     private readonly TimeWindows<Window> _windows = new(1000 * seconds);
     private readonly HashSet<TimeWindow<Window>> _awaited = []; // Windows with an event for which a sender waits.
     private readonly Queue<Repeats> _due = [];

@@ -4,7 +4,7 @@ using Massif.Events;
 namespace Massif.Mis.Edge.Pipeline;
 
 /// <summary>Lets so many events of each key go on in a window of time, and drops the others. The first event opens the window.</summary>
-internal sealed class LimitStep(long events, long seconds, EventField[] key) : PipelineStep
+internal sealed class LimitStep(long events, long seconds, string[] key) : PipelineStep
 {
     private readonly EventKey _key = new(key);
     private readonly TimeWindows<Seen> _windows = new(1000 * seconds);

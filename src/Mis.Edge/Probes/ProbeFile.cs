@@ -48,7 +48,7 @@ public static class ProbeFile
         var title = root.Text("title");
         var alert = root.Value("alert", Word, WordForm);
         var level = root.Enum<Level>("level", Level.Warning);
-        var key = EventKey.Read(root);
+        var key = EventKey.ReadFields(root);
         if (key.Length == 0 && !root.Has("key")) root.Error("key", "is missing: list the fields that identify a sequence of events");
         var suppress = root.Integer("suppress_seconds", 0, SecondsMax, 60);
         var (events, conditions) = ReadEvents(root);

@@ -124,6 +124,15 @@ public sealed class AggregateTests
         Assert.Empty(pipeline.Released(KeptEvents.All));
     }
 
+    [Theory]
+    [InlineData("aggregate: {seconds: 10")]
+    [InlineData("limit: {events: 1, seconds: 10")]
+    public void A_key_can_be_any_label(string step)
+    {
+        var pipeline = new TestPipeline($"pipeline:\n  - {step}, key: ['labels.\"the tenant\"']}}");
+        Assert.Equal([true, true, false], "aba".Select(name => pipeline.Take($$"""{"the tenant":"{{name}}"}""") is not null));
+    }
+
     [Fact]
     public void A_live_event_is_not_merged_into_replayed_ones()
     {
