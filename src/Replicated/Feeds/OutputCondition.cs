@@ -51,7 +51,8 @@ public sealed class OutputCondition
     /// <summary>Returns the condition of an output, which was checked when it was decided.</summary>
     internal static OutputCondition Of(OutputDefinition output, int featureLevel)
     {
-        var condition = TryRead(output, Feature.TypedFields.IsAt(featureLevel), out _);
+        var condition = TryRead(output, Feature.TypedFields.IsAt(featureLevel), out _)
+            ?? TryRead(output, isTyped: false, out _); // It may have been checked at an earlier level.
         Invariant.Holds(condition is not null);
         return condition!;
     }

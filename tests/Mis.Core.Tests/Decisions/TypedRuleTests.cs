@@ -51,5 +51,10 @@ public sealed class TypedRuleTests
         Assert.Equal("column 12: '0.5' is not a number", OutputCondition.ErrorIn(With("labels.v > 0.5"), 2));
         Assert.False(OutputCondition.Of(With("labels.v > 1"), 2).Events!.IsTyped);
         Assert.True(OutputCondition.Of(With("labels.v > 1"), 3).Events!.IsTyped);
+
+        // Too long for the search syntax, which is the only way to read the colon at level 3.
+        var released = With("labels.v:>1") with { Where = $"labels.v:>1{new string(' ', 5_000)}" };
+        Assert.NotNull(OutputCondition.ErrorIn(released, 3));
+        Assert.False(OutputCondition.Of(released, 3).Events!.IsTyped);
     }
 }
