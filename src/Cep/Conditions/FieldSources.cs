@@ -22,7 +22,7 @@ internal sealed record FieldSources(ImmutableArray<ConditionField> Fields, bool 
         if (!EcsNames.Has(name)) return null;
         if (GeoIpLabelOf(name) is { } located) return new([Label(located), Label(name)]); // A sender must not overrule the edge.
         if (name.Length > EventData.Length && name.StartsWith(EventData, StringComparison.Ordinal))
-            return new([Label(name), Label(name[EventData.Length..])]);
+            return new([Label(name), Label(name[EventData.Length..]), .. Places(EquivalentsOf(name))]);
         return new([Label(name), .. Places(EquivalentsOf(name))], IsUnion: name.StartsWith("related.", StringComparison.Ordinal));
     }
 
@@ -67,6 +67,7 @@ internal sealed record FieldSources(ImmutableArray<ConditionField> Fields, bool 
         "file.hash.sha256" => "sha256",
         "registry.path" => "registry_key",
         "winlog.event_id" => "event.code",
+        "winlog.event_data.ScriptBlockText" or "winlog.event_data.CommandLine" => "process.command_line", // Long ones are only there.
         "winlog.channel" => "channel",
         _ => "",
     };

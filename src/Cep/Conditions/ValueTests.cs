@@ -75,7 +75,7 @@ internal sealed class PassesBoth(TextTest first, TextTest second) : TextTest
     public override bool Holds(ReadOnlySpan<byte> text) => first.Holds(text) && second.Holds(text);
 }
 
-/// <summary>The text is one of some values. An unquoted number, boolean, address or network also matches by its meaning.</summary>
+/// <summary>The text is one of some values. An address, a network, or an unquoted number or boolean also matches by value.</summary>
 internal sealed class IsValue : TextTest
 {
     private readonly IsOneOf _texts;
@@ -89,13 +89,12 @@ internal sealed class IsValue : TextTest
     {
         var (needles, integers, ipv4) = (new List<byte[]>(), new List<byte[]>(), new List<byte[]>());
         var isVersion = name.Contains("version", StringComparison.OrdinalIgnoreCase); // 1.1 is not 1.10.
-        var isEcsAddress = name.EndsWith(".ip", StringComparison.Ordinal) && EcsNames.Has(name); // KQL quotes networks.
         foreach (var value in values)
         {
             var text = Encoding.UTF8.GetBytes(value.Text);
             needles.Add(text);
-            if (value.Kind == TokenKind.Quoted && !isEcsAddress) continue;
-            if (!isVersion && TryReadNumber(text, out var number) && !IsIdentifier(text, number))
+            if (value.Kind == TokenKind.Quoted && !TokenValues.TryNetwork(value.Text, out _)) continue; // KQL quotes networks.
+            if (!isVersion && TryReadNumber(text, out var number) && !IsIdentifier(text))
             {
                 _numbers.Add(number);
                 var shortest = Encoding.UTF8.GetBytes(number.ToString());
@@ -149,9 +148,8 @@ internal sealed class IsValue : TextTest
             && ExactNumber.Parse(text, out number) == NumberForm.Exact;
     }
 
-    // 1e5 can be hexadecimal, and the zero of 1.10 is typed because it matters.
-    private static bool IsIdentifier(ReadOnlySpan<byte> text, ExactNumber number) =>
-        text.ContainsAny("eE"u8) ? !text.ContainsAny(".-"u8) : number.Exponent < 0 && text[^1] == '0';
+    // 1e5 can be hexadecimal.
+    private static bool IsIdentifier(ReadOnlySpan<byte> text) => text.ContainsAny("eE"u8) && !text.ContainsAny(".-"u8);
 }
 
 /// <summary>Compares a label with a limit, without formatting the integers that are stored in binary.</summary>

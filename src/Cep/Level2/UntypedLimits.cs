@@ -17,6 +17,7 @@ internal static class UntypedLimits
         { Name: "labels.method" or "labels.invalid_user" } when foundNothing => $"{use.Name} reads only what login parsers set",
         _ when !IsLabel(use) => null,
         { Operator: ['<' or '>', ..] } => $"values of {use.Name} with a fraction or an exponent are skipped",
+        _ when use.Values.Any(value => IsNetwork(value.Text)) => $"{use.Name} is compared as text, so addresses in a network are skipped",
         _ when Literals(use).Any(HasOtherSpellings) => $"{use.Name} is compared as text, so other spellings of the value are skipped",
         { Operator: not ("" or "contains") } when foundNothing => $"{use.Name} is compared as one text, even if it is an array or a number",
         _ => null,

@@ -8,7 +8,6 @@ namespace Massif.Client.Queries;
 internal static class EmptyResultHints
 {
     private static readonly Regex Pair = new(@"^(?<name>[@_]?[A-Za-z][\w.-]*)[:=](?![:\\]|//)");
-    private static readonly Regex QuotedNetwork = new("""^["'][0-9a-fA-F]*[.:][0-9a-fA-F.:]+/[0-9]+["']$""");
     private static readonly Regex Conjunction = new(@"^\s+((?i:and|&&)\s+)?([\w.]+\s*[:=]\s*)?$");
 
     /// <summary>Returns the hints for the parts of a valid query.</summary>
@@ -44,17 +43,12 @@ internal static class EmptyResultHints
 
     private static string? ForWord(TypedWord word) => (word.Role, word.Text) switch
     {
-        (TypedRole.Field, var name) when FieldSyntax.Unquote(name) is var plain && !FieldNames.TryParse(plain, out _)
-            && plain.StartsWith("labels.", StringComparison.Ordinal) =>
-            $"Label names are not checked. To see whether any event has this one, search for {name}:*.",
         (TypedRole.Expression, var text) =>
             $"{text} was read as a .NET regular expression{(IsKeyword(word) ? " that must match the whole value" : "")}. " +
             "Lucene's operators <1-9>, @, & and ~ are not supported.",
         (not (TypedRole.Text or TypedRole.Value), _) => null,
         (_, ['/', _, .., '/'] and var text) =>
             $"{text} was searched as a path. For a regular expression, write {word.Field ?? "message"} matches \"{text[1..^1]}\".",
-        (TypedRole.Value, var text) when QuotedNetwork.IsMatch(text)
-            && word.Field!.StartsWith("labels.", StringComparison.Ordinal) => $"{text} is text. For a network, omit the quotes.",
         (_, ['"' or '\'', ..] and var text) =>
             IsKeyword(word) && text.Contains('*', StringComparison.Ordinal) ? $"In {text}, * is not a wildcard. Omit the quotes." : null,
         (_, var text) when text.Contains(@"\*", StringComparison.Ordinal) =>

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Massif.Cep;
 using Massif.Cep.Stages;
 using Massif.Configuration;
+using Massif.Domain;
 using Massif.Events;
 
 namespace Massif.Client.Queries;
@@ -15,7 +16,7 @@ public sealed partial class FieldCheck(Func<SearchRequest, CancellationToken, Ta
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>Returns a warning for each such field, with the nearest names. Only a missing or rare field takes a long search.</summary>
+    /// <summary>Warns of each such field, with the nearest names, and of comparisons that the domain's level cannot do.</summary>
     /// <param name="query">The query.</param>
     /// <param name="request">Its search.</param>
     /// <param name="answer">The first page of the result.</param>
@@ -23,14 +24,16 @@ public sealed partial class FieldCheck(Func<SearchRequest, CancellationToken, Ta
     public async Task<IReadOnlyList<string>> RunAsync(
         TypedQuery query, SearchRequest request, SearchAnswer answer, CancellationToken cancel)
     {
-        if (answer.Json is not { } result || Doubtful(query, request, result).ToList() is not [_, ..] doubtful) return [];
+        if (answer.Json is not { } result) return [];
+        var missed = answer.IsUntyped ? EventFilter.UntypedWarning(request.Where!, !HasMatches(request, result)) : null;
+        List<string> warnings = missed is null ? [] : [$"{missed} Run: {Features.UpgradeCommand}"];
+        var doubtful = Doubtful(query, request, result).ToList();
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         timeout.CancelAfter(Timeout);
         var range = new SearchRequest { Since = request.Since, Until = request.Until, Scope = answer.Scope, Limit = 1, IsUrgent = true };
         var found = await Task.WhenAll(
             doubtful.Take(FieldsMax).Select(name => OccursAsync($"exists {FieldSyntax.Quote(StageSyntax.FullName(name))}")));
         var missing = doubtful.Where((_, i) => found.ElementAtOrDefault(i) == false).ToList();
-        var warnings = new List<string>();
         if (missing.Count > 0 && await OccursAsync(null) != false)
         {
             var names = await NamesAsync(null);
@@ -64,17 +67,19 @@ public sealed partial class FieldCheck(Func<SearchRequest, CancellationToken, Ta
         }
     }
 
+    private static bool HasMatches(SearchRequest request, JsonElement result) => request.Kind switch
+    {
+        SearchKind.Count or SearchKind.Fields => result.GetProperty("count").GetInt64() > 0,
+        SearchKind.Events => result.GetProperty("events").GetArrayLength() > 0,
+        SearchKind.Values => result.GetProperty("values").GetArrayLength() > 0,
+        SearchKind.Times => result.GetProperty("times").GetArrayLength() > 0,
+        _ => request.Kind == SearchKind.Table && result.GetProperty("rows").GetArrayLength() > 1,
+    };
+
     /// <summary>Returns the fields of which the result does not show that they occur.</summary>
     private static IEnumerable<string> Doubtful(TypedQuery query, SearchRequest request, JsonElement result)
     {
-        var hasMatches = request.Kind switch
-        {
-            SearchKind.Count or SearchKind.Fields => result.GetProperty("count").GetInt64() > 0,
-            SearchKind.Events => result.GetProperty("events").GetArrayLength() > 0,
-            SearchKind.Values => result.GetProperty("values").GetArrayLength() > 0,
-            SearchKind.Times => result.GetProperty("times").GetArrayLength() > 0,
-            _ => request.Kind == SearchKind.Table && result.GetProperty("rows").GetArrayLength() > 1,
-        };
+        var hasMatches = HasMatches(request, result);
         var tested = hasMatches && !MayMatchWithout().IsMatch(query.Condition ?? "") ? [] : query.FilterFields;
         string[] counted = !hasMatches && request is { Kind: SearchKind.Values, Field: { } field } ? [field] : [];
         var events = request.Kind == SearchKind.Events ? result.GetProperty("events").EnumerateArray().ToList() : [];

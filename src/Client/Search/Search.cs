@@ -195,6 +195,9 @@ public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnl
     /// <summary>Returns <see cref="Json"/> as a record; null if there is no answer.</summary>
     public SearchResponse? Read() => ApiJson.TryRead<SearchResponse>(Json);
 
+    /// <summary>Gets whether the condition may have missed events, because the domain's level lacks typed fields.</summary>
+    internal bool IsUntyped { get; init; }
+
     /// <summary>Gets whether the same question about fewer positions has no better answer.</summary>
     internal bool IsFinal { get; init; }
 

@@ -18,7 +18,9 @@ public static class SearchClient
         if (request is { Kind: SearchKind.Values, Field: { } field } && !field.StartsWith("labels.", StringComparison.Ordinal))
             error ??= await client.CheckLevelAsync($"exists {field}", cancel);
         if (error is not null) return new(null, new(0, 0), [], error);
-        return await client.InSearchSlotAsync(() => AskAsync(client, request, cancel), cancel);
+        var answer = await client.InSearchSlotAsync(() => AskAsync(client, request, cancel), cancel);
+        var dependsOnLevel = request.Where is { } where && EventFilter.UntypedWarning(where, foundNothing: true) is not null;
+        return answer with { IsUntyped = dependsOnLevel && await client.IsUntypedAsync(cancel) };
     }
 
     /// <summary>Returns an error if the domain's feature level cannot evaluate a condition; otherwise null.</summary>

@@ -25,7 +25,9 @@ public sealed class TypedFieldTests
     [InlineData("labels.v == 007", "007", "7")]
     [InlineData("labels.v == 0", "0.00", "0e12")]
     [InlineData("labels.v == 1e5", "1e5", "100000")]
-    [InlineData("labels.v == 1.10", "1.10", "1.1")]
+    [InlineData("labels.v == 12.50", "12.5", "12.05")]
+    [InlineData("labels.v:\"1.10\"", "1.10", "1.1")]
+    [InlineData("labels.v:\"10.0.0.0/8\"", "10.1.2.3", "11.0.0.1")]
     [InlineData("labels.app_version == 1.1", "1.1", "1.10", "app_version")]
     [InlineData("labels.v:true", "True", "false")]
     [InlineData("labels.v == 203.0.113.0/24", "203.0.113.5", "203.0.114.5")]
@@ -116,7 +118,8 @@ public sealed class TypedFieldTests
     [InlineData("exists related.ip", true, true)]
     [InlineData("user.name:root", true, false)]
     [InlineData("labels.v > 899", false, true)]
-    [InlineData("labels.v == '10.0.0.0/8' and source.port > 5 and source.ip == 10.0.0.0/8", false, false)]
+    [InlineData("labels.v == '10.0.0.0/8'", false, true)]
+    [InlineData("labels.v == a and source.port > 5 and source.ip == 10.0.0.0/8", false, false)]
     public void Earlier_levels_are_explained(string where, bool isRefused, bool isWarned) =>
         Assert.Equal((isRefused, isWarned), (EventFilter.UntypedRefusal(where) is not null, EventFilter.UntypedWarning(where) is not null));
 

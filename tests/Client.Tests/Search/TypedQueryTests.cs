@@ -106,7 +106,6 @@ public sealed class TypedQueryTests
     [InlineData("host.name:\"web*\"", "not a wildcard")]
     [InlineData("/root/", "searched as a path")]
     [InlineData("user.name:/oo/", "the whole value")]
-    [InlineData("labels.stie == a", "labels.stie:*")]
     public void An_ambiguous_term_is_explained_only_if_nothing_is_found(string typed, string text)
     {
         var query = TypedQuery.Parse(typed, Advice);
