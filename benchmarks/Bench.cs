@@ -50,6 +50,7 @@ public static class Bench
         (Soak, SoakBenchmark.RunAsync),
         (AgedBenchmark.Name, AgedBenchmark.RunAsync),
         (GrowthBenchmark.Name, GrowthBenchmark.RunAsync),
+        (QueriesBenchmark.Name, QueriesBenchmark.RunAsync),
     ];
 
     /// <summary>Gets the names of the benchmarks, and <c>scale</c>, which selects all that start with it.</summary>
@@ -93,7 +94,7 @@ public static class Bench
     {
         var group = name.StartsWith(Scale, StringComparison.Ordinal) ? Scale : name;
         return only.Count == 0
-            ? group is not (Scale or Soak or AgedBenchmark.Name or GrowthBenchmark.Name)
+            ? group is not (Scale or Soak or AgedBenchmark.Name or GrowthBenchmark.Name or QueriesBenchmark.Name)
             : only.Contains(name) || only.Contains(group);
     }
 }

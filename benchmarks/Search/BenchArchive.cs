@@ -37,10 +37,32 @@ internal sealed class BenchArchive : IDisposable
     /// <summary>Creates an empty archive.</summary>
     /// <param name="lines">The lines to store; null for <see cref="VariedLines"/>.</param>
     public BenchArchive(IReadOnlyList<string>? lines)
+        : this(lines is null ? Varied() : WithOtherNumbers(lines))
     {
-        _batches = [.. MakeBatches((lines is null ? Varied() : WithOtherNumbers(lines)).Take(DistinctEvents))];
+    }
+
+    private BenchArchive(IEnumerable<byte[]> lines)
+    {
+        _batches = [.. MakeBatches(lines.Take(DistinctEvents))];
         _directory = Directory.CreateTempSubdirectory("massif-bench-archive-").FullName;
         _archive = Open();
+    }
+
+    /// <summary>Gets a question about all events.</summary>
+    public SearchQuestion Everything => new(1, _archive.Range.Last);
+
+    /// <summary>Gets the peak memory of the process that ran the last SQL statement.</summary>
+    public long SqlPeakBytes { get; private set; }
+
+    /// <summary>Creates an empty archive for an endless sequence of lines.</summary>
+    public static BenchArchive Of(IEnumerable<byte[]> lines) => new(lines);
+
+    /// <summary>Returns the response to a question.</summary>
+    public JsonElement Ask(SearchQuestion question, CancellationToken cancel)
+    {
+        var bytes = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(bytes)) _archive.Search(json, question, () => false, cancel);
+        return JsonElement.Parse(bytes.WrittenSpan);
     }
 
     /// <summary>Adds and compacts events until the archive has at least the given number, and returns a row for that work.</summary>
@@ -111,7 +133,8 @@ internal sealed class BenchArchive : IDisposable
     }
 
     // Without the cache, because each search is repeated.
-    private EventArchive Open() => new(new(_directory, Days: 30) { IsColumnar = true, CacheBytes = 0 });
+    private EventArchive Open() => new(
+        new(_directory, Days: 30) { IsColumnar = true, StreamsSql = true, CacheBytes = 0, OnSqlPeakMemory = peak => SqlPeakBytes = peak });
 
     private double Time(string where, SearchQuestion question, CancellationToken cancel)
     {

@@ -14,7 +14,7 @@ internal static class BenchCommand
         var only = new Option<string[]>("--only")
         {
             Description = $"Run only this benchmark: {string.Join(", ", Bench.Names)}. Repeatable. scale selects all scale-* " +
-                "benchmarks; they, soak, aged and growth run only when selected.",
+                "benchmarks; they, soak, aged, growth and queries run only when selected.",
             HelpName = "NAME",
             AllowMultipleArgumentsPerToken = true,
         };
@@ -110,7 +110,7 @@ internal static class BenchCommand
             return RunAsync(parse, request, parse.GetValue(json), cancel);
         });
         return command.WithExamples(
-            "massif bench  # run all benchmarks but scale, soak, aged and growth (about 20 minutes)",
+            "massif bench  # run all benchmarks but scale, soak, aged, growth and queries (about 20 minutes)",
             "massif bench --only sustained --peer rsyslog --peer opensearch  # the default domain compared with installed programs",
             "massif bench --only parse --only ingest  # measure only the edge",
             "massif bench --only ingest --peer rsyslog  # compare the edge with an installed rsyslog",

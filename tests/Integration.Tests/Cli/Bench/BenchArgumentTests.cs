@@ -12,7 +12,7 @@ public sealed class BenchArgumentTests
         "broadcast-7, whole-way, whole-way-3-paths, delivered, delivered-zstd, faults, relay-faults, paths, coder, urgent, " +
         "forwarding, broker, idle, archive, intel, dashboard, exposure, evidence, backfill, restore, ledger, correlate, processes, " +
         "members, members-edge, scale-edges, " +
-        "scale-cores, scale-connections, scale-keys, scale-archive, soak, aged, growth, scale.")]
+        "scale-cores, scale-connections, scale-keys, scale-archive, soak, aged, growth, queries, scale.")]
     [InlineData("--peer rsyslog --peer syslogd", "--peer is syslogd; allowed: rsyslog, opensearch.")]
     [InlineData("--only parse --peer opensearch", "--only sustained")]
     [InlineData("--seconds 0", "--seconds is 0; allowed: 1 to 600.")]
@@ -30,6 +30,7 @@ public sealed class BenchArgumentTests
     [InlineData("", "scale-edges", false)]
     [InlineData("", "aged", false)]
     [InlineData("", "growth", false)]
+    [InlineData("", "queries", false)]
     [InlineData("aged", "aged", true)]
     [InlineData("", "soak", false)]
     [InlineData("soak", "soak", true)]
