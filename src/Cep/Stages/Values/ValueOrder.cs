@@ -45,6 +45,7 @@ internal static class ValueOrder
         (FieldType.Number, FieldType.Number) or (FieldType.Time, _) or (_, FieldType.Time) => Compare(one, other) == 0,
         (FieldType.Address, _) => IsIn(one, other),
         (_, FieldType.Address) => IsIn(other, one),
+        (FieldType.Boolean, _) or (_, FieldType.Boolean) => one.Text.Equals(other.Text, StringComparison.OrdinalIgnoreCase),
         _ => one.Text == other.Text,
     };
 
