@@ -64,6 +64,42 @@ internal sealed class SumState : AggregateState
     }
 }
 
+/// <summary>The variance of a sample. The sums are exact, so subtracting them loses no digits.</summary>
+internal sealed class VarianceState : AggregateState
+{
+    private ExactNumber _sum, _squares;
+    private long _count;
+
+    public override long Weight => 256;
+
+    public ExactNumber? Variance => _count < 2
+        ? null
+        : ((_squares * new ExactNumber(_count)) - (_sum * _sum)) / (new ExactNumber(_count) * new ExactNumber(_count - 1));
+
+    public override bool Add(in FieldValue value, long time)
+    {
+        if (value.AsNumber(out var number) != NumberForm.Exact) return false;
+        _sum += number;
+        _squares += number * number;
+        _count++;
+        return true;
+    }
+
+    public override void Write(IBufferWriter<byte> destination)
+    {
+        _sum.Write(destination);
+        _squares.Write(destination);
+        destination.WriteInt64(_count);
+    }
+
+    public override void Merge(ref BinaryFormReader reader)
+    {
+        _sum += ExactNumber.Read(ref reader);
+        _squares += ExactNumber.Read(ref reader);
+        _count += reader.ReadInt64();
+    }
+}
+
 /// <summary>The least or greatest value, or the one with the earliest or latest time. Among numbers, other values are left out.</summary>
 internal sealed class ExtremeState(bool isGreatest, bool isByTime) : AggregateState
 {

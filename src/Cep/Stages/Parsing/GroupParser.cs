@@ -20,7 +20,7 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
     private int _timeSlot;
 
     public static IReadOnlyList<string> Functions { get; } =
-        ["count", "dc", "sum", "avg", "min", "max", "median", "p90", "p95", "p99", "percentile", "values", "earliest", "latest"];
+        ["count", "dc", "sum", "avg", "stdev", "min", "max", "median", "p90", "p95", "p99", "percentile", "values", "earliest", "latest"];
 
     public List<StageAggregate> Aggregates { get; } = [];
 
@@ -180,6 +180,10 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
                 Add(() => new CountState(), (state, _) => FieldValue.Of(state.Count));
                 break;
             case "sum" or "avg": Add(() => new SumState(), (state, _) => function == "sum" ? state.Sum : state.Average); break;
+            case "stdev":
+                Add(() => new VarianceState(), (state, _) =>
+                    state.Variance is { } variance && StageFunctions.SquareRoot(variance) is { } root ? FieldValue.Of(root) : default);
+                break;
             case "dc":
                 Add(() => new DistinctState(), (state, row) =>
                     Mark(row, FieldValue.Of(state.Result()), state.IsEstimate, DistinctState.Error));

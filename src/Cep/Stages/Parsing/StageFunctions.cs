@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Globalization;
 using System.Numerics;
 using System.Text;
@@ -51,6 +52,7 @@ internal static partial class StageFunctions
         ("upper", 1, 1, call => call.OfText(x => x.ToUpperInvariant())),
         ("trim", 1, 1, call => call.OfText(x => x.Trim())),
         ("urldecode", 1, 1, call => call.OfText(Uri.UnescapeDataString)),
+        ("base64decode from_base64", 1, 1, call => call.PerItem((x, _) => TextOf(FromBase64(x[0].Text)))),
         ("concat", 1, Many, call => call.Strict((x, _) => Join(x, ""))),
         ("substr substring", 2, 3, call => call.PerItem((x, _) => Substring(x))),
         ("replace", 3, 3, call => Replace(call, new(call[1], call.Scope))),
@@ -99,7 +101,7 @@ internal static partial class StageFunctions
     private static FieldValue? Subtract(FieldValue left, FieldValue right) =>
         NumberOf((NumberIn(left) - NumberIn(right)) ?? (SecondsOf(left) - SecondsOf(right))) ?? TimeOf(SecondsOf(left) - NumberIn(right));
 
-    private static ExactNumber? SquareRoot(ExactNumber number)
+    public static ExactNumber? SquareRoot(ExactNumber number)
     {
         if (number.Sign <= 0) return number.Sign == 0 ? number : null;
         var exponent = (number.Magnitude >> 1) - 17;
@@ -134,6 +136,8 @@ internal static partial class StageFunctions
             : throw StageScanner.Error(one.At, $"'{one.FixedText()}' is not a network, such as 10.0.0.0/8")).ToList();
         return address.Passes((value, _) => ValueOrder.AddressOf(value) is { } known && networks.Exists(one => one.Has(known))).Of;
     }
+
+    private static string? FromBase64(string text) => Base64.IsValid(text) ? Encoding.UTF8.GetString(Convert.FromBase64String(text)) : null;
 
     private static string WildcardsOf(string sql) =>
         string.Concat(sql.Select(c => c switch { '%' => "*", '_' => "?", '?' or '\\' => $"\\{c}", _ => c.ToString() }));
