@@ -13,6 +13,9 @@ internal sealed record RuleDraft(string Text, RuleDefinition? Rule, IReadOnlyLis
     private const int ErrorsMax = 20;
     private const string File = "rule";
 
+    /// <summary>Gets why the rule may never match.</summary>
+    public IReadOnlyList<string> Warnings { get; } = Rule is null ? [] : RuleWarnings.Of(Rule);
+
     /// <summary>Validates a text against the other rules of a domain.</summary>
     /// <param name="text">The text.</param>
     /// <param name="active">The rules of the domain.</param>

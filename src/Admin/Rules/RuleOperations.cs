@@ -46,6 +46,7 @@ internal static class RuleOperations
         foreach (var line in plan.Changes.ToLines()) session.Say($"  {line}");
         if (plan.Changes.Removed.Count > 0 && advice is not null) session.Say(advice);
         foreach (var warning in UntypedRules.Warnings(plan.Edited, session.Domain)) session.Say(warning);
+        foreach (var warning in RuleWarnings.Of(plan.Edited)) session.Say(warning);
         session.Confirm(yes || plan.Changes.None);
         await session.ReplaceRulesAsync(session.RulesRead!, packed, cancel);
         session.Say($"All cores use {after.Rules.Length} rules now.");

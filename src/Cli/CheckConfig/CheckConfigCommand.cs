@@ -44,7 +44,7 @@ internal static partial class CheckConfigCommand
             var warnings = new HashSet<string>(); // Nodes of one domain have the same warnings.
             foreach (var path in parse.GetValue(files)!)
             {
-                var found = Check(path).ToList();
+                var found = Check(path, warnings).ToList();
                 foreach (var locked in found.FindAll(error => KeyCredential.IsExplanation(error.Message)))
                 {
                     found.Remove(locked);
@@ -70,11 +70,12 @@ internal static partial class CheckConfigCommand
     /// <summary>Checks a <c>node.yaml</c> with all files that it names, including the rules.</summary>
     /// <param name="path">The file.</param>
     /// <param name="examples">Whether to run the examples of the rules, which takes a second.</param>
-    public static IReadOnlyList<ConfigError> CheckNode(string path, bool examples = false)
+    /// <param name="warnings">Gets warnings about the rules.</param>
+    public static IReadOnlyList<ConfigError> CheckNode(string path, bool examples = false, HashSet<string>? warnings = null)
     {
         var errors = new List<ConfigError>(NodeConfig.Check(path, EdgeOptions.Read));
         var rules = NodeOptions.RulesFileIn(path);
-        if (File.Exists(rules)) errors.AddRange(CheckRules(rules, examples, DomainOf(path))); // A missing file is already reported.
+        if (File.Exists(rules)) errors.AddRange(CheckRules(rules, examples, DomainOf(path), warnings)); // A missing file is reported.
         return errors;
     }
 
@@ -114,7 +115,7 @@ internal static partial class CheckConfigCommand
         }
     }
 
-    private static IReadOnlyList<ConfigError> Check(string path) => Kind(path) switch
+    private static IReadOnlyList<ConfigError> Check(string path, HashSet<string> warnings) => Kind(path) switch
     {
         _ when Path.GetFileName(path) == PairOptions.FileName => Check(path, PairOptions.Check),
         _ when Path.GetFileName(path) == MemberOptions.FileName => Check(path, MemberOptions.Check),
@@ -123,14 +124,14 @@ internal static partial class CheckConfigCommand
             Check(path, static (file, errors) => WardenConfig.Load(file, DriverKind.Systemd, errors)?.Dispose()),
         _ when path.EndsWith(ParserDirectory.PluginEnd, StringComparison.Ordinal) => CheckParser(path),
         "nodes" => DomainDescription.Load(path).Errors,
-        "rules" => Check(path, CheckRuleSource),
+        "rules" => Check(path, (file, errors) => CheckRuleSource(file, errors, warnings)),
         "probe" => CheckProbe(path),
         "parser" => CheckParser(path),
         "assets" or "zones" or "trusts" => Check(path, static (file, errors) => AssetFile.Load(file, errors)),
         "organization" or "organisation" => Check(path, static (file, errors) => PolicyFile.Load(file, null, errors)),
         "listen" => CheckConsole(path),
         AgentOptions.SendToKey => AgentOptions.Load(path).Errors,
-        _ => [.. CheckNode(path, examples: true), .. CheckParts(path), .. CheckMembersBeside(path)],
+        _ => [.. CheckNode(path, examples: true, warnings), .. CheckParts(path), .. CheckMembersBeside(path)],
     };
 
     private static IReadOnlyList<ConfigError> CheckMembers(string path) =>
@@ -159,16 +160,20 @@ internal static partial class CheckConfigCommand
         return errors.Items;
     }
 
-    private static void CheckRuleSource(string path, ConfigErrors errors)
+    private static void CheckRuleSource(string path, ConfigErrors errors, HashSet<string> warnings)
     {
-        if (RuleSource.Load(path, errors) is { } source) ExampleTest.Check(source.Rules, path, errors);
+        if (RuleSource.Load(path, errors) is not { } source) return;
+        ExampleTest.Check(source.Rules, path, errors);
+        warnings.UnionWith(RuleWarnings.Of(source.Rules.Rules.Select(rule => rule.Definition)));
     }
 
-    private static IReadOnlyList<ConfigError> CheckRules(string path, bool examples, DomainDescription? domain = null)
+    private static IReadOnlyList<ConfigError> CheckRules(
+        string path, bool examples, DomainDescription? domain, HashSet<string>? warnings = null)
     {
         var errors = new ConfigErrors();
         if (LocalRules.Load(path, errors) is not { } rules) return errors.Items;
         if (domain is not null) RuleFile.CheckLevel(path, rules, domain, errors);
+        warnings?.UnionWith(RuleWarnings.Of(rules.Rules.Select(rule => rule.Definition)));
         if (examples) ExampleTest.Check(rules, path, errors);
         return errors.Items;
     }

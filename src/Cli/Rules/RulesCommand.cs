@@ -10,6 +10,7 @@ internal static class RulesCommand
     {
         var command = new Command("rules", "Test and manage detection rules.")
         {
+            NewRuleCommand.Create(),
             TestCommand.Create(),
             BacktestCommand.Create(),
             ExplainCommand.Create(),

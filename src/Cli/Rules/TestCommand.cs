@@ -21,7 +21,7 @@ internal static class TestCommand
             "test",
             "Run the examples in rule files. Each example's lines pass through the parsers and the rule, which must raise exactly the " +
             "expected alarms.\n\n" +
-            "Exit status:\n0: All examples passed.\n1: An example failed.\n2: Invalid arguments, or an error in a file.")
+            "Exit status:\n0: No example failed.\n1: An example failed.\n2: Invalid arguments, or an error in a file.")
         {
             files, junit, json,
         };
@@ -30,6 +30,7 @@ internal static class TestCommand
             if (LoadedRules.Load(parse.GetValue(files) ?? [], parse) is not { } texts) return ExitCodes.Usage;
             var others = texts.SelectMany(text => LoadedRules.DefinitionsOf(text.Rules)).Concat(LoadedRules.Included);
             if (texts.Any(text => text.Complete(text.Rules, others, parse) is null)) return ExitCodes.Usage;
+            foreach (var text in texts) LoadedRules.Warn(text.Rules, parse);
             var results = texts.SelectMany(text => ExampleTest.Run(text.Rules, others).Select(result => (text.File, Result: result)))
                 .ToList();
             if (parse.GetValue(json)) PrintJson(parse, results);
@@ -57,7 +58,7 @@ internal static class TestCommand
             parse.InvocationConfiguration.Error.WriteLine($"Without examples: {string.Join(", ", untested.Take(Shown))}{others}");
         }
 
-        var summary = failed.Count == 0 ? "all passed" : $"{failed.Count} failed";
+        var summary = results.Count == 0 ? "nothing was tested" : failed.Count == 0 ? "all passed" : $"{failed.Count} failed";
         parse.InvocationConfiguration.Output.WriteLine($"{Counted(rules.Count, "rule")}, {Counted(results.Count, "example")}: {summary}.");
     }
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Massif.Admin;
 using Massif.Archive.Sql;
 using Massif.Client;
 using Massif.Client.Queries;
@@ -169,6 +170,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
         // An empty table does not prove that no event matched, and then the case-insensitive form would match too.
         if (request.Where is null || (request.Kind is not (SearchKind.Events or SearchKind.Count) && await HasMatchAsync(cancel))) return;
+        foreach (var hint in KnownValues.HintsFor(request.Where)) await Error.WriteLineAsync($"Hint: {Output.Printable(hint)}");
         if (await CaseCheck.FindAsync(request, client.SearchAsync, cancel) is { } caseless)
             await Error.WriteLineAsync($"Field comparisons are case-sensitive. This query has matches: {Output.Printable(caseless)}");
     }

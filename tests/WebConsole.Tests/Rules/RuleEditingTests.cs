@@ -6,7 +6,7 @@ namespace Massif.WebConsole.Tests;
 
 public sealed class RuleEditingTests
 {
-    private const string Where = "event.action == login and event.outcome == failure";
+    private const string Where = "event.action == login and event.outcome == failure and not tags has same_attempt";
     private static readonly RuleSnapshot Shipped = RuleSnapshot.Read(ShippedRules.Text)!;
 
     [Theory]

@@ -37,6 +37,23 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
     public void Dispose() => _archive.Dispose();
 
     [ToolFact("chromium")]
+    public async Task A_search_becomes_a_rule_or_is_refused()
+    {
+        var search = Uri.EscapeDataString("event.action:logon | stats count() as n, dc(a) as `<img src=x>` by source.ip | where n > 4");
+        await using var browser = await TestBrowser.StartAsync();
+        await using var open = await _team.OpenAsync(browser, "ann", PersonRole.Analyst, $"/rules/-/new?search={search}");
+        var page = open.Page;
+        await page.GetByText("Did you mean login?").WaitForAsync();
+        await page.GetByText("Left out: <img src=x>").WaitForAsync();
+        Assert.Contains("threshold: 5", await page.GetByLabel("Rule definition").InputValueAsync(), StringComparison.Ordinal);
+        await open.CheckBothAsync("rule-from-search");
+        await page.GotoAsync(page.Url + Uri.EscapeDataString(" | top n"));
+        await page.GetByText("A rule cannot express 'top n'").WaitForAsync();
+        await page.GetByText("start from the template").ClickAsync();
+        await page.GetByText("The rule is valid").WaitForAsync();
+    }
+
+    [ToolFact("chromium")]
     public async Task An_analyst_creates_tests_removes_and_restores_a_large_rule()
     {
         await using var browser = await TestBrowser.StartAsync();

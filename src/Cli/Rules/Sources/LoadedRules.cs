@@ -18,6 +18,12 @@ internal sealed record LoadedRules(string File, RuleSet Rules)
     /// <summary>Returns the definitions of rules.</summary>
     public static IReadOnlyList<RuleDefinition> DefinitionsOf(RuleSet rules) => [.. rules.Rules.Select(rule => rule.Definition)];
 
+    /// <summary>Prints a warning for each rule that cannot match.</summary>
+    public static void Warn(RuleSet rules, ParseResult parse)
+    {
+        foreach (var warning in RuleWarnings.Of(DefinitionsOf(rules))) parse.InvocationConfiguration.Error.WriteLine(warning);
+    }
+
     /// <summary>Makes the option <c>--json</c>.</summary>
     public static Option<bool> JsonOption(string description) => new("--json") { Description = description };
 

@@ -12,7 +12,7 @@ internal static class RuleTemplate
             description: What an alarm means, and what to do about it.
             severity: medium # low, medium, high or critical
             attack: [{(technique is not null && AttackCatalog.NameOf(technique) is not null ? AttackCatalog.ParentOf(technique) : "")}]
-            where: event.action == login and event.outcome == failure
+            where: event.action == login and event.outcome == failure and not tags has same_attempt
             # One alarm per key, when the threshold is reached within the window.
             key: [user.name]
             threshold: 3

@@ -176,6 +176,32 @@ public sealed class RulesCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_search_becomes_a_rule_that_has_no_examples_yet()
+    {
+        var created = await CommandLineTests.Run("rules", "new", "event.outcome:failure | stats count() by source.ip | where count > 1");
+        var (file, log) = (_directory.Write("rules.yaml", created.Output), _directory.Write("log", Line(1, 9) + Line(2, 8) + Line(3, 9)));
+        Assert.Single(await BacktestAsync([log], "--rules", file));
+        var tested = await CommandLineTests.Run("rules", "test", file);
+        Assert.Equal((0, "1 rule, 0 examples: nothing was tested.\n"), (tested.Code, tested.Output));
+        var refused = await CommandLineTests.Run("rules", "new", "| top user.name");
+        Assert.Equal((2, ""), (refused.Code, refused.Output));
+    }
+
+    [Fact]
+    public async Task A_rule_that_cannot_match_is_a_warning()
+    {
+        var file = _directory.Write("rules.yaml", NotBack.Replace("_stopped", "_stopped and source.port < 0", StringComparison.Ordinal));
+        var log = _directory.Write("log", Line(1, 9));
+        string[][] commands = [["check-config"], ["rules", "test"], ["rules", "backtest", "--input", log, "--rules"]];
+        foreach (var command in commands)
+        {
+            var result = await CommandLineTests.Run([.. command, file]);
+            Assert.Equal(0, result.Code);
+            Assert.Contains("Warning: not-back: The rule can never match", result.Error, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
     public async Task Wrong_names_of_files_and_rules_are_told()
     {
         var log = _directory.Write("auth.log", Line(1, 9));

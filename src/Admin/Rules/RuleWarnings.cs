@@ -1,0 +1,30 @@
+using Massif.Cep;
+using Massif.Cep.Lint;
+using Massif.Events;
+
+namespace Massif.Admin;
+
+/// <summary>Reports valid rules that can never match, or probably will not.</summary>
+internal static class RuleWarnings
+{
+    private const int PerRuleMax = 5;
+
+    /// <summary>Returns lines to print.</summary>
+    public static IEnumerable<string> Of(IEnumerable<RuleDefinition> rules) =>
+        rules.SelectMany(rule => Of(rule).Select(warning => $"Warning: {rule.Id}: {warning}"));
+
+    /// <summary>Returns the first warnings of one rule.</summary>
+    public static IReadOnlyList<string> Of(RuleDefinition rule)
+    {
+        // An example can show that a field has values of the user's own, but can also repeat a typing error.
+        var own = rule.Examples.Where(example => example.Alarms.Count > 0).SelectMany(example => example.Lines)
+            .SelectMany(line => line.Fields).Where(field => KnownValues.IsUnknown(field.Key, field.Value))
+            .Select(field => field.Key).ToHashSet();
+        var found = RuleLint.Check(rule, Check).Take(PerRuleMax + 1).Select(EventText.Printable).ToList();
+        if (found.Count > PerRuleMax) found[^1] = "Further warnings are not shown.";
+        return found;
+
+        string? Check(string field, string value) =>
+            own.Contains(field) && KnownValues.Closest(field, value) is null ? null : KnownValues.Check(field, value);
+    }
+}
