@@ -28,7 +28,7 @@ public static partial class StageFilter
 
     internal static string TakeName(StageScanner input) => input.Name(at => StageScanner.IsNamePart(input.Source[at]));
 
-    // What the stage itself evaluates as a filter; see StageParser.FilterOf.
+    // What the stage itself evaluates as a filter.
     private static string? AsFilter(string text)
     {
         var parser = new ExpressionParser(new(text) { At = 0 }, new(new()));
@@ -41,12 +41,7 @@ public static partial class StageFilter
             // Ranges and other forms are valid only as filters.
         }
 
-        return !parser.HasComputed && !text.Contains('\\', StringComparison.Ordinal)
-            && TypedSearch.WordsOf(text).All(word => word.Role != TypedRole.Text) && TypedSearch.TryRead(text, out var condition, out _)
-            && EventFilter.TryParseSearch(condition, out var filter, out _)
-            && !(filter.Fields.Any(TypedTerms.IsFullText) && text.Contains('=', StringComparison.Ordinal))
-                ? condition
-                : null;
+        return parser.HasComputed ? null : StageParser.FilterOf(text, new(new()))?.Sources[0];
     }
 
     // Comparisons of a field with a literal, which can use short names, durations and the escapes of stages.

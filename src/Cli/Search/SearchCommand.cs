@@ -97,8 +97,8 @@ internal static class SearchCommand
             "massif search \"user.name:(root OR admin) source.port:[1 TO 1023]\"",
             "massif search segfault --count",
             "massif search \"event.action:login event.outcome:failure NOT tags has same_attempt\" --count-by user.name",
-            "massif search \"process.name:api | stats avg(labels.took_ms), p99(labels.took_ms) by labels.route\"",
-            "massif search \"user.name:deploy | sort @timestamp | table @timestamp, host.name, message\"",
+            "massif search \"process.name:api | stats p99(labels.took_ms) by labels.route\"",
+            "massif search \"user.name:deploy | sort @timestamp\"",
             "massif search --since 1h --sql \"SELECT host_name, count(*) FROM events GROUP BY ALL\"",
             "massif search \"host.name == web-1\" --since 2026-12-01T00:00:00Z --parquet web-1.parquet");
     }

@@ -95,7 +95,8 @@ public sealed class StageLimitTests
         var words = ("| | , , ( ) ( ) = == > : - + * / % . by as and not in like n n pad tags @timestamp labels labels. `` \"\" \"a\" " +
             "'n' 0 -1 1e350 5m span= limit= null 😀 \\ [ assets").Split(' ');
         string[] calls = [.. StageSyntax.Functions, .. StageSyntax.Aggregates];
-        string[] operands = ["n", "pad", "tags", "_time", "0", "-1", "1e350", "-1e-350", "\"\"", "\"😀\"", "\".\"", "null", "split(pad, 1)"];
+        string[] operands =
+            ["n", "pad", "tags", "_time", "0", "-1", "1e350", "-1e-350", "\"\"", "\"😀\"", "\".\"", "null", "split(pad, 1)"];
         var (random, events, valid) = (new Random(1), Batches(["n=-5;pad=😀", "n=[1,\"x\",true]", "pad=0"], size: 1), 0);
         for (var i = 0; i < 6_000; i++)
         {

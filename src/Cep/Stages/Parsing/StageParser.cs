@@ -64,7 +64,7 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
     {
         var (start, inputs, fields, parser) = (input.At, scope.Inputs.Count, scope.Fields.Count, new ExpressionParser(input, scope));
         var end = PipesIn(input.Source, start).FirstOrDefault(input.Source.Length);
-        var filter = FilterOf(input.Source[start..end]);
+        var filter = FilterOf(input.Source[start..end], scope);
         try
         {
             var condition = parser.Any();
@@ -92,9 +92,9 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
     }
 
     // In a filter, a backslash escapes every character, and message=x matches any part of the message.
-    private EventFilter? FilterOf(string text) =>
+    internal static EventFilter? FilterOf(string text, StageScope scope) =>
         scope.HasEvents && !text.Contains('\\', StringComparison.Ordinal)
-        && TypedSearch.WordsOf(text).All(word => word.Role != TypedRole.Text)
+        && TypedSearch.WordsOf(text) is [_, ..] words && words.All(word => word.Role != TypedRole.Text)
         && TypedSearch.TryRead(text, out var condition, out _) && EventFilter.TryParseSearch(condition, out var filter, out _)
         && filter.Fields.All(name => scope.FindColumn(name) is null && scope.IsUnchanged(name))
         && !(filter.Fields.Any(TypedTerms.IsFullText) && text.Contains('=', StringComparison.Ordinal))
