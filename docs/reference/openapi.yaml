@@ -276,10 +276,11 @@ paths:
         in: query
         required: false
         description: '`events` returns the matching events; `count` their number; `values` the values of `field`, most frequent
-          first; `times` the number of events per `step`; and `rows` the result of `sql`.'
+          first; `times` the number of events per `step`; and `rows` the result of `sql`. From feature level 3, `table` returns
+          the result of `stages`, and `fields` the fields that the events have.'
         schema:
           type: string
-          enum: [events, count, values, times, rows]
+          enum: [events, count, values, times, rows, table, fields]
           default: events
       - name: field
         in: query
@@ -354,6 +355,34 @@ paths:
         schema:
           type: integer
           minimum: 0
+      - name: stages
+        in: query
+        required: false
+        description: The stages for `table`, such as `stats count() by host.name | head 5` (docs/detect/stages.md).
+        schema:
+          type: string
+          maxLength: 4096
+      - name: now
+        in: query
+        required: false
+        description: The RFC 3339 time that `now()` returns in stages.
+        schema:
+          type: string
+      - name: assets
+        in: query
+        required: false
+        description: The revision of the assets that `lookup` must use. A core with another one returns 409.
+        schema:
+          type: integer
+          minimum: 0
+      - name: sample
+        in: query
+        required: false
+        description: 'The number of the newest events that `fields` reads. Default: all.'
+        schema:
+          type: integer
+          minimum: 1
+          maximum: 100000
       - $ref: '#/components/parameters/User'
       responses:
         "200":
@@ -1427,6 +1456,23 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/UsersResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/tokens:
+    get:
+      operationId: getTokens
+      summary: List the query tokens
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TokensResponse'
         "403":
           $ref: '#/components/responses/Error'
         "503":
@@ -3574,6 +3620,33 @@ components:
         events_before:
           type: integer
           description: Number of events before `next` since the domain was created. Absent if the core no longer knows it.
+    FieldSummary:
+      type: object
+      description: A field that occurs.
+      required: [name, count, types, top]
+      properties:
+        name:
+          type: string
+          description: Its name, without quotes.
+        count:
+          type: integer
+          description: Number of events that have it.
+        types:
+          type: array
+          items:
+            type: string
+          description: 'The types of its values, most frequent first: `number`, `time`, `address`, `boolean`, `text` or `array`.'
+        top:
+          type: array
+          items:
+            $ref: '#/components/schemas/FrequentValue'
+          description: Its most frequent values, at most 20, by their first 128 bytes. Times have none.
+        distinct:
+          type: integer
+          description: Number of distinct values, if there are at most 500.
+        sampled:
+          type: boolean
+          description: True if there are more. Then `top` comes from a sample of 500, and has no counts.
     FlawGroup:
       type: object
       description: The flaws that occur in exactly the same images.
@@ -3601,6 +3674,17 @@ components:
           items:
             type: string
           description: The IDs of the worst.
+    FrequentValue:
+      type: object
+      description: A frequent value of a field.
+      required: [value]
+      properties:
+        value:
+          type: string
+          description: The value.
+        count:
+          type: integer
+          description: How often it occurs. Absent if it comes from a sample.
     GapReport:
       type: object
       description: Batches whose effects a core has, but not the batches themselves.
@@ -4162,6 +4246,26 @@ components:
           items:
             $ref: '#/components/schemas/ProcessCounts'
           description: Their counts, in the order of the rules.
+    QueryToken:
+      type: object
+      description: A read-only credential for the query route of the consoles.
+      required: [name, sha256, channels]
+      properties:
+        name:
+          type: string
+          description: Its unique name.
+        sha256:
+          type: string
+          description: The hash of its secret.
+        channels:
+          type: array
+          items:
+            type: string
+          description: The channels that it may read; empty for all.
+        expires:
+          type: string
+          format: date-time
+          description: When it expires. Absent if it does not.
     ReasonReport:
       type: object
       description: A reason and its count.
@@ -4580,6 +4684,28 @@ components:
         bytes:
           type: integer
           description: The size of its records.
+    SearchColumn:
+      type: object
+      description: A column that stages select or compute.
+      required: [name, role]
+      properties:
+        name:
+          type: string
+          description: Its key in each row.
+        role:
+          type: string
+          description: '`time` for the intervals of a timechart, `group` for what rows are grouped by, or `value`.'
+    SearchNote:
+      type: object
+      description: A reason why a result is not exact.
+      required: [kind, text]
+      properties:
+        kind:
+          type: string
+          description: '`estimate` or `omitted`.'
+        text:
+          type: string
+          description: A sentence with the column and its error, or with what was left out.
     SearchResponse:
       type: object
       description: The result of a search. Which fields it has depends on `result`.
@@ -4621,6 +4747,27 @@ components:
           type: integer
           description: 'Present if only some values were counted: none of the others occurs more often than this. The listed
             counts are exact, but `different` is an estimate.'
+        columns:
+          type: array
+          items:
+            $ref: '#/components/schemas/SearchColumn'
+          description: The columns that `stages` select or compute, in order.
+        has_events:
+          type: boolean
+          description: True if each row also has the fields of its event.
+        span:
+          type: number
+          description: The interval of a timechart, in seconds.
+        notes:
+          type: array
+          items:
+            $ref: '#/components/schemas/SearchNote'
+          description: What is estimated or was left out.
+        fields:
+          type: array
+          items:
+            $ref: '#/components/schemas/FieldSummary'
+          description: The fields that occur, ordered by name.
     ShareTransfer:
       type: object
       description: An administrator's request to a custodian, which verifies it by itself.
@@ -4885,6 +5032,19 @@ components:
           type: string
           format: date-time
           description: When it last suppressed an alarm.
+    TokensResponse:
+      type: object
+      description: The query tokens of a domain.
+      required: [tokens, version]
+      properties:
+        tokens:
+          type: array
+          items:
+            $ref: '#/components/schemas/QueryToken'
+          description: Those that are not revoked, oldest first.
+        version:
+          type: integer
+          description: The number of changes so far.
     Topic:
       type: object
       description: A topic of the broker.

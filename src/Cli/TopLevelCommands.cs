@@ -27,7 +27,7 @@ internal static class TopLevelCommands
         ("Operate a domain",
         [
             StatusCommand.Create(), PathCommand.Create(), CheckCommand.Create(), DomainCommand.Create(), PeopleCommand.Create(),
-            HistoryCommand.Create(),
+            TokenCommand.Create(), HistoryCommand.Create(),
             RenewCommand.Create(), ReleaseCommand.Create(), BackupCommand.Create(), RestoreCommand.Create(), ArchiveCommand.Create(),
         ]),
         ("Share a domain between organizations", [JoinCommand.Create(), ProposalCommand.Create()]),

@@ -61,6 +61,8 @@ public static class DecisionKinds
         new(Kind.Evidence, Feature.Evidence, Analyst, Console: true, Approvals: []) { FrequentRank = 8 },
         new(Kind.Retention, Feature.Evidence, Administrator, Console: false, Approvals: ["domain"]),
         new(Kind.Signing, Feature.Signing, Administrator, Console: false, Approvals: ["domain"]),
+        // A token reads what a viewer reads.
+        new(Kind.Tokens, Feature.Tokens, Administrator, Console: false, Approvals: ["users"]),
     ];
 
     /// <summary>Returns the row of a wire name; null if there is no such kind.</summary>

@@ -167,6 +167,9 @@ public enum Feature
 
     /// <summary>Searches have stages, and can list the fields that occur.</summary>
     Stages,
+
+    /// <summary>Read-only tokens for the query route of the consoles.</summary>
+    Tokens,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

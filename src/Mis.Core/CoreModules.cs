@@ -27,6 +27,7 @@ internal static class CoreModules
             new OutputModule(),
             new RuleModule(),
             new UserModule(),
+            new TokenModule(),
             new AttestationModule(),
             new RenewalModule(),
             new DiversityModule(),

@@ -21,6 +21,7 @@ using Massif.Replicated.Rules;
 using Massif.Replicated.Scans;
 using Massif.Replicated.Signing;
 using Massif.Replicated.Time;
+using Massif.Replicated.Tokens;
 using Massif.Replicated.Topics;
 using Massif.Replicated.Users;
 using Massif.Replicated.Workspace;
@@ -44,6 +45,7 @@ public sealed class ReplicatedState : ReplicatedParts
         // A module can use those above it. Their order here does not affect the checkpoint.
         Add(ReplicatedEpochs.Create(this));
         Add(ReplicatedUsers.Create(this));
+        Add(ReplicatedTokens.Create(this));
         foreach (var module in ReplicatedLedgers.Create(this, () => feed.Position, ledger, alarm => Correlation.OnAlarm(alarm)))
             Add(module);
         Add(ReplicatedAudit.Create(this));

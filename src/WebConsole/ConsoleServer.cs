@@ -12,6 +12,7 @@ using Massif.WebConsole.Search.Pages;
 using Massif.WebConsole.Shell;
 using Massif.WebConsole.SignIn;
 using Massif.WebConsole.Status.Pages;
+using Massif.WebConsole.Tokens;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 using Microsoft.AspNetCore.DataProtection;
@@ -136,6 +137,7 @@ public sealed class ConsoleServer : IAsyncDisposable
         AssetFiles.Map(app);
         app.MapGet("/export", EventExport.SendAsync);
         LedgerDownloads.Map(app);
+        app.Map(Gate.QueryPath, context => app.Services.GetRequiredService<QueryRoute>().ServeAsync(context));
         PathAliases.Map(app);
         if (options.Team is { } team) TeamServices.Map(app, team);
         app.MapRazorComponents<App>().AddInteractiveServerRenderMode(render => render.ContentSecurityFrameAncestorsPolicy = null);
@@ -180,6 +182,9 @@ public sealed class ConsoleServer : IAsyncDisposable
             options.Audit ?? new(TimeProvider.System), provider.GetRequiredService<VotingClient>(), options.Key, options.Team?.Directory,
             options.Time, options.Log));
         services.AddHostedService(provider => provider.GetRequiredService<ConsoleAudit>());
+        services.AddSingleton(provider => new QueryRoute(
+            provider.GetRequiredService<VotingClient>(), provider.GetRequiredService<ConsoleAudit>(), options.Time,
+            options.Key?.Domain ?? options.Domain));
         services.AddSingleton<Overview.Pages.OverviewRuns>();
         services.AddScoped<UserDashboards>();
         services.AddSingleton<LiveStreams>();

@@ -53,8 +53,9 @@ public sealed class AuditQueue(TimeProvider clock)
     public void Add(AuditActor actor, string name, AuditRecord record)
     {
         ArgumentNullException.ThrowIfNull(record);
+        var second = record.Details?.ContainsKey("sql") == true ? "sql" : "stages"; // A third long value could overfill a claim.
         var details = record.Details?.ToDictionary(
-            one => one.Key, one => Truncate(one.Value, one.Key is "where" or "sql" ? QueryLengthMax : ValueLengthMax));
+            one => one.Key, one => Truncate(one.Value, one.Key == "where" || one.Key == second ? QueryLengthMax : ValueLengthMax));
         var line = (record with { User = record.User is { } user ? Truncate(user, ValueLengthMax) : null, Details = details }).ToJson();
         lock (_gate)
         {

@@ -198,6 +198,12 @@ public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnl
     /// <summary>Gets whether the condition may have missed events, because the domain's level lacks typed fields.</summary>
     internal bool IsUntyped { get; init; }
 
+    /// <summary>Gets whether the query itself was rejected, so that repeating it does not help.</summary>
+    public bool IsInvalid { get; init; }
+
+    /// <summary>Gets whether f + 1 cores ended the search at their time limit.</summary>
+    public bool IsTimedOut { get; init; }
+
     /// <summary>Gets whether the same question about fewer positions has no better answer.</summary>
     internal bool IsFinal { get; init; }
 

@@ -117,7 +117,7 @@ public static class SearchClient
     {
         var (intel, plan) = (new IntelClient(client), default(StagePlan));
         if (request.Kind == SearchKind.Table && !StagePlan.TryParse(request.Stages ?? "", new(), out plan, out var error))
-            return Failed(error);
+            return Invalid(error);
         if (plan is not null) request = request with { Now = request.Scope?.Now ?? TimeProvider.System.GetUtcNow() };
         if (plan is { ReadsAssets: true })
         {
@@ -133,7 +133,7 @@ public static class SearchClient
         if (lists.Count > 0)
         {
             if (await intel.ListAsync(cancel) is not { } current) return Failed(IntelClient.Unavailable);
-            if (IndicatorList.CheckKnown(lists, [.. current.Lists.Select(list => list.Name)]) is { } unknown) return Failed(unknown);
+            if (IndicatorList.CheckKnown(lists, [.. current.Lists.Select(list => list.Name)]) is { } unknown) return Invalid(unknown);
             request = request with { Intel = current.Version };
             if (request.Scope?.Intel is { } first && first != request.Intel)
                 return Failed("the indicator lists have changed; search again");
@@ -145,5 +145,7 @@ public static class SearchClient
             : answer with { Scope = answer.Scope with { Intel = request.Intel, Assets = request.Assets, Now = request.Now } };
 
         static SearchAnswer Failed(string error) => new(null, new(0, 0), [], error);
+
+        static SearchAnswer Invalid(string error) => Failed(error) with { IsInvalid = true };
     }
 }

@@ -205,8 +205,10 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
 
         if (agreed is not null)
         {
-            var remedy = agreed.StartsWith(TimedOut, StringComparison.Ordinal) ? "; narrow the time range or the query" : "";
-            return new(null, scope, judged, agreed[InvalidQuery.Length..] + remedy) { IsFinal = true };
+            var isSlow = agreed.StartsWith(TimedOut, StringComparison.Ordinal);
+            var remedy = isSlow ? "; narrow the time range or the query" : "";
+            var refusal = agreed[InvalidQuery.Length..] + remedy;
+            return new(null, scope, judged, refusal) { IsFinal = true, IsInvalid = !isSlow, IsTimedOut = isSlow };
         }
 
         var results = answers.Count(answer => answer.Text is not null);

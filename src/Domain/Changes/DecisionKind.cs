@@ -48,6 +48,9 @@ public static class DecisionKind
     /// <summary>The pool of images from which wardens draw.</summary>
     public const string Diversity = "diversity";
 
+    /// <summary>The creation or revocation of a query token.</summary>
+    public const string Tokens = "tokens";
+
     /// <summary>An action on alarms.</summary>
     public const string Alarms = "alarms";
 

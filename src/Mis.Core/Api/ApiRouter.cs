@@ -3,6 +3,7 @@ using System.Text.Json;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated;
+using Massif.Replicated.Tokens;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -131,6 +132,10 @@ internal sealed class ApiRouter(
     private static string? TextOf(HttpRequest request, string name) =>
         request.RouteValues[name] as string ?? (request.Query.TryGetValue(name, out var text) ? text.ToString() : null);
 
+    /// <summary>Returns the channel limit of a user or a valid token; null if there is neither.</summary>
+    private static IReadOnlyList<string>? ChannelsOf(ReplicatedState state, string user) =>
+        state.People.List.Find(user)?.Channels ?? state.Get<AgreedTokens>().FindValid(user, TimeProvider.System.GetUtcNow())?.Channels;
+
     private async Task ServeAsync(HttpContext context, ApiEndpoint endpoint)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
@@ -155,9 +160,9 @@ internal sealed class ApiRouter(
         var scope = ApiClients.Of(context).Operator is { } id ? ReadScope.All.Within(Trust.ChannelsOf(id)) : ReadScope.All;
         if (context.Request.Headers.TryGetValue(ApiEndpoint.UserHeader, out var name))
         {
-            if (await model.QueryAsync(state => state.People.List.Find(name.ToString()), cancel) is not { } user)
+            if (await model.QueryAsync(state => ChannelsOf(state, name.ToString()), cancel) is not { } channels)
                 return await ForbidAsync(context, $"the header {ApiEndpoint.UserHeader} names no user of this domain");
-            scope = scope.Within(user.Channels);
+            scope = scope.Within(channels);
         }
 
         return scope.IsRestricted && !endpoint.AllowsRestrictedReaders

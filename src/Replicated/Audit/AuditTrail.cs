@@ -90,10 +90,12 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
     protected override void Read(ReadOnlySpan<byte> state, StateJson json) =>
         _accounts = state.IsEmpty ? [] : json.Read<List<ClaimAccount>>(state);
 
-    private static bool MayClaim(string claimant, AuditRecord record) =>
+    private bool MayClaim(string claimant, AuditRecord record) =>
         record.Claimant is null && AuditAction.IsOf(record.Action, Claim.IsCore(claimant))
-        // A personal console has no users other than the owner of its key.
-        && (claimant.Split('/') is not ["operator", var owner] || record.User is null || record.User == owner);
+        // A personal console has no users other than the owner of its key, and tokens.
+        && (claimant.Split('/') is not ["operator", var owner] || record.User is null || record.User == owner || IsToken(record.User));
+
+    private bool IsToken(string user) => domain.Has(Feature.Tokens) && user.StartsWith(TokenApi.UserPrefix, StringComparison.Ordinal);
 
     /// <summary>Checks a claim, and returns the claimant's account with the cost deducted.</summary>
     private Rejection? Check(SignedText claim, long time, out ClaimAccount account, out List<AuditRecord> records)

@@ -20,7 +20,7 @@ internal sealed class ConsoleAudit : BackgroundService
     private readonly string? _file;
     private readonly Action<string>? _log;
     private readonly Lock _gate = new();
-    private (DateTimeOffset Since, int Count) _failures;
+    private (DateTimeOffset Since, int Count) _signInFailures, _tokenFailures;
 
     /// <summary>Creates it. <paramref name="directory"/> keeps the waiting records while the console is stopped; null for none.</summary>
     public ConsoleAudit(AuditQueue queue, VotingClient client, SigningKey? key, string? directory, TimeProvider clock, Action<string>? log)
@@ -48,16 +48,18 @@ internal sealed class ConsoleAudit : BackgroundService
     /// <param name="context">The request.</param>
     /// <param name="user">The name if it has an account; otherwise null, because it may be a password in the wrong field.</param>
     /// <param name="reason">Why it failed.</param>
-    public void RecordFailure(HttpContext context, string? user, string reason)
+    /// <param name="isToken">Whether a token failed. Those have their own limit, so that a forgotten script hides no sign-ins.</param>
+    public void RecordFailure(HttpContext context, string? user, string reason, bool isToken = false)
     {
         if (_reporter is null) return;
         bool isWithinLimit;
         lock (_gate)
         {
             var now = _clock.GetUtcNow();
-            if (now - _failures.Since >= FailureWindow) _failures = (now, 0);
-            isWithinLimit = _failures.Count < FailuresMax;
-            if (isWithinLimit) _failures.Count++;
+            ref var failures = ref isToken ? ref _tokenFailures : ref _signInFailures;
+            if (now - failures.Since >= FailureWindow) failures = (now, 0);
+            isWithinLimit = failures.Count < FailuresMax;
+            if (isWithinLimit) failures.Count++;
         }
 
         if (isWithinLimit) Add(default, user, AuditAction.SignInFailed, [("address", AddressOf(context)), ("reason", reason)]);

@@ -10,6 +10,9 @@ namespace Massif.WebConsole.Access;
 /// </remarks>
 internal sealed class Gate(RequestDelegate next, IEntrance entrance)
 {
+    /// <summary>The route for programs. It checks their tokens itself, and ignores sessions.</summary>
+    public const string QueryPath = "/api/v1/query";
+
     // Blazor and Fluent UI set the attribute style of single elements; style sheets come from here only.
     private const string Policy =
         "default-src 'none'; script-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; img-src 'self' data:; " +
@@ -30,6 +33,7 @@ internal sealed class Gate(RequestDelegate next, IEntrance entrance)
         if (request.Path == "/healthz") return next(context);
         return ComesFromElsewhere(request)
             ? RefusalPage.SendAsync(context, 403, "Cross-origin request rejected", "The console accepts requests only from its own pages.")
+            : request.Path == QueryPath ? next(context)
             : entrance.EnterAsync(context, next);
     }
 

@@ -103,6 +103,15 @@ public sealed class AuditTrailTests : IDisposable
     }
 
     [Fact]
+    public void A_personal_console_claims_for_tokens_from_level_3()
+    {
+        Assert.Equal(RejectionCodes.Invalid, Order(Sign("operator/ann", Line(AuditAction.Search, "token:bob"))));
+        _test = new(_domain = DomainIn(1, FeatureLevels.Level3), ledger: _ledger);
+        Assert.Null(Order(Sign("operator/ann", Line(AuditAction.Search, "token:bob"))));
+        Assert.Equal(RejectionCodes.Invalid, Order(Sign("operator/ann", Line(AuditAction.Search, "bob"))));
+    }
+
+    [Fact]
     public void A_claim_from_the_future_is_rejected() =>
         Assert.Equal(RejectionCodes.Expired, Order(Claim.Sign(_domain, Core, _core, Start.AddMinutes(6), Line(AuditAction.Read))));
 

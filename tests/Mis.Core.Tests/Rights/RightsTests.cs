@@ -14,7 +14,7 @@ public sealed class RightsTests
     private static readonly string[] OfAnalysts = ["rules", "alarms", "commands", "contexts", "workspace", "intel", "scans", "evidence"];
     private static readonly string[] OfConsoles = [.. OfAnalysts, "outputs", "people", "policy"];
     private static readonly string[] All =
-        [.. OfConsoles, "domain", "ledger", "topics", "renewal", "retention", "signing", "assets", "diversity"];
+        [.. OfConsoles, "domain", "ledger", "topics", "renewal", "retention", "signing", "assets", "diversity", "tokens"];
 
     // The last column has what release 0.2.0 parses in addition, if a faulty core gets it ordered.
     private static readonly (string Who, string[] Kinds, string[] AlsoAtLevel2)[] Signers =
@@ -47,7 +47,7 @@ public sealed class RightsTests
         foreach (var (who, kinds, alsoAtLevel2) in Signers)
         {
             var denied = who is "stranger" or "warden/core1" ? Unauthenticated : Forbidden;
-            foreach (var kind in All)
+            foreach (var kind in All.Where(kind => level > 2 || kind != "tokens"))
             {
                 var admitted = kinds.Contains(kind) ? Invalid : denied;
                 var ordered = level == 2 && alsoAtLevel2.Contains(kind) ? Invalid : admitted;

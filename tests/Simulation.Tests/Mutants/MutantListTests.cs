@@ -22,7 +22,7 @@ public sealed class MutantListTests
             .. OfSimulation, .. CommandMutants.OfCores, .. CommandMutants.OfEdges, .. ForwardingMutants.Mutants, .. HostTestMutants.Mutants,
             .. DiversityMutants.Mutants,
             .. ApprovalMutants.Mutants, .. ClockMutants.Mutants, .. PathMutants.OfChoice, .. PathMutants.OfCoding,
-            .. AssetMutants.Mutants, .. RightsMutants.Mutants,
+            .. AssetMutants.Mutants, .. RightsMutants.Mutants, .. TokenMutants.Mutants,
             .. PolicyMutants.Mutants, .. EvidenceMutants.Mutants,
             .. CustodyMutants.Mutants,
             .. IntelMutants.Mutants, .. ScanMutants.Mutants, .. QuietMutants.Mutants,

@@ -1,0 +1,39 @@
+using System.Security.Cryptography;
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Admin;
+
+/// <summary>Reads and changes the query tokens.</summary>
+internal static class TokenOperations
+{
+    public static string NewSecret() => TokenApi.SecretPrefix + RandomNumberGenerator.GetHexString(64, lowercase: true);
+
+    public static async Task<IReadOnlyList<QueryToken>> ReadAsync(OperationContext context, CancellationToken cancel)
+    {
+        context.Require(Feature.Tokens, TokenApi.Requires);
+        return (await context.Cores.QueryAsync(TokenApi.Get, Empty.Value, cancel))?.Tokens ?? throw context.Unknown("the list of tokens");
+    }
+
+    /// <summary>Creates or revokes a token. The checks come first, because no core sees a proposal until it is approved.</summary>
+    public static async Task ChangeAsync(OperationContext context, TokenEdit edit, CancellationToken cancel)
+    {
+        if (!Person.IsName(edit.Name)) throw Failure.Invalid($"\"{edit.Name}\" is not a valid token name. Allowed: {Person.NameForm}.");
+        var exists = (await ReadAsync(context, cancel)).Any(token => token.Name == edit.Name);
+        if (edit.Created is null && !exists) throw Failure.Invalid($"There is no token \"{edit.Name}\". See: massif token ls");
+        if (edit.Created is not null && exists) throw Failure.Invalid($"The token \"{edit.Name}\" exists. Revoke it, or use another name.");
+        var channels = context.Domain!.Channels.Select(channel => channel.Name).ToList();
+        if (edit.Created?.Channels.Except(channels).FirstOrDefault() is { } unknown)
+            throw Failure.Invalid($"The domain has no channel \"{unknown}\". Its channels: {string.Join(", ", channels)}.");
+        var errors = new ConfigErrors();
+        if (TokenEdit.Parse(edit.ToString(), errors) is null) throw Failure.OfRequest(errors);
+        await context.DecideAsync(DecisionKind.Tokens, edit.ToString(), cancel);
+    }
+
+    /// <summary>Reads a lifetime or a future time, to the second.</summary>
+    public static DateTimeOffset ParseExpiry(string text, DateTimeOffset now) =>
+        (TypedTime.Parse($"now+{text}", now) ?? TypedTime.Parse(text, now))?.ToUnixTimeSeconds() is { } end && end > now.ToUnixTimeSeconds()
+            ? DateTimeOffset.FromUnixTimeSeconds(end)
+            : throw Failure.Invalid($"The expiry \"{text}\" is neither a duration, such as 90d, nor a time in the future.");
+}

@@ -1,0 +1,105 @@
+using System.CommandLine;
+using System.Globalization;
+using Massif.Admin;
+using Massif.Contracts;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif token</c>: the credentials with which programs query through a console.</summary>
+internal static class TokenCommand
+{
+    public static Command Create() => new Command(
+        "token",
+        "Manage the read-only tokens with which scripts and Grafana call /api/v1/query on a console (docs/detect/query-api.md). " +
+        "Changes require the role admin.")
+    {
+        Add(), List(), Revoke(),
+    }.WithExamples("massif token create grafana --expires 90d", "massif token ls", "massif token revoke grafana");
+
+    private static Command Add()
+    {
+        var (name, json) = (Name(), Json());
+        var channels = new Option<string[]>("--channel")
+        {
+            Description = "Limit the token to this channel. Repeatable.",
+            HelpName = "NAME",
+        };
+        var expires = new Option<string?>("--expires")
+        {
+            Description = "A lifetime such as 90d, or a date or timestamp. Default: it does not expire.",
+            HelpName = "TIME",
+        };
+        var command = new Command("create", "Create a token and print its secret, once. The cores store only a hash.")
+        {
+            name, channels, expires, json,
+        };
+        command.Bind(async (parse, session, cancel) =>
+        {
+            var secret = TokenOperations.NewSecret();
+            var token = new QueryToken(parse.GetValue(name)!, TokenApi.HashOf(secret), [.. (parse.GetValue(channels) ?? []).Distinct()])
+            {
+                Expires = parse.GetValue(expires) is { } text ? TokenOperations.ParseExpiry(text, DateTimeOffset.UtcNow) : null,
+            };
+            try
+            {
+                await TokenOperations.ChangeAsync(session, new(token.Name, token), cancel);
+                Print("created");
+            }
+            catch (OperationException proposed) when (proposed.Kind == FailureKind.NeedsApproval)
+            {
+                Print("works once the proposal is applied");
+                throw;
+            }
+
+            void Print(string state)
+            {
+                var created = new { name = token.Name, token = secret, channels = token.Channels, expires = token.Expires?.UtcDateTime };
+                if (parse.GetValue(json)) Output.PrintJson(parse, created);
+                else session.Show(secret);
+                session.Say($"Token {token.Name} {state}. Store its secret: it cannot be shown again.");
+            }
+        });
+        return command.WithExamples("massif token create grafana --expires 90d", "massif token create billing --channel events --json");
+    }
+
+    private static Command List()
+    {
+        var json = Json();
+        var command = new Command("ls", "List the tokens, without their secrets. The list is confirmed by f + 1 cores.") { json };
+        command.Bind(async (parse, session, cancel) =>
+        {
+            var tokens = await TokenOperations.ReadAsync(session, cancel);
+            var table = new TextTable("NAME", "CHANNELS", "EXPIRES");
+            foreach (var token in tokens)
+            {
+                var (name, channels, expires) = (token.Name, token.Channels, token.Expires?.UtcDateTime);
+                var expired = token.IsExpiredAt(DateTimeOffset.UtcNow);
+                var end = expires?.ToString("u", CultureInfo.InvariantCulture) ?? "never";
+                if (parse.GetValue(json)) Output.PrintJson(parse, new { name, channels, expires, expired });
+                else table.Row(name, channels.Count == 0 ? "all" : string.Join(' ', channels), expired ? $"{end} (expired)" : end);
+            }
+
+            if (parse.GetValue(json)) return;
+            if (tokens.Count > 0) table.Print(parse);
+            else session.Show("There are no tokens. To add one: massif token create NAME");
+        });
+        return command.WithExamples("massif token ls", "massif token ls --json | jq .name");
+    }
+
+    private static Command Revoke()
+    {
+        var (name, json) = (Name(), Json());
+        var command = new Command("revoke", "Revoke a token on all consoles.") { name, json };
+        command.Bind(async (parse, session, cancel) =>
+        {
+            await TokenOperations.ChangeAsync(session, new(parse.GetValue(name)!), cancel);
+            if (parse.GetValue(json)) Output.PrintJson(parse, new { name = parse.GetValue(name), revoked = true });
+            else session.Show($"Token {parse.GetValue(name)} revoked.");
+        });
+        return command.WithExamples("massif token revoke grafana");
+    }
+
+    private static Argument<string> Name() => new("NAME") { Description = "The token's name. The audit trail shows it as token:NAME." };
+
+    private static Option<bool> Json() => new("--json") { Description = "Print one JSON object per token." };
+}

@@ -1,0 +1,58 @@
+using System.Security.Cryptography;
+using System.Text;
+using Massif.Domain;
+
+namespace Massif.Contracts;
+
+/// <summary>The tokens with which programs query through a console.</summary>
+public static class TokenApi
+{
+    /// <summary>The limits for the tokens of a domain, and for the channels of one.</summary>
+    public const int TokensMax = 200, ChannelsMax = 64;
+
+    /// <summary>Precedes a token's name wherever a user's name can stand. No user's name has a colon.</summary>
+    public const string UserPrefix = "token:";
+
+    /// <summary>Begins every secret, so that secret scanners can find one.</summary>
+    public const string SecretPrefix = "massif_";
+
+    /// <summary>The subject of the upgrade message.</summary>
+    public const string Requires = "Query tokens require";
+
+    /// <summary>Gets how proposals and the history show a change.</summary>
+    public static DecisionWording Wording { get; } = new(
+        DecisionKind.Tokens, (text, errors) => TokenEdit.Parse(text, errors) is { } edit ? [Render(edit.Describe())!] : null, Render);
+
+    /// <summary>Gets <c>GET /v1/tokens</c>.</summary>
+    public static ApiEndpoint<Empty, TokensResponse> Get { get; } =
+        new("getTokens", "/v1/tokens", "List the query tokens") { VersionOf = response => response.Version };
+
+    /// <summary>Returns what is stored of a secret. A fast hash suffices, because a secret has 256 random bits.</summary>
+    public static string HashOf(string secret) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));
+
+    private static string? Render(Change c) => c.Code switch
+    {
+        "token.created" => $"token {c["name"]} created (channels: {c["channels"] ?? "all"}; expires: {c["expires"] ?? "never"})",
+        "token.revoked" => $"token {c["name"]} revoked",
+        _ => null,
+    };
+}
+
+/// <summary>A read-only credential for the query route of the consoles.</summary>
+/// <param name="Name">Its unique name.</param>
+/// <param name="Sha256">The hash of its secret.</param>
+/// <param name="Channels">The channels that it may read; empty for all.</param>
+/// <param name="Expires">When it expires. Absent if it does not.</param>
+public sealed record QueryToken(string Name, string Sha256, IReadOnlyList<string> Channels, DateTimeOffset? Expires = null)
+{
+    /// <summary>Returns its name in audit records and in requests to the cores.</summary>
+    public string AsUser() => TokenApi.UserPrefix + Name;
+
+    /// <summary>Returns whether it has expired.</summary>
+    public bool IsExpiredAt(DateTimeOffset now) => Expires <= now;
+}
+
+/// <summary>The query tokens of a domain.</summary>
+/// <param name="Tokens">Those that are not revoked, oldest first.</param>
+/// <param name="Version">The number of changes so far.</param>
+public sealed record TokensResponse(IReadOnlyList<QueryToken> Tokens, long Version);

@@ -1,0 +1,55 @@
+using System.Globalization;
+using Massif.Configuration;
+using Massif.Domain;
+
+namespace Massif.Contracts;
+
+/// <summary>The decision that creates or revokes one token.</summary>
+/// <param name="Name">The token's name, which has the form of a user's.</param>
+/// <param name="Created">The new token; null to revoke it.</param>
+public sealed record TokenEdit(string Name, QueryToken? Created = null)
+{
+    private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ss'Z'";
+
+    /// <summary>Reads the text of a decision; null if it has errors.</summary>
+    public static TokenEdit? Parse(string text, ConfigErrors errors)
+    {
+        ArgumentNullException.ThrowIfNull(errors);
+        var before = errors.Count;
+        if (YamlDocument.Parse(DecisionKind.Tokens, text, errors) is not { } map) return null;
+        var revokes = map.Has("revoke");
+        var name = map.Text(revokes ? "revoke" : "create", pattern: Person.Form(), allowed: Person.NameForm);
+        var edit = new TokenEdit(name, revokes ? null : Read(name, map));
+        map.End();
+        return errors.Count == before ? edit : null;
+    }
+
+    /// <summary>Returns the change for the history.</summary>
+    public Change Describe() => Created is { } token
+        ? Change.Of("token.created", ("name", Name), ("channels", token.Channels), ("expires", token.Expires))
+        : Change.Of("token.revoked", ("name", Name));
+
+    /// <summary>Returns the text of the decision.</summary>
+    public override string ToString() => Created is { } token
+        ? $"create: {ApiJson.Write(Name)}\nsha256: \"{token.Sha256}\"\nchannels: {ApiJson.Write(token.Channels)}\n"
+            + (token.Expires is { } end ? $"expires: \"{end.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture)}\"\n" : "")
+        : $"revoke: {ApiJson.Write(Name)}\n";
+
+    private static QueryToken Read(string name, YamlMap map)
+    {
+        var hash = map.Value("sha256", text => text.Length == 64 && text.All(char.IsAsciiHexDigitLower) ? text : null, "64 hex digits");
+        var channels = new List<string>();
+        foreach (var item in map.List("channels", 0, TokenApi.ChannelsMax))
+        {
+            if (item is YamlScalar { Text: var channel } && DomainNames.IsValid(channel)) channels.Add(channel);
+            else map.Error(item, "is not the name of a channel", DomainNames.Format);
+        }
+
+        return new(name, hash ?? "", channels, map.Value("expires", ReadTime, "a time such as 2026-12-01T08:00:00Z", required: false));
+    }
+
+    private static DateTimeOffset? ReadTime(string text) =>
+        DateTimeOffset.TryParseExact(text, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
+            ? time
+            : null;
+}

@@ -1,0 +1,12 @@
+using Massif.Contracts;
+using Massif.Mis.Core.Api;
+using Massif.Replicated.Tokens;
+
+namespace Massif.Mis.Core;
+
+internal sealed class TokenModule : CoreModule
+{
+    public override IEnumerable<ApiEndpoint> Polls => [TokenApi.Get];
+
+    public override void Map(ApiRouter api) => api.MapQuery(TokenApi.Get, (state, _) => state.Get<AgreedTokens>().Current);
+}

@@ -1,0 +1,111 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using Massif.Client;
+using Massif.Client.Queries;
+using Massif.Contracts;
+using Microsoft.AspNetCore.Http;
+
+namespace Massif.WebConsole.Tokens;
+
+/// <summary>The response of the query route (docs/detect/query-api.md).</summary>
+internal sealed record QueryResult(
+    IReadOnlyList<SearchColumn> Columns, IReadOnlyList<JsonElement> Rows, bool Truncated, bool Complete, IReadOnlyList<SearchNote> Notes,
+    IReadOnlyList<string> Warnings);
+
+/// <summary>Runs one query for a token. Many callers read only the status and the rows, so rows are left out only on request.</summary>
+internal sealed class QueryRun(VotingClient client, QueryToken token, QueryParameters parameters)
+{
+    private const long BytesMax = 16 * 1024 * 1024;
+
+    private static readonly QueryAdvice Advice = new("Select the time range with the parameters since and until.", null);
+
+    private readonly VotingClient _cores = client.For(token.AsUser());
+    private readonly List<JsonElement> _rows = [];
+    private readonly List<SearchNote> _notes = [];
+    private readonly List<string> _warnings = [];
+    private long _bytes;
+    private bool _hasGaps;
+
+    /// <exception cref="QueryException">There is no result that the caller accepts.</exception>
+    public async Task<QueryResult> RunAsync(CancellationToken cancel)
+    {
+        var query = TypedQuery.Parse(parameters.Query, Advice);
+        if (query.Error is { } error) throw QueryException.BadRequest($"query: {error}");
+        var request = new SearchRequest
+        {
+            Kind = query.Plan is null ? SearchKind.Events : SearchKind.Table,
+            Where = query.Condition,
+            Stages = query.Plan?.Text,
+            Since = parameters.Since,
+            Until = parameters.Until,
+            NewestFirst = query.Plan is null,
+            Limit = parameters.Limit ?? QueryParameters.RowsMax,
+        };
+        var (first, page) = await ReadPageAsync(request, cancel);
+        for (var last = first; page.Next is { } next && _rows.Count < request.Limit && _bytes < BytesMax;)
+        {
+            var rest = request with { From = next, Scope = last.Scope, Limit = request.Limit - _rows.Count };
+            (last, page) = await ReadPageAsync(rest, cancel);
+        }
+
+        var isTruncated = page.More == true || page.Next is not null;
+        if (isTruncated && _rows.Count != parameters.Limit && !parameters.AllowsPartial)
+        {
+            throw new QueryException(StatusCodes.Status422UnprocessableEntity, "too_large", FormattableString.Invariant(
+                $"Only {_rows.Count} rows of the result fit in a response. Narrow the query, or set limit to at most that number."));
+        }
+
+        _warnings.AddRange(query.Hints.Select(hint => hint.Message));
+        _warnings.AddRange(await new FieldCheck(_cores.SearchAsync).RunAsync(query, request, first, cancel));
+        if (_rows.Count == 0) _warnings.AddRange(query.HintsIfEmpty);
+        var keys = _rows.SelectMany(row => row.EnumerateObject()).Select(field => new SearchColumn(field.Name, "value"));
+        var columns = (page.Columns ?? []).Concat(keys).DistinctBy(column => column.Name);
+        var isComplete = !isTruncated && !_hasGaps && !_notes.Exists(note => note.Kind == "omitted");
+        return new([.. columns], _rows, isTruncated, isComplete, [.. _notes.Distinct()], [.. _warnings.Distinct()]);
+    }
+
+    private static string Format(DateTimeOffset time) => time.ToString("u", CultureInfo.InvariantCulture);
+
+    private async Task<(SearchAnswer, SearchResponse)> ReadPageAsync(SearchRequest request, CancellationToken cancel)
+    {
+        var answer = await _cores.SearchAsync(request, cancel);
+        if (answer.Read() is not { } page)
+        {
+            var error = $"The search failed: {answer.Error ?? "invalid response"}.";
+            throw answer.IsInvalid ? QueryException.BadRequest(error)
+                : answer.IsTimedOut ? QueryException.TimedOut(error)
+                : QueryException.Unavailable(error);
+        }
+
+        // This is the first page, or cores have failed or deleted events since then.
+        if (answer.Scope != request.Scope) await CheckCoverageAsync(answer, cancel);
+        var rows = answer.Json!.Value.GetProperty(request.Kind == SearchKind.Table ? "rows" : "events");
+        _rows.AddRange(rows.EnumerateArray());
+        _bytes += JsonMarshal.GetRawUtf8Value(rows).Length;
+        _notes.AddRange(page.Notes ?? []);
+        _warnings.AddRange(answer.Replicas.Where(core => core.State == ReplicaState.Differs)
+            .Select(core => $"{core.Id} returned a different result, and was outvoted."));
+        return (answer, page);
+    }
+
+    private async Task CheckCoverageAsync(SearchAnswer answer, CancellationToken cancel)
+    {
+        var lag = await _cores.GetLagAsync(answer, parameters.Until, cancel);
+        if (lag is not null) Report((token.Channels.Count > 0 ? lag with { Events = null } : lag).Message, isError: true);
+
+        // Retention is intended, and a single faulty core can cause the other warnings.
+        foreach (var limit in await _cores.KeptSinceAsync(answer, cancel))
+            if (limit.Concerns(parameters.Since)) Report(limit.Sentence(Format), limit.IsIncomplete || limit.IsLost || limit.IsEvicted);
+        if (await new ArchiveClient(_cores).FindSingleCoreEventsAsync(answer, parameters.Since, cancel) is { } single)
+            Report(single.Sentence(Format), isError: false);
+
+        void Report(string gap, bool isError)
+        {
+            if (isError && !parameters.AllowsPartial)
+                throw new QueryException(StatusCodes.Status503ServiceUnavailable, "incomplete", $"{gap} To accept that, set partial=true.");
+            _warnings.Add(gap);
+            _hasGaps = true;
+        }
+    }
+}
