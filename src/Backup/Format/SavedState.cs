@@ -8,6 +8,7 @@ using Massif.Reb.Protocol;
 using Massif.Replicated;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Ledgers;
+using Massif.Replicated.Tokens;
 using EvidenceRecord = Massif.Contracts.EvidenceRecord;
 
 namespace Massif.Backup;
@@ -30,7 +31,8 @@ internal sealed class SavedState : ILedgerStore
             var rest = bytes.Span;
             _order = AgreedOrder.Read(domain.Quorums, ref rest);
             _applications = bytes[^rest.Length..];
-            IOrderedApplication[] wanted = [_state.Ledger!, _state.Feed, _state.Evidence!, _state.Custody, _state.People, _state.Topics!];
+            IOrderedApplication[] wanted =
+                [_state.Ledger!, _state.Feed, _state.Evidence!, _state.Custody, _state.People, _state.Topics!, _state.Get<AgreedTokens>()];
             if (!Applications.TryInspect(_state.Applications, rest, wanted)) throw new FormatException("it has unknown applications");
         }
         catch (FormatException unknown)
@@ -56,6 +58,9 @@ internal sealed class SavedState : ILedgerStore
 
     /// <summary>Gets the console's users.</summary>
     public IReadOnlyList<Person> Users => _state.People.List.People;
+
+    /// <summary>Gets the query tokens.</summary>
+    public IReadOnlyList<QueryToken> Tokens => _state.Get<AgreedTokens>().Current.Tokens;
 
     /// <summary>Gets the names of the MQTT clients.</summary>
     public IEnumerable<string> MqttClients => _state.Topics!.Table.Clients.Select(client => client.Name);

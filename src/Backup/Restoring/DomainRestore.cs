@@ -104,6 +104,7 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             .. kept.Select(node => $"{YamlMap.Word(node.Role)} {node.Id}{(node.Warden is null ? "" : " and its warden")}: "
                 + $"{KeyFingerprint.Of(node)}"),
             .. backup.State.Users.Select(user => $"user {user.Name} ({YamlMap.Word(user.Role)})"),
+            .. backup.State.Tokens.Select(token => $"query token {token.Name}"),
             .. backup.State.MqttClients.Select(name => $"MQTT client {name}"),
         ];
         session.Show($"The backup has {BackupSummary.Of(backup.Manifest).Contents()}.");
