@@ -44,11 +44,12 @@ internal static class TokenCommand
             {
                 await TokenOperations.ChangeAsync(session, new(token.Name, token), cancel);
                 Print("created");
+                return ExitCodes.Ok;
             }
             catch (OperationException proposed) when (proposed.Kind == FailureKind.NeedsApproval)
             {
                 Print("works once the proposal is applied");
-                throw;
+                return Report.Print(proposed, parse, isJson: true); // Standard output has only the secret.
             }
 
             void Print(string state)
