@@ -244,7 +244,8 @@ public sealed class EventArchive : IDisposable
             var state = _view;
             if (!state.Range.Has(question)) throw new MissingRangeException(state.Range);
             var blocks = state.Blocks;
-            if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, _options, isFull, cancel);
+            var sql = new SqlOptions(IsColumnar, _options.StreamsSql, _options.OnSqlPeakMemory);
+            if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, sql, isFull, cancel);
             else new SearchRun(blocks, question, _cache).Write(json, isFull, cancel);
         }
         catch (MemberException failure) when (failure.IsPermanent)

@@ -6,6 +6,9 @@ using Massif.Events;
 
 namespace Massif.Archive.Sql;
 
+/// <summary>What the feature level allows in SQL, and what receives the worker's peak memory.</summary>
+internal sealed record SqlOptions(bool IsColumnar, bool Streams, Action<long>? OnPeakMemory);
+
 /// <summary>Runs a query in SQL: sends it to a worker process, which fetches the events that match the question.</summary>
 internal static partial class SqlSearch
 {
@@ -19,7 +22,7 @@ internal static partial class SqlSearch
         Utf8JsonWriter json,
         IReadOnlyList<ArchiveBlock> blocks,
         SearchQuestion question,
-        ArchiveOptions options,
+        SqlOptions options,
         Func<bool> isFull,
         CancellationToken cancel)
     {
@@ -31,14 +34,14 @@ internal static partial class SqlSearch
         if (worker.Read(out var readsWholeRows) != SqlToken.Accepted) throw InvalidOutput();
         var columns = ColumnsIn(question.Sql, readsWholeRows is [1], options.IsColumnar);
         var isConnections = options.IsColumnar && question.Sql.Contains(ConnectionRows.Table, StringComparison.OrdinalIgnoreCase);
-        if (isConnections) SendTable(worker, options.StreamsSql, ConnectionRows.Table, ConnectionRows.Columns);
-        else SendTable(worker, options.StreamsSql, "events", columns);
+        if (isConnections) SendTable(worker, options.Streams, ConnectionRows.Table, ConnectionRows.Columns);
+        else SendTable(worker, options.Streams, "events", columns);
         var events = new OrderedRows(new(blocks, question), question.Turn, cancel);
         using var chunks = new ChunkSource(request => isConnections
             ? ConnectionRows.Read(events, request.Columns, columns.Exists(column => column.Name == EventColumn.Time))
             : ReadEvents(events, columns, request));
         CopyRows(json, worker, chunks, question, isFull);
-        options.OnSqlPeakMemory?.Invoke(worker.PeakBytes);
+        options.OnPeakMemory?.Invoke(worker.PeakBytes);
     }
 
     public static void SendTable(SqlProcess worker, bool streams, string table, List<EventColumn> columns)
