@@ -19,6 +19,7 @@ using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
@@ -136,6 +137,7 @@ public sealed class ConsoleServer : IAsyncDisposable
         app.MapGet("/session", () => "signed in\n"); // The gate answers 401 to others. A page asks it after a lost connection.
         AssetFiles.Map(app);
         app.MapGet("/export", EventExport.SendAsync);
+        app.MapGet("/complete", (HttpRequest request, CompletionRoute route) => route.AnswerAsync(request));
         LedgerDownloads.Map(app);
         app.Map(Gate.QueryPath, context => app.Services.GetRequiredService<QueryRoute>().ServeAsync(context));
         PathAliases.Map(app);
@@ -186,7 +188,8 @@ public sealed class ConsoleServer : IAsyncDisposable
             provider.GetRequiredService<VotingClient>(), provider.GetRequiredService<ConsoleAudit>(), options.Time,
             options.Key?.Domain ?? options.Domain));
         services.AddSingleton<Overview.Pages.OverviewRuns>();
-        services.AddScoped<UserDashboards>();
+        services.AddScoped<UserDashboards>().AddScoped<UserZone>();
+        services.AddSingleton<FieldSamples>().AddScoped<CompletionRoute>();
         services.AddSingleton<LiveStreams>();
         services.AddSingleton<RecentHosts>();
         services.AddScoped(provider => new ConsoleContext(

@@ -55,7 +55,7 @@ public sealed class BadDayTests(ConsoleFixture console) : IClassFixture<ConsoleF
         await page.Keyboard.PressAsync("/");
         await page.Keyboard.TypeAsync("event.outc");
         await page.Keyboard.PressAsync("Tab");
-        await page.Keyboard.TypeAsync("== failure");
+        await page.Keyboard.TypeAsync(" == failure");
         await page.Keyboard.PressAsync("Enter");
         await page.GetByRole(AriaRole.Heading, new() { Name = "9 events" }).WaitForAsync();
         await page.Locator(".fields").GetByText("source.ip", new() { Exact = true }).ClickAsync();

@@ -12,8 +12,9 @@
       colors: ["#5b9bdc", "#eb9a55", "#54bd9c", "#e3707f", "#a78be0", "#cdb548", "#62c3d8", "#dd8bc6", "#93b863", "#b88c70", "#98a2b0"],
     },
   };
-  const exact = new Intl.NumberFormat("en-US", { maximumFractionDigits: 2 }).format;
-  const compact = new Intl.NumberFormat("en-US", { notation: "compact", maximumFractionDigits: 2 }).format;
+  const digits = { maximumFractionDigits: 2, maximumSignificantDigits: 3, roundingPriority: "morePrecision" };
+  const exact = new Intl.NumberFormat("en-US", digits).format;
+  const compact = new Intl.NumberFormat("en-US", { notation: "compact", ...digits }).format;
   const shorten = (text, length) => text.length > length ? `${text.slice(0, length - 1)}…` : text;
   const day = 86_400_000;
 
@@ -33,7 +34,7 @@
       const [row, dot] = [document.createElement("div"), document.createElement("span")];
       dot.textContent = "● ";
       dot.style.color = color;
-      row.append(dot, `${shorten(name, 60)}: ${exact(value)}`);
+      row.append(dot, `${shorten(name, 60)}: ${Number.isFinite(value) ? exact(value) : "no value"}`);
       box.append(row);
     }
     return box;
@@ -47,26 +48,31 @@
 
   const valueAxis = (data, theme) => ({
     type: "value", splitNumber: 3, splitLine: { lineStyle: { color: theme.line } },
-    minInterval: data.series.every(series => series.points.every(point => Number.isInteger(point.value))) ? 1 : 0,
+    minInterval: data.series.every(series => series.points.every(point => Number.isInteger(point.value ?? 0))) ? 1 : 0,
     axisLabel: { color: theme.quiet, formatter: value => compact(value), hideOverlap: true },
   });
 
   const markTooltip = data => ({
-    formatter: mark => tooltip(mark.data.text, mark.dataType === "edge" ? [] : [{ color: mark.color, name: data.unit, value: mark.value }]),
+    formatter: mark =>
+      tooltip(mark.data.text, mark.dataType === "edge" ? [] : [{ ...mark, name: data.computed ? mark.seriesName : data.unit }]),
   });
 
   function overTime(data, theme, width) {
     const points = data.series[0]?.points ?? [];
-    const [from, to] = data.step >= day ? [0, 10] : points.length * data.step > 1.1 * day ? [5, 16] : [11, data.step < 60_000 ? 19 : 16];
-    const shape = data.kind === "Lines" ? { type: "line", symbol: "circle", symbolSize: 5 } : { type: "bar", stack: "all" };
+    const [from, to] = data.step >= day ? [0, data.zone === "UTC" ? 10 : 16] // Days begin in UTC.
+      : points.length * data.step > 1.1 * day ? [5, 16] : [11, data.step < 60_000 ? 19 : 16];
+    // A point between two gaps has no line, so it needs its symbol.
+    const line = { type: "line", symbol: "circle", symbolSize: points.length > 200 ? 3 : 5, showAllSymbol: data.computed || "auto" };
+    const hasLegend = data.series.length > 1 || (data.computed && data.series[0].name !== data.unit);
+    const shape = data.kind === "Lines" ? line : { type: "bar", stack: "all" };
     const name = data.step && !/\/| per /.test(data.unit) ? `${data.unit} per ${interval(data.step)}` : data.unit;
     const labels = Math.max(2, Math.floor(width / (9 * (to - from) + 40)));
     return {
-      grid: { left: 44, right: 16, top: 28, bottom: data.series.length > 1 ? 48 : 24 },
-      legend: { ...legend(theme), show: data.series.length > 1 },
+      grid: { left: 44, right: 16, top: 28, bottom: hasLegend ? 48 : 24 },
+      legend: { ...legend(theme), show: hasLegend },
       tooltip: {
         trigger: "axis", axisPointer: { type: "shadow" },
-        formatter: marks => tooltip(`${marks[0].name} UTC`, marks.map(mark => ({ ...mark, name: mark.seriesName }))),
+        formatter: marks => tooltip(`${marks[0].name} ${data.zone}`, marks.map(mark => ({ ...mark, name: mark.seriesName }))),
       },
       xAxis: {
         type: "category", data: points.map(point => point.text), axisLine: { lineStyle: { color: theme.line } },

@@ -67,14 +67,16 @@ function timeOf(value) {
 
 function narrowed(condition) {
   const query = new URLSearchParams(location.search);
-  const before = query.get("where")?.trim();
-  query.set("where", before ? `${/\bor\b|\|\|/i.test(before) ? `(${before})` : before} and ${condition}` : condition);
+  const { filter = query.get("where"), stages = "" } = document.querySelector("[data-where]")?.dataset ?? {};
+  const before = filter?.trim();
+  const after = before ? `${/\bor\b|\|\|/i.test(before) ? `(${before})` : before} and ${condition}` : condition;
+  query.set("where", `${after} ${stages}`.trim());
   return `${location.pathname}?${query}`;
 }
 
 function pivots(value) {
-  const { field, value: text } = value.dataset;
-  const condition = field === "tags" ? `tags has ${quote(text)}` : `${field} == ${quote(text)}`;
+  const { field, quoted, value: text } = value.dataset;
+  const condition = field === "tags" ? `tags has ${quote(text)}` : `${quoted ?? field} == ${quote(text)}`;
   const columns = location.pathname.startsWith("/search") && new URLSearchParams(location.search).get("columns");
   const link = (path, query) => `${path}?${new URLSearchParams({ ...query, ...timeOf(value) })}`;
   const search = where => link("/search", { where, ...(columns && { columns }) });
@@ -107,71 +109,22 @@ document.addEventListener("click", event => {
   menu.onbeforetoggle = toggle => { if (toggle.newState === "closed" && menu.contains(document.activeElement)) value.focus(); };
 });
 
-// Completion of the word before the cursor.
-const words = () => document.getElementById("condition-words");
-const wordBefore = input => /[\w.@]*$/.exec(input.value.slice(0, input.selectionStart))[0];
+// The time zone is a cookie, so that the server has it before it renders anything (Shared/UserZone.cs).
+const browserZone = `browser:${Intl.DateTimeFormat().resolvedOptions().timeZone}`;
+const storedZone = () => /(?:^|; )massif-zone=([^;]*)/.exec(document.cookie)?.[1];
 
-function closeWords(input) {
-  words().hidden = true;
-  input.setAttribute("aria-expanded", "false");
-  input.removeAttribute("aria-activedescendant");
+function setZone(zone) {
+  document.cookie = `massif-zone=${zone}; path=/; max-age=34560000; samesite=lax`;
+  if (storedZone() === zone) location.reload();
 }
 
-function select(input, index) {
-  const items = [...words().children];
-  items.forEach((item, i) => item.setAttribute("aria-selected", i === index));
-  input.setAttribute("aria-activedescendant", items[index].id);
-}
-
-function complete(input, word) {
-  const [start, end] = [input.selectionStart - wordBefore(input).length, input.selectionStart];
-  input.setRangeText(`${word} `, start, end, "end");
-  closeWords(input);
-}
-
-// Browsers do not tell of a change by a script, so the line is sent when the reader has finished. Earlier, the answer of the server
-// would replace what he has typed since.
-function finish(input) {
-  closeWords(input);
-  input.dispatchEvent(new Event("change", { bubbles: true }));
-}
-
-document.addEventListener("input", event => {
-  const input = event.target;
-  if (input.id !== "condition") return;
-  const begun = wordBefore(input);
-  const found = begun ? input.dataset.words.split(" ").filter(word => word.includes(begun) && word !== begun).slice(0, 8) : [];
-  if (!found.length) return closeWords(input);
-  words().replaceChildren(...found.map((word, i) => {
-    const item = document.createElement("li");
-    Object.assign(item, { id: `word-${i}`, textContent: word, role: "option" });
-    item.addEventListener("pointerdown", press => { press.preventDefault(); complete(input, word); });
-    return item;
-  }));
-  words().hidden = false;
-  input.setAttribute("aria-expanded", "true");
-  select(input, 0);
-});
-
-document.addEventListener("keydown", event => {
-  const input = event.target;
-  if (event.key === "/" && !/^(INPUT|SELECT|TEXTAREA)$/.test(input.tagName) && document.getElementById("condition")) {
-    event.preventDefault();
-    return document.getElementById("condition").focus();
-  }
-  if (input.id !== "condition") return;
-  if (event.key === "Enter") return closeWords(input);
-  if (words().hidden) return;
-  const items = [...words().children];
-  const chosen = items.findIndex(item => item.getAttribute("aria-selected") === "true");
-  if (event.key === "ArrowDown") select(input, (chosen + 1) % items.length);
-  else if (event.key === "ArrowUp") select(input, (chosen + items.length - 1) % items.length);
-  else if (event.key === "Tab") complete(input, items[chosen].textContent);
-  else if (event.key === "Escape") closeWords(input);
-  else return;
+if (storedZone()?.startsWith("browser:") && storedZone() !== browserZone) setZone(browserZone);
+document.addEventListener("submit", event => {
+  if (!event.target.matches("[data-zone]")) return;
   event.preventDefault();
+  const { value } = event.target.elements.zone;
+  setZone(value === "browser" ? browserZone : value);
 });
-document.addEventListener("focusout", event => { if (event.target.id === "condition" && event.target.isConnected) finish(event.target); });
 
 // The browser opens the address of a condition by itself. That is one way to the console and back instead of three.
 document.addEventListener("submit", event => {

@@ -24,7 +24,7 @@ public sealed record DashboardReport(
 
     /// <summary>Gets the warnings of single panels, each with its title.</summary>
     public IEnumerable<string> PanelWarnings => Dashboard.Panels.Zip(Results)
-        .SelectMany(one => one.Second.Warnings.Select(warning => Text.Safe($"Panel \"{one.First.Title}\": {warning}")));
+        .SelectMany(one => one.Second.AllWarnings.Select(warning => Text.Safe($"Panel \"{one.First.Title}\": {warning}")));
 
     /// <summary>Runs all panels. The cores apply the operator's channel limit.</summary>
     public static async Task<DashboardReport> CreateAsync(
@@ -40,6 +40,7 @@ public sealed record DashboardReport(
         var run = new DashboardRun(source, span, null, cancel);
         var results = new List<PanelResult>();
         foreach (var panel in dashboard.Panels) results.Add(await run.ResultAsync(panel)); // In turn, so each gets the full time limit.
+        await Task.WhenAll(results.Select(result => result.FieldCheck).OfType<Task>());
         var gaps = (await Task.WhenAll(results.Select(run.CheckAsync))).SelectMany(found => found).Distinct().ToList();
         if (client.Options.IsRestricted) gaps.Add(new("This report covers only the channels that its operator may read."));
         var failures = dashboard.Panels.Zip(results).Where(one => one.Second.Error is not null)
@@ -51,7 +52,7 @@ public sealed record DashboardReport(
     /// <summary>Returns one HTML document without scripts and external references.</summary>
     public async Task<string> ToHtmlAsync()
     {
-        await using var services = new ServiceCollection().BuildServiceProvider();
+        await using var services = new ServiceCollection().AddSingleton<UserZone>().BuildServiceProvider();
         await using var renderer = new HtmlRenderer(services, NullLoggerFactory.Instance);
         var parameters = ParameterView.FromDictionary(new Dictionary<string, object?> { [nameof(ReportDocument.Report)] = this });
         return await renderer.Dispatcher.InvokeAsync(async () =>
@@ -62,7 +63,7 @@ public sealed record DashboardReport(
     public string ToSummary()
     {
         var totals = Dashboard.Panels.Zip(Results).Where(one => one is ({ Chart: PanelChart.Number }, { Error: null }))
-            .Select(one => $"{Text.Safe(one.First.Title)}: {Text.Count(one.Second.Total)}"
+            .Select(one => $"{Text.Safe(one.First.Title)}: {one.Second.Number}"
                 + string.Concat(one.Second.Warnings.Select(warning => $" ({Text.Safe(warning)})")));
         return string.Join('\n', [Subject, "", .. Warnings, .. totals]);
     }

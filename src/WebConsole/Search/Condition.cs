@@ -7,7 +7,7 @@ internal static class Condition
 {
     private static readonly QueryAdvice Advice = new(
         "Select the time range next to the search box on the Search page.",
-        "To count events by field, use the Fields panel on the Search page.");
+        "Stages work on the Search page and in the panels of dashboards.");
 
     /// <summary>Returns the condition to send to the cores, null for all events, and the first error, if any.</summary>
     public static (string? Where, string? Error) Read(string? typed)
@@ -19,6 +19,9 @@ internal static class Condition
     /// <summary>Parses a query.</summary>
     public static TypedQuery Parse(string? typed) => TypedQuery.Parse(typed, Advice);
 
+    /// <summary>Parses a query that may have stages.</summary>
+    public static TypedQuery ParseWithStages(string? typed) => TypedQuery.Parse(typed, Advice with { Statistics = null });
+
     /// <summary>Returns the warnings for a valid query.</summary>
-    public static IReadOnlyList<QueryHint> HintsFor(string? typed) => TypedQuery.Parse(typed, Advice).Hints;
+    public static IReadOnlyList<QueryHint> HintsFor(string? typed) => ParseWithStages(typed).Hints;
 }

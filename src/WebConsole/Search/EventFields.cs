@@ -45,9 +45,9 @@ public sealed class EventFields(string json)
     /// <summary>Returns whether a condition can compare a field with a value.</summary>
     public static bool IsSearchable(string name) => FieldNames.TryParse(name, out var known)
         ? FieldNames.KindOf(known) is FieldKind.Text or FieldKind.Word or FieldKind.Number or FieldKind.Address
-        : IsLabel(name);
+        : name.StartsWith("labels.", StringComparison.Ordinal) && name.Length > "labels.".Length && Text.Safe(name) == name;
 
-    /// <summary>Returns whether a name is that of a label, and is safe to write into a condition. Sources choose these names.</summary>
+    /// <summary>Returns whether a name is that of a label, and is safe in a list of columns. Sources choose these names.</summary>
     public static bool IsLabel(string name) => name.StartsWith("labels.", StringComparison.Ordinal) && name.Length > "labels.".Length
         && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '.' or '-' or '@' or '/');
 
@@ -71,7 +71,7 @@ public sealed class EventFields(string json)
         return fields;
     }
 
-    private static string TextOf(JsonElement value) => value.ValueKind switch
+    internal static string TextOf(JsonElement value) => value.ValueKind switch
     {
         JsonValueKind.String => value.GetString()!,
         JsonValueKind.Object => JsonSerializer.Serialize(value, Readable),

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Cep;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace Massif.WebConsole;
@@ -29,8 +30,11 @@ internal static class SearchLink
         });
 
     /// <summary>Returns the condition that a field has a value.</summary>
-    public static string Equal(string field, string value) =>
-        $"{field} == \"{value.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"";
+    public static string Equal(string field, string value) => $"{FieldSyntax.Quote(field)} == {Quote(value)}";
+
+    /// <summary>Returns a value in quotes.</summary>
+    public static string Quote(string value) =>
+        $"\"{value.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"";
 
     /// <summary>Formats a time for a URL parameter or a <c>data-since</c> or <c>data-until</c> attribute.</summary>
     public static string Rfc3339(DateTimeOffset time) =>

@@ -1,3 +1,5 @@
+using Massif.Cep.Stages;
+using Massif.Client;
 using Massif.Configuration;
 
 namespace Massif.WebConsole;
@@ -43,7 +45,7 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
         if (to is not { } end) return $"'{until}' is not a valid end time. Examples: {TypedTime.Examples}.";
         if (end <= Earliest || from >= Latest) return $"The range must be between the years {Earliest.Year} and {Latest.Year}.";
         if (from is { } start)
-            return start < end ? null : $"The start ({Text.DateClock(start)}) must be before the end ({Text.DateClock(end)}).";
+            return start < end ? null : $"The start ({Text.Utc(start)}) must be before the end ({Text.Utc(end)}).";
         return string.IsNullOrEmpty(range) || LengthOf(range) is not null
             ? null
             : $"'{range}' is not a valid duration. Examples: 15m, 1h30m, 7d, 2w.";
@@ -72,6 +74,13 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
         return new(Before(until, 3 * length), until);
     }
 
+    /// <summary>Returns the request for the first rows of a query with stages in this time.</summary>
+    internal SearchRequest Table(string? where, StagePlan plan, int limit) =>
+        new() { Kind = SearchKind.Table, Where = where, Stages = plan.Text, Since = Since, Until = Until, Limit = limit };
+
+    /// <summary>Returns it as text in a zone.</summary>
+    internal string In(UserZone zone) => $"{zone.DateClock(Since)} to {zone.DateClock(Until)} {zone.Name}";
+
     /// <summary>Parses a positive duration; null for any other text.</summary>
     internal static TimeSpan? LengthOf(string? range) => TypedTime.ParseDuration(range ?? "") is { Ticks: > 0 } length ? length : null;
 
@@ -81,5 +90,5 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
         time < earliest ? earliest : time > Latest ? Latest : time;
 
     /// <inheritdoc />
-    public override string ToString() => $"{Text.DateClock(Since)} to {Text.DateClock(Until)} UTC";
+    public override string ToString() => In(new());
 }

@@ -30,6 +30,13 @@ public sealed record ChartData(ChartKind Kind, string Title, IReadOnlyList<Chart
 
     /// <summary>Gets the edges of a graph.</summary>
     public IReadOnlyList<ChartEdge> Edges { get; init; } = [];
+
+    /// <summary>Gets whether stages computed the values. Then zero is a value like any other, and NaN is a gap.</summary>
+    public bool IsComputed { get; init; }
+
+    /// <summary>Returns a height in pixels that leaves room for each bar.</summary>
+    public int HeightFor(int least) =>
+        Kind == ChartKind.Bars ? Math.Max(least, (Series[0].Points.Count * (8 + (16 * Series.Count))) + (IsComputed ? 52 : 0)) : least;
 }
 
 /// <summary>Points with one color and one entry in the legend.</summary>

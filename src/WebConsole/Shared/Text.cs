@@ -3,21 +3,14 @@ using Massif.Events;
 
 namespace Massif.WebConsole;
 
-/// <summary>Texts as the console shows them. All times are UTC, as in events and at the command line.</summary>
+/// <summary>Texts as the console shows them. Times are UTC here; pages format them with <see cref="UserZone"/>.</summary>
 internal static class Text
 {
-    /// <summary>Returns the time of day.</summary>
-    public static string Clock(DateTimeOffset time) => time.UtcDateTime.ToString("HH:mm:ss", CultureInfo.InvariantCulture);
-
-    /// <summary>Returns the day.</summary>
-    public static string Date(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-
     /// <summary>Returns day and time.</summary>
     public static string DateClock(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
 
-    /// <summary>Returns a time of an event, to the millisecond; the text itself if it is no time.</summary>
-    public static string EventTime(string rfc3339) =>
-        TryTime(rfc3339, out var time) ? time.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss.fff", CultureInfo.InvariantCulture) : Safe(rfc3339);
+    /// <summary>Returns day and time with the zone, for a text that is the same for all browsers.</summary>
+    public static string Utc(DateTimeOffset time) => $"{DateClock(time)} UTC";
 
     /// <summary>Reads a time in RFC 3339.</summary>
     public static bool TryTime(string? text, out DateTimeOffset time) => DateTimeOffset.TryParse(
@@ -31,6 +24,14 @@ internal static class Text
 
     /// <summary>Returns a count and the thing that is counted.</summary>
     public static string Count(long count, string one, string many) => $"{Count(count)} {(count == 1 ? one : many)}";
+
+    /// <summary>Returns a value of a chart; a dash for a gap.</summary>
+    public static string Number(double value) =>
+        double.IsNaN(value) ? "–" : value.ToString(Math.Abs(value) is >= 1 and < 1e15 ? "#,0.##" : "G3", CultureInfo.InvariantCulture);
+
+    /// <summary>Cuts a long text, and marks the cut.</summary>
+    public static string Shorten(string text, int length) =>
+        text.Length <= length ? text : $"{text[..(char.IsLowSurrogate(text[length]) ? length - 1 : length)]}…";
 
     /// <summary>Returns a rate: small ones with one digit behind the point.</summary>
     public static string Rate(double rate) => rate.ToString(rate is > 0 and < 10 ? "0.0" : "N0", CultureInfo.InvariantCulture);

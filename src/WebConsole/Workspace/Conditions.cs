@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Cep;
 
 namespace Massif.WebConsole;
 
@@ -16,7 +17,8 @@ internal static class Conditions
     {
         var valid = value.Split('\uFFFD')[0]; // A condition cannot contain invalid UTF-8.
         if (valid == value && Encoding.UTF8.GetByteCount(value) < GroupedBytes) return SearchLink.Equal(name, value);
-        return valid.Length == 0 ? $"exists {name}" : $"{name} starts_with {SearchLink.Equal(name, valid)[$"{name} == ".Length..]}";
+        var quoted = FieldSyntax.Quote(name);
+        return valid.Length == 0 ? $"exists {quoted}" : $"{quoted} starts_with {SearchLink.Quote(valid)}";
     }
 
     private static string Enclose(string condition) =>

@@ -63,8 +63,8 @@ public sealed class DashboardRun
         var (lag, kept) = (client.GetLagAsync(answer, Span.Until, _cancel), client.KeptSinceAsync(answer, _cancel));
         var single = await client.FindSingleCoreEventsAsync(answer, Span.Since, _cancel).ConfigureAwait(false);
         var warnings = (await kept.ConfigureAwait(false)).Where(one => one.Concerns(Span.Since))
-            .Select(one => new CoverageWarning(one.Sentence(Text.DateClock), one.IsIncomplete)).ToList();
-        if (single is not null) warnings.Add(new(single.Sentence(Text.DateClock)));
+            .Select(one => new CoverageWarning(one.Sentence(Text.Utc), one.IsIncomplete)).ToList();
+        if (single is not null) warnings.Add(new(single.Sentence(Text.Utc)));
         if (await lag.ConfigureAwait(false) is { } behind)
             warnings.Add(new(behind.Message, behind.Reason == SearchLagReason.ArchiveBehind));
         return warnings;
@@ -74,12 +74,15 @@ public sealed class DashboardRun
     {
         if (panel.Check() is var (key, message)) return new($"{key}: {message}", []);
         if (panel.Count == PanelCount.Alarms) return await CountAlarmsAsync(panel);
-        var where = Conditions.And(Condition.Read(panel.Search).Where, _filter);
+        if (panel.HasStages && !Feature.Stages.IsAt(_source.FeatureLevel)) return new(Dashboard.NeedsUpgrade, []);
+        var query = Condition.ParseWithStages(panel.Search);
+        var where = Conditions.And(query.Condition, _filter);
         var events = new EventTally(_source.Client, panel, where, Span, !Feature.ColumnarArchive.IsAt(_source.FeatureLevel), _cancel);
         try
         {
+            if (query.Plan is { } plan) return await StagePanel.RunAsync(_source.Client, panel, plan, where, Span, _cancel);
             var tally = await events.RunAsync();
-            var warnings = Condition.HintsFor(panel.Search).Select(hint => hint.Message).Concat([tally.Warning, events.Estimate]);
+            var warnings = query.Hints.Select(hint => hint.Message).Concat([tally.Warning, events.Estimate]);
             return PanelResult.Of(panel, where, Span, tally) with { Answer = events.First, Warnings = [.. warnings.OfType<string>()] };
         }
         catch (Exception error) when (error is IOException or ArgumentException) // The combined condition can be too long.

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Massif.Cep.Stages;
 using Massif.Configuration;
 using Massif.Events;
 
@@ -45,7 +46,7 @@ public enum PanelCount
 /// <param name="Search">The query; empty for everything.</param>
 /// <param name="Field">The field to group by; empty for none.</param>
 /// <param name="Count">What is counted.</param>
-/// <param name="Limit">How many values of the field are shown.</param>
+/// <param name="Limit">How many values of the field, or rows or series of the stages, are shown.</param>
 /// <param name="Width">The width in twelfths of the page.</param>
 public sealed record Panel(
     string Title, PanelChart Chart, string Search = "", string Field = "", PanelCount Count = PanelCount.Events,
@@ -58,6 +59,16 @@ public sealed record Panel(
 
     internal bool IsOverTime => Chart is PanelChart.Columns or PanelChart.Lines;
 
+    internal bool HasStages => Count != PanelCount.Alarms && StageSyntax.IndexOfStages(Search) >= 0;
+
+    internal ChartKind Kind => Chart switch
+    {
+        PanelChart.Columns => ChartKind.Columns,
+        PanelChart.Lines => ChartKind.Lines,
+        PanelChart.Pie => ChartKind.Pie,
+        _ => ChartKind.Bars,
+    };
+
     internal string Unit => YamlMap.Word(Count);
 
     /// <summary>Gets the panel without the settings that do not affect its counts.</summary>
@@ -66,8 +77,9 @@ public sealed record Panel(
     /// <summary>Returns the invalid setting and its error; null if the panel can run.</summary>
     internal (string Key, string Message)? Check()
     {
-        if ((Count == PanelCount.Alarms ? AlarmQuery.Parse(Search).Error : Condition.Read(Search).Error) is { } error)
-            return ("search", error);
+        var query = Count == PanelCount.Alarms ? null : Condition.ParseWithStages(Search);
+        if ((query is null ? AlarmQuery.Parse(Search).Error : query.Error) is { } error) return ("search", error);
+        if (query?.Plan is { } plan) return CheckStages(plan);
         if (Field.Length == 0)
             return IsOverTime || Chart == PanelChart.Number ? null : ("field", $"is required for the chart {YamlMap.Word(Chart)}");
         if (FieldsFor(Count).Contains(Field) || LabelName.Match(Field).Value == Field) return null;
@@ -79,4 +91,17 @@ public sealed record Panel(
     internal static IEnumerable<string> FieldsFor(PanelCount count) => FieldNames.All
         .Where(one => FieldNames.KindOf(one) is FieldKind.Text or FieldKind.Word or FieldKind.Number or FieldKind.Address)
         .Select(FieldNames.NameOf).Concat(count == PanelCount.Alarms ? [AlarmQuery.Severity] : []);
+
+    private (string Key, string Message)? CheckStages(StagePlan plan) => this switch
+    {
+        { Field.Length: > 0 } => ("field", "does not apply to a search with stages. Group with: stats count() by FIELD"),
+        { Count: PanelCount.Occurrences } => ("count", "does not apply to a search with stages. Use: sum(coalesce(massif.count, 1))"),
+        { Chart: PanelChart.Pie } => ("chart", "a search with stages is shown as table, number, bars, lines or columns"),
+        { IsOverTime: true } when plan.Span is null => ("chart", $"{YamlMap.Word(Chart)} need a timechart stage"),
+        { Chart: PanelChart.Bars } when plan.Stages.All(stage => stage.By.Count == 0) =>
+            ("chart", "bars need groups, as in: stats count() by host.name"),
+        { Chart: PanelChart.Number } when plan.ReturnsEvents || plan.Columns.Count() != 1 =>
+            ("chart", "a number needs one column, as in: stats sum(network.bytes)"),
+        _ => null,
+    };
 }

@@ -19,6 +19,22 @@ public sealed record PanelResult(string? Error, IReadOnlyList<ChartSeries> Serie
     /// <summary>Gets the first response of the cores; null for alarms.</summary>
     internal SearchAnswer? Answer { get; init; }
 
+    /// <summary>Gets the rows of a panel with stages.</summary>
+    internal ResultTable? Table { get; init; }
+
+    /// <summary>Gets the chart of those rows, if they are drawn.</summary>
+    internal ChartData? Chart { get; init; }
+
+    /// <summary>Gets the search for fields that no event has, which can take longer than the result.</summary>
+    internal Task<IReadOnlyList<string>>? FieldCheck { get; init; }
+
+    /// <summary>Gets the warnings with those of a finished field check, which quote names from events.</summary>
+    internal IEnumerable<string> AllWarnings => Warnings.Concat(FieldCheck is { IsCompletedSuccessfully: true } done ? done.Result : []);
+
+    internal string Number => Table?.Number ?? Text.Count(Total);
+
+    internal bool IsEmpty => (Table?.Rows.Count ?? Total) == 0;
+
     internal long Total => (long)Series.SelectMany(series => series.Points).Sum(point => point.Value);
 
     /// <summary>Arranges counts for a chart, and links each mark to what it counts.</summary>

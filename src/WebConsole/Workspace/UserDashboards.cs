@@ -1,12 +1,13 @@
 using Massif.Admin;
 using Massif.Client;
+using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole;
 
-/// <summary>Finds and runs dashboards for a visitor.</summary>
+/// <summary>Finds, extends and runs dashboards for a visitor.</summary>
 internal sealed class UserDashboards(UserClient client, UserWatch watch, ConsoleContext context)
 {
     /// <summary>The error if the workspace cannot be read.</summary>
@@ -21,6 +22,22 @@ internal sealed class UserDashboards(UserClient client, UserWatch watch, Console
         : await WorkspaceOperations.ReadAsync(context, default) is not { } team ? (null, Unavailable)
         : team.Find(WorkspaceItemType.Dashboard, name) is { } item ? (item, null)
         : (null, $"The dashboard {name} does not exist, or you cannot view it.");
+
+    /// <summary>Adds a panel to a dashboard of the team, or to a new one if there is a title for it. Returns the error, if any.</summary>
+    public async Task<string?> AddAsync(Panel panel, string name, string? newTitle)
+    {
+        if (panel.Check() is var (key, message)) return $"{key}: {message}";
+        if (name.Length == 0) return "The dashboard's title needs a letter from A to Z or a digit, from which its URL is made.";
+        var ((item, error), errors) = (await FindAsync(name), new ConfigErrors());
+        if (newTitle is null && item is null) return error;
+        if (item is not null && (newTitle is not null || item.Version == 0)) return $"The dashboard {name} exists. Choose another title.";
+        if ((item is null ? new(newTitle!, "", []) : Dashboard.Parse(name, item.Text, errors)) is not { } before)
+            return errors.Items[0].Explain();
+        var yaml = (before with { Panels = [.. before.Panels, panel] }).ToYaml();
+        if (Dashboard.Parse(name, yaml, errors) is not { } after) return errors.Items[0].Explain();
+        var edit = new WorkspaceEdit(WorkspaceItemType.Dashboard, name, item?.Version ?? 0, yaml);
+        return after.WhyUnsupported(context.Domain) ?? await context.TryAsync(own => WorkspaceOperations.ApplyAsync(own, edit, default));
+    }
 
     /// <summary>Creates a run.</summary>
     public DashboardRun Run(SearchSpan span, string? filter, CancellationToken cancel) =>

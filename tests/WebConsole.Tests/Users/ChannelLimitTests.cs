@@ -53,6 +53,17 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Completion_does_not_reuse_values_from_before_a_limit()
+    {
+        const string Hosts = "/complete?range=30d&wait&text=host.name:";
+        using var bob = await _team.SignInAsync("bob", PersonRole.Viewer);
+        _archive.Open.Commit(100);
+        Assert.Matches("host1.*host2", await bob.GetStringAsync(Hosts));
+        await LimitAsync(bob, "payments");
+        Assert.Matches("^(?!.*host1).*host2", await bob.GetStringAsync(Hosts));
+    }
+
+    [Fact]
     public async Task A_condition_cannot_end_the_limit()
     {
         var client = new UserClient(_client, new LimitedUser("payments"));

@@ -28,6 +28,10 @@ public sealed class DashboardTests(DashboardFixture domain) : IClassFixture<Dash
     [InlineData("chart: bars, field: \"labels.a') --\"", "cannot be grouped by")]
     [InlineData("chart: number, search: 'source.ip == ('", "search: column")]
     [InlineData("chart: number, widht: 3", "Did you mean width?")]
+    [InlineData("chart: lines, search: '| stats count()'", "need a timechart")]
+    [InlineData("chart: number, search: '| top host.name'", "one column")]
+    [InlineData("chart: table, search: '| head 1', field: host.name", "field: does not apply")]
+    [InlineData("chart: table, search: 'a | stats nope()'", "search: column 11")]
     public void An_error_names_its_cause(string settings, string expected)
     {
         var errors = new ConfigErrors();
@@ -79,6 +83,37 @@ public sealed class DashboardTests(DashboardFixture domain) : IClassFixture<Dash
         Assert.Equal((false, 1), (report.IsComplete, report.Results[1].Total));
         Assert.All(["Panel failed: search", "Accepted password", "<rect"], text => Assert.Contains(text, html, StringComparison.Ordinal));
         Assert.DoesNotMatch("<script|<img|<link|href=|https?:|url\\(|&#x1B;|&#x202E;", html);
+    }
+
+    [Fact]
+    public async Task A_report_has_panels_with_stages_and_their_notes()
+    {
+        var report = await ReportAsync(
+            [
+                new("Sum", PanelChart.Number, "user.name:root | stats sum(source.port)"),
+                new("Typo", PanelChart.Number, "| stats avg(labels.tok)"),
+                new("Bars", PanelChart.Bars, "| stats count(), dc(message) by user.name", Limit: 2),
+                new("Lines", PanelChart.Lines, "| timechart span=1m timefield=event.created avg(source.port - 100) by user.name"),
+                new("Columns", PanelChart.Columns, "| timechart span=1m timefield=event.created avg(source.port - 20000) by user.name"),
+                new("Events", PanelChart.Table, "| table @timestamp, message", Limit: 3),
+            ],
+            level: 3);
+        Assert.True(report.IsComplete, string.Join('\n', report.Warnings));
+        Assert.Equal(50, report.Results[3].Series[0].Points.Count);
+        Assert.Contains("Sum: 280,000\nTypo: –", report.ToSummary(), StringComparison.Ordinal);
+        var html = await report.ToHtmlAsync();
+        string[] parts = ["has the field labels.tok", "leaves out 4 of 6 rows", "ann: -78", "Accepted password", "truncated after row 3"];
+        Assert.All(parts, text => Assert.Contains(text, html, StringComparison.Ordinal));
+        Assert.DoesNotMatch("<script|<img|<button|href=|NaN|height=\"-|&#x1B;|&#x202E;", html);
+    }
+
+    [Fact]
+    public async Task Panels_with_stages_need_their_level()
+    {
+        var report = await ReportAsync([new("A", PanelChart.Number, "| stats count()"), new("B", PanelChart.Number, "\"| stats a\"")]);
+        Assert.Equal([Dashboard.NeedsUpgrade, null], report.Results.Select(result => result.Error));
+        Assert.NotNull(report.Dashboard.WhyUnsupported(domain.Team.Replicas.Domain.At(2)));
+        Assert.Null(report.Dashboard.WhyUnsupported(domain.Team.Replicas.Domain.At(3)));
     }
 
     private static Dashboard Parse(string yaml)

@@ -40,7 +40,7 @@ internal sealed class RecentSources(TimeProvider time) : IDisposable
             if (!Add(field, answer)) return new(null, [$"It is unknown which sources send, because a search failed: {answer.Error}"]);
             if (field != SourceCoverage.Dataset) continue;
             var limits = await client.KeptSinceAsync(answer, default);
-            warnings.AddRange(limits.Where(one => one.Concerns(since)).Select(one => one.Sentence(Text.DateClock)));
+            warnings.AddRange(limits.Where(one => one.Concerns(since)).Select(one => one.Sentence(Text.Utc)));
             if (await client.GetLagAsync(answer, since.AddHours(23), default) is { } lag) warnings.Add(lag.Message);
         }
 

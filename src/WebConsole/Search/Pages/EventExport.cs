@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using Massif.Client;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.WebConsole.Access;
@@ -27,7 +26,8 @@ internal static class EventExport
     public static async Task SendAsync(HttpContext context, UserClient client, TimeProvider clock, CurrentUser user, ConsoleAudit audit)
     {
         var query = context.Request.Query;
-        var (where, error) = Condition.Read(query["where"]);
+        var typed = Condition.ParseWithStages(query["where"]);
+        var (where, error, _) = typed;
         var layout = EventLayout.Read(query["columns"], (string?)query["sort"] ?? EventLayout.Time);
         string[]? columns = query.ContainsKey("columns") ? [EventLayout.Time, .. layout.Columns] : null;
         error ??= layout.Error ?? SearchSpan.ErrorIn(query["since"], query["until"], query["range"], clock.GetUtcNow());
@@ -41,7 +41,14 @@ internal static class EventExport
 
         var (isTable, cancel) = (query["format"] == "csv", context.RequestAborted);
         var span = SearchSpan.Read(query["since"], query["until"], query["range"], clock.GetUtcNow());
-        audit.Record(user, AuditAction.Export, [("where", where), .. span.Details, ("format", isTable ? "csv" : "jsonl")]);
+        var format = isTable ? "csv" : "jsonl";
+        audit.Record(user, AuditAction.Export, [("where", where), ("stages", typed.Plan?.Text), .. span.Details, ("format", format)]);
+        if (typed.Plan is { } plan)
+        {
+            await TableExport.SendAsync(context, client, where, plan, span, isTable);
+            return;
+        }
+
         var request = layout.Order(new()
         {
             Where = where,
@@ -52,12 +59,8 @@ internal static class EventExport
         for (var sent = 0; sent < MaxEvents;)
         {
             var answer = await client.SearchAsync(request, cancel);
-            var gap = request.Scope != answer.Scope
-                ? (await client.KeptSinceAsync(answer, cancel)).FirstOrDefault(kept => kept.IsIncomplete && kept.Concerns(span.Since))
-                : null;
-            var lag = request.Scope is null ? await client.GetLagAsync(answer, span.Until, cancel) : null;
-            var behind = lag is { Reason: SearchLagReason.ArchiveBehind } ? $"{lag.Message} Try again, or choose an earlier end." : null;
-            if (answer.Json is not { } page || gap is not null || behind is not null)
+            var gap = await SearchCoverage.WhyNotExportAsync(client, request, answer, span, cancel);
+            if (answer.Json is not { } page || gap is not null)
             {
                 // A file that lacks events would look complete, so the browser must see a broken one.
                 if (context.Response.HasStarted)
@@ -67,7 +70,7 @@ internal static class EventExport
                 }
 
                 context.Response.StatusCode = StatusCodes.Status502BadGateway;
-                await context.Response.WriteAsync(gap?.Sentence(Text.DateClock) ?? behind ?? answer.Error ?? "", cancel);
+                await context.Response.WriteAsync(gap ?? answer.Error ?? "", cancel);
                 return;
             }
 

@@ -22,4 +22,14 @@ public sealed record SearchCoverage(IReadOnlyList<KeptSince> Limits, SingleCoreE
         var singleCore = await client.FindSingleCoreEventsAsync(first, span.Since, cancel);
         return new([.. limits.Where(limit => limit.Concerns(span.Since))], singleCore, await lag);
     }
+
+    /// <summary>Returns why a page of an export lacks events that exist; null if it does not.</summary>
+    internal static async Task<string?> WhyNotExportAsync(
+        UserClient client, SearchRequest request, SearchAnswer answer, SearchSpan span, CancellationToken cancel)
+    {
+        var limits = request.Scope != answer.Scope ? await client.KeptSinceAsync(answer, cancel) : [];
+        if (limits.FirstOrDefault(kept => kept.IsIncomplete && kept.Concerns(span.Since)) is { } gap) return gap.Sentence(Text.Utc);
+        var lag = request.Scope is null ? await client.GetLagAsync(answer, span.Until, cancel) : null;
+        return lag is { Reason: SearchLagReason.ArchiveBehind } ? $"{lag.Message} Try again, or choose an earlier end." : null;
+    }
 }

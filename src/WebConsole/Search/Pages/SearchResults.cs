@@ -1,10 +1,12 @@
+using Massif.Cep.Stages;
 using Massif.Client;
+using Massif.Client.Queries;
 using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole.Search.Pages;
 
 /// <summary>One search and what has arrived of its results. Each search has its own, so a late response cannot mix into the next.</summary>
-internal sealed class SearchResults(UserClient client, string? where, SearchSpan span, EventLayout layout) : IDisposable
+internal sealed class SearchResults(UserClient client, TypedQuery query, SearchSpan span, EventLayout layout) : IDisposable
 {
     /// <summary>The most events that the page shows.</summary>
     public const int MaxRows = 1000;
@@ -12,13 +14,19 @@ internal sealed class SearchResults(UserClient client, string? where, SearchSpan
     private const int PageSize = 50;
 
     private readonly CancellationTokenSource _running = new();
-    private SearchRequest _request = new() { Where = where, Since = span.Since, Until = span.Until };
+    private SearchRequest _request = new() { Where = query.Condition, Since = span.Since, Until = span.Until };
     private string? _next;
     private bool _isFull;
 
     public SearchSpan Span => span;
 
     public IReadOnlyList<EventFields>? Events { get; private set; }
+
+    /// <summary>Gets the result of a query with stages.</summary>
+    public ResultViews? Views { get; private set; }
+
+    /// <summary>Gets the warnings about fields that no event has. They arrive after the result.</summary>
+    public IReadOnlyList<string> FieldWarnings { get; private set; } = [];
 
     public SearchCoverage? Coverage { get; private set; }
 
@@ -49,20 +57,12 @@ internal sealed class SearchResults(UserClient client, string? where, SearchSpan
         _running.Dispose();
     }
 
-    /// <summary>Loads the first events and then their count over time, and reports each step.</summary>
+    /// <summary>Loads the first events or rows and then what describes them, and reports each step.</summary>
     public Task LoadAsync(Action changed) => RunAsync(async cancel =>
     {
-        if (await LoadPageAsync(cancel) is not { } first) return;
+        if (await (query.Plan is { } plan ? LoadRowsAsync(plan, cancel) : LoadPageAsync(cancel)) is not { } first) return;
         changed();
-        Coverage = await SearchCoverage.OfAsync(client, first, span, cancel);
-        changed();
-        var step = (long)span.Step.TotalSeconds;
-        var answer = await SearchAsync(_request with { Kind = SearchKind.Times, Step = step, Limit = 1000 }, cancel);
-        if (answer.Json is { } times) Times = EventCounts.Fill(times, span.Since, span.Until, span.Step);
-        else CountError = answer.Error;
-        if (Events is not []) return;
-        changed();
-        Caseless = await CaseCheck.FindAsync(_request, client.SearchAsync, cancel);
+        await Task.WhenAll(DescribeAsync(first, changed, cancel), CheckFieldsAsync(first, changed, cancel));
     });
 
     public Task LoadMoreAsync() => RunAsync(async cancel =>
@@ -83,6 +83,35 @@ internal sealed class SearchResults(UserClient client, string? where, SearchSpan
         {
             // Another search has started, or the page is closed.
         }
+    }
+
+    private async Task DescribeAsync(SearchAnswer first, Action changed, CancellationToken cancel)
+    {
+        Coverage = await SearchCoverage.OfAsync(client, first, span, cancel);
+        changed();
+        if (query.Plan is not null) return;
+        var step = (long)span.Step.TotalSeconds;
+        var answer = await SearchAsync(_request with { Kind = SearchKind.Times, Step = step, Limit = 1000 }, cancel);
+        if (answer.Json is { } times) Times = EventCounts.Fill(times, span.Since, span.Until, span.Step);
+        else CountError = answer.Error;
+        changed();
+        if (Events is []) Caseless = await CaseCheck.FindAsync(_request, client.SearchAsync, cancel);
+    }
+
+    private async Task CheckFieldsAsync(SearchAnswer first, Action changed, CancellationToken cancel)
+    {
+        FieldWarnings = await new FieldCheck(client.SearchAsync).RunAsync(query, _request, first, cancel);
+        changed();
+    }
+
+    private async Task<SearchAnswer?> LoadRowsAsync(StagePlan plan, CancellationToken cancel)
+    {
+        var isGrouped = plan.Stages.Any(stage => stage.Aggregates.Count > 0);
+        _request = span.Table(query.Condition, plan, isGrouped ? ResultTable.MaxRows : MaxRows);
+        var answer = await SearchAsync(_request, cancel);
+        if (answer.Read() is { } response) Views = new(new(plan, response), span);
+        else Failure = answer;
+        return Views is null ? null : answer;
     }
 
     // A sorted result has no next page, so it is requested again with a higher limit.

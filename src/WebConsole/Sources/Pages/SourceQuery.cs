@@ -71,7 +71,7 @@ internal sealed record SourceQuery(SearchSpan Span, SourceGroup By, (SourceGroup
         var samples = total.Unparsed == 0 ? [] : Varied(await NewestAsync(generic, SamplesRead));
         if (await client.GetLagAsync(first!, null, cancel) is { } lag) caveats.Add(lag.Message);
         var kept = await client.KeptSinceAsync(first!, cancel);
-        caveats.AddRange(kept.Where(one => one.Concerns(Span.Since)).Select(one => one.Sentence(Text.DateClock)));
+        caveats.AddRange(kept.Where(one => one.Concerns(Span.Since)).Select(one => one.Sentence(Text.Utc)));
         return new(total, rows, ChartOf(times, unparsedTimes), last.FirstOrDefault(), samples, open, [.. caveats.Distinct()]);
 
         async Task<SearchAnswer> SearchAsync(SearchRequest request)

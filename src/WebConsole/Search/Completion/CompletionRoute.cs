@@ -1,0 +1,46 @@
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.WebConsole.Access;
+using Microsoft.AspNetCore.Http;
+
+namespace Massif.WebConsole;
+
+/// <summary>Answers <c>GET /complete</c> for completion.js. The web server's limit on URLs bounds the text.</summary>
+internal sealed class CompletionRoute(
+    UserClient client, CurrentUser user, ConsoleContext context, ConsoleAudit audit, FieldSamples samples, TimeProvider clock)
+{
+    private const int SampleSize = 5_000, TopValues = 20;
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>Suggests what is known at once, and says whether a request with <c>wait</c> may get more.</summary>
+    public async Task<IResult> AnswerAsync(HttpRequest request)
+    {
+        var (query, hasStages) = (request.Query, context.Has(Feature.Stages));
+        var completion = new QueryCompletion(query["text"].ToString(), hasStages && query.ContainsKey("stages"));
+        string? where = Condition.Read(completion.Filter).Where, since = query["since"], until = query["until"], range = query["range"];
+        var span = SearchSpan.Read(since, until, range, clock.GetUtcNow());
+        var sample = hasStages
+            ? samples.GetAsync((user.Name, client.Limit, where, since, until, range), () => SampleAsync(where, span))
+            : Task.FromResult<IReadOnlyList<FieldSummary>>([]);
+        var isPartial = !sample.IsCompleted && !query.ContainsKey("wait");
+        var items = completion.Suggest(isPartial ? [] : await sample.WaitAsync(request.HttpContext.RequestAborted));
+        return Results.Json(new { completion.Start, items, isPartial });
+    }
+
+    private async Task<IReadOnlyList<FieldSummary>> SampleAsync(string? where, SearchSpan span)
+    {
+        audit.Record(user, AuditAction.Search, [("where", where), ("result", "fields"), .. span.Details]);
+        using var timeout = new CancellationTokenSource(Timeout);
+        var request = new SearchRequest { Kind = SearchKind.Fields, Sample = SampleSize, Limit = TopValues, IsUrgent = true };
+        try
+        {
+            var answer = await client.SearchAsync(request with { Where = where, Since = span.Since, Until = span.Until }, timeout.Token);
+            return answer.Read()?.Fields ?? [];
+        }
+        catch (OperationCanceledException)
+        {
+            return [];
+        }
+    }
+}
