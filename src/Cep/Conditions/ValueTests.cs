@@ -88,7 +88,7 @@ internal sealed class IsValue : TextTest
     public IsValue(string name, List<Token> values)
     {
         var (needles, integers, ipv4) = (new List<byte[]>(), new List<byte[]>(), new List<byte[]>());
-        var isVersion = name.Contains("version", StringComparison.OrdinalIgnoreCase); // 1.1 is not 1.10.
+        var isVersion = IsVersion(name);
         foreach (var value in values)
         {
             var text = Encoding.UTF8.GetBytes(value.Text);
@@ -113,6 +113,10 @@ internal sealed class IsValue : TextTest
     }
 
     public override ImmutableArray<byte[]> Needles { get; }
+
+    /// <summary>Returns whether a field holds versions, where 1.1 is not 1.10.</summary>
+    public static bool IsVersion(string name) =>
+        name.Replace("conversion", "", StringComparison.OrdinalIgnoreCase).Contains("version", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns whether quotes around a value can change what it matches.</summary>
     public static bool HasType(string value) =>

@@ -65,9 +65,12 @@ public static partial class StageFilter
         if (call is not null)
             return call is "ISNULL" or "ISNOTNULL" && input.Take(")") ? $"{(call == "ISNULL" ? "not " : "")}exists {field}" : null;
         if (Array.Find(Operators, input.Take) is not { } op) return null;
+        var isInSingleQuotes = input.Next == '\'';
         var value = input.Next is '"' or '\'' ? input.Quoted()
             : input.Peek(PlainWord()) is { } word && !EventInputs.IsField(word.Value) ? input.Take(PlainWord())!.Value
             : null;
+        if (isInSingleQuotes && EventInputs.IsField(value!)) return null;
+        if (op == "like" && Comparisons.IsSqlPattern(value ?? "")) value = Comparisons.WildcardsOf(value!);
         if (TextOperators.Contains(op)) return value is null ? null : $"{field} {op} {Token.InQuotes(value)}";
         if (value is not null && (op[0] is '<' or '>' || IsValue.HasType(value))) return null;
         value = value is not null ? Token.InQuotes(value) : input.Peek(LeadingZero()) is null ? TakeSigned(input)?.ToString() : null;

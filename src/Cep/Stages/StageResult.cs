@@ -6,6 +6,9 @@ namespace Massif.Cep.Stages;
 /// <summary>Writes a page of rows, with its columns and notes.</summary>
 internal sealed class StageResult(StageScope scope, StageRow totals)
 {
+    /// <summary>Stands for an unknown number of omissions.</summary>
+    public const long Uncounted = -1;
+
     private const long RowBytesMax = 2 * 1024 * 1024;
 
     public void Write(Utf8JsonWriter json, FirstRows page, Func<bool> isFull)
@@ -27,8 +30,8 @@ internal sealed class StageResult(StageScope scope, StageRow totals)
         if (following is not null && scope.Order.CursorOf(following) is { } cursor) json.WriteString("next", cursor);
         json.WriteStartArray("notes");
         foreach (var (column, error) in totals.Estimates) WriteNote(json, "estimate", $"{column} is an estimate, {error}.");
-        foreach (var (reason, count) in scope.Omissions.Zip(totals.Omitted).Where(one => one.Second > 0).Distinct())
-            WriteNote(json, "omitted", string.Create(CultureInfo.InvariantCulture, $"{reason}: {count:N0}."));
+        foreach (var (reason, count) in scope.Omissions.Zip(totals.Omitted).Where(one => one.Second != 0).Distinct())
+            WriteNote(json, "omitted", $"{reason}: {(count == Uncounted ? "some" : count.ToString("N0", CultureInfo.InvariantCulture))}.");
         json.WriteEndArray();
     }
 

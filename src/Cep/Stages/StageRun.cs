@@ -25,6 +25,7 @@ public sealed class StageRun
     private readonly Action<long> _pace;
     private readonly ArrayBufferWriter<byte> _json = new();
     private readonly long _bytesMax;
+    private readonly (long Count, ulong Position)[] _newestOmissions;
     private RowCollector _collector;
     private int _segment;
 
@@ -42,6 +43,7 @@ public sealed class StageRun
         _segments = [.. _scope.Segments, new([.. _scope.Steps], Page, "the page", order)];
         _collector = _segments[0].Create(bytesMax);
         _row = new(_scope.Slots, _scope.Omissions.Count) { Pace = () => _pace(Bytes) };
+        _newestOmissions = new (long, ulong)[NewestRows is null ? 0 : _scope.Omissions.Count];
         if (plan.IsStreaming && first is not null) LastPosition = (ulong)first[StageRow.PositionSlot].Integer;
 
         FirstRows Page(long _) => new(order, limit) { From = first, WeightMax = Math.Min(bytesMax, PageBytesMax) };
@@ -70,7 +72,10 @@ public sealed class StageRun
         slots[StageRow.IndexSlot] = FieldValue.OfTime(place.Index);
         if (_scope.HasEvents) slots[StageRow.EventSlot] = FieldValue.OfEvent(SizeOf(view), null);
         foreach (var (slot, read) in _scope.Inputs) slots[slot] = read(view, id);
-        if (Pass() is not { } kept || !_scope.HasEvents) return;
+        var kept = Pass();
+        for (var i = 0; i < _newestOmissions.Length; i++)
+            if (_newestOmissions[i].Count != _row.Omitted[i]) NoteOmission(i, place.Position);
+        if (kept is null || !_scope.HasEvents) return;
         _json.ResetWrittenCount();
         using (var json = new Utf8JsonWriter(_json, Readable)) EventJson.Write(json, view, id);
         kept[StageRow.EventSlot] = FieldValue.OfEvent(slots[StageRow.EventSlot].Integer, _json.WrittenSpan.ToArray());
@@ -82,6 +87,7 @@ public sealed class StageRun
         var part = new ArrayBufferWriter<byte>();
         part.WriteInt32(_row.Omitted.Length);
         foreach (var count in _row.Omitted) part.WriteVariable((ulong)count);
+        foreach (var (_, position) in _newestOmissions) part.WriteVariable(position);
         _collector.Write(part);
         return part.WrittenSpan.ToArray();
     }
@@ -92,6 +98,7 @@ public sealed class StageRun
     {
         var reader = new BinaryFormReader(part);
         foreach (ref var count in _row.Omitted.AsSpan(0, reader.ReadInt32())) count += (long)reader.ReadVariable();
+        for (var i = 0; i < _newestOmissions.Length; i++) NoteOmission(i, reader.ReadVariable());
         _collector.Merge(ref reader);
         if (_collector.IsOverfull) throw TooLarge(_segment);
         _pace(Bytes);
@@ -101,8 +108,9 @@ public sealed class StageRun
     /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
     public void Write(Utf8JsonWriter json, Func<bool> isFull)
     {
-        // A scan may have skipped events then, so the counts would differ between cores.
-        if (FirstPosition > 0 || LastPosition < ulong.MaxValue) Array.Clear(_row.Omitted);
+        // Cores skip different events outside of these positions, so they agree only on whether anything was left out within them.
+        for (var i = 0; i < _newestOmissions.Length && (FirstPosition > 0 || LastPosition < ulong.MaxValue); i++)
+            _row.Omitted[i] = _newestOmissions[i].Position >= Math.Max(FirstPosition, 1) ? StageResult.Uncounted : 0;
         while (++_segment < _segments.Length)
         {
             var source = _collector;
@@ -116,6 +124,9 @@ public sealed class StageRun
     // The JSON is made only for rows that are kept, but limits must not depend on which were kept for a while.
     private static long SizeOf(in EventView view) =>
         1_024 + ((view.Raw.Length + view.Values.Length) * (view.Raw.ContainsAnyExceptInRange((byte)' ', (byte)'~') ? 8L : 2L));
+
+    private void NoteOmission(int reason, ulong position) =>
+        _newestOmissions[reason] = (_row.Omitted[reason], Math.Max(_newestOmissions[reason].Position, position));
 
     private FieldValue[]? Pass()
     {

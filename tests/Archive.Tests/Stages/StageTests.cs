@@ -24,7 +24,7 @@ public sealed class StageTests
     [InlineData("stats n = count(*), slow = count(took > 0.15), count(eval(ok == true)) as ok", "{'n':4,'slow':2,'ok':1}")]
     [InlineData("stats min(took) as a, max(took) as b, earliest(took) as c, latest(took) as d", "{'a':0.1,'b':1000,'c':0.1,'d':'n/a'}")]
     [InlineData("stats values(v) as v, values(ip) as ip", "{'v':[1.1,1.10,'12e45'],'ip':['10.0.0.9','10.0.0.10','2001:db8::1']}")]
-    [InlineData("where roles == admin | table labels.x-id, `labels.a b`", "{'labels.x-id':'007','labels.a b':1}")]
+    [InlineData("where roles:admin | table labels.x-id, `labels.a b`", "{'labels.x-id':'007','labels.a b':1}")]
     [InlineData("eval n = labels.x-id-labels.took + labels.\"a b\" | where n > 0 | table n", "{'n':7.9}")]
     [InlineData("where größe:m* and ip == 2001:db8::/32 | table route", "{'route':'/b'}")]
     [InlineData("where labels.route:(/b OR /c) NOT host.name:x | table route", "{'route':'/b'}")]
@@ -36,7 +36,13 @@ public sealed class StageTests
     [InlineData("timechart span=3s count | sort -_time | head 1", "{'@timestamp':'2026-11-20T12:30:03.000000000Z','count':1}")]
     [InlineData("where @timestamp >= now() + 3s and _time < 2026-11-21 | table took", "{'took':'n/a'}")]
     [InlineData("rex field=ip \"\\.(?P<last>\\d+)$\" | stats sum(last) as n", "{'n':19}")]
-    [InlineData("where größe == m | fields labels.r*, labels.v", "{'labels.v':'12e45','labels.route':'/b'}")]
+    [InlineData("where größe == 'm' | fields labels.r*, labels.v", "{'labels.v':'12e45','labels.route':'/b'}")]
+    [InlineData("stats count(log.level:INFO) as n by log.level | where log.level == info | table n", "{'n':4}")]
+    [InlineData("stats count by v as version | where version == 1.10 | table version", "{'version':1.10}")]
+    [InlineData("where labels.ip LIKE \"10.%._\" and 'a b' = 1 | eval r = upper('labels.route') | table r", "{'r':'/A'}")]
+    [InlineData("eval t = \"250ms\" | stats count(t == 250ms) as n", "{'n':4}")]
+    [InlineData("eval _time = 2000 - took | stats latest(ip) as ip", "{'ip':'10.0.0.9'}")]
+    [InlineData("rex field=took \"(?<route>n/a)\" | stats values(route) as r", "{'r':['/a','/b','n/a']}")]
     [InlineData("head 0 | stats count, sum(took)", "{'count':0,'sum(took)':null}")]
     public void A_query_gives_its_rows(string stages, string rows) => Assert.Equal(rows, RowsOf(Run(stages, Requests)));
 
@@ -79,6 +85,13 @@ public sealed class StageTests
         Assert.EndsWith(": 1.", notes, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("n=1 n=2 n=3 n=x", true)]
+    [InlineData("n=x n=1 n=2 n=3", false)]
+    public void A_query_that_ends_early_reports_what_it_left_out_until_then(string events, bool isNoted) => Assert.Equal(
+        isNoted,
+        NotesOf(Run("eval m = n * 2 | head 2 | stats sum(m)", Batches(events.Split(' '), 1))).EndsWith("some.", StringComparison.Ordinal));
+
     [Fact]
     public void A_lookup_adds_the_asset_of_an_address()
     {
@@ -96,6 +109,8 @@ public sealed class StageTests
     [InlineData("stats count by a | sort b", "column 25: there is no column 'b' here. The columns are a, count")]
     [InlineData("fields - a | sort a", "column 19: an earlier stage has removed or renamed 'a'")]
     [InlineData("head 1 | join x", "column 10: a stage (where,")]
+    [InlineData("where sender != receiver", "column 17: write \"receiver\" for the text, or labels.receiver")]
+    [InlineData("stats count(event.outcome == failed)", "column 30: 'failed' is not a value of 'event.outcome'")]
     [InlineData("head -1", "column 6: '|' or the end was expected")]
     [InlineData("where isnul(x)", "column 7: there is no function 'isnul'")]
     [InlineData("where labels.a == null", "column 19: nothing equals null")]

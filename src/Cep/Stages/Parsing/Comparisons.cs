@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Cep.Intel;
+using Massif.Events;
 
 namespace Massif.Cep.Stages;
 
@@ -15,13 +16,18 @@ internal static class Comparisons
         "contains" => Pairs(left, right, (x, y, _) => x.Text.Contains(y.Text, StringComparison.Ordinal)),
         "starts_with" => Pairs(left, right, (x, y, _) => x.Text.StartsWith(y.Text, StringComparison.Ordinal)),
         "ends_with" => Pairs(left, right, (x, y, _) => x.Text.EndsWith(y.Text, StringComparison.Ordinal)),
-        "like" => Like(left, right.FixedText()),
+        "like" => Like(left, IsSqlPattern(right.FixedText()) ? WildcardsOf(right.FixedText()) : right.FixedText()),
         "matches" => Matches(left, new(right, scope)),
         "listed_in" => Listed(left, IndicatorFinder(right.FixedText(), right.At, scope)),
         ":" when TypedTerms.IsFullText(left.Field ?? "") => Like(left, $"*{right.FixedText()}*"),
         ":" when right.FixedText().AsSpan().ContainsAny('*', '?') => Like(left, right.FixedText()),
-        _ => Pairs(left, right, (x, y, _) => ValueOrder.AreEqual(x, y)),
+        _ => Equal(left, right, scope),
     };
+
+    public static bool IsSqlPattern(string pattern) => pattern.AsSpan().Contains('%') && !pattern.AsSpan().Contains('*');
+
+    public static string WildcardsOf(string sql) =>
+        string.Concat(sql.Select(c => c switch { '%' => "*", '_' => "?", '?' or '\\' => $"\\{c}", _ => c.ToString() }));
 
     public static Operand Like(Operand left, string pattern)
     {
@@ -44,6 +50,22 @@ internal static class Comparisons
                 if (time < list.Expires && list.Entries.Find(text, time) is { } entry) return (list.Name, entry);
             return null;
         };
+    }
+
+    // A literal means what it means in a filter.
+    private static Operand Equal(Operand left, Operand right, StageScope scope)
+    {
+        var (name, written) = (left.Field ?? "", right.Written ?? right.Literal?.Text);
+        if (written is null) return Pairs(left, right, (x, y, _) => ValueOrder.AreEqual(x, y));
+        if (FieldNames.TryParse(name, out var field) && FieldNames.KindOf(field) == FieldKind.Word && scope.IsOfEvent(name))
+        {
+            var (words, token) = (FieldTests.WordsOf(field), new Token(TokenKind.Word, written, right.At + 1));
+            var word = TypedTerms.Literal(new(FieldKind.Word, IsLabel: false, words), token);
+            written = words[TokenValues.Word(token with { Text = word }, name, words)];
+        }
+
+        var isVersion = IsValue.IsVersion(name);
+        return Pairs(left, right, (x, y, _) => (!isVersion && ValueOrder.AreEqual(x, y)) || x.Text == written);
     }
 
     private static Operand Listed(Operand left, Func<FieldValue, StageRow, (string, Indicator)?> find) =>

@@ -68,29 +68,34 @@ internal sealed partial class ExpressionParser(StageScanner input, StageScope sc
         var isNegated = input.Take("not");
         if (Array.Find(Operators, input.Take) is not { } name) return isNegated ? throw input.Expected("in or like") : left;
         if (name == ":") name = Array.Find(Operators[..7], input.Take) ?? name;
-        if (left.Literal is { Type: FieldType.Text, Text: var quoted } && scope.Knows(quoted))
+        var values = Values(name, isAfterShortName: left.Field is { } field && !scope.Knows(field));
+        HasComputed |= name == "like" && values.Exists(value => Comparisons.IsSqlPattern(value.FixedText()));
+        if (left.Literal is { Type: FieldType.Text, Text: var quoted } && values.TrueForAll(value => value.Literal is not null))
             left = Operand.Column(scope.Resolve(quoted, left.At), left.At);
-        var any = Values(name).Select(right => Comparisons.Create(name, left, right, scope))
+        var any = values.Select(right => Comparisons.Create(name, left, right, scope))
             .Aggregate((x, y) => Join(x, y, decisive: true));
         return isNegated != name is "!=" or "<>" ? any.Negated() : any;
     }
 
-    private List<Operand> Values(string name)
+    private List<Operand> Values(string name, bool isAfterShortName)
     {
-        if (name is not ("in" or ":" or "like") || !input.Take("(")) return [Value(name)];
+        if (name is not ("in" or ":" or "like") || !input.Take("(")) return [Value(name, isAfterShortName)];
         var values = new List<Operand>();
-        do values.Add(Value(name));
+        do values.Add(Value(name, isAfterShortName));
         while (input.Take(",") || input.Take("or"));
         input.Require(")");
         return values;
     }
 
     // On the right side, a word that names no field is a value, as in a filter.
-    private Operand Value(string name)
+    private Operand Value(string name, bool isAfterShortName)
     {
         var at = input.At;
         if (input.Peek(BareWord())?.Value is { } word && IsValue(word))
         {
+            var isName = char.IsLetter(word[0]) && word.All(IsNamePart) && !bool.TryParse(word, out _);
+            if (isName && isAfterShortName && name is "==" or "=" or "!=" or "<>")
+                throw Error(at, $"write \"{word}\" for the text, or labels.{word} for the field");
             input.At += word.Length;
             return Operand.Constant(FieldValue.InferScalar(word), at);
         }
@@ -150,10 +155,10 @@ internal sealed partial class ExpressionParser(StageScanner input, StageScope sc
         if (input.TakeNumber() is { } number)
         {
             HasComputed |= char.IsLetter(input.Since(at)[^1]);
-            return Operand.Constant(FieldValue.Of(number), at);
+            return Operand.Constant(FieldValue.Of(number), at) with { Written = input.Since(at) };
         }
 
-        if (input.Next is '"' or '\'') return Operand.Constant(FieldValue.Of(input.Quoted()), at);
+        if (input.Next is '"' or '\'') return Quoted(mayBeName: input.Next == '\'', at);
         if (input.Take("-")) return Call("-", [Operand.Constant(FieldValue.Of(0), at), Nested(Primary)], at);
         if (input.Take("("))
         {
@@ -172,6 +177,12 @@ internal sealed partial class ExpressionParser(StageScanner input, StageScope sc
         if (input.Next is '“' or '„' or '‘') throw Error(at, "typographic quotes do not delimit text. Use \"");
         return Operand.Column(scope.Resolve(input.Name(offset => ContinuesName(at, offset)), at), at);
     }
+
+    // Single quotes are for text in PPL and in filters, but SPL needs them around every name with a dot.
+    private Operand Quoted(bool mayBeName, int at) =>
+        input.Quoted() is var text && mayBeName && text.AsSpan().ContainsAny('.', '(') && scope.Knows(text)
+            ? Operand.Column(scope.Resolve(text, at), at)
+            : Operand.Constant(FieldValue.Of(text), at);
 
     // labels.x-request-id is a name, whereas labels.sent-labels.read and labels.size/1024 are arithmetic, and a."b" concatenates.
     private bool ContinuesName(int start, int at)

@@ -198,7 +198,7 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
                 break;
             default:
                 var (isByTime, mixed) = (function is "earliest" or "latest", scope.Omission(NotNumbers()));
-                if (isByTime) _timeSlot = scope.Resolve("@timestamp", at).Slot;
+                if (isByTime) values = WithTime(values, column, at);
                 Add(() => new ExtremeState(function is "max" or "latest", isByTime), (state, row) =>
                     Count(row, state.Best, mixed, state.LeftOut));
                 break;
@@ -225,6 +225,13 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
             row.Omitted[reason] += omitted;
             return value;
         }
+    }
+
+    private Formula WithTime(Formula values, string column, int at)
+    {
+        var (source, reason) = (scope.Resolve("@timestamp", at).Slot, scope.Omission($"Rows without a time, which {column} left out"));
+        if (_timeSlot == 0) _timeSlot = scope.Compute(row => StageFunctions.ToTime(row.Slots[source]) ?? default, at);
+        return row => row.Slots[_timeSlot].IsNull ? row.Omit(reason) : values(row);
     }
 
     [GeneratedRegex(@"\G(?i:p(?:erc(?:entile)?)?([0-9]+(?:\.[0-9]+)?)\b|[\w.]+)")]

@@ -6,6 +6,9 @@ internal sealed record Operand(Formula Of, int At, FieldValue? Literal = null, s
     /// <summary>Gets whether it is a quoted text or joined to one, so that <c>+</c> concatenates.</summary>
     public bool IsText { get; init; } = Literal?.Type == FieldType.Text;
 
+    /// <summary>Gets a number as it was written, because <c>250ms</c> and <c>1.10</c> can also be meant as text.</summary>
+    public string? Written { get; init; }
+
     public static Operand Constant(FieldValue value, int at) => new(_ => value, at, value);
 
     public static Operand Column(StageColumn column, int at)

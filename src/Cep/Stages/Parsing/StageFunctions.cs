@@ -30,7 +30,7 @@ internal static partial class StageFunctions
         ("isnull", 1, 1, call => row => FieldValue.Of(call[0].Of(row).IsNull)),
         ("isnotnull", 1, 1, call => row => FieldValue.Of(!call[0].Of(row).IsNull)),
         ("isnum", 1, 1, call => row => FieldValue.Of(NumberIn(call[0].Of(row)) is not null)),
-        ("like", 2, 2, call => Comparisons.Like(call[0], WildcardsOf(call[1].FixedText())).Of),
+        ("like", 2, 2, call => Comparisons.Like(call[0], Comparisons.WildcardsOf(call[1].FixedText())).Of),
         ("match", 2, 2, call => Comparisons.Create("matches", call[0], call[1], call.Scope).Of),
         ("cidrmatch cidr_match", 2, Many, InNetwork),
         ("abs", 1, 1, call => call.OfNumber(x => x.Sign < 0 ? -x : x)),
@@ -138,9 +138,6 @@ internal static partial class StageFunctions
     }
 
     private static string? FromBase64(string text) => Base64.IsValid(text) ? Encoding.UTF8.GetString(Convert.FromBase64String(text)) : null;
-
-    private static string WildcardsOf(string sql) =>
-        string.Concat(sql.Select(c => c switch { '%' => "*", '_' => "?", '?' or '\\' => $"\\{c}", _ => c.ToString() }));
 
     private static FieldValue? Substring(FieldValue[] x)
     {

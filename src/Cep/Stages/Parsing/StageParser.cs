@@ -120,7 +120,7 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
         var pattern = new StagePattern(Operand.Constant(FieldValue.Of(input.Quoted()), at), scope);
         var source = scope.Resolve(field ?? (input.TakeOption("field") ? input.Name() : "event.original"), start).Slot;
         var groups = pattern.GroupNames
-            .Select(name => (Name: name, Slot: scope.NewSlot(at), Before: scope.FindColumn(name)?.Slot)).ToList();
+            .Select(name => (Name: name, Slot: scope.NewSlot(at), Before: scope.Previous(name, at))).ToList();
         if (groups is []) throw Error(at, "rex needs a named group, as in \"user=(?<user>\\w+)\"");
         foreach (var (name, slot, _) in groups) scope.Set(name, slot);
         scope.Steps.Add(row =>

@@ -68,6 +68,13 @@ internal sealed class StageScope(StageContext context)
     public bool IsUnchanged(string name) =>
         HasEvents && !Columns.Exists(column => column.Name == name) && !Removed.Exists(removes => removes(name));
 
+    /// <summary>Returns whether a resolved name has the values of the event's field, perhaps as a group's.</summary>
+    public bool IsOfEvent(string name) => FindColumn(name) is not { } column || _inputSlots.GetValueOrDefault(name) == column.Slot;
+
+    /// <summary>Returns the slot with what a name stands for so far, without expecting that any event has it.</summary>
+    public int? Previous(string name, int at) => FindColumn(name)?.Slot
+        ?? (name != "labels" && IsUnchanged(EventInputs.FullName(name)) ? AddInput(EventInputs.Of(EventInputs.FullName(name)), at) : null);
+
     public StageColumn? FindColumn(string name) => Columns.Find(column => column.Name == name)
         ?? Columns.Find(column => Spelling(column.Name) == Spelling(name));
 

@@ -34,6 +34,7 @@ internal static class EventInputs
             foreach (var input in inputs)
             {
                 if (input(view, id) is not { IsNull: false } value) continue;
+                if (value.Type == FieldType.Text) value = FieldValue.InferScalar(value.Text); // One group, wherever the event keeps it.
                 if (!sources.IsUnion) return value;
                 (all ??= []).AddRange(value.Items);
             }
