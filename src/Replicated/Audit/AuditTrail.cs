@@ -93,7 +93,8 @@ public sealed class AuditTrail(DomainDescription domain, AgreedLedger ledger, Co
     private bool MayClaim(string claimant, AuditRecord record) =>
         record.Claimant is null && AuditAction.IsOf(record.Action, Claim.IsCore(claimant))
         // A personal console has no users other than the owner of its key, and tokens.
-        && (claimant.Split('/') is not ["operator", var owner] || record.User is null || record.User == owner || IsToken(record.User));
+        && (claimant.Split('/') is not ["operator", var owner] || record.User is null || record.User == owner
+            || (record.Action is AuditAction.Search or AuditAction.SignInFailed or AuditAction.Omitted && IsToken(record.User)));
 
     private bool IsToken(string user) => domain.Has(Feature.Tokens) && user.StartsWith(TokenApi.UserPrefix, StringComparison.Ordinal);
 

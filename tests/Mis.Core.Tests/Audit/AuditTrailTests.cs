@@ -108,6 +108,7 @@ public sealed class AuditTrailTests : IDisposable
         Assert.Equal(RejectionCodes.Invalid, Order(Sign("operator/ann", Line(AuditAction.Search, "token:bob"))));
         _test = new(_domain = DomainIn(1, FeatureLevels.Level3), ledger: _ledger);
         Assert.Null(Order(Sign("operator/ann", Line(AuditAction.Search, "token:bob"))));
+        Assert.Equal(RejectionCodes.Invalid, Order(Sign("operator/ann", Line(AuditAction.Export, "token:bob"))));
         Assert.Equal(RejectionCodes.Invalid, Order(Sign("operator/ann", Line(AuditAction.Search, "bob"))));
     }
 

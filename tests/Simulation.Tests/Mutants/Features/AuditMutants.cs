@@ -23,6 +23,8 @@ public sealed class AuditMutants
         Of("An operator claims for a user", Trail, "record.User == owner", "owner.Length > 0", Own),
         Of("Level 2 accepts a claim for a token", Trail, "domain.Has(Feature.Tokens) && ", "",
             "A_personal_console_claims_for_tokens_from_level_3"),
+        Of("A token does more than search", Trail, "is AuditAction.Search or", "is AuditAction.Search or AuditAction.Export or",
+            "A_personal_console_claims_for_tokens_from_level_3"),
         Of("A claim is dated in the future", Trail, "claim.IsAhead(time)", "time < 0", "A_claim_from_the_future_is_rejected"),
         Of("A block displaces a decision", History, "domain.Has(Feature.Audit)", "domain.FeatureLevel < 0",
             "Automatic_changes_displace_no_decision"),
