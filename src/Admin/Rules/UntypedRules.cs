@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Events;
+using Massif.RuleFiles;
 
 namespace Massif.Admin;
 
@@ -14,6 +15,22 @@ internal static class UntypedRules
            from what in rule.EventConditions().Select(EventFilter.UntypedRefusal).OfType<string>()
            select $"{rule.Id}: {Feature.TypedFields.UpgradeMessage($"{what} requires")}",
     ];
+
+    /// <summary>Returns the rules that may match less with types, because they exclude by a label. It skips built-in ones.</summary>
+    public static IEnumerable<string> Narrowed(string rules)
+    {
+        var builtIn = DefinitionsIn(ShippedRules.Text).SelectMany(rule => rule.EventConditions()).ToList();
+        return from rule in DefinitionsIn(rules)
+               where rule.EventConditions().Except(builtIn).Any(text => ConditionPart.TryParse(text, out var part) && Excludes(part))
+               select rule.Id;
+
+        static IEnumerable<RuleDefinition> DefinitionsIn(string text) =>
+            RuleFile.Parse("rules", text, new(), isTyped: false)?.Rules.Select(rule => rule.Definition) ?? [];
+
+        static bool Excludes(ConditionPart part) => part.Text.Split(' ')[0] == "not"
+            ? part.AllFields.Any(name => name.StartsWith("labels.", StringComparison.Ordinal))
+            : part.Parts.Any(Excludes);
+    }
 
     /// <summary>Returns a warning for each rule that would skip some values.</summary>
     public static IEnumerable<string> Warnings(IEnumerable<RuleDefinition> rules, DomainDescription domain) =>

@@ -13,6 +13,13 @@ public sealed class RuleWarningTests
     private const string Never = "can never match", Unreachable = "can never reach";
 
     [Theory]
+    [InlineData("exists user.name and labels.role != guest", true)]
+    [InlineData("not (user.name == a or labels.path starts_with /safe/)", true)]
+    [InlineData("labels.role == admin and user.name != a", false)]
+    public void An_upgrade_names_the_rules_that_exclude_by_a_label(string where, bool isNamed) => Assert.Equal(
+        isNamed, UntypedRules.Narrowed($"rules: [{{id: a, version: 1, title: A, where: '{where}', key: [host.name]}}]").Contains("a"));
+
+    [Theory]
     [InlineData("user.name:a user.name:b", "", "user.name == a and user.name == b")]
     [InlineData("user.name:(a OR b) and not user.name in (b, a)", "", Never)]
     [InlineData("host.name:db-1 host.name:web-*", "", Never)]
