@@ -99,5 +99,15 @@ internal sealed class OpenPage : IAsyncDisposable
         await browser.SendAsync("WebAuthn.addVirtualAuthenticator", new() { ["options"] = device });
     }
 
-    public async ValueTask DisposeAsync() => await TestBrowser.CloseAsync(() => _context.CloseAsync());
+    public async ValueTask DisposeAsync()
+    {
+        // Closing a context can drop the page's last request, and the console then keeps its live stream for three minutes.
+        if (Page.Url.Contains("/live", StringComparison.Ordinal))
+        {
+            await TestBrowser.CloseAsync(() =>
+                Page.RunAndWaitForResponseAsync(() => Page.EvaluateAsync("Blazor.disconnect()"), "**/_blazor/disconnect"));
+        }
+
+        await TestBrowser.CloseAsync(() => _context.CloseAsync());
+    }
 }

@@ -34,7 +34,7 @@ public sealed partial class CommandLineTests
             var value = example.Contains("age-keygen", StringComparison.Ordinal)
                 ? "age15y6aarr0naktkh4kvzcsyemgev3pe9c8gujl8tq4wg48gutfhv4qxqncp2"
                 : "1db601c05fddf3397da4a6b9d3dacdb2";
-            var line = Substitution().Replace(example, value).Split('#', '|', '>', '<')[0].Trim();
+            var line = Regex.Match(Substitution().Replace(example, value), "^(\"[^\"]*\"|[^#|><])*").Value.Trim();
             Assert.StartsWith("massif ", line, StringComparison.Ordinal);
             Assert.True(root.Parse(line["massif ".Length..]).Errors.Count == 0, $"not understood: {line}");
         }

@@ -22,7 +22,7 @@ public sealed class ParseRequestTests
         PeerSubject = "a"u8.ToArray(),
         Transport = EventTransport.Tls,
         Replay = true,
-            Forbidden = ForbiddenFields.Parse("source.ip"),
+        Forbidden = ForbiddenFields.Parse("source.ip"),
         Known = new()
         {
             MayHaveHeader = true,

@@ -93,6 +93,8 @@ public sealed class StagePageTests(DashboardFixture domain) : IClassFixture<Dash
         using var user = await domain.Team.SignInAsync(format, PersonRole.Viewer);
         var query = Uri.EscapeDataString("user.name:root | stats count() as `=n` | eval a = 0 - `=n`, b = \"=1,2\"");
         Assert.Equal(expected, await user.GetStringAsync($"/export?range=6h&format={format}&where={query}"));
+        using var partial = await user.GetAsync($"/export?range=6h&format={format}&where={query},c=b*2");
+        Assert.Equal($"rows-with-omissions.{format}", partial.Content.Headers.ContentDisposition?.FileName?.Trim('"'));
     }
 
     private static async Task CompleteAsync(IPage page, string typed, string label)

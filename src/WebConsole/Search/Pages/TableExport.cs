@@ -17,7 +17,8 @@ internal static class TableExport
     public static async Task SendAsync(HttpContext context, UserClient client, string? where, StagePlan plan, SearchSpan span, bool isCsv)
     {
         var (rows, response, cancel) = (new List<JsonElement>(), context.Response, context.RequestAborted);
-        var failure = await CollectAsync(client, span.Table(where, plan, ResultTable.MaxRows), span, rows, cancel);
+        var notes = new SortedSet<string>(StringComparer.Ordinal); // The formats have no place for them, so the name has their kinds.
+        var failure = await CollectAsync(client, span.Table(where, plan, ResultTable.MaxRows), span, rows, notes, cancel);
         var names = isCsv ? ResultTable.NamesIn(plan, rows) : [];
         if (names.Count > MaxColumns) failure ??= (TooLarge, "A CSV file has at most 1,000 columns. Select some with the fields stage.");
         if (failure is var (status, message))
@@ -28,7 +29,7 @@ internal static class TableExport
         }
 
         response.ContentType = isCsv ? "text/csv; charset=utf-8" : "application/jsonl; charset=utf-8";
-        response.Headers.ContentDisposition = $"attachment; filename=\"rows.{(isCsv ? "csv" : "jsonl")}\"";
+        response.Headers.ContentDisposition = $"attachment; filename=\"rows{string.Concat(notes)}.{(isCsv ? "csv" : "jsonl")}\"";
         if (isCsv) await response.WriteAsync(string.Join(',', names.Select(CsvText.Cell)) + "\n", cancel);
         var lines = rows.Select(row => isCsv ? string.Join(',', names.Select(name => CsvCell(row, name))) : row.GetRawText());
         foreach (var some in lines.Chunk(100)) await response.WriteAsync(string.Join('\n', some) + "\n", cancel);
@@ -39,7 +40,8 @@ internal static class TableExport
         : CsvText.Cell(ResultTable.TextOf(row, name));
 
     private static async Task<(int Status, string Message)?> CollectAsync(
-        UserClient client, SearchRequest request, SearchSpan span, List<JsonElement> rows, CancellationToken cancel)
+        UserClient client, SearchRequest request, SearchSpan span, List<JsonElement> rows, SortedSet<string> notes,
+        CancellationToken cancel)
     {
         for (var bytes = 0; ;)
         {
@@ -48,6 +50,7 @@ internal static class TableExport
             if (gap is not null || answer.Read() is not { Rows: { } page } result)
                 return (StatusCodes.Status502BadGateway, gap ?? answer.Error ?? "");
             rows.AddRange(page);
+            notes.UnionWith(result.Notes?.Select(note => note.Kind == "estimate" ? "-estimated" : "-with-omissions") ?? []);
             bytes += page.Sum(row => JsonMarshal.GetRawUtf8Value(row).Length);
             if (result.More != true) return null;
             if (result.Next is null) return (TooLarge, "The sort keys are too long to fetch all rows. Shorten them with substr().");
