@@ -89,4 +89,22 @@ public class ConditionTests
         Assert.True(rule.Finds($"<13>Nov 20 12:30:00 web-1 tool: {found}"), rule.Definition!.Where);
         Assert.False(rule.Finds($"<13>Nov 20 12:30:00 web-1 tool: {other}"), rule.Definition!.Where);
     }
+
+    [Theory]
+    [InlineData("""app[1]: level=error msg=failed err="jndi:ldap://x" a=1""", true)]
+    [InlineData("""app[1]: {"msg":"failed","err":"jndi:ldap://x"}""", true)]
+    [InlineData("""app[1]: {"msg":"\u006andi"}""", true)]
+    [InlineData("""E1120 12:00:01.0 7 a.go:1] "failed" err="jndi:ldap://x" a=1""", true)]
+    [InlineData("app[1]: msg=jndi err=harmless", false)]
+    [InlineData("app[1]: level=error msg=failed", false)]
+    [InlineData("<13>Nov 20 12:30:00 jndi-1 jndi[1]: failed", false)]
+    public void Keywords_see_all_of_a_structured_line(string line, bool isFound)
+    {
+        var rule = SigmaEvents.Translate("""
+            title: A rule
+            logsource: {product: linux}
+            detection: {keywords: [jndi], filter: [harmless], condition: keywords and not filter}
+            """);
+        Assert.Equal(isFound, rule.Finds(line));
+    }
 }

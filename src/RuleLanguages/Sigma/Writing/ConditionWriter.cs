@@ -91,7 +91,12 @@ internal sealed partial class ConditionWriter(SourceCatalog catalog, params IRea
             return new Unknown([missing], IsFilter: false);
         if (PlaceholderIn(test) is { } placeholder) return new Unknown([$"%{placeholder}%"], IsFilter: false);
         var values = test.Values.Select(value => value is FieldValue other ? other with { Field = NameOf(other.Field).Field } : value);
-        return FieldWriter.Write(field, [.. values]);
+        var written = FieldWriter.Write(field, [.. values]);
+        if (test.Field.Length > 0 || !datasets.Contains("generic")) return written;
+
+        // The message of a structured line is only one of its values. It is still searched, because its escapes are decoded.
+        var inLine = FieldWriter.Write("event.original", [.. values]).Within("and");
+        return new Condition($"{written.Text} or (massif.parser.name in (json, klog, logfmt) and {inLine})", "or", []);
     }
 
     private bool Gives(string field) => datasets.Any(dataset => catalog.Gives(dataset, field));

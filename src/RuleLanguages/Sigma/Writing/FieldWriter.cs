@@ -10,7 +10,7 @@ internal static class FieldWriter
     /// <summary>Writes a test that is true if the field has one of the values.</summary>
     /// <param name="field">The name of the field in Massif.</param>
     /// <param name="values">The values.</param>
-    public static Written Write(string field, IReadOnlyList<SigmaValue> values)
+    public static Condition Write(string field, IReadOnlyList<SigmaValue> values)
     {
         var kind = FieldNames.TryParse(field, out var known) ? FieldNames.KindOf(known) : FieldKind.Text;
         var (patterns, exact, tests) = (new List<string>(), new List<string>(), new List<string>());
