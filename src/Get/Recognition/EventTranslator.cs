@@ -179,7 +179,7 @@ public sealed class EventTranslator(ParserList parsers)
     {
         if (known.Time is not null) return text;
         var time = Rfc3164Parser.ReadTime(text, context);
-        if (time.Nanoseconds is not null) time.Set(text, draft);
+        if (time.Nanoseconds is not null) time.SetInWrapper(text, draft);
         return text;
     }
 }

@@ -15,6 +15,9 @@ internal enum Fact
     Time,
     Severity,
 
+    /// <summary>A severity whose number can include the syslog facility.</summary>
+    Priority,
+
     /// <summary>A severity that can also be a number of pino.</summary>
     Level,
 
@@ -57,7 +60,7 @@ internal static class FactNames
         (Fact.Severity, "severity otel.log.severity.text"),
         (Fact.LevelWord, "severity_text+ severitytext+ log_level+ level.name+ record.level.name+"),
         (Fact.OtelSeverity, "severity_number+ severitynumber+"),
-        (Fact.Severity, "log.syslog.severity.code+ log.syslog.priority+ syslog.priority+ pri? priority?"),
+        (Fact.Priority, "log.syslog.severity.code+ log.syslog.priority+ syslog.priority+ pri? priority?"),
         (Fact.LevelWord, "l+ at+"),
         (Fact.Facility, "syslog_facility facility log.syslog.facility.code+ syslog.facility+"),
         (Fact.Text, "msg message event Message @m @message RenderedMessage @mt MessageTemplate"),
@@ -75,6 +78,14 @@ internal static class FactNames
         var found = ByName.Find(name);
         return found.Fact != Fact.None || !name.ContainsAnyInRange((byte)'A', (byte)'Z') ? found : OfLowerCase(name);
     }
+
+    /// <summary>Returns whether a level is a single digit, whose meaning differs between programs.</summary>
+    public static bool IsAmbiguous(Fact fact, ReadOnlySpan<byte> value) =>
+        fact is Fact.Level or Fact.Severity && value is [>= (byte)'0' and <= (byte)'9'];
+
+    /// <summary>Ranks an ambiguous level with the numbers of syslog, below the words, and keeps it as a label.</summary>
+    public static FactName Demote(FactName level) =>
+        level with { Rank = Of(level.Fact == Fact.Level ? "log.syslog.severity.code"u8 : "log.syslog.priority"u8).Rank, IsLabelToo = true };
 
     /// <summary>Returns the name of the nanoseconds that belong to a field with whole seconds; empty if there is none.</summary>
     public static ReadOnlySpan<byte> FractionOf(ReadOnlySpan<byte> name) =>

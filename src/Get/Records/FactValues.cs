@@ -54,7 +54,8 @@ internal static class FactValues
         {
             return fact switch
             {
-                Fact.Severity => Pri(text) & 7,
+                Fact.Severity when number <= 7 => number,
+                Fact.Priority => Pri(text) & 7,
                 Fact.Level => OfLibrary(number),
                 Fact.OtelSeverity => OfOpenTelemetry(number),
                 _ => null,
@@ -63,8 +64,12 @@ internal static class FactValues
 
         if (Word(text) is { } level) return level;
         isUsual = false;
-        return ProgramLog.ShortLevel(text) ?? Word(text.Trim((byte)' '));
+        return ProgramLog.ShortLevel(text) ?? Word(WithoutOffset(text.Trim((byte)' ')));
     }
+
+    /// <summary>Reads the level of Nextcloud, whose records have a <c>reqId</c>: 0 (debug) to 4 (fatal).</summary>
+    public static int? OfNextcloud(ReadOnlySpan<byte> text) =>
+        Number(text, 4) switch { 0 => 7, 1 => 6, 2 => 4, 3 => 3, 4 => 2, _ => null };
 
     /// <summary>Reads a number without exponent as nanoseconds since 1970 UTC; null if it is no time.</summary>
     public static long? Epoch(ReadOnlySpan<byte> text)
@@ -91,6 +96,14 @@ internal static class FactValues
         }
 
         return nanoseconds;
+    }
+
+    // Go's slog names a custom level by its distance from a standard one: "ERROR+4", "DEBUG-4".
+    private static ReadOnlySpan<byte> WithoutOffset(ReadOnlySpan<byte> text)
+    {
+        if (text is not [.., >= (byte)'0' and <= (byte)'9']) return text;
+        var name = text.TrimEnd("0123456789"u8);
+        return name.EndsWith("+"u8) || name.SequenceEqual("DEBUG-"u8) ? name[..^1] : text;
     }
 
     private static int? Word(ReadOnlySpan<byte> text)

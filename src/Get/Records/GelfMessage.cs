@@ -33,7 +33,7 @@ public static class GelfMessage
         var fields = new RecordFields(new());
         fields.TrySet(Fact.Host, Member(root, "host"u8)); // Before the fields of the author, which cannot change it.
         fields.TrySet(Fact.Time, Member(root, "timestamp"u8));
-        fields.TrySet(Fact.Severity, Member(root, "level"u8));
+        fields.TrySet(Fact.Priority, Member(root, "level"u8));
         return fields;
     }
 

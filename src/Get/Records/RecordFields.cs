@@ -37,6 +37,8 @@ internal sealed class RecordFields(MessageFacts given)
     /// <summary>Takes a field for what it says, or as a label.</summary>
     public void Take(FactName meaning, ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
     {
+        var isAmbiguous = FactNames.IsAmbiguous(meaning.Fact, value);
+        if (isAmbiguous) meaning = FactNames.Demote(meaning);
         var hasRival = _chosen.TryGetValue(KindOf(meaning.Fact), out var rival);
         if (!Offer(meaning, value, out var isUsual))
         {
@@ -46,6 +48,8 @@ internal sealed class RecordFields(MessageFacts given)
             return;
         }
 
+        if (isAmbiguous && meaning.Fact == Fact.Level && _labels.Exists(label => label.Name.Span.SequenceEqual("reqId"u8)))
+            _facts = _facts with { Severity = FactValues.OfNextcloud(value) ?? _facts.Severity };
         if (meaning.Fact == Fact.Time) _fractionName = FactNames.FractionOf(name).ToArray();
         AddLabel(rival.Unlabeled.Name.Span, rival.Unlabeled.Value.Span);
         if (hasRival || meaning.IsLabelToo || !isUsual) AddLabel(name, value);
@@ -78,7 +82,8 @@ internal sealed class RecordFields(MessageFacts given)
     /// <summary>Returns whether a value can name a host, program or process.</summary>
     public static bool IsName(ReadOnlySpan<byte> value) => value.Length is > 0 and <= NameBytesMax;
 
-    private static Fact KindOf(Fact fact) => fact is Fact.Level or Fact.LevelWord or Fact.OtelSeverity ? Fact.Severity : fact;
+    private static Fact KindOf(Fact fact) =>
+        fact is Fact.Priority or Fact.Level or Fact.LevelWord or Fact.OtelSeverity ? Fact.Severity : fact;
 
     private bool Offer(FactName meaning, ReadOnlySpan<byte> value, out bool isUsual)
     {
@@ -115,7 +120,7 @@ internal sealed class RecordFields(MessageFacts given)
             Fact.Severity when FactValues.Level(fact, value, out isUsual) is { } severity => _facts with
             {
                 Severity = severity,
-                Facility = _facts.Facility ?? (fact == Fact.Severity && FactValues.Pri(value) is > 7 and var pri ? pri >> 3 : null),
+                Facility = _facts.Facility ?? (fact == Fact.Priority && FactValues.Pri(value) is > 7 and var pri ? pri >> 3 : null),
             },
             _ => _facts,
         };

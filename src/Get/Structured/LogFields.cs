@@ -28,6 +28,8 @@ internal ref struct LogFields
     /// <summary>Gets or sets whether a field was left out.</summary>
     public bool IsFull { get; set; }
 
+    public readonly bool BeginsWithQuote => _line.StartsWith("\""u8);
+
     public readonly ReadOnlySpan<byte> Name(int index) => TextOf(_storage.Entries[index].Name);
 
     public readonly ReadOnlySpan<byte> Value(int index) => TextOf(_storage.Entries[index].Value);
@@ -36,12 +38,9 @@ internal ref struct LogFields
     public readonly bool IsText(int index) => _storage.Entries[index].IsText;
 
     /// <summary>Returns the first value with this name; empty if there is none.</summary>
-    public readonly ReadOnlySpan<byte> Find(scoped ReadOnlySpan<byte> name)
-    {
-        for (var i = 0; i < Count; i++)
-            if (_storage.Entries[i].Name.Length == name.Length && Name(i).SequenceEqual(name)) return Value(i);
-        return [];
-    }
+    public readonly ReadOnlySpan<byte> Find(scoped ReadOnlySpan<byte> name) => IndexOf(name) is >= 0 and var index ? Value(index) : [];
+
+    public readonly bool Has(scoped ReadOnlySpan<byte> name) => IndexOf(name) >= 0;
 
     public void Add(scoped ReadOnlySpan<byte> name, scoped ReadOnlySpan<byte> value, bool isEscaped = false, bool isText = true)
     {
@@ -55,6 +54,13 @@ internal ref struct LogFields
 
         if (Count == _storage.Entries.Length) Array.Resize(ref _storage.Entries, 2 * Count);
         _storage.Entries[Count++] = new(Keep(name, isEscaped: false), Keep(value, isEscaped), isText);
+    }
+
+    private readonly int IndexOf(scoped ReadOnlySpan<byte> name)
+    {
+        for (var i = 0; i < Count; i++)
+            if (_storage.Entries[i].Name.Length == name.Length && Name(i).SequenceEqual(name)) return i;
+        return -1;
     }
 
     private Part Keep(scoped ReadOnlySpan<byte> text, bool isEscaped)

@@ -8,7 +8,7 @@ namespace Massif.Get.Structured;
 /// <summary>Makes an event of the fields of a structured line: message, level, time, origin, schema fields and labels.</summary>
 internal static class LogRecord
 {
-    private const int Error = 3, Informational = 6;
+    private const int Error = 3, Informational = 6, Debug = 7;
 
     /// <summary>Fills the draft. Of several names for the same thing, the best rank wins and the others become labels.</summary>
     public static void Fill(ref LogFields fields, bool isJson, scoped in ReceiveContext context, EventDraft draft)
@@ -27,11 +27,12 @@ internal static class LogRecord
                     if (time.Offer(i, meaning, isUsual)) claimed = one;
                     break;
                 // The number in "priority" is that of a job or ticket.
-                case Fact.Severity when meaning.IsVague && FactValues.Pri(value) is not null:
+                case Fact.Priority when meaning.IsVague && FactValues.Pri(value) is not null:
                     hasNumber |= !level.IsMade;
                     break;
-                case Fact.Severity or Fact.Level or Fact.LevelWord or Fact.OtelSeverity:
+                case Fact.Severity or Fact.Priority or Fact.Level or Fact.LevelWord or Fact.OtelSeverity:
                     hasLevelName = true;
+                    if (FactNames.IsAmbiguous(meaning.Fact, value)) meaning = FactNames.Demote(meaning);
                     var code = FactValues.Level(meaning.Fact, value, out var isKnown);
                     if (code is null) hasNumber |= FactValues.Pri(value) is not null;
                     else if (level.Offer(i, meaning, isKnown && !hasNumber)) severity = code.Value;
@@ -47,6 +48,7 @@ internal static class LogRecord
 
         // A number without a message or time is a reading, such as the level of a tank.
         if (level.IsMade && !text.IsMade && !time.IsMade && Digits.Run(fields.Value(level.Index), 0) > 0) level = default;
+        if (level.Name.Fact == Fact.Level && fields.Value(level.Index) is [_] digit) severity = OwnLevel(fields, digit) ?? severity;
         var found = level.IsMade ? severity : isJson && !hasLevelName ? ImpliedLevel(fields) : null;
         draft.Severity = found ?? draft.Severity;
         if (text.IsMade) SetMessage(fields, text.Index, draft);
@@ -96,6 +98,15 @@ internal static class LogRecord
         (draft.Time, draft.Flags) = (time.Nanoseconds, draft.Flags & ~OfHeader);
         if (isLocal || draft.Has(EventField.TimestampText) || (time.Flags & EventFlags.TimeZoneName) != 0) time.Set(text, draft);
         return true;
+    }
+
+    // A digit is a syslog severity, except in the records of Nextcloud, and of logr, where it is a verbosity.
+    private static int? OwnLevel(in LogFields fields, ReadOnlySpan<byte> digit)
+    {
+        if (fields.Has("facility"u8)) return null;
+        if (fields.Has("reqId"u8)) return FactValues.OfNextcloud(digit);
+        if (!fields.Has("msg"u8)) return null;
+        return digit[0] == '0' ? Informational : fields.Has("logger"u8) || fields.BeginsWithQuote ? Debug : null;
     }
 
     // Serilog's compact format omits Information. Kubernetes components write a verbosity, except for errors.

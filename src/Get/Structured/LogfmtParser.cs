@@ -16,15 +16,16 @@ internal sealed class LogfmtParser : IMessageParser
     private static ReadOnlySpan<byte> Blanks => " \t\r\n"u8;
 
     /// <inheritdoc />
-    public bool MayBegin(byte first) => char.IsAsciiLetter((char)first) || first is (byte)'_' or (byte)'@' or >= 0x80;
+    public bool MayBegin(byte first) => char.IsAsciiLetter((char)first) || first is (byte)'_' or (byte)'@' or (byte)'"' or >= 0x80;
 
     /// <inheritdoc />
     public bool TryRead(ReadOnlySpan<byte> app, ReadOnlySpan<byte> message, scoped in ReceiveContext context, EventDraft draft)
     {
-        var end = message.IndexOfAny(NameEnds);
-        if (end <= 0 || message[end] != '=' || message[..end].ContainsAny(NotInFirstName)) return false;
+        var isLogr = message.StartsWith("\""u8); // It quotes every name.
+        var end = isLogr ? ClosingQuote(message) + 1 : message.IndexOfAny(NameEnds);
+        if (end <= 0 || end >= message.Length || message[end] != '=' || message[..end].ContainsAny(NotInFirstName)) return false;
         var fields = new LogFields(message);
-        var pairs = Collect(message, hasBrackets: false, ref fields, out var isCut);
+        var pairs = Collect(message, hasBrackets: isLogr, ref fields, out var isCut);
         if (pairs < (message.StartsWith("msg=\""u8) ? 1 : 2)) return false;
         if (fields.Find("msg"u8).StartsWith("audit("u8) && message[0] is (byte)'t' or (byte)'n' && !fields.Find("type"u8).IsEmpty)
             return false; // The "msg" of auditd is no message.
@@ -68,7 +69,7 @@ internal sealed class LogfmtParser : IMessageParser
                 continue;
             }
 
-            end = hasBrackets && text is [(byte)'[' or (byte)'{' or (byte)'<', ..] ? EndOfBrackets(text)
+            end = hasBrackets ? EndOfBrackets(text)
                 : name.SequenceEqual("msg"u8) || name.SequenceEqual("message"u8) ? EndOfWords(text)
                 : EndAt(text.IndexOfAny(Blanks), text);
             fields.Add(name, text[..end]);
@@ -97,14 +98,22 @@ internal sealed class LogfmtParser : IMessageParser
         return (equals < 0 ? text : text[..text[..(first + equals)].LastIndexOfAny(Blanks)]).TrimEnd(Blanks).Length;
     }
 
+    // Go's values end at a blank outside brackets: map[a:1 b:2], &Pod{a b}, []string{"a", "b"}.
     private static int EndOfBrackets(ReadOnlySpan<byte> text)
     {
-        var (open, close) = (text[0], text[0] + 2); // True of all three kinds in ASCII.
-        for (var (at, depth) = (0, 0); at < text.Length; at++)
+        for (var (at, depth, open) = (0, 0, 0); at < text.Length; at++)
         {
-            if (text[at] == '"') at += ClosingQuote(text[at..]);
-            else if (text[at] == open) depth++;
-            else if (text[at] == close && --depth == 0) return at + EndAt(text[at..].IndexOfAny(Blanks), text[at..]);
+            var next = text[at];
+            if (depth == 0)
+            {
+                if (Blanks.Contains(next)) return at;
+                if (next is (byte)'[' or (byte)'{' || (next == '<' && at == 0)) (open, depth) = (next, 1);
+                continue;
+            }
+
+            if (next == '"') at += ClosingQuote(text[at..]);
+            else if (next == open) depth++;
+            else if (next == open + 2) depth--; // The closing bracket of all three kinds in ASCII.
         }
 
         return text.Length;

@@ -48,7 +48,7 @@ internal static class SchemaFields
 
     private static void Fill(in LogFields fields, int from, int to, bool knowsContainer, EventDraft draft)
     {
-        var (conventions, client, status, target) = (0, 0, 0, 0);
+        var (conventions, client, status, target, request) = (0, 0, 0, 0, -1);
         for (var i = from; i < to; i++)
         {
             if (SchemaNames.Of(fields.Name(i)) is not { } name) continue;
@@ -56,12 +56,15 @@ internal static class SchemaFields
             if (name.Convention < Convention.Nginx) continue;
             if (name.Field == EventField.SourceAddress) client = 1;
             else if (name.Field == EventField.UrlPath) target = 1;
-            else if (name.Field == EventField.HttpStatus && fields.Value(i) is [_, _, _] code && Digits.Run(code, 0) == 3) status = 1;
+            else if (name.Field == EventField.HttpStatus && IsStatus(fields.Name(i), fields.Value(i))) status = 1;
+            if (request < 0 && fields.Name(i).SequenceEqual("request"u8) && fields.Value(i).Contains((byte)'/')) request = i;
         }
 
         var isRequest = client + status + target + ((conventions >> (int)Convention.Nginx) & 1) >= 3;
         for (var convention = Convention.Ecs; convention <= (isRequest ? Convention.Request : Convention.Alias); convention++)
         {
+            // It is what the client sent, whereas "uri" is the result of rewrites.
+            if (convention == Convention.Request && request >= 0) SetRequest(fields.Value(request), draft);
             for (var i = from; i < to && (conventions & (1 << (int)convention)) != 0; i++)
             {
                 if (SchemaNames.Of(fields.Name(i)) is not { } name || name.Convention != convention) continue;
@@ -74,6 +77,10 @@ internal static class SchemaFields
         if (isRequest && draft is { Category: EventCategory.None, Action: null })
             (draft.Category, draft.Action) = (EventCategory.Web, HttpRequest);
     }
+
+    // Envoy writes 0 if the client left before the response.
+    private static bool IsStatus(ReadOnlySpan<byte> name, ReadOnlySpan<byte> code) =>
+        (code.Length == 3 && Digits.Run(code, 0) == 3) || (code is [(byte)'0'] && name.SequenceEqual("response_code"u8));
 
     // ECS defines these fields as arrays.
     private static ReadOnlySpan<byte> FirstItem(ReadOnlySpan<byte> value, EventField field)

@@ -78,6 +78,20 @@ public sealed class StructuredLogTests
     [InlineData("'event.dataset':'massif','event.action':'source_silent'", "event.dataset=generic|event.action=")]
     [InlineData("'massif':{'count':9,'channel':'a'},'sender':'b'", "massif.count=1|massif.channel=events|labels.sender=")]
     [InlineData("'log.source.address':'192.0.2.1','network.transport':'tls'", "log.source.address=127.0.0.1|network.transport=tcp")]
+    [InlineData("'time':'%','Severity':9,'SeverityText':'INFO'", "log.level=informational|labels.Severity=9")]
+    [InlineData("'time':'%','severity':9", "log.level=notice|labels.severity=9|log.syslog.facility.code=1")]
+    [InlineData("'time':'%','level':1,'severity_text':'INFO'", "log.level=informational|labels.level=1")]
+    [InlineData("'time':'%','severity':'info','level':1", "log.level=informational|labels.level=1")]
+    [InlineData("'time':'%','level':30,'severity':'critical'", "log.level=informational")]
+    [InlineData("'time':'%','level':3", "log.level=error|labels.level=3")]
+    [InlineData("'time':'%','severity':2", "log.level=critical")]
+    [InlineData("'time':'%','log.syslog.priority':35", "log.level=error")]
+    [InlineData("'reqId':'a','level':2,'time':'%'", "log.level=warning|labels.level=2")]
+    [InlineData("'level':'ERROR+4'", "log.level=error|labels.level=ERROR+4")]
+    [InlineData("'level':'DEBUG-4'", "log.level=debug")]
+    [InlineData("'downstream_remote_address':'192.0.2.1:80','path':'/a','response_code':0", "source.ip=192.0.2.1|url.path=/a")]
+    [InlineData("'remote_addr':'::1','uri':'/index.php','request':'GET /.env HTTP/1.1','status':404", "url.path=/.env")]
+    [InlineData("'remote_addr':'::1','request':'GET /.env HTTP/1.1','uri':'/index.php','status':404", "url.path=/.env")]
     public void Fields_are_the_same_in_a_line_and_beside_a_shipped_message(string fields, string expected)
     {
         Expect(Read($"{{{fields}}}"), expected);
@@ -95,6 +109,14 @@ public sealed class StructuredLogTests
     [InlineData("{'level':3,'priority':1}", "log.level=notice|labels.level=3")]
     [InlineData("2026-11-20T12:09:09Z stdout F {'time':'%'}", Time)]
     [InlineData("% stdout F {'date':'2027-01-01T00:00:00Z'}", $"{Time}|labels.date=2027-01-01T00:00:00Z")]
+    [InlineData("{'logger':'L','level':0,'msg':'m'}", "log.level=informational|labels.level=0")]
+    [InlineData("{'logger':'','level':1,'msg':'m'}", "log.level=debug|labels.level=1")]
+    [InlineData("{'version':'1.1','level':0,'short_message':'m'}", "log.level=emergency")]
+    [InlineData("{'facility':3,'level':0,'msg':'m'}", "log.level=emergency")]
+    [InlineData("'level'=0 'msg'='funcr' 'a'=1", "message=funcr|log.level=informational|labels.a=1")]
+    [InlineData("'level'=2 'msg'='m' 'a'=[1 2]", "log.level=debug|labels.a=[1 2]")]
+    [InlineData("I1120 12:00:01.0 7 a.go:1] 'Pod' m=map[a:1 b:[2 3]] pod='x'", "message=Pod|labels.m=map[a:1 b:[2 3]]|labels.pod=x")]
+    [InlineData("I1120 12:00:01.0 7 a.go:1] 'Pod' a=&{1 2} b=[]int{1, 2} c={1 2}", "labels.a=&{1 2}|labels.b=[]int{1, 2}|labels.c={1 2}")]
     public void Irregular_lines_lose_nothing(string line, string expected) => Expect(Read(line), expected);
 
     [Theory]
@@ -115,6 +137,12 @@ public sealed class StructuredLogTests
     [InlineData("[2026-11-20 12:00:01.250 +0000] [7] [ERROR] no")]
     [InlineData("E, [2026-11-20T12:00:01.250000 #7] ERROR -- : no")]
     [InlineData("ERROR [main] 2026-11-20 12:00:01,250 A.java:1 - no")]
+    [InlineData("[2026-11-20 04:00:01.250 -0800] [7] [ERROR] no")]
+    [InlineData("[2026/11/20 20:00:01.250 +08:00] [ERROR] no")]
+    [InlineData("[2026-11-20 13:00:01.250 CET] ERROR no")]
+    [InlineData("[2026-11-20T12:00:01.250+0000] {taskinstance.py:1} ERROR - no")]
+    [InlineData("% E! no")]
+    [InlineData("% E! agent: no")]
     public void Text_layouts_give_level_and_time(string line) => Assert.All(
         [Read(line), Read($"<14>1 - web shop 7 - - {line}"), Read(line, new() { App = "shop"u8.ToArray(), Severity = 6 })],
         read => Expect(read, $"log.level=error|{Time}"));
@@ -127,6 +155,13 @@ public sealed class StructuredLogTests
     [InlineData("% Alert sent", "notice")]
     [InlineData("% there was no ERROR", "notice")]
     [InlineData("<14>Nov 20 12:00:01 web shop: ERROR count is 0", "informational")]
+    [InlineData("26/12/01 10:00:00 ERROR Spark: x", "error")]
+    [InlineData("10:00AM ERR text a=1", "error")]
+    [InlineData("9:00PM WRN text a=1", "warning")]
+    [InlineData("[Nest] 1  - 12/01/2026, 10:00:00 AM   ERROR [A] x", "error")]
+    [InlineData("[Nest] 1  - 12/01/2026, 9:00:00 AM     LOG [A] x", "informational")]
+    [InlineData("\e[31m[Nest] 1  - \e[39m12/01/2026, 10:00:00 AM \e[31m  ERROR\e[39m [A] x", "error")]
+    [InlineData("[shop] 3 ERROR lines", "notice")]
     public void Only_a_word_in_the_place_of_a_level_is_one(string line, string level) => Expect(Read(line), $"log.level={level}");
 
     [Theory]
@@ -136,6 +171,19 @@ public sealed class StructuredLogTests
     public void Filebeat_names_the_program_of_the_journal_and_of_syslog(string fields) => Expect(
         Posted($"{{{fields},'message':'Failed password for root from 192.0.2.1 port 1 ssh2'}}"),
         "host.name=web|log.syslog.procid=7|event.dataset=sshd|source.ip=192.0.2.1");
+
+    [Theory]
+    [InlineData("% stderr F 2026-11-20 13:00:00,123 - app - ERROR - x")]
+    [InlineData("{'log':'2026-11-20 13:00:00,123 - app - ERROR - x\\n','stream':'stderr','time':'%'}")]
+    [InlineData("2026-11-20T12:09:09Z stderr F 2026-11-20 13:00:01.250 +0100 ERROR x")]
+    public void Only_a_time_with_a_zone_replaces_that_of_the_container(string line)
+    {
+        foreach (var read in new[] { Read(line), Read(line, new() { App = "shop"u8.ToArray() }) })
+        {
+            Expect(read, $"log.level=error|{Time}");
+            Assert.DoesNotContain("tz_assumed", read.Flags);
+        }
+    }
 
     [Fact]
     public void A_line_cannot_overrule_the_input()
@@ -180,6 +228,7 @@ public sealed class StructuredLogTests
         [
             "#", "a=1 #", "msg=#", "a=1 time=\"#\"", "a=1 url.full=\"#\"", "a=1 client.address=#", "a=1 event.category=[#", "{\"#\":\"#\"}",
             "E1120 12:00:01.#", "E1120 12:00:01.0 7 a:1] \"a\" b=#", "[2026-11-20 12:00:01#", "2026/11/20 12:00:01#", "INFO 1#",
+            "\"#", "26/12/01 #", "1:00#", "1:00:00 {#",
         ];
         string[] parts =
             [.. "\"\\= :[]{}<,./?-+\t\n\e\xff".Select(one => $"{one}"), "\\u", "d800", "\\x", "1", "00", "m", "GET", " HTTP/", "CET"];

@@ -22,6 +22,14 @@ internal readonly record struct ClaimedTime(int Length, long? Nanoseconds, short
         (draft.Time, draft.TimeOffsetMinutes) = (Nanoseconds, OffsetMinutes);
         draft.Flags = (draft.Flags & ~OfOneTime) | Flags;
     }
+
+    /// <summary>Like <see cref="Set"/>, but only a valid time with a zone replaces that of a container wrapper.</summary>
+    public void SetInWrapper(ReadOnlySpan<byte> text, EventDraft draft)
+    {
+        var isWrapped = draft is { Time: not null, Parser: EventParser.Raw };
+        if (isWrapped && (Nanoseconds is null || (Flags & EventFlags.TimeZoneAssumed) != 0)) draft.Flags |= Flags & EventFlags.IsoTimestamp;
+        else Set(text, draft);
+    }
 }
 
 /// <summary>A date and time of day that are not checked yet.</summary>

@@ -102,7 +102,7 @@ internal static class ProgramLog
         return true;
     }
 
-    /// <summary>Returns the severity for an abbreviation of Serilog, zerolog, logrus or .NET; null for other words.</summary>
+    /// <summary>Returns the severity for an abbreviation of Serilog, zerolog, logrus, Telegraf or .NET; null for other words.</summary>
     public static int? ShortLevel(ReadOnlySpan<byte> word)
     {
         Span<char> text = stackalloc char[4];
@@ -111,10 +111,10 @@ internal static class ProgramLog
         {
             "PNC" or "PANI" => 0,
             "FTL" or "FATA" => 2,
-            "ERRO" or "fail" => 3,
-            "WRN" => 4,
-            "INF" => 6,
-            "DBG" or "DEBU" or "TRC" or "TRAC" or "trce" or "VRB" => 7,
+            "ERRO" or "fail" or "E!" => 3,
+            "WRN" or "W!" => 4,
+            "INF" or "I!" => 6,
+            "DBG" or "DEBU" or "TRC" or "TRAC" or "trce" or "VRB" or "D!" => 7,
             _ => null,
         };
     }

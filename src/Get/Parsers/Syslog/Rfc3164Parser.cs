@@ -24,18 +24,18 @@ internal sealed class Rfc3164Parser : IHeaderParser
         if (time.Length == 0) time = ReadUnusualTime(text, context);
         if (time.Length == 0) return TryReadWithoutTime(text, draft, out message);
 
-        Recognised(draft, 95);
         var mayBeOfProgram = char.IsAsciiDigit((char)text[0]) && (draft.Flags & EventFlags.NoPri) != 0;
         if (mayBeOfProgram) time = ProgramLog.AddZone(time, text, context.DefaultOffsetMinutes);
         if ((time.Flags & EventFlags.TimeZoneName) != 0) time = WithoutHostAsZone(time, text, context);
-        time.Set(text, draft);
         var stamp = text[..time.Length];
         text = SkipSpace(text[time.Length..].TrimStart((byte)':'), draft);
-        message = mayBeOfProgram && !ProgramLog.HasHost(text) && !ProgramLog.HasHostWithoutTag(stamp, text)
+        var isOfProgram = mayBeOfProgram && !ProgramLog.HasHost(text) && !ProgramLog.HasHostWithoutTag(stamp, text)
             && !HeaderWords.IsPriority(text[..Math.Max(0, text.IndexOf((byte)' '))])
-            && !IsBareMessage(text[(text.IndexOf((byte)' ') + 1)..])
-            ? ProgramLog.TakeTag(text, draft)
-            : ReadHostAndTag(text, draft);
+            && !IsBareMessage(text[(text.IndexOf((byte)' ') + 1)..]);
+        if (isOfProgram) time.SetInWrapper(stamp, draft);
+        else time.Set(stamp, draft); // A container that prints a real header relays an earlier event.
+        Recognised(draft, 95);
+        message = isOfProgram ? ProgramLog.TakeTag(text, draft) : ReadHostAndTag(text, draft);
         return true;
     }
 
