@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
+using System.Text.RegularExpressions;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
 using Massif.Storage;
@@ -158,7 +159,14 @@ public sealed class BlockStore
         (byte[] Bytes, int Events) Search(BlockPlace place, CancellationToken end)
         {
             var found = 0;
-            return (StoreMessages.Encode(writer => found = search.WriteResult(writer, Find(place), end)), found);
+            try
+            {
+                return (StoreMessages.Encode(writer => found = search.WriteResult(writer, Find(place), end)), found);
+            }
+            catch (RegexMatchTimeoutException)
+            {
+                return ([], 0); // The core then reads the block itself, and reports the error.
+            }
         }
 
         try

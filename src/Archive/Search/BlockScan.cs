@@ -104,7 +104,7 @@ internal sealed class BlockScan
         foreach (var placed in batches)
         {
             cancel.ThrowIfCancellationRequested();
-            if (IsAsked(placed) && !ReadBatch(placed, unpacker, take)) return;
+            if (IsAsked(placed) && !ReadBatch(placed, unpacker, take, cancel)) return;
         }
     }
 
@@ -133,8 +133,8 @@ internal sealed class BlockScan
                 if (chunk is not null && !ReferenceEquals(chunk, selected))
                     (selected, rows) = (chunk, filter.Select(chunk, index, takeKind));
                 var goesOn = chunk is null
-                    ? ReadBatch(placed, unpacker, take)
-                    : rows is null || ReadRows(placed, number, filter, rows, take);
+                    ? ReadBatch(placed, unpacker, take, cancel)
+                    : rows is null || ReadRows(placed, number, filter, rows, take, cancel);
                 if (!goesOn) return;
             }
         }
@@ -145,14 +145,14 @@ internal sealed class BlockScan
         }
     }
 
-    private bool ReadRows(in PlacedBatch placed, int number, ChunkFilter filter, BitArray wanted, TakeEvent take)
+    private bool ReadRows(in PlacedBatch placed, int number, ChunkFilter filter, BitArray wanted, TakeEvent take, CancellationToken cancel)
     {
         var (first, count) = filter.Reader.EventsOf(number);
         var rows = filter.Reader.Rows.Slice(first, count);
         var (index, step) = _isBackwards ? (count - 1, -1) : (0, 1);
         for (; (uint)index < (uint)rows.Length; index += step)
         {
-            YieldAt(index);
+            YieldAt(index, cancel);
             if (!wanted[rows[index]] || !filter.Reader.TryRead(filter.Reader.ShapeOf(first + index), rows[index], out var view)) continue;
             view = view with { Cutoff = placed.Cutoff };
             if (Matches(placed, view) && !take(view, placed, placed.NumberOf(index))) return false;
@@ -161,11 +161,11 @@ internal sealed class BlockScan
         return true;
     }
 
-    private bool ReadBatch(in PlacedBatch placed, BatchUnpacker unpacker, TakeEvent take)
+    private bool ReadBatch(in PlacedBatch placed, BatchUnpacker unpacker, TakeEvent take, CancellationToken cancel)
     {
         var bytes = unpacker.Unpack(placed.Batch.Bytes.Span, placed.Batch.UnpackedLength);
         if (_chance?.In(bytes) is false || !BatchReader.TryOpen(bytes, out var batch, out _)) return true;
-        return _isBackwards ? ReadBackwards(placed, batch, take) : ReadForwards(placed, batch, take);
+        return _isBackwards ? ReadBackwards(placed, batch, take, cancel) : ReadForwards(placed, batch, take, cancel);
     }
 
     private bool IsAsked(in PlacedBatch placed) => placed.Position >= _earliest && placed.Position <= _question.Last;
@@ -183,21 +183,21 @@ internal sealed class BlockScan
     private bool MayHave(BlockHead head) => head.Events > 0 && head.Last >= _earliest && head.First <= _question.Last
         && head.LastTime >= _question.Since && head.FirstTime < _question.Until;
 
-    private bool ReadForwards(in PlacedBatch placed, BatchReader batch, TakeEvent take)
+    private bool ReadForwards(in PlacedBatch placed, BatchReader batch, TakeEvent take, CancellationToken cancel)
     {
         var index = 0;
         foreach (var stored in batch)
         {
             var view = stored with { Cutoff = placed.Cutoff };
             if (Matches(placed, view) && !take(view, placed, placed.NumberOf(index))) return false;
-            YieldAt(index++);
+            YieldAt(index++, cancel);
         }
 
         return true;
     }
 
     // A batch can only be read forwards.
-    private bool ReadBackwards(in PlacedBatch placed, BatchReader batch, TakeEvent take)
+    private bool ReadBackwards(in PlacedBatch placed, BatchReader batch, TakeEvent take, CancellationToken cancel)
     {
         var found = new List<int>();
         var index = 0;
@@ -205,7 +205,7 @@ internal sealed class BlockScan
         {
             var view = stored with { Cutoff = placed.Cutoff };
             if (Matches(placed, view)) found.Add(index);
-            YieldAt(index++);
+            YieldAt(index++, cancel);
         }
 
         for (var i = found.Count - 1; i >= 0; i--)
@@ -213,8 +213,9 @@ internal sealed class BlockScan
         return true;
     }
 
-    private void YieldAt(int index)
+    private void YieldAt(int index, CancellationToken cancel)
     {
+        cancel.ThrowIfCancellationRequested(); // A regular expression can take a second for each event.
         if (index % EventsPerYield == 0) _question.Turn?.Yield();
     }
 

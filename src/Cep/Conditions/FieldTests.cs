@@ -95,10 +95,12 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
     public Condition Matches(ConditionField field, Token op, Token expression)
     {
         if (field.Kind is FieldKind.Set or FieldKind.Attributes) throw NotComparable(field, op);
-        return MatchesExpression.Parse(expression.Text, out var error, needleOf) is { } test
-            ? new TextPasses(field, test)
-            : throw new PredicateException(expression, error);
+        return new TextPasses(field, Expression(expression));
     }
+
+    /// <summary>Returns the test for a regular expression.</summary>
+    public TextTest Expression(Token expression) =>
+        MatchesExpression.Parse(expression.Text, out var error, needleOf, IsForSearch) ?? throw new PredicateException(expression, error);
 
     /// <inheritdoc />
     public Condition SameAs(ConditionField field, Token op, ConditionField other)

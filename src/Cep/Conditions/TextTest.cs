@@ -75,28 +75,29 @@ internal sealed class IsLike : TextTest
 }
 
 /// <summary>A regular expression matches in the first 8 KiB of the text.</summary>
-/// <remarks>The engine without backtracking needs the same time for every byte, whatever the expression and the text are.</remarks>
 internal sealed class MatchesExpression(Regex expression, byte[] needle, NeedleIndex? alternatives) : TextTest
 {
     private const int BytesMax = 8192;
     private const int LengthMax = 1024;
 
     /// <summary>Reads an expression; null with the reason if it cannot be used.</summary>
-    public static MatchesExpression? Parse(string text, out string error, Func<string, byte[]>? needleOf = null)
+    public static MatchesExpression? Parse(string text, out string error, Func<string, byte[]>? needleOf = null, bool mayTimeOut = false)
     {
-        if (Compile(text, out error) is not { } expression) return null;
+        if (Compile(text, mayTimeOut, out error) is not { } expression) return null;
         var needle = (needleOf ?? ExpressionNeedle.Of)(text);
         return new(expression, needle, ExpressionNeedle.AlternativesOf(text) is [_, ..] words ? new(words) : null);
     }
 
     /// <inheritdoc cref="Parse"/>
-    public static Regex? Compile(string text, out string error)
+    /// <remarks>In a search, which may fail, a costly one backtracks instead, and throws if a match takes two seconds.</remarks>
+    public static Regex? Compile(string text, bool mayTimeOut, out string error)
     {
         error = $"a regular expression has at most {LengthMax} characters";
         if (text.Length > LengthMax) return null;
         try
         {
-            return new(text, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
+            var linear = new Regex(text, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
+            return mayTimeOut && ExpressionCost.IsHigh(text) ? new(text, RegexOptions.CultureInvariant, TimeSpan.FromSeconds(2)) : linear;
         }
         catch (ArgumentException wrong)
         {

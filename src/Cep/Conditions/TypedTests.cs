@@ -60,7 +60,7 @@ internal sealed class TypedTests(FieldTests plain) : IConditionMaker<Condition, 
         : plain.Like(field, op, patterns);
 
     public Condition Matches(ConditionField field, Token op, Token expression) => field.IsLabel
-        ? Passes(field, MatchesExpression.Parse(expression.Text, out var error) ?? throw new PredicateException(expression, error))
+        ? Passes(field, plain.Expression(expression))
         : plain.Matches(field, op, expression);
 
     public Condition SameAs(ConditionField field, Token op, ConditionField other) =>

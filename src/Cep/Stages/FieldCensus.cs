@@ -72,7 +72,7 @@ public sealed class FieldCensus
         if (isSample)
             StageResult.WriteNote(json, "omitted", FormattableString.Invariant($"Only the newest {_events:N0} events were read."));
         if (_nameCounts is not null)
-            StageResult.WriteNote(json, "omitted", "The events have more than 1,000 different labels. The rarer ones were left out.");
+            StageResult.WriteNote(json, "omitted", "The events have more than 1,000 different labels. Rare ones were left out.");
         json.WriteEndArray();
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated;
@@ -116,6 +117,13 @@ internal sealed class ApiRouter(
         catch (Exception) when (context.RequestAborted.IsCancellationRequested)
         {
             // The client is gone, so nothing can be reported.
+        }
+        catch (RegexMatchTimeoutException slow) when (!context.Response.HasStarted)
+        {
+            refused("search_too_long");
+            var start = string.Concat(slow.Pattern.EnumerateRunes().Take(200));
+            await ApiAnswers.ErrorAsync(
+                context, StatusCodes.Status400BadRequest, $"this regular expression took more than 2 s on one event; simplify it: {start}");
         }
         catch (StateMissingException missing) when (!context.Response.HasStarted)
         {

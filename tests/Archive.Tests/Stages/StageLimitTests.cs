@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Massif.Archive.Search;
 using Massif.Cep.Stages;
 using static Massif.Archive.Tests.StageRig;
@@ -90,6 +91,17 @@ public sealed class StageLimitTests
     }
 
     [Fact]
+    public void A_repeated_group_that_explodes_in_the_linear_engine_matches_or_times_out()
+    {
+        const string Explosive = "(?:[ab]*a[ab]{30}){30}";
+        using var archive = Stored(Batches([$"t={new string(new Random(1).GetItems<char>("ab", 8_000))}-c"]));
+        var stages = StagePlan.Parse($"rex field=t \"(?<x>{Explosive})c\"", new());
+        Assert.Throws<RegexMatchTimeoutException>(() => archive.Ask(archive.All() with { Result = SearchResult.Table, Stages = stages }));
+        Assert.Throws<RegexMatchTimeoutException>(() => archive.Ask(archive.All($"labels.t matches '{Explosive}c'")));
+        Assert.Single(archive.Events(archive.All("labels.t matches '^(?:[ab]{30}){30}'")));
+    }
+
+    [Fact]
     public void Random_stages_give_an_error_or_a_result()
     {
         var words = ("| | , , ( ) ( ) = == > : - + * / % . by as and not in like n n pad tags @timestamp labels labels. `` \"\" \"a\" " +
@@ -134,7 +146,7 @@ public sealed class StageLimitTests
         Assert.Contains("'count':6000,'types':['number','text'],'sampled':true,'top':[{'value':'often'}]", all, StringComparison.Ordinal);
         Assert.Contains("{'name':'log.source.address','count':6000,'types':['address']", all, StringComparison.Ordinal);
         Assert.Equal(FieldCensus.LabelsMax + 1, all.Split("'labels.").Length);
-        Assert.Contains("The rarer ones were left out", all, StringComparison.Ordinal);
+        Assert.Contains("Rare ones were left out", all, StringComparison.Ordinal);
 
         var newest = archive.Ask(question with { Sample = 700 });
         Assert.Contains("\"labels.late\",\"count\":700", newest, StringComparison.Ordinal);

@@ -50,6 +50,7 @@ public sealed class StageTests
     [InlineData("2 / 3", "0.66666666666666667")]
     [InlineData("9007199254740993 * 10 / 4", "22517998136852482.5")]
     [InlineData("round(-2.5) + floor(-0.5) + ceil(0.5) + sqrt(6.25) - 7 % 4", "-3.5")]
+    [InlineData("split(\"1e3 12e45\", \" \")", "[1e3,'12e45']")]
     [InlineData("1 / 0", "null")]
     [InlineData("1e300 * 1e300", "null")]
     [InlineData("1e300 * 15", "1.5e+301")]

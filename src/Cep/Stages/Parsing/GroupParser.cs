@@ -132,7 +132,7 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
     {
         var computed = Aggregates.Zip(_outputs, (one, output) => new StageColumn(one.Column, output.Slot));
         scope.Project([.. Keys, .. computed, .. further], _start);
-        var reason = scope.Omission($"Rows with arrays that {title} put in only their first 1,000 groups");
+        var reason = scope.Omission($"Rows with so many array items that {title} used only their first 1,000 groups");
         return new([.. Keys.Select(key => key.Slot).Distinct()], [.. _states.Values], [.. _outputs], _timeSlot, reason);
     }
 
@@ -204,7 +204,7 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
                 break;
         }
 
-        string NotNumbers() => $"Values of {text} that {function} left out because they are not numbers, or exceed 100 digits or 1e350";
+        string NotNumbers() => $"Values of {text} that {function} left out because they are not numbers, or too long or large";
 
         // Several percentiles of a field share a histogram.
         void Add<T>(Func<T> create, Func<T, StageRow, FieldValue> result)

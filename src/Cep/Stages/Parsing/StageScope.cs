@@ -151,11 +151,11 @@ internal sealed class StageScope(StageContext context)
         return Omissions.Count - 1;
     }
 
-    /// <summary>Compiles a regular expression for the engine that does not backtrack.</summary>
+    /// <summary>Compiles a regular expression.</summary>
     public Regex Expression(string pattern, int at)
     {
         CountExpressions(1, at);
-        return MatchesExpression.Compile(pattern.Replace("(?P<", "(?<", StringComparison.Ordinal), out var error)
+        return MatchesExpression.Compile(pattern.Replace("(?P<", "(?<", StringComparison.Ordinal), mayTimeOut: true, out var error)
             ?? throw StageScanner.Error(at, error);
     }
 

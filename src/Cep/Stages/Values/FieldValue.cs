@@ -186,7 +186,7 @@ internal readonly struct FieldValue
         if (text[0] == '-') text = text[1..];
         if (!IsDigit(text, 0) || (text[0] == '0' && IsDigit(text, 1))) return false;
         if (text.IndexOf((byte)'.') is >= 0 and var point) return IsDigit(text, point + 1);
-        return text.IndexOfAny((byte)'e', (byte)'E') is var mark && (mark < 0 || !IsDigit(text, mark + 1));
+        return text.IndexOfAny((byte)'e', (byte)'E') is var mark && (mark <= 1 || !IsDigit(text, mark + 1));
 
         static bool IsDigit(ReadOnlySpan<byte> text, int at) => at < text.Length && char.IsAsciiDigit((char)text[at]);
     }
