@@ -58,8 +58,8 @@ public sealed partial class EventDraft
     /// <summary>Gives another name to attributes that would be shown with the name of a field of this event.</summary>
     public void RenameAttributesLikeFields()
     {
-        if (Has(EventField.Method)) Rename("method"u8);
-        if (Has(EventField.InvalidUser)) Rename("invalid_user"u8);
+        if (Has(EventField.Method)) Demote("method"u8);
+        if (Has(EventField.InvalidUser)) Demote("invalid_user"u8);
     }
 
     /// <summary>Adds an attribute of a finished event, which can be one of the edge. Its name is not checked.</summary>
@@ -76,7 +76,8 @@ public sealed partial class EventDraft
         KeepFieldLimit();
     }
 
-    private void Rename(ReadOnlySpan<byte> name)
+    /// <summary>Gives an attribute, if there is one, the name of a further value.</summary>
+    public void Demote(ReadOnlySpan<byte> name)
     {
         if (_index.Find(AttributeBytes, name) is not (>= 0 and var at)) return;
         var (kind, value) = (_attributes[at], ValueAt(at).ToArray());

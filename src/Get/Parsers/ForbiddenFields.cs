@@ -25,6 +25,9 @@ public readonly record struct ForbiddenFields(ulong Bits)
 
     private static byte[][] Labels { get; } = [.. Possible.Select(one => Encoding.ASCII.GetBytes(FieldNames.NameOf(one)))];
 
+    private static byte[][][] Aliases { get; } =
+        [.. Possible.Select(one => AliasesOf(FieldNames.NameOf(one)).Select(Encoding.ASCII.GetBytes).ToArray())];
+
     /// <summary>Gets whether no field is forbidden.</summary>
     public bool IsEmpty => Bits == 0;
 
@@ -69,6 +72,7 @@ public readonly record struct ForbiddenFields(ulong Bits)
         {
             var index = BitOperations.TrailingZeroCount(rest);
             var (field, label) = (Possible[index], Labels[index]);
+            foreach (var alias in Aliases[index]) draft.Demote(alias);
             switch (field)
             {
                 case EventField.Time when draft.Time is { } time && time != own?.Time:
@@ -94,6 +98,20 @@ public readonly record struct ForbiddenFields(ulong Bits)
             }
         }
     }
+
+    // The labels that a query reads in place of the field, when it uses another ECS name for it.
+    private static string[] AliasesOf(string name) => name.Split('.', 2) switch
+    {
+        ["source", "ip"] => ["client.ip", "client.address", "source.address"],
+        ["destination", "ip"] => ["server.ip", "server.address", "destination.address"],
+        ["source", var rest] => [$"client.{rest}"],
+        ["destination", "user.name"] => ["server.user.name", "user.target.name"],
+        ["destination", var rest] => [$"server.{rest}"],
+        ["host", _] => ["host.hostname", "winlog.computer_name"],
+        ["event", "code"] => ["winlog.event_id"],
+        ["url", "path"] => ["url.original"],
+        _ => [],
+    };
 
     private static void Replace(EventField field, byte[] label, ReadOnlySpan<byte> known, EventDraft draft)
     {

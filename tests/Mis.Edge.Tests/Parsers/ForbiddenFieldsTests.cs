@@ -36,6 +36,11 @@ public sealed class ForbiddenFieldsTests
     }
 
     [Fact]
+    public void Another_name_of_the_field_is_forbidden_too() => Expect(
+        "a=b client.ip=192.0.2.1"u8, ContextOf("source.ip", Peer),
+        new() { ["labels.client.ip"] = "", ["labels.client.ip__2"] = "192.0.2.1" });
+
+    [Fact]
     public void What_a_local_input_knows_takes_its_place() => Expect(
         Encoding.UTF8.GetBytes(Login),
         ContextOf("host.name", null) with { Known = new() { MayHaveHeader = true, Host = "web"u8.ToArray() } },
