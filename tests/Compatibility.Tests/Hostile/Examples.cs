@@ -8,5 +8,7 @@ internal static class Examples
     public static readonly (string Kind, string Text)[] All =
     [
         (DecisionKind.Commands, "do: deny\naddresses: [203.0.113.200]\nedges: [edge1]\nreason: Scanned the network\n"),
+        ("tokens", $"create: grafana\nsha256: {new string('a', 64)}\nchannels: [events]\nexpires: \"2200-01-01T00:00:00Z\"\n"),
+        ("tokens", "revoke: grafana\n"),
     ];
 }

@@ -52,8 +52,8 @@ public sealed class TypedRuleTests
         Assert.False(OutputCondition.Of(With("labels.v > 1"), 2).Events!.IsTyped);
         Assert.True(OutputCondition.Of(With("labels.v > 1"), 3).Events!.IsTyped);
 
-        // Too long for the search syntax, which is the only way to read the colon at level 3.
-        var released = With("labels.v:>1") with { Where = $"labels.v:>1{new string(' ', 5_000)}" };
+        // Levels 1 and 2 ignore a NUL after a number.
+        var released = With("labels.v:>1") with { Where = "labels.v > '1\0'" };
         Assert.NotNull(OutputCondition.ErrorIn(released, 3));
         Assert.False(OutputCondition.Of(released, 3).Events!.IsTyped);
     }
