@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Cep;
@@ -23,7 +24,7 @@ internal sealed record SearchRule(string? Text, string? Error, IReadOnlyList<str
     public static SearchRule From(string typed)
     {
         var query = TypedQuery.Parse(typed, Advice);
-        if (query.Error is { } error) return new(null, $"The query is invalid: {error}", []);
+        if (query.StrictError is { } error) return new(null, $"The query is invalid: {error}", []);
         try
         {
             return new SearchTranslation(query).ToRule(typed.Trim());
@@ -62,7 +63,7 @@ internal sealed partial class SearchTranslation(TypedQuery query)
         };
         string[] lines =
         [
-            "id: my-rule",
+            $"id: search-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(typed)))[..8]}", // An equal ID replaces a rule.
             "version: 1",
             "title: Events match a search",
             $"description: {Yaml($"Created from the search: {(typed.Length > QuotedMax ? $"{typed[..QuotedMax]}..." : typed)}")}",

@@ -42,6 +42,15 @@ public sealed class EventFilter
     /// <summary>Returns a valid condition in the rule language, in which conditions can be joined; any other text as it is.</summary>
     public static string Expand(string condition) => Inspect(condition, null).Text;
 
+    /// <summary>Returns the fields outside the schema that a condition compares with a numeric limit.</summary>
+    public static IEnumerable<string> ComparedLabels(string condition)
+    {
+        var uses = new List<FieldUse>();
+        _ = Inspect(condition, uses);
+        return uses.Where(use => use.Operator is ['<' or '>', ..] && !FieldNames.TryParse(use.Name, out _))
+            .Select(use => use.Name).Distinct();
+    }
+
     /// <summary>Returns what in a condition feature levels 1 and 2 cannot evaluate, as the subject of a sentence; or null.</summary>
     public static string? UntypedRefusal(string condition)
     {

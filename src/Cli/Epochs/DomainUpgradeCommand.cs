@@ -48,14 +48,11 @@ internal static class DomainUpgradeCommand
         var consoles = domain.Operators.Where(one => one.Role == OperatorRole.Console).Select(one => one.Id).ToList();
         if (consoles.Count > 0)
             session.Say($"The version of consoles cannot be checked. Make sure that these are upgraded: {string.Join(", ", consoles)}");
+        if (!domain.Has(Feature.TypedFields))
+            session.Show("In rules and outputs, a test of a label will also match a decimal, a network's address, or an array's item.");
         var rules = KnownRules.OrOwn(session.Directory, await session.Cores.GetRulesAsync(cancel));
         if (!domain.Has(Feature.TypedFields) && UntypedRules.Narrowed(rules).ToList() is [_, ..] narrowed)
-        {
-            session.Say(
-                "Warning: after the upgrade, a test of a label also matches a decimal, an address in a network, or one item of an array. " +
-                $"These rules exclude events by a label, and may then exclude more: {string.Join(", ", narrowed)}");
-        }
-
+            session.Say($"Warning: these rules exclude events by a label, and may exclude more afterward: {string.Join(", ", narrowed)}");
         session.Show("The upgrade cannot be undone. Older versions of Massif cannot join or manage the domain afterward.");
         return await new DomainChange(session, yes).RunAsync(
             DomainEdit.Upgrade(domain, Target), [], Invariant($"The domain is at feature level {Target}."), cancel);

@@ -12,8 +12,9 @@ namespace Massif.Client.Queries;
 /// <param name="search">Runs a search with the reader's rights.</param>
 public sealed partial class FieldCheck(Func<SearchRequest, CancellationToken, Task<SearchAnswer>> search)
 {
-    private const int FieldsMax = 32, SampleSize = 20_000, NearestMax = 3;
+    private const int FieldsMax = 32, SampleSize = 20_000, TypeSampleSize = 5_000, NearestMax = 3;
 
+    private static readonly string[] NumberTypes = ["number", "array"];
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Warns of each such field, with the nearest names, and of comparisons that the domain's level cannot do.</summary>
@@ -31,8 +32,21 @@ public sealed partial class FieldCheck(Func<SearchRequest, CancellationToken, Ta
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         timeout.CancelAfter(Timeout);
         var range = new SearchRequest { Since = request.Since, Until = request.Until, Scope = answer.Scope, Limit = 1, IsUrgent = true };
-        var found = await Task.WhenAll(
-            doubtful.Take(FieldsMax).Select(name => OccursAsync($"exists {FieldSyntax.Quote(StageSyntax.FullName(name))}")));
+        var compared = EventFilter.ComparedLabels(query.Condition ?? "").Take(FieldsMax).ToList();
+        if (!answer.IsUntyped && (doubtful.Count > 1 || compared.Count > 0))
+        {
+            // One request usually settles all fields, and each one is recorded in the ledger.
+            var any = string.Join(" or ", (compared.Count > 0 ? compared : doubtful.Take(FieldsMax)).Select(Exists));
+            var seen = (await AskAsync(range with { Kind = SearchKind.Fields, Where = any, Sample = TypeSampleSize }))
+                ?.Read()?.Fields ?? [];
+            doubtful.RemoveAll(name => seen.Any(field => field.Name == StageSyntax.FullName(name)));
+            warnings.AddRange(
+                from name in compared
+                where seen.Any(field => (field.Name == name || field.Name == $"labels.{name}") && field.Types.Except(NumberTypes).Any())
+                select $"Some values of {name} are not numbers, such as text with a unit. A comparison with a number skips those.");
+        }
+
+        var found = await Task.WhenAll(doubtful.Take(FieldsMax).Select(name => OccursAsync(Exists(name))));
         var missing = doubtful.Where((_, i) => found.ElementAtOrDefault(i) == false).ToList();
         if (missing.Count > 0 && await OccursAsync(null) != false)
         {
@@ -66,6 +80,8 @@ public sealed partial class FieldCheck(Func<SearchRequest, CancellationToken, Ta
             }
         }
     }
+
+    private static string Exists(string name) => $"exists {FieldSyntax.Quote(StageSyntax.FullName(name))}";
 
     private static bool HasMatches(SearchRequest request, JsonElement result) => request.Kind switch
     {

@@ -97,7 +97,7 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
         var after = field.Index + field.Text.Length;
         var isKnown = FieldNames.TryParse(FieldSyntax.Unquote(field.Text), out var known);
         if (!isKnown && !IsField(field.Text))
-            return FieldFor(field.Text) is { } meant ? $"there is no field '{field.Text.TrimEnd(':')}'. Did you mean {meant}?" : null;
+            return $"there is no field '{field.Text.TrimEnd(':')}'. Did you mean {FieldFor(field.Text) ?? $"labels.{field.Text}"}?";
         if (isKnown && FieldNames.KindOf(known) == FieldKind.Time && TimeComparison().IsMatch(query, after))
             return $"a query cannot compare times. {TimeAdvice()}";
         if (Group().Match(query, after) is not { Success: true } group) return null;

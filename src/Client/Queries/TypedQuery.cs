@@ -35,6 +35,9 @@ public sealed record TypedQuery(string? Condition, string? Error, IReadOnlyList<
     /// <summary>Gets the fields that the filter names.</summary>
     public IReadOnlyList<string> FilterFields { get; private init; } = [];
 
+    /// <summary>Gets the error, or else one for a <c>|</c> without a stage, which only released commands may search as text.</summary>
+    public string? StrictError { get => Error ?? field; private init; }
+
     /// <summary>Gets the stages, whose text is for <see cref="SearchRequest.Stages"/>; null if there are none.</summary>
     public StagePlan? Plan { get; private init; }
 
@@ -47,6 +50,7 @@ public sealed record TypedQuery(string? Condition, string? Error, IReadOnlyList<
         if (advice.Statistics is { } instead) return Invalid(new(pipe, "|", TypedRole.Text), $"stages are not accepted here. {instead}");
         var query = ParseFilter(typed[..pipe], advice) with { Filter = typed[..pipe].TrimEnd() };
         if (query.Error is not null) return query with { TimeRange = null }; // Moving the range out of the filter would drop the stages.
+        if (query.StrictError is { } mistyped) return new(null, mistyped, []);
         if (!StagePlan.TryParse(typed, new(), out var plan, out var error, pipe)) return new(null, $"{error.TrimEnd('.')}.", []);
         var hints = query.Hints.Select(hint => hint.Corrected is null ? hint : hint with { Corrected = hint.Corrected + plan.Text });
         return query with { Plan = plan, Hints = [.. hints] };
@@ -58,6 +62,7 @@ public sealed record TypedQuery(string? Condition, string? Error, IReadOnlyList<
         if (string.IsNullOrWhiteSpace(typed)) return new(null, null, []);
         var (words, hints) = (TypedSearch.WordsOf(typed), new QueryHints(typed, advice));
         var pipe = words.FirstOrDefault(hints.IsPipe);
+        var noStage = pipe is null ? null : Invalid(pipe, $"no stage follows '|'. {stages}");
         words = [.. words.TakeWhile(word => word != pipe)];
         if (TypedSearch.TryRead(typed, out var condition, out var error))
         {
@@ -67,6 +72,7 @@ public sealed record TypedQuery(string? Condition, string? Error, IReadOnlyList<
             return new(condition, null, [.. found.Take(MaxHints)])
             {
                 HintsIfEmpty = [.. ifEmpty.Distinct().Take(MaxHints)],
+                StrictError = noStage?.Error,
                 FilterFields = [.. words.Where(word => word.Role == TypedRole.Field).Select(word => FieldSyntax.Unquote(word.Text))],
             };
         }
@@ -77,7 +83,7 @@ public sealed record TypedQuery(string? Condition, string? Error, IReadOnlyList<
             if (hints.ErrorIn(word) is { } better) return Invalid(word, better) with { TimeRange = QueryTimeRange.In(typed) };
         }
 
-        return pipe is null ? new(null, $"{error.TrimEnd('.')}.", []) : Invalid(pipe, $"no stage follows '|'. {stages}");
+        return noStage ?? new(null, $"{error.TrimEnd('.')}.", []);
     }
 
     private static TypedQuery Invalid(TypedWord word, string error) =>

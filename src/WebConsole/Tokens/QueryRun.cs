@@ -31,7 +31,7 @@ internal sealed class QueryRun(VotingClient client, QueryToken token, QueryParam
     public async Task<QueryResult> RunAsync(CancellationToken cancel)
     {
         var query = TypedQuery.Parse(parameters.Query, Advice);
-        if (query.Error is { } error) throw QueryException.BadRequest($"query: {error}");
+        if (query.StrictError is { } error) throw QueryException.BadRequest($"query: {error}");
         var request = new SearchRequest
         {
             Kind = query.Plan is null ? SearchKind.Events : SearchKind.Table,

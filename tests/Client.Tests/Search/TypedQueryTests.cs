@@ -7,6 +7,15 @@ public sealed class TypedQueryTests
 {
     private static readonly QueryAdvice Advice = new("TIME.", "STATISTICS.");
 
+    [Fact]
+    public void A_mistyped_first_stage_is_an_error_unless_a_release_accepted_the_query()
+    {
+        var alone = TypedQuery.Parse("failed | limit 5", Advice with { Statistics = null });
+        Assert.Null(alone.Error);
+        Assert.StartsWith("column 8: no stage follows", alone.StrictError, StringComparison.Ordinal);
+        Assert.Equal(alone.StrictError, TypedQuery.Parse("failed | limit 5 | stats count", Advice with { Statistics = null }).Error);
+    }
+
     [Theory]
     [InlineData("user:root", "user.name:root")]
     [InlineData("user=root", "user.name:root")]
