@@ -27,7 +27,7 @@ public sealed record ArchiveOptions(string Directory, int Days)
     /// </summary>
     public bool StreamsSql { get; init; }
 
-    /// <summary>Gets what receives the peak resident memory of the child process after each successful SQL statement, in bytes.</summary>
+    /// <summary>Gets a callback for the peak resident memory of the child process after each successful SQL statement, in bytes.</summary>
     public Action<long>? OnSqlPeakMemory { get; init; }
 
     /// <summary>Gets whether the archive is columnar. If not, it stores and responds exactly as release 0.1.0 does.</summary>

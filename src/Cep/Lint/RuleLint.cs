@@ -17,7 +17,8 @@ public static class RuleLint
     {
         var claims = rule.EventConditions().Distinct().ToDictionary(text => text, Claim.Parse);
         var ofValues = claims.Values.SelectMany(Equalities)
-            .Select(test => OfValue(test) ?? checkValue(test.Field.Name, test.Values[0].Text));
+            .Select(test => OfValue(test) ?? checkValue(test.Field.Name, test.Values[0].Text))
+            .Concat(claims.Values.SelectMany(claim => claim.Tests).Select(OfExpression));
         return OfPatterns(rule, text => claims.GetValueOrDefault(text) ?? Claim.All()).Concat(ofValues).OfType<string>().Distinct();
     }
 
@@ -31,6 +32,10 @@ public static class RuleLint
 
     private static IEnumerable<FieldClaim> Equalities(Claim claim) => claim.Tests.Where(test => test.Operator == FieldClaim.Equality)
         .SelectMany(test => test.Values.Select(value => test with { Values = [value] }));
+
+    private static string? OfExpression(FieldClaim test) => test.Operator == "matches" && ExpressionCost.IsHigh(test.Values[0].Text)
+        ? $"{test} repeats large parts, so one long event may stall all cores. Repeat less, or use like."
+        : null;
 
     private static string? OfValue(FieldClaim test)
     {

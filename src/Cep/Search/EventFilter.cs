@@ -29,7 +29,7 @@ public sealed class EventFilter
     /// <summary>Gets the names of the indicator lists that it reads. They count as empty, except after <see cref="With"/>.</summary>
     public IEnumerable<string> Lists => Condition.Lists;
 
-    /// <summary>Reads a condition. The error names the column of the first mistake.</summary>
+    /// <summary>Reads a condition. An error has its column.</summary>
     public static bool TryParse(
         string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error, bool isTyped = true) =>
         TryParse(text, FieldTests.Maker.At(isTyped), out filter, out error);

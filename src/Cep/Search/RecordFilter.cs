@@ -5,11 +5,11 @@ namespace Massif.Cep;
 /// <summary>Conditions on records that are no events, for example on alarms.</summary>
 public static class RecordFilter
 {
-    /// <summary>Reads a condition. The error names the column of the first mistake.</summary>
+    /// <summary>Reads a condition. An error has its column.</summary>
     /// <param name="text">The condition.</param>
     /// <param name="fields">The fields of the record.</param>
     /// <param name="holds">Gets the condition. It cannot fail.</param>
-    /// <param name="error">Gets the first mistake.</param>
+    /// <param name="error">Gets the first error.</param>
     /// <param name="isTyped">False for the language of feature levels 1 and 2.</param>
     public static bool TryParse<T>(
         string text,

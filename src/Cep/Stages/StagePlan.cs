@@ -17,7 +17,7 @@ public sealed class StagePlan
     /// <summary>Gets the stages.</summary>
     public IReadOnlyList<StageOutline> Stages { get; }
 
-    /// <summary>Gets what it reads besides events.</summary>
+    /// <summary>Gets its inputs other than events.</summary>
     public StageContext Context => Scope.Context;
 
     /// <summary>Gets the names of the columns that the stages select or compute.</summary>

@@ -52,9 +52,8 @@ public sealed class TypedRuleTests
         Assert.False(OutputCondition.Of(With("labels.v > 1"), 2).Events!.IsTyped);
         Assert.True(OutputCondition.Of(With("labels.v > 1"), 3).Events!.IsTyped);
 
-        // Levels 1 and 2 ignore a NUL after a number.
+        // Levels 1 and 2 ignore a NUL after a number, so an upgraded domain can have one.
         var released = With("labels.v:>1") with { Where = "labels.v > '1\0'" };
-        Assert.NotNull(OutputCondition.ErrorIn(released, 3));
-        Assert.False(OutputCondition.Of(released, 3).Events!.IsTyped);
+        Assert.True(OutputCondition.Of(released, 3).Events!.IsTyped);
     }
 }

@@ -13,6 +13,16 @@ public sealed class RuleWarningTests
     private const string Never = "can never match", Unreachable = "can never reach";
 
     [Theory]
+    [InlineData("(.*a.{30}){30}", 1)]
+    [InlineData("([)]a.{30}){0,9}", 1)]
+    [InlineData("([0-9]{1,3}[.]){3}[0-9a-f]{64}", 0)]
+    public void An_expression_that_repeats_large_groups_gets_a_warning(string expression, int warnings)
+    {
+        var text = $"rules: [{{id: a, version: 1, title: A, where: 'message matches \"{expression}\"', key: [host.name]}}]";
+        Assert.Equal(warnings, RuleWarnings.Of(RuleFiles.RuleFile.Parse("rules", text, new())!.Rules[0].Definition).Count);
+    }
+
+    [Theory]
     [InlineData("exists user.name and labels.role != guest", true)]
     [InlineData("not (user.name == a or labels.path starts_with /safe/)", true)]
     [InlineData("labels.role == admin and user.name != a", false)]

@@ -12,7 +12,7 @@ internal sealed class StageRow(int slots, int omissions)
 
     public FieldValue[] Slots { get; } = new FieldValue[slots];
 
-    /// <summary>Gets what long work calls often, so that the search can yield or be canceled.</summary>
+    /// <summary>Gets the callback with which long work lets the search yield or be canceled.</summary>
     public required Action Pace { get; init; }
 
     /// <summary>Gets a count for each reason to leave something out.</summary>
