@@ -29,6 +29,8 @@ public sealed class ExposureDomainTests
         await RunAsync(1, "exposure paths --below 1");
         await File.WriteAllTextAsync(it.At("scan.xml"), Report);
         await RunAsync(0, "scan import --from anywhere", it.At("scan.xml"));
+        await Senders.SendAsync(it.Listener("syslog-tcp"), ["archived"]);
+        await ShowsAsync("search archived", "archived"); // While only one archive has begun, every search is incomplete.
         var path = JsonNode.Parse(await RunAsync(0, "exposure paths --json --below 0.8"))!;
         Assert.Equal("reachable 0.75 CVE-2026-0001", $"{path["status"]} {path["score"]} {path["steps"]![0]!["vulnerability"]}");
         await RunAsync(1, "exposure paths --below 0.75");

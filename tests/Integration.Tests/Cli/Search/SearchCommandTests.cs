@@ -68,9 +68,10 @@ public sealed class SearchCommandTests : OperatorCommands
         Assert.Equal((0, "0\n", Hint), await RunAsync("search", "message contains Message", "--count"));
         Assert.Equal((0, "", "No matching events.\n" + Hint), await RunAsync("search", "message contains Message"));
         Assert.Equal((0, "2\n", ""), await RunAsync("search", "message like \"*Message*\"", "--count"));
-        Assert.Equal((0, "", "No matching events.\n"), await RunAsync("search", "host.name:nosuchhost")); // Case is not the cause.
+        const string Missing = "Warning: No event in the time range has the field"; // Case is not the cause.
+        Assert.Equal((0, "", $"No matching events.\n{Missing} host.name.\n"), await RunAsync("search", "host.name:nosuchhost"));
         Assert.Equal(
-            (0, "", "No matching events have the field user.name.\n"),
+            (0, "", $"No matching events have the field user.name.\n{Missing} user.name.\n"),
             await RunAsync("search", "message contains word", "--count-by", "user.name"));
     }
 
