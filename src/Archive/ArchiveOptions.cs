@@ -33,6 +33,9 @@ public sealed record ArchiveOptions(string Directory, int Days)
     /// <summary>Gets whether the archive is columnar. If not, it stores and responds exactly as release 0.1.0 does.</summary>
     public bool IsColumnar { get; init; }
 
+    /// <summary>Gets whether a columnar archive packs its blocks as segments.</summary>
+    public bool HasSegments { get; init; }
+
     /// <summary>Gets the members of the core; null if it cannot have any. They get blocks only from a columnar archive.</summary>
     public IArchiveMembers? Members { get; init; }
 

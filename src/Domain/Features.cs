@@ -170,6 +170,15 @@ public enum Feature
 
     /// <summary>Read-only tokens for the query route of the consoles.</summary>
     Tokens,
+
+    /// <summary>Edges may pack a batch as typed columns, and archives merge those into segments.</summary>
+    Segments,
+
+    /// <summary>A search is cut into slices, each of which f + 1 cores compute.</summary>
+    Slices,
+
+    /// <summary>Archives move segments to a bucket or directory.</summary>
+    ColdTier,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

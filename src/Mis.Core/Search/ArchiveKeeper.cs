@@ -47,6 +47,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <inheritdoc cref="ArchiveOptions.IsColumnar"/>
     public bool IsColumnar { get; init; }
 
+    /// <inheritdoc cref="ArchiveOptions.HasSegments"/>
+    public bool HasSegments { get; init; }
+
     /// <summary>Gets where the archive stays open for the keeper of the next epoch; null to close it after each run.</summary>
     public OpenArchive? Shared { get; init; }
 
@@ -124,6 +127,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             Channels = [.. settings.Channels.Select(one => new KeptChannel(one.Name, one.Days, one.LimitBytes))],
             StreamsSql = StreamsSql,
             IsColumnar = IsColumnar,
+            HasSegments = HasSegments,
             Members = Members is null ? null : new ArchiveMembers(Members, time, logger),
             Time = time,
             Space = () => ArchiveSpace.Of(settings.Directory, StopAtFreePercent),

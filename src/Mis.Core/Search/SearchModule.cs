@@ -46,6 +46,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             Shared = shared,
             StreamsSql = core.Domain.Has(Feature.StreamedSql),
             IsColumnar = isColumnar,
+            HasSegments = core.Domain.Has(Feature.Segments),
             Members = members,
             OnProgress = model.ReportArchivedAsync,
             IsLimiting = () => pacer.IsLimiting,

@@ -38,6 +38,9 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
             : throw Damaged();
     }
 
+    /// <summary>Returns the lengths of the consecutive parts that searches read singly. The first is the head with the index.</summary>
+    public IReadOnlyList<int> PartLengths() => [BlockHead.Length + Head.IndexLength, Head.BodyLength];
+
     /// <summary>Returns whether the bytes are what was written.</summary>
     public bool IsWhole() => Crc32C.Of(File.Read(Offset + BlockHead.Length, ContentLength)) == Head.Check;
 

@@ -1,0 +1,46 @@
+namespace Massif.Archive;
+
+/// <summary>A bucket or directory with the objects of a cold tier. Nothing that it returns is trusted. Thread-safe.</summary>
+/// <remarks>
+/// A name has lowercase letters, digits, dots, hyphens and slashes. Every call ends in bounded time, and fails only with a
+/// <see cref="ColdStoreException"/> or by cancellation.
+/// </remarks>
+public interface IColdStore : IDisposable
+{
+    /// <summary>Gets its URL, without credentials.</summary>
+    string Url { get; }
+
+    /// <summary>Stores an object durably unless the name is taken, and describes whichever object has the name afterward.</summary>
+    Task<StoredObject> CreateAsync(string name, Stream seekableContent, DateTimeOffset? lockUntil, CancellationToken cancel);
+
+    /// <summary>Describes a version of an object, or the current one; null if it does not exist.</summary>
+    Task<StoredObject?> FindAsync(string name, string? version, CancellationToken cancel);
+
+    /// <summary>Fills a buffer from a version of an object, or from the current one.</summary>
+    Task ReadAsync(string name, string? version, long offset, Memory<byte> bytes, CancellationToken cancel);
+
+    /// <summary>Extends the lock of a version, and describes it afterward.</summary>
+    Task<StoredObject> LockAsync(string name, string? version, DateTimeOffset until, CancellationToken cancel);
+
+    /// <summary>Deletes a version of an object, or the current one. A missing one is ignored.</summary>
+    Task DeleteAsync(string name, string? version, CancellationToken cancel);
+
+    /// <summary>Lists the names that begin with a prefix.</summary>
+    IAsyncEnumerable<string> ListAsync(string prefix, CancellationToken cancel);
+
+    /// <summary>Locks a small test object and tries to delete it. Returns null if the store refuses, and otherwise what is wrong.</summary>
+    Task<string?> TestLockAsync(CancellationToken cancel);
+}
+
+/// <summary>An object, as its store describes it.</summary>
+/// <param name="Length">Its length in bytes.</param>
+/// <param name="Version">Its version ID; null if the store has no versions.</param>
+/// <param name="LockedUntil">The end of its retention in compliance mode, as read back from the store; null if it has none.</param>
+public sealed record StoredObject(long Length, string? Version, DateTimeOffset? LockedUntil);
+
+/// <summary>A cold store did not do what was requested. The message names the store and the cause.</summary>
+public sealed class ColdStoreException(string message) : IOException(message)
+{
+    /// <summary>Gets whether the store works, but the object is missing or too short.</summary>
+    public bool IsLost { get; init; }
+}
