@@ -78,6 +78,16 @@ public sealed class ArchiveView
     public IReadOnlyDictionary<string, double> BytesPerDay(DateTimeOffset now) =>
         ArchiveGrowth.BytesPerDay(_packed.Concat(_fresh), (now - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick);
 
+    /// <summary>Returns the stored pieces that may have events at some positions and times, by descending last position.</summary>
+    /// <remarks>Pieces of different channels overlap. They only guide how a search is cut, so one may stand for many blocks.</remarks>
+    public IEnumerable<(ulong First, ulong Last, long Events)> Extents(ulong first, ulong last, long since, long until) =>
+        from blocks in _packed.Concat(_fresh)
+        where !blocks.IsEmpty && blocks[0].Head.First <= last && blocks[^1].Head.Last >= first
+        from head in blocks.Select(block => block.Head)
+        where head.Events > 0 && head.First <= last && head.Last >= first && head.LastTime >= since && head.FirstTime < until
+        orderby head.Last descending
+        select (head.First, head.Last, (long)head.Events);
+
     /// <summary>Copies the end of a span; null if the archive does not have its last position.</summary>
     /// <exception cref="IOException">A block with that position cannot be read.</exception>
     public ArchiveCopy? Copy(ArchiveSpan span)
