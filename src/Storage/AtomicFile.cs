@@ -54,7 +54,8 @@ public static class AtomicFile
         SyncDirectory(directory);
     }
 
-    private static void SyncDirectory(string directory)
+    /// <summary>Makes the names in a directory durable, if its file system can.</summary>
+    public static void SyncDirectory(string directory)
     {
         try
         {

@@ -18,6 +18,9 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
     /// <summary>Gets the full path of a backup from which missing events are restored; null for none.</summary>
     public string? RestoreFrom { get; init; }
 
+    /// <summary>Gets the cold tier, with which the size limits bound only the local part; null for none.</summary>
+    public ColdSettings? Cold { get; init; }
+
     /// <summary>Reads the section. Null if the core keeps no archive.</summary>
     /// <param name="map">The section; null if there is none, which means the defaults.</param>
     /// <param name="data">The directory for all files that the node writes.</param>
@@ -32,7 +35,8 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
             (int)map.Integer("days", 1, DaysMax, usual.Days),
             map.Integer("limit_gib", 1, 1024 * 1024, usual.LimitBytes / Gibibyte) * Gibibyte);
         var backup = map.Has("restore_from") ? Path.GetFullPath(map.Text("restore_from", ""), directory) : null;
-        settings = settings with { Channels = ReadChannels(map, settings), RestoreFrom = backup };
+        var cold = map.Map("cold", required: false) is { } section ? ColdSettings.Read(section, data, settings.Directory, directory) : null;
+        settings = settings with { Channels = ReadChannels(map, settings), RestoreFrom = backup, Cold = cold };
         map.End();
         return keeps ? settings : null;
     }

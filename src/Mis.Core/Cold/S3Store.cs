@@ -1,0 +1,194 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Net;
+using System.Net.Http.Headers;
+using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
+using Amazon.S3;
+using Amazon.S3.Model;
+using Massif.Archive;
+
+namespace Massif.Mis.Core.Cold;
+
+/// <summary>A cold store in a bucket of Amazon S3 or a compatible server.</summary>
+internal sealed class S3Store(S3Connection connection) : IColdStore
+{
+    private const string LockTests = "lock-test/";
+    private const int MaxOldLockTests = 16;
+    private const int MaxPages = 100_000;
+    private static readonly TimeSpan TestLock = TimeSpan.FromMinutes(20); // S3 accepts clocks that differ by 15 minutes.
+
+    private readonly string _bucket = connection.Url.Split('/')[2];
+    private readonly string _prefix = $"{connection.Url}/".Split('/', 4)[3];
+
+    public string Url => connection.Url;
+
+    public async Task<StoredObject> CreateAsync(string name, Stream seekableContent, DateTimeOffset? lockUntil, CancellationToken cancel)
+    {
+        // This saves the upload in a shared store, and protects the object where If-None-Match is ignored.
+        if (await FindAsync(name, null, cancel) is { } existing) return existing;
+        var version = await connection.RunAsync(
+            seekableContent.Length, (s3, limit) => PutAsync(s3, name, seekableContent, lockUntil, limit), cancel);
+        return await FindAsync(name, version, cancel) ?? throw Lost(name, "is missing after its upload");
+    }
+
+    public Task<StoredObject?> FindAsync(string name, string? version, CancellationToken cancel) =>
+        connection.RunAsync(0, (s3, limit) => HeadAsync(s3, name, version, limit), cancel);
+
+    public Task ReadAsync(string name, string? version, long offset, Memory<byte> bytes, CancellationToken cancel) =>
+        bytes.IsEmpty ? Task.CompletedTask : connection.RunAsync(bytes.Length, async (s3, limit) =>
+        {
+            var end = offset + bytes.Length;
+            try
+            {
+                using var response = await s3.GetObjectAsync(
+                    new() { BucketName = _bucket, Key = _prefix + name, VersionId = version, ByteRange = new(offset, end - 1) }, limit);
+                var range = response.HttpStatusCode == HttpStatusCode.OK ? null : ContentRangeHeaderValue.Parse(response.ContentRange);
+                if (range?.Length < end) throw Lost(name, "is too short");
+                if (range is not null && range.From != offset) throw connection.Error($"returned the wrong range of {name}");
+                if (range is null) await SkipAsync(response.ResponseStream, offset, limit); // The store ignores ranges.
+                await response.ResponseStream.ReadExactlyAsync(bytes, limit);
+                return true;
+            }
+            catch (Exception failure) when (failure is EndOfStreamException
+                or AmazonS3Exception { StatusCode: HttpStatusCode.NotFound or HttpStatusCode.RequestedRangeNotSatisfiable })
+            {
+                var found = await HeadAsync(s3, name, version, limit) ?? throw Lost(name, "is missing");
+                if (found.Length < end) throw Lost(name, "is too short");
+                throw;
+            }
+        }, cancel);
+
+    public Task<StoredObject> LockAsync(string name, string? version, DateTimeOffset until, CancellationToken cancel) =>
+        connection.RunAsync(0, async (s3, limit) =>
+        {
+            var found = await HeadAsync(s3, name, version, limit) ?? throw Lost(name, "is missing");
+            if (found.LockedUntil >= until) return found;
+            var retention = new ObjectLockRetention { Mode = ObjectLockRetentionMode.Compliance, RetainUntilDate = RoundUp(until) };
+            await s3.PutObjectRetentionAsync(
+                new() { BucketName = _bucket, Key = _prefix + name, VersionId = found.Version, Retention = retention }, limit);
+            return await HeadAsync(s3, name, found.Version, limit) ?? throw Lost(name, "is missing");
+        }, cancel);
+
+    // Without a version ID, a bucket with versions would only hide the object.
+    public Task DeleteAsync(string name, string? version, CancellationToken cancel) => connection.RunAsync(0, async (s3, limit) =>
+        await HeadAsync(s3, name, version, limit) is { } found
+            ? await s3.DeleteObjectAsync(_bucket, _prefix + name, version ?? found.Version, limit)
+            : null, cancel);
+
+    public async IAsyncEnumerable<string> ListAsync(string prefix, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var request = new ListObjectsV2Request { BucketName = _bucket, Prefix = _prefix + prefix };
+        for (var pages = 1; ; pages++)
+        {
+            var page = await connection.RunAsync(0, (s3, limit) => s3.ListObjectsV2Async(request, limit), cancel);
+            foreach (var one in page.S3Objects ?? [])
+            {
+                if (one.Key is [.., not '/'] key && key.StartsWith(request.Prefix, StringComparison.Ordinal))
+                    yield return key[_prefix.Length..];
+            }
+
+            if (page.IsTruncated != true) yield break;
+            if (page.NextContinuationToken is not { Length: > 0 } next || next == request.ContinuationToken || pages == MaxPages)
+                throw connection.Error("returned a listing that does not end");
+            request.ContinuationToken = next;
+        }
+    }
+
+    public async Task<string?> TestLockAsync(CancellationToken cancel)
+    {
+        await foreach (var old in ListAsync(LockTests, cancel).Take(MaxOldLockTests))
+        {
+            if (await FindAsync(old, null, cancel) is { } found && !(found.LockedUntil > DateTimeOffset.UtcNow))
+                await connection.RunAsync(0, (s3, limit) => TryDeleteAsync(s3, old, found.Version, limit), cancel);
+        }
+
+        return await connection.RunAsync(0, async (s3, limit) =>
+        {
+            var (name, until) = ($"{LockTests}{Guid.NewGuid():N}", DateTimeOffset.UtcNow + TestLock);
+            try
+            {
+                var version = await PutAsync(s3, name, new MemoryStream([0]), until, limit);
+                var isLocked = (await HeadAsync(s3, name, version, limit))?.LockedUntil >= until;
+                if (await TryDeleteAsync(s3, name, version, limit)) return $"{Url} ignores Object Lock: it deleted a locked test object";
+                return isLocked ? null : $"{Url} does not report the lock of a test object; allow s3:GetObjectRetention";
+            }
+            catch (AmazonS3Exception error) when (error.ErrorCode is "InvalidRequest" or "NotImplemented")
+            {
+                return connection.Error($"rejects locks; enable Object Lock for the bucket: {error.Message}").Message;
+            }
+        }, cancel);
+    }
+
+    public void Dispose() => connection.Dispose();
+
+    // Some stores keep only whole seconds, and a lock must not end early.
+    private static DateTime RoundUp(DateTimeOffset time) => DateTime.UnixEpoch.AddSeconds(time.AddTicks(-1).ToUnixTimeSeconds() + 1);
+
+    private static async Task SkipAsync(Stream stream, long count, CancellationToken cancel)
+    {
+        var skipped = new byte[64 * 1024];
+        for (; count > 0; count -= skipped.Length)
+            await stream.ReadExactlyAsync(skipped.AsMemory(0, (int)Math.Min(count, skipped.Length)), cancel);
+    }
+
+    /// <summary>Returns the new version; null without versions, or if the name is taken.</summary>
+    [SuppressMessage("Security", "CA5351:Do not use broken cryptographic algorithms", Justification = "A checksum that S3 specifies.")]
+    private async Task<string?> PutAsync(AmazonS3Client s3, string name, Stream content, DateTimeOffset? until, CancellationToken cancel)
+    {
+        content.Position = 0;
+        var request = new PutObjectRequest
+        {
+            BucketName = _bucket,
+            Key = _prefix + name,
+            InputStream = content,
+            ContentType = "application/octet-stream",
+            MD5Digest = Convert.ToBase64String(await MD5.HashDataAsync(content, cancel)), // Object Lock requires a checksum.
+            IfNoneMatch = "*",
+            AutoCloseStream = false,
+            UseChunkEncoding = false, // Not every compatible store understands aws-chunked.
+        };
+        if (until is { } end) (request.ObjectLockMode, request.ObjectLockRetainUntilDate) = (ObjectLockMode.Compliance, RoundUp(end));
+        content.Position = 0;
+        try
+        {
+            return (await s3.PutObjectAsync(request, cancel)).VersionId;
+        }
+        catch (AmazonS3Exception error) when (error.StatusCode == HttpStatusCode.PreconditionFailed)
+        {
+            return null;
+        }
+    }
+
+    private async Task<StoredObject?> HeadAsync(AmazonS3Client s3, string name, string? version, CancellationToken cancel)
+    {
+        try
+        {
+            var head = await s3.GetObjectMetadataAsync(_bucket, _prefix + name, version, cancel);
+            var until = head.ObjectLockMode == ObjectLockMode.Compliance ? head.ObjectLockRetainUntilDate?.ToUniversalTime() : null;
+            return new(head.ContentLength, head.VersionId, until);
+        }
+        catch (AmazonS3Exception error) when ((int)error.StatusCode is 301 or 400 or 403 or 404)
+        {
+            // The response to HEAD names no cause. A listing fails with one if the bucket is missing or the credentials are wrong.
+            await s3.ListObjectsV2Async(new() { BucketName = _bucket, Prefix = _prefix + name, MaxKeys = 1 }, cancel);
+            if (error.StatusCode == HttpStatusCode.NotFound) return null;
+            throw;
+        }
+    }
+
+    private async Task<bool> TryDeleteAsync(AmazonS3Client s3, string name, string? version, CancellationToken cancel)
+    {
+        try
+        {
+            await s3.DeleteObjectAsync(_bucket, _prefix + name, version, cancel);
+        }
+        catch (AmazonS3Exception error) when (error.StatusCode is HttpStatusCode.Forbidden or HttpStatusCode.BadRequest)
+        {
+            // What counts is whether the object is still there.
+        }
+
+        return await HeadAsync(s3, name, version, cancel) is null;
+    }
+
+    private ColdStoreException Lost(string name, string cause) => new($"{Url}: {name} {cause}") { IsLost = true };
+}
