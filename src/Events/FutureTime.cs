@@ -7,6 +7,9 @@ namespace Massif.Events;
 /// </remarks>
 public static class FutureTime
 {
+    /// <summary>Gets the fields that <see cref="EventView.WindowTime"/> reads.</summary>
+    public static FieldSet WindowFields { get; } = new([EventField.Time, EventField.TimeObserved], [Label.ToArray()]);
+
     private static ReadOnlySpan<byte> Label => "ahead_ns"u8;
 
     /// <summary>Moves the time of a replayed event back to its receipt and flags it, if its year was assumed and it is later.</summary>

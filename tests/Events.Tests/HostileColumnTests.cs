@@ -99,7 +99,7 @@ public sealed class HostileColumnTests
     }
 
     /// <summary>Stores all sections without zstd, so that damage reaches the code behind it.</summary>
-    private static byte[] Uncompressed(byte[] encoded)
+    internal static byte[] Uncompressed(byte[] encoded)
     {
         var (head, sections, buffer) = (encoded[..ColumnFormat.HeadBytes], new List<byte>(), new PaddedBuffer());
         foreach (var section in Enum.GetValues<ColumnSection>())

@@ -55,7 +55,9 @@ public sealed class ByteSet
     /// <summary>Removes all strings and keeps the memory.</summary>
     public void Clear()
     {
-        Array.Clear(_slots);
+        // In time proportional to the strings, because one large use must not slow down many small ones.
+        foreach (var (hash, _) in _entries.AsSpan(0, Count))
+            for (var slot = (int)hash & (_slots.Length - 1); _slots[slot] != 0; slot = (slot + 1) & (_slots.Length - 1)) _slots[slot] = 0;
         _bytes.Length = Count = 0;
     }
 

@@ -2,7 +2,6 @@ using System.Buffers.Binary;
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using System.Runtime.Intrinsics;
 
 namespace Massif.Events.Columns;
 
@@ -171,28 +170,15 @@ public sealed class ColumnReader
         for (var i = 0; i < ends.Length; i++, variable += rows)
         {
             int gap = gaps[i], first = Unsafe.Add(ref starts, variable), length = Unsafe.Add(ref starts, variable + 1) - first;
-            CopyPadded(ref template, ref Unsafe.Add(ref line, at), gap);
-            CopyPadded(ref Unsafe.Add(ref variables, first), ref Unsafe.Add(ref line, at + gap), length);
+            PaddedBuffer.CopyPadded(ref template, ref Unsafe.Add(ref line, at), gap);
+            PaddedBuffer.CopyPadded(ref Unsafe.Add(ref variables, first), ref Unsafe.Add(ref line, at + gap), length);
             template = ref Unsafe.Add(ref template, gap + 1);
             at += gap + length;
             ends[i] = values + at;
         }
 
-        CopyPadded(ref template, ref Unsafe.Add(ref line, at), gaps[^1]);
+        PaddedBuffer.CopyPadded(ref template, ref Unsafe.Add(ref line, at), gaps[^1]);
         return at + gaps[^1];
-    }
-
-    /// <summary>Copies whole vectors, and so up to 32 bytes more than needed.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void CopyPadded(ref byte source, ref byte destination, int count)
-    {
-        nuint at = 0;
-        do
-        {
-            Vector128.LoadUnsafe(ref source, at).StoreUnsafe(ref destination, at);
-            Vector128.LoadUnsafe(ref source, at + 16).StoreUnsafe(ref destination, at + 16);
-        }
-        while ((at += 32) < (nuint)count);
     }
 
     /// <summary>Writes the field table and the values of the line that was written last. False if an entry is out of range.</summary>

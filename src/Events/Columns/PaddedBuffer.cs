@@ -16,6 +16,8 @@ internal sealed class PaddedBuffer
 
     public Span<byte> Span => Bytes.AsSpan(0, Length);
 
+    public ArraySegment<byte> Contents => new(Bytes, 0, Length);
+
     /// <summary>Extends the contents and returns the new part, whose bytes are undefined.</summary>
     public Span<byte> Append(int count)
     {
@@ -27,6 +29,12 @@ internal sealed class PaddedBuffer
     public void Append(ReadOnlySpan<byte> bytes) => bytes.CopyTo(Append(bytes.Length));
 
     public void AppendU16(int value) => System.Buffers.Binary.BinaryPrimitives.WriteUInt16LittleEndian(Append(2), (ushort)value);
+
+    public void AppendVarint(long value)
+    {
+        Reserve(10);
+        Length += ColumnFormat.WriteVarint(Bytes.AsSpan(Length), value);
+    }
 
     /// <summary>Makes room for more contents.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -57,6 +65,19 @@ internal sealed class PaddedBuffer
         ref var write = ref MemoryMarshal.GetReference(destination.AsSpan(to, Piece));
         Vector128.LoadUnsafe(ref read).StoreUnsafe(ref write);
         Vector128.LoadUnsafe(ref read, 16).StoreUnsafe(ref write, 16);
+    }
+
+    /// <summary>Copies whole vectors, and so up to 32 bytes more than needed.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static void CopyPadded(ref byte source, ref byte destination, int count)
+    {
+        nuint at = 0;
+        do
+        {
+            Vector128.LoadUnsafe(ref source, at).StoreUnsafe(ref destination, at);
+            Vector128.LoadUnsafe(ref source, at + 16).StoreUnsafe(ref destination, at + 16);
+        }
+        while ((at += 32) < (nuint)count);
     }
 
     /// <summary>Returns the start of a reusable array, which is replaced by a larger one if needed.</summary>

@@ -1,4 +1,5 @@
 using Massif.Events.Columns;
+using Massif.Events.Typed;
 
 namespace Massif.Events;
 
@@ -15,21 +16,29 @@ public sealed class BatchPacker
 
     private byte[] _packed = [];
     private ColumnEncoder? _columns;
+    private TypedEncoder? _typed;
 
     /// <summary>Returns the packed bytes, never more than the batch has. They are valid until the next call.</summary>
     /// <param name="batch">A valid batch in its binary form.</param>
     /// <param name="allowsColumns">Whether the domain is at feature level 2 or above.</param>
     /// <param name="wasHeld">Whether the stream is quiet, so that there is time to try both encodings on a small batch.</param>
-    public ReadOnlySpan<byte> Pack(ReadOnlySpan<byte> batch, bool allowsColumns, bool wasHeld = false)
+    /// <param name="allowsTypes">Whether the domain has segments, so that columns are typed.</param>
+    public ReadOnlySpan<byte> Pack(ReadOnlySpan<byte> batch, bool allowsColumns, bool wasHeld = false, bool allowsTypes = false)
     {
         if (allowsColumns && BatchReader.TryOpenStart(batch, out var events) && events.Count >= (wasHeld ? HeldEventsMin : ColumnEventsMin)
-            && (_columns ??= new(Level)).TryAdd(batch, events) && _columns.Encode() is var encoded
+            && PackColumns(batch, events, allowsTypes) is [_, ..] encoded
             && encoded.Length < (events.Count < ColumnEventsMin ? PackRows(batch).Length : batch.Length))
         {
-            return encoded.Span;
+            return encoded;
         }
 
         return PackRows(batch);
+    }
+
+    private ReadOnlySpan<byte> PackColumns(ReadOnlySpan<byte> batch, BatchReader events, bool allowsTypes)
+    {
+        if (allowsTypes) return (_typed ??= new()).TryAdd(batch, events) ? _typed.Pack() : [];
+        return (_columns ??= new(Level)).TryAdd(batch, events) ? _columns.Encode().Span : [];
     }
 
     private ReadOnlySpan<byte> PackRows(ReadOnlySpan<byte> batch)

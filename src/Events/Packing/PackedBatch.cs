@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using K4os.Compression.LZ4;
 using Massif.Events.Columns;
+using Massif.Events.Typed;
 using Massif.Events.Zstandard;
 
 namespace Massif.Events;
@@ -30,9 +31,13 @@ public readonly record struct PackedBatch(ReadOnlyMemory<byte> Bytes, int Unpack
         return batch.Length;
     }
 
-    /// <summary>Returns whether packed bytes claim the columnar encoding.</summary>
+    /// <summary>Returns whether packed bytes claim a columnar encoding, typed or not.</summary>
     public static bool IsColumnar(ReadOnlySpan<byte> packed, int unpackedLength) =>
-        packed.Length < unpackedLength && packed.Length >= ColumnFormat.HeadBytes && packed[0] == ColumnFormat.Marker;
+        packed.Length < unpackedLength && packed.Length >= ColumnFormat.HeadBytes && packed[0] is ColumnFormat.Marker or TypedFormat.Marker;
+
+    /// <summary>Returns whether packed bytes claim typed columns. If those unpack at all, every event is valid.</summary>
+    public static bool IsTyped(ReadOnlySpan<byte> packed, int unpackedLength) =>
+        IsColumnar(packed, unpackedLength) && packed[0] == TypedFormat.Marker;
 
     /// <summary>Returns whether packed bytes have a zstd frame that is not certain to decode alike in every version of zstd.</summary>
     internal static bool HasInvalidFrame(ReadOnlySpan<byte> packed, int unpackedLength)
@@ -87,6 +92,7 @@ public sealed class BatchUnpacker
 {
     private byte[] _buffer = [];
     private ColumnReader? _columns;
+    private ColumnTable? _table;
 
     /// <summary>
     /// Returns the batch in its binary form, valid until the next call. Empty if the bytes cannot be unpacked to exactly the claimed
@@ -95,6 +101,8 @@ public sealed class BatchUnpacker
     public ReadOnlySpan<byte> Unpack(ReadOnlySpan<byte> packed, int unpackedLength)
     {
         if (packed.Length == unpackedLength) return packed;
+        if (PackedBatch.IsTyped(packed, unpackedLength))
+            return (_table ??= new()).TryLoad(packed, unpackedLength) ? _table.ReadBatch(0) : default;
         if (PackedBatch.IsColumnar(packed, unpackedLength))
             return (_columns ??= new()).TryLoadBatch(packed, unpackedLength) ? _columns.ReadBatch(0) : default;
         if (!HasRoomFor(packed, unpackedLength)) return default;
