@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using Massif.Events;
+using Massif.Events.Typed;
 
 namespace Massif.Cep;
 
@@ -13,6 +14,9 @@ internal abstract class Condition
 
     /// <summary>Translates the condition.</summary>
     public abstract T Translate<T>(IFilterTranslator<T> translator);
+
+    /// <summary>Returns the same condition for typed columns. It must name every field that <see cref="Holds"/> reads.</summary>
+    public abstract ColumnFilter OnColumns();
 
     /// <summary>Gets whether it reads texts, which may be in the raw line.</summary>
     public virtual bool ReadsTexts => false;
@@ -64,6 +68,8 @@ internal sealed class AllOf(ImmutableArray<Condition> parts) : Condition
 
     public override byte[] Outline() => RuleOutline.All(parts.Select(part => part.Outline()));
 
+    public override ColumnFilter OnColumns() => ColumnFilter.All([.. parts.Select(part => part.OnColumns())]);
+
     public override bool Holds(in EventView view)
     {
         foreach (var part in parts)
@@ -94,6 +100,8 @@ internal sealed class AnyOf(ImmutableArray<Condition> parts) : Condition
 
     public override byte[] Outline() => RuleOutline.Any(parts.Select(part => part.Outline()));
 
+    public override ColumnFilter OnColumns() => ColumnFilter.Any([.. parts.Select(part => part.OnColumns())]);
+
     public override bool Holds(in EventView view)
     {
         foreach (var part in parts)
@@ -117,6 +125,8 @@ internal sealed class Not(Condition part) : Condition
 
     public override IEnumerable<string> Lists => part.Lists;
 
+    public override ColumnFilter OnColumns() => part.OnColumns().Negate();
+
     public override bool Holds(in EventView view) => !part.Holds(view);
 }
 
@@ -129,6 +139,9 @@ internal sealed class Exists(EventField field) : Condition
 
     public override byte[] Outline() => RuleOutline.Exists(field);
 
+    public override ColumnFilter OnColumns() =>
+        field == EventField.Late ? ColumnFilter.Of(FieldSet.Of(field), Holds) : ColumnFilter.OfHeader(Holds);
+
     public override bool Holds(in EventView view) => view.Has(field);
 }
 
@@ -139,6 +152,8 @@ internal sealed class HasFlag(EventFlags flag) : Condition
     public override bool ReadsOnlyHeader => true;
 
     public override byte[] Outline() => RuleOutline.Flag(flag);
+
+    public override ColumnFilter OnColumns() => ColumnFilter.OfHeader(Holds);
 
     public override bool Holds(in EventView view) => (view.Flags & flag) != 0;
 }
@@ -158,6 +173,8 @@ internal sealed class WordIn(EventField field, ulong numbers) : Condition
 
     public override byte[] Outline() => RuleOutline.Word(field, numbers);
 
+    public override ColumnFilter OnColumns() => ColumnFilter.OfHeader(Holds);
+
     public override bool Holds(in EventView view) => (numbers >> view.WordNumber(field) & 1) != 0;
 }
 
@@ -176,6 +193,9 @@ internal sealed class TextEquals(EventField field, ImmutableArray<byte[]> values
     public override Condition OfHeader() => ReadsOnlyHeader ? this : new Exists(field);
 
     public override byte[] Outline() => RuleOutline.Text(new(field, ""), values);
+
+    public override ColumnFilter OnColumns() => ReadsOnlyHeader ? ColumnFilter.OfHeader(Holds)
+        : ColumnFilter.Of(FieldSet.Of(field), Holds).Containing(values, ignoresCase: false, isSufficient: false).EqualTo(values);
 
     public override bool Holds(in EventView view)
     {
@@ -204,6 +224,9 @@ internal sealed class TextStartsWith(EventField field, byte[] value) : Condition
 
     public override byte[] Outline() => RuleOutline.Text(new(field, ""), [value]);
 
+    public override ColumnFilter OnColumns() =>
+        ColumnFilter.Of(FieldSet.Of(field), Holds).Containing([value], ignoresCase: false, isSufficient: false);
+
     public override bool Holds(in EventView view) => view.Has(field) && view.Text(field).StartsWith(value);
 }
 
@@ -220,6 +243,9 @@ internal sealed class TextContains(EventField field, byte[] value) : Condition
     public override Condition OfHeader() => ReadsOnlyHeader ? this : new Exists(field);
 
     public override byte[] Outline() => RuleOutline.Text(new(field, ""), [value]);
+
+    public override ColumnFilter OnColumns() =>
+        ColumnFilter.Of(FieldSet.Of(field), Holds).Containing([value], ignoresCase: false, isSufficient: true);
 
     public override bool Holds(in EventView view) => view.Has(field) && view.Text(field).IndexOf(value) >= 0;
 }
@@ -244,6 +270,13 @@ internal sealed class TextPasses(ConditionField field, TextTest test) : Conditio
 
     public override byte[] Outline() => RuleOutline.Text(field, test.Needles);
 
+    public override ColumnFilter OnColumns() => (ColumnFilter.Of(field.Reads, Holds), field) switch
+    {
+        (var filter, { IsLabel: false, Kind: FieldKind.Text }) => filter.Containing(test.Needles, ignoresCase: true, test.NeedlesSuffice),
+        (var filter, { IsLabel: true, Sources: null }) when test.Texts is { } texts => filter.EqualTo(texts),
+        (var filter, _) => filter,
+    };
+
     public override bool Holds(in EventView view)
     {
         Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
@@ -261,6 +294,8 @@ internal sealed class SameText(ConditionField field, ConditionField other) : Con
     public override bool ReadsTexts => true;
 
     public override byte[] Outline() => RuleOutline.Text(field, []);
+
+    public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Union(field.Reads, other.Reads), Holds);
 
     public override bool Holds(in EventView view)
     {
@@ -284,6 +319,8 @@ internal sealed class HasLabel(string label) : Condition
 
     public override byte[] Outline() => RuleOutline.Text(new(EventField.Attributes, label), []);
 
+    public override ColumnFilter OnColumns() => ColumnFilter.Of(new([], [_label]), Holds).IfPresent();
+
     public override bool Holds(in EventView view) => view.Attributes.Find(_label);
 }
 
@@ -300,6 +337,8 @@ internal sealed class LabelInRange(string label, long least, long most) : Condit
 
     public override byte[] Outline() => RuleOutline.Text(new(EventField.Attributes, label), []);
 
+    public override ColumnFilter OnColumns() => ColumnFilter.Of(new([], [_label]), Holds);
+
     public override bool Holds(in EventView view) =>
         FieldNumber.TryRead(view, new(EventField.Attributes, label), _label, out var number) && number >= least && number <= most;
 }
@@ -312,6 +351,8 @@ internal sealed class AddressInNetwork(EventField field, ImmutableArray<(IpAddre
     public override Condition OfHeader() => new Exists(field);
 
     public override byte[] Outline() => RuleOutline.Exists(field);
+
+    public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Of(field), Holds).InNetworks(networks);
 
     public override bool Holds(in EventView view)
     {
@@ -330,6 +371,8 @@ internal sealed class AddressEquals(EventField field, ImmutableArray<IpAddress> 
     public override Condition OfHeader() => new Exists(field);
 
     public override byte[] Outline() => RuleOutline.Exists(field);
+
+    public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Of(field), Holds).InNetworks(values.Select(one => (one, one)));
 
     public override bool Holds(in EventView view)
     {
@@ -351,6 +394,8 @@ internal sealed class NumberEquals(EventField field, ImmutableArray<long> values
 
     public override byte[] Outline() => RuleOutline.Any(values.Select(value => RuleOutline.Range(field, value, value)));
 
+    public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Of(field), Holds).InRanges([.. values.Select(one => (one, one))]);
+
     public override bool Holds(in EventView view) =>
         view.TryGetNumber(field, out var number) && values.AsSpan().Contains(number);
 }
@@ -363,6 +408,8 @@ internal sealed class NumberInRange(EventField field, long least, long most) : C
     public override Condition OfHeader() => new Exists(field);
 
     public override byte[] Outline() => RuleOutline.Range(field, least, most);
+
+    public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Of(field), Holds).InRanges((least, most));
 
     public override bool Holds(in EventView view) =>
         view.TryGetNumber(field, out var number) && number >= least && number <= most;

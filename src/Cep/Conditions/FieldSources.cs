@@ -14,6 +14,9 @@ internal sealed record FieldSources(ImmutableArray<ConditionField> Fields, bool 
     /// <summary>Gets the label of each place in UTF-8.</summary>
     public ImmutableArray<byte[]> Labels { get; } = [.. Fields.Select(place => Encoding.UTF8.GetBytes(place.Label))];
 
+    /// <summary>Gets all the places.</summary>
+    public FieldSet Reads => FieldSet.Union(Fields.Select(place => place.Reads));
+
     /// <summary>Resolves an unquoted name; null if it is no field.</summary>
     public static FieldSources? Of(string name)
     {

@@ -2,12 +2,15 @@ using System.Text;
 using System.Text.Unicode;
 using Massif.Cep.Intel;
 using Massif.Events;
+using Massif.Events.Typed;
 
 namespace Massif.Cep;
 
 /// <summary>True if a field matches an indicator that had not expired at the time of the event.</summary>
 internal sealed class ListedIn(ConditionField field, string name, IndicatorSource source, bool readsItems) : Condition
 {
+    private static readonly FieldSet UrlParts = FieldSet.Of(EventField.UrlDomain, EventField.UrlQuery);
+
     private readonly byte[] _label = Encoding.UTF8.GetBytes(field.Label);
     private readonly bool _isAddress = field.Kind == FieldKind.Address;
 
@@ -20,6 +23,9 @@ internal sealed class ListedIn(ConditionField field, string name, IndicatorSourc
     public override Condition OfHeader() => new CanBeListed(field.Field == EventField.UrlPath ? EventField.UrlDomain : field.Field, source);
 
     public override byte[] Outline() => source.Lists.IsEmpty ? RuleOutline.Any([]) : RuleOutline.Text(field, []);
+
+    public override ColumnFilter OnColumns() => ColumnFilter.Of(
+        FieldSet.Union(field.Reads, FutureTime.WindowFields, field.Field == EventField.UrlPath ? UrlParts : FieldSet.None), Holds);
 
     public override bool Holds(in EventView view)
     {
@@ -65,6 +71,8 @@ internal sealed class ListedIn(ConditionField field, string name, IndicatorSourc
     private sealed class CanBeListed(EventField field, IndicatorSource source) : Condition
     {
         public override T Translate<T>(IFilterTranslator<T> translator) => translator.Other();
+
+        public override ColumnFilter OnColumns() => ColumnFilter.OfHeader(Holds);
 
         public override bool Holds(in EventView view) => !source.Lists.IsEmpty && view.Has(field);
     }

@@ -10,6 +10,12 @@ internal abstract class TextTest
     /// <summary>Gets texts of which one occurs, in upper or lower case, in each text that passes; empty if there are none.</summary>
     public virtual ImmutableArray<byte[]> Needles => [];
 
+    /// <summary>Gets whether every text passes in which one of the <see cref="Needles"/> occurs.</summary>
+    public virtual bool NeedlesSuffice => false;
+
+    /// <summary>Gets all texts that pass, apart from arrays; null if they cannot be listed.</summary>
+    public virtual IReadOnlyList<byte[]>? Texts => null;
+
     /// <summary>Returns whether the text passes.</summary>
     public abstract bool Holds(ReadOnlySpan<byte> text);
 }
@@ -18,6 +24,8 @@ internal abstract class TextTest
 internal sealed class IsOneOf(ImmutableArray<byte[]> values) : TextTest
 {
     public override ImmutableArray<byte[]> Needles => values;
+
+    public override IReadOnlyList<byte[]> Texts => values;
 
     public override bool Holds(ReadOnlySpan<byte> text)
     {
@@ -64,6 +72,8 @@ internal sealed class IsLike : TextTest
     }
 
     public override ImmutableArray<byte[]> Needles => [.. _patterns.Select(pattern => pattern.Needle)];
+
+    public override bool NeedlesSuffice => _patterns.All(pattern => pattern.IsNeedleAnywhere);
 
     public override bool Holds(ReadOnlySpan<byte> text)
     {

@@ -2,6 +2,7 @@ using System.Buffers.Text;
 using System.Collections.Immutable;
 using System.Text;
 using Massif.Events;
+using Massif.Events.Typed;
 
 namespace Massif.Cep;
 
@@ -9,6 +10,8 @@ namespace Massif.Cep;
 internal sealed class AnyItem(TextTest test) : TextTest
 {
     public override ImmutableArray<byte[]> Needles => test.Needles;
+
+    public override IReadOnlyList<byte[]>? Texts => test.Texts;
 
     /// <summary>Returns whether a label can pass a test without containing its needles, because of escapes or an exponent.</summary>
     public static bool HidesNeedles(ReadOnlySpan<byte> text)
@@ -114,6 +117,9 @@ internal sealed class IsValue : TextTest
 
     public override ImmutableArray<byte[]> Needles { get; }
 
+    public override IReadOnlyList<byte[]>? Texts =>
+        _numbers.Count + _booleans.Count + _networks.Count == 0 && _ipv4 is null ? _texts.Texts : null;
+
     /// <summary>Returns whether a field holds versions, where 1.1 is not 1.10.</summary>
     public static bool IsVersion(string name) =>
         name.Replace("conversion", "", StringComparison.OrdinalIgnoreCase).Contains("version", StringComparison.OrdinalIgnoreCase);
@@ -173,6 +179,8 @@ internal sealed class LabelCompares(ConditionField field, ComparesTo limit) : Co
     public override Condition OfHeader() => new Exists(EventField.Attributes);
 
     public override byte[] Outline() => RuleOutline.Text(field, []);
+
+    public override ColumnFilter OnColumns() => ColumnFilter.Of(new([], [_label]), Holds).InRanges((Limit.Least, Limit.Most));
 
     public override bool Holds(in EventView view)
     {

@@ -18,6 +18,9 @@ internal sealed class LikePattern
     /// <summary>Gets the longest text in lower case that occurs in everything that matches; empty if there is none.</summary>
     public required byte[] Needle { get; init; }
 
+    /// <summary>Gets whether it is just its <see cref="Needle"/> between two <c>*</c>.</summary>
+    public bool IsNeedleAnywhere => _isOpenAtStart && _isOpenAtEnd && _parts is [var only] && only.Length == Needle.Length;
+
     /// <summary>Reads a pattern.</summary>
     public static LikePattern Parse(string text)
     {
@@ -101,6 +104,8 @@ internal sealed class LikePattern
     private sealed class Part(Piece[] pieces)
     {
         private readonly int _lengthMax = pieces.Any(piece => piece.IsAny) ? 4 * pieces.Length : pieces.Length; // In bytes of UTF-8.
+
+        public int Length => pieces.Length;
 
         /// <summary>Returns the longest text without a placeholder.</summary>
         public byte[] Longest()

@@ -3,6 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using Massif.Cep.Intel;
 using Massif.Cep.Level2;
 using Massif.Events;
+using Massif.Events.Typed;
 
 namespace Massif.Cep;
 
@@ -80,6 +81,9 @@ public sealed class EventFilter
 
     /// <summary>Returns whether the condition is true for a valid event.</summary>
     public bool Holds(in EventView view) => Condition.Holds(view);
+
+    /// <summary>Returns the condition for typed columns.</summary>
+    public ColumnFilter OnColumns() => Condition.OnColumns();
 
     /// <summary>Translates the condition into another form, for example into SQL.</summary>
     public T Translate<T>(IFilterTranslator<T> translator) => Condition.Translate(translator);

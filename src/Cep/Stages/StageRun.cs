@@ -52,6 +52,12 @@ public sealed class StageRun
     /// <summary>Gets about the bytes that it keeps.</summary>
     public long Bytes => _collector.Weight;
 
+    /// <summary>Gets the fields that it reads of an event; null for all.</summary>
+    public FieldSet? Reads => _scope.HasEvents ? null : FieldSet.Union(_scope.Inputs.Select(input => input.Fields ?? FieldSet.None));
+
+    /// <summary>Gets whether the places of events do not matter to it, so that it can take equal ones at once.</summary>
+    public bool TakesRepeats => _collector is GroupedRows && _scope.Inputs.TrueForAll(input => input.Fields is not null);
+
     /// <summary>Gets whether it has less to do if the newest events come first.</summary>
     public bool PrefersNewestFirst => _segments[0].Order?.BeginsDescending == true;
 
@@ -63,6 +69,15 @@ public sealed class StageRun
 
     private FirstRows? NewestRows => _segments[0].Order == RowOrder.NewestFirst ? _collector as FirstRows : null;
 
+    /// <summary>Takes events that match the filter and are equal in what it reads, if it <see cref="TakesRepeats"/>.</summary>
+    /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
+    public void Add(in EventView view, int repeats)
+    {
+        _row.Repeats = repeats;
+        Add(view, default, default);
+        _row.Repeats = 1;
+    }
+
     /// <summary>Takes an event that matches the filter.</summary>
     /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
     public void Add(in EventView view, FeedPlace place, in EventId id)
@@ -71,7 +86,7 @@ public sealed class StageRun
         slots[StageRow.PositionSlot] = FieldValue.OfTime((long)place.Position); // Times are the values that compare fastest.
         slots[StageRow.IndexSlot] = FieldValue.OfTime(place.Index);
         if (_scope.HasEvents) slots[StageRow.EventSlot] = FieldValue.OfEvent(SizeOf(view), null);
-        foreach (var (slot, read) in _scope.Inputs) slots[slot] = read(view, id);
+        foreach (var (slot, read, _) in _scope.Inputs) slots[slot] = read(view, id);
         var kept = Pass();
         for (var i = 0; i < _newestOmissions.Length; i++)
             if (_newestOmissions[i].Count != _row.Omitted[i]) NoteOmission(i, place.Position);

@@ -9,21 +9,23 @@ internal abstract class AggregateState
     public virtual long Weight => 32;
 
     /// <summary>Adds a value that is neither null nor an array. Returns false if its type does not suit.</summary>
-    public abstract bool Add(in FieldValue value, long time);
+    public abstract bool Add(in FieldValue value, long time, int repeats);
 
     public abstract void Write(IBufferWriter<byte> destination);
 
     /// <summary>Adds what another state of the same kind has written.</summary>
     public abstract void Merge(ref BinaryFormReader reader);
+
+    protected static ExactNumber Times(ExactNumber number, int repeats) => repeats == 1 ? number : number * new ExactNumber(repeats);
 }
 
 internal sealed class CountState : AggregateState
 {
     public long Count { get; private set; }
 
-    public override bool Add(in FieldValue value, long time)
+    public override bool Add(in FieldValue value, long time, int repeats)
     {
-        Count++;
+        Count += repeats;
         return true;
     }
 
@@ -43,11 +45,11 @@ internal sealed class SumState : AggregateState
 
     public FieldValue Average => _count == 0 ? default : FieldValue.Of(_sum / new ExactNumber(_count));
 
-    public override bool Add(in FieldValue value, long time)
+    public override bool Add(in FieldValue value, long time, int repeats)
     {
         if (value.AsNumber(out var number) != NumberForm.Exact) return false;
-        _sum += number;
-        _count++;
+        _sum += Times(number, repeats);
+        _count += repeats;
         return true;
     }
 
@@ -76,12 +78,12 @@ internal sealed class VarianceState : AggregateState
         ? null
         : ((_squares * new ExactNumber(_count)) - (_sum * _sum)) / (new ExactNumber(_count) * new ExactNumber(_count - 1));
 
-    public override bool Add(in FieldValue value, long time)
+    public override bool Add(in FieldValue value, long time, int repeats)
     {
         if (value.AsNumber(out var number) != NumberForm.Exact) return false;
-        _sum += number;
-        _squares += number * number;
-        _count++;
+        _sum += Times(number, repeats);
+        _squares += Times(number * number, repeats);
+        _count += repeats;
         return true;
     }
 
@@ -111,11 +113,11 @@ internal sealed class ExtremeState(bool isGreatest, bool isByTime) : AggregateSt
 
     public long LeftOut => _numbers > 0 && !isByTime ? _others : 0;
 
-    public override bool Add(in FieldValue value, long time)
+    public override bool Add(in FieldValue value, long time, int repeats)
     {
         var typed = !isByTime && value.AsNumber(out var number) == NumberForm.Exact ? FieldValue.Of(number) : value;
-        if (typed.Type == FieldType.Number) _numbers++;
-        else _others++;
+        if (typed.Type == FieldType.Number) _numbers += repeats;
+        else _others += repeats;
         if (isByTime || typed.Type != FieldType.Number) _heaviest = Math.Max(_heaviest, typed.Weight);
         Offer(typed, isByTime ? time : 0);
         return true;
@@ -168,7 +170,7 @@ internal sealed class ValuesState : AggregateState
         return FieldValue.Of(kept);
     }
 
-    public override bool Add(in FieldValue value, long time)
+    public override bool Add(in FieldValue value, long time, int repeats)
     {
         _heaviest = Math.Max(_heaviest, value.Weight);
         if (_values.Count > ValuesMax && ValueOrder.Sort(value, _values[^1], isStrict: true) >= 0) return true;
@@ -185,7 +187,7 @@ internal sealed class ValuesState : AggregateState
 
     public override void Merge(ref BinaryFormReader reader)
     {
-        foreach (var value in FieldValue.Read(ref reader).Items) Add(value, 0);
+        foreach (var value in FieldValue.Read(ref reader).Items) Add(value, 0, 1);
         _heaviest = Math.Max(_heaviest, reader.ReadInt64());
     }
 }

@@ -30,7 +30,7 @@ internal sealed class DistinctState : AggregateState
         return Math.Max(ExactMax + 1, long.CreateSaturating(estimate));
     }
 
-    public override bool Add(in FieldValue value, long time)
+    public override bool Add(in FieldValue value, long time, int repeats)
     {
         Add(Math.Max(1, StableHash.Of(MemoryMarshal.AsBytes(value.Text.AsSpan()))));
         return true;

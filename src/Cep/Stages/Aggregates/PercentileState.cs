@@ -30,7 +30,7 @@ internal sealed class PercentileState : AggregateState
         return FieldValue.Of(number.CompareTo(_least) < 0 ? _least : number.CompareTo(_greatest) > 0 ? _greatest : number);
     }
 
-    public override bool Add(in FieldValue value, long time)
+    public override bool Add(in FieldValue value, long time, int repeats)
     {
         if (value.AsNumber(out var number) != NumberForm.Exact) return false;
         var magnitude = number.Magnitude;
@@ -39,7 +39,7 @@ internal sealed class PercentileState : AggregateState
         _isRounded = _isRounded || scaled.CompareTo(new(digits)) != 0;
         if (Math.Abs(digits) == Decade) (digits, magnitude) = (digits / 10, magnitude + 1);
         Widen(number, number);
-        Count(((long)(digits + (number.Sign * (magnitude - LeastMagnitude) * Decade)) << CountBits) + 1);
+        Count(((long)(digits + (number.Sign * (magnitude - LeastMagnitude) * Decade)) << CountBits) + repeats);
         return true;
     }
 

@@ -111,7 +111,7 @@ internal class GroupedRows(Grouping grouping) : RowCollector
             if (argument.IsNull) continue;
             Weight -= states[i].Weight;
             foreach (ref readonly var item in argument.Type == FieldType.Array ? argument.Items : new ReadOnlySpan<FieldValue>(in argument))
-                if (!states[i].Add(item, time)) row.Omit(grouping.Inputs[i].Refused);
+                if (!states[i].Add(item, time, row.Repeats)) row.Omit(grouping.Inputs[i].Refused);
             Weight += states[i].Weight;
         }
     }

@@ -41,7 +41,8 @@ internal static class Comparisons
         if (name != IndicatorList.Any && IndicatorList.CheckName(name) is { } error) throw StageScanner.Error(at, error);
         scope.Lists.Add(name);
         var lists = scope.Context.Lists.Where(list => IndicatorList.Selects(name, list.Name)).ToList();
-        var (timeSlot, now) = (scope.AddInput((in view, in _) => FieldValue.OfTime(view.WindowTime), at), scope.Context.Now ?? 0);
+        var timeSlot = scope.AddInput((in view, in _) => FieldValue.OfTime(view.WindowTime), FutureTime.WindowFields, at);
+        var now = scope.Context.Now ?? 0;
         return (value, row) =>
         {
             var time = Math.Min((row.Slots[timeSlot].IsNull ? now : row.Slots[timeSlot].Integer) / 1_000_000_000, Indicator.Never - 1);

@@ -87,7 +87,7 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
         scope.Fields.AddRange(filter.Fields);
         scope.Lists.AddRange(filter.Lists);
         var bound = filter.Lists.Any() ? filter.With(scope.Context.Lists) : filter;
-        var slot = scope.AddInput((in view, in _) => FieldValue.Of(bound.Holds(view)), start);
+        var slot = scope.AddInput((in view, in _) => FieldValue.Of(bound.Holds(view)), bound.OnColumns().Reads, start);
         scope.Steps.Add(row => row.Slots[slot].IsTrue);
     }
 

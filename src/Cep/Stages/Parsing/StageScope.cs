@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using Massif.Cep.Intel;
+using Massif.Events;
 
 namespace Massif.Cep.Stages;
 
@@ -34,7 +35,8 @@ internal sealed class StageScope(StageContext context)
 
     public int Slots { get; private set; } = StageRow.FixedSlots;
 
-    public List<(int Slot, EventInput Read)> Inputs { get; } = [];
+    /// <summary>Gets the values that are read from each event, with the fields that each needs; null for the event's ID.</summary>
+    public List<(int Slot, EventInput Read, FieldSet? Fields)> Inputs { get; } = [];
 
     public List<StageSegment> Segments { get; } = [];
 
@@ -73,7 +75,7 @@ internal sealed class StageScope(StageContext context)
 
     /// <summary>Returns the slot with what a name stands for so far, without expecting that any event has it.</summary>
     public int? Previous(string name, int at) => FindColumn(name)?.Slot
-        ?? (name != "labels" && IsUnchanged(EventInputs.FullName(name)) ? AddInput(EventInputs.Of(EventInputs.FullName(name)), at) : null);
+        ?? (name != "labels" && IsUnchanged(EventInputs.FullName(name)) ? AddInput(EventInputs.FullName(name), at) : null);
 
     public StageColumn? FindColumn(string name) => Columns.Find(column => column.Name == name)
         ?? Columns.Find(column => Spelling(column.Name) == Spelling(name));
@@ -87,13 +89,16 @@ internal sealed class StageScope(StageContext context)
         if (!IsUnchanged(fullName) || !IsUnchanged(name)) throw StageScanner.Error(at, $"an earlier stage has removed or renamed '{name}'");
         if (name == "labels" || !EventInputs.IsField(fullName)) throw StageScanner.Error(at, "name one field, as in labels.route");
         if (fullName is not ("event.id" or "@timestamp")) Fields.Add(name);
-        if (!_inputSlots.TryGetValue(fullName, out var slot)) _inputSlots[fullName] = slot = AddInput(EventInputs.Of(fullName), at);
+        if (!_inputSlots.TryGetValue(fullName, out var slot)) _inputSlots[fullName] = slot = AddInput(fullName, at);
         return new(name, slot);
     }
 
-    public int AddInput(EventInput read, int at)
+    public int AddInput(string fullName, int at) =>
+        AddInput(EventInputs.Of(fullName), fullName == "event.id" ? null : FieldSources.Of(fullName)!.Reads, at);
+
+    public int AddInput(EventInput read, FieldSet? fields, int at)
     {
-        Inputs.Add((NewSlot(at), read));
+        Inputs.Add((NewSlot(at), read, fields));
         return Slots - 1;
     }
 

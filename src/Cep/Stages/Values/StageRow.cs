@@ -12,6 +12,9 @@ internal sealed class StageRow(int slots, int omissions)
 
     public FieldValue[] Slots { get; } = new FieldValue[slots];
 
+    /// <summary>Gets or sets the number of equal events that it stands for.</summary>
+    public int Repeats { get; set; } = 1;
+
     /// <summary>Gets the callback with which long work lets the search yield or be canceled.</summary>
     public required Action Pace { get; init; }
 
@@ -24,7 +27,7 @@ internal sealed class StageRow(int slots, int omissions)
     /// <summary>Counts an omission, and returns null.</summary>
     public FieldValue Omit(int reason)
     {
-        Omitted[reason]++;
+        Omitted[reason] += Repeats;
         return default;
     }
 }
