@@ -23,7 +23,7 @@ internal sealed class ArchiveFiles : IDisposable
     public ArchiveFiles(ArchiveOptions options, Retention retention)
     {
         (_options, _retention) = (options, retention);
-        _packer = options.IsColumnar ? new ColumnPacker() : new Level1Packer();
+        _packer = options.IsColumnar ? IBlockPacker.Columnar(options.HasSegments) : new Level1Packer();
         _splitter = new(options.Channels.Select(channel => channel.Name));
         Catalog = new(options.Directory, options.Members);
         List<BlockFile> packed = [.. BlockFile.OpenAll(options.Directory, arePacked: true)];

@@ -208,7 +208,7 @@ public sealed class ArchiveRepair
     }
 
     private ArchivePatch Begin(ArchiveSpan span, IReadOnlyList<ArchiveBlock> replaces, long ordered) =>
-        new(span, replaces, _retention.FileTimeOf(span.Channels.FileChannel), ordered);
+        new(span, replaces, _retention.FileTimeOf(span.Channels.FileChannel), ordered) { HasSegments = _options.HasSegments };
 
     private void StoreFiles(ArchivePatch patch, ArchiveFile? replaced)
     {

@@ -18,6 +18,7 @@ internal sealed class BlockStart
     {
         try
         {
+            if (block is { File: BlockFile, IsSegment: true }) return block.OpenSegment().Began;
             return block.File is BlockFile && block.ReadBatches(keepsColumns: true) is [var first, ..] ? first.Time : block.Head.Ordered;
         }
         catch (Exception failure) when (failure is IOException or InvalidDataException or ObjectDisposedException)

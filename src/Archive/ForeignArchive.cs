@@ -83,6 +83,6 @@ public sealed class ForeignArchive
 
         private bool IsPlausible(BlockHead head) => head.First > Last && head.First <= head.Last && head.Last < long.MaxValue
             && Math.Max((uint)head.IndexLength, Math.Max((uint)head.BodyLength, (uint)head.UnpackedLength)) <= PartBytesMax
-            && (head.UnpackedLength == 0 || head.Version == BlockHead.ColumnVersion); // No seal covers what level 1 has packed.
+            && (head.UnpackedLength == 0 || head.Version >= BlockHead.ColumnVersion); // No seal covers what level 1 has packed.
     }
 }

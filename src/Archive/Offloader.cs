@@ -231,7 +231,7 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
     private Transfer Send(ArchiveFile file, StoreRequest kind, List<int> lengths) => Transfer.ToMembers(
         members,
         file,
-        kind,
+        kind == StoreRequest.Build && options.HasSegments ? StoreRequest.BuildSegments : kind,
         kind == StoreRequest.Build ? _channels : [file.Channel],
         [.. lengths.Select(length => (_key++, files.Catalog.NewId(), length))],
         _leaving);

@@ -115,7 +115,8 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, BatchHold 
         _held = 0;
         hold.OnClosed(trusted, now.Now);
         _batch.Write(_written);
-        var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), Feature.ColumnarBatches.IsAt(Source.FeatureLevel), wasHeld);
+        var (allowsColumns, allowsTypes) = (Feature.ColumnarBatches.IsAt(Source.FeatureLevel), Feature.Segments.IsAt(Source.FeatureLevel));
+        var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), allowsColumns, wasHeld, allowsTypes);
         Source.Publish(packed, _batch.Bytes, now with { WallNanoseconds = trusted });
         _published.Add(packed.Length);
         _closedEvents += _batch.Count;

@@ -8,6 +8,8 @@ public sealed class Level1ChannelTests() : ChannelTests(level: 1);
 
 public sealed class Level2ChannelTests() : ChannelTests(level: 2);
 
+public sealed class Level3ChannelTests() : ChannelTests(level: 3);
+
 public abstract class ChannelTests(int level)
 {
     private const long Day = 86_400_000_000_000;
@@ -38,7 +40,7 @@ public abstract class ChannelTests(int level)
     [Fact]
     public void A_channel_loses_its_oldest_events_at_its_own_limit_and_no_others()
     {
-        using var archive = new TestArchive(level, fileBytes: 1, new KeptChannel("payments", 30, 100_000));
+        using var archive = new TestArchive(level, fileBytes: 1, new KeptChannel("payments", 30, level > 2 ? 3_000 : 100_000));
         Live(archive, 20);
         var range = archive.Open.Range;
         Assert.Equal(1UL, range.First);

@@ -7,6 +7,8 @@ public sealed class Level1EventArchiveTests() : EventArchiveTests(level: 1);
 
 public sealed class Level2EventArchiveTests() : EventArchiveTests(level: 2);
 
+public sealed class Level3EventArchiveTests() : EventArchiveTests(level: 3);
+
 public abstract class EventArchiveTests(int level)
 {
     private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch.AddTicks(TestArchive.Received / 100);
@@ -47,7 +49,7 @@ public abstract class EventArchiveTests(int level)
     /// <summary>A crash may come before the packed blocks are complete, or before the fresh ones are deleted.</summary>
     [Theory]
     [InlineData(0)]
-    [InlineData(1_000)]
+    [InlineData(200)]
     public void After_a_crash_while_a_file_was_packed_every_event_is_there_once(int cut)
     {
         using var archive = new TestArchive(level, fileBytes: 1);

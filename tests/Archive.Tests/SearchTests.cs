@@ -9,6 +9,8 @@ public sealed class Level1SearchTests() : SearchTests(level: 1);
 
 public sealed class Level2SearchTests() : SearchTests(level: 2);
 
+public sealed class Level3SearchTests() : SearchTests(level: 3);
+
 public abstract class SearchTests(int level)
 {
     private static readonly string[] Lines =
@@ -120,7 +122,8 @@ public abstract class SearchTests(int level)
         archive.Open.Tidy(At(TestArchive.Received), long.MaxValue);
         var (scan, block, counted, wasRead) = (new BlockScan(archive.Open.Blocks, archive.All(where)), archive.Open.Blocks[0], 0L, false);
         bool Take(in Blocks.EventKind kind) => (counted += kind.Events) > 0;
-        if (!scan.TakeKinds(block, Take)) scan.Read(block, (in _, in _, _) => wasRead = true, default, Take);
+        var needs = new Needs(FieldSet.None, expected is null ? null : (in _, _, count) => (counted += count) > 0);
+        if (!scan.TakeKinds(block, Take)) scan.Read(block, (in _, in _, _) => wasRead = true, default, Take, needs);
         Assert.Equal(expected, wasRead ? null : (int?)counted);
     }
 

@@ -7,6 +7,8 @@ public sealed class Level1StoredEventTests() : StoredEventTests(level: 1);
 
 public sealed class Level2StoredEventTests() : StoredEventTests(level: 2);
 
+public sealed class Level3StoredEventTests() : StoredEventTests(level: 3);
+
 public abstract class StoredEventTests(int level)
 {
     private static readonly string Samples = Path.Combine(AppContext.BaseDirectory, "samples");

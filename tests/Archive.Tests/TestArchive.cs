@@ -31,6 +31,7 @@ internal sealed class TestArchive : IDisposable
             IsColumnar = level > 1,
             Time = Time,
             StreamsSql = level > 2,
+            HasSegments = level > 2,
             OnSqlPeakMemory = bytes => SqlPeakBytes = bytes,
             Space = () => new(FreeBytes, 1L << 30),
         };
@@ -72,14 +73,14 @@ internal sealed class TestArchive : IDisposable
     {
         var position = _batches.Count == 0 ? 1 : _batches[^1].Position + 1;
         _batches.Add((position, batch));
-        var packed = new PackedBatch(_packer.Pack(batch, _options.IsColumnar).ToArray(), batch.Length);
+        var packed = new PackedBatch(_packer.Pack(batch, _options.IsColumnar, allowsTypes: _options.HasSegments).ToArray(), batch.Length);
         Open.Add(new(position, Ordered, "edge1", 7, position, packed) { DeadlineMilliseconds = DeadlineMilliseconds });
     }
 
     /// <summary>Closes the archive, and opens it at another feature level.</summary>
     public void ReopenAt(int level)
     {
-        _options = _options with { IsColumnar = level > 1, StreamsSql = level > 2 };
+        _options = _options with { IsColumnar = level > 1, StreamsSql = level > 2, HasSegments = level > 2 };
         Reopen();
     }
 

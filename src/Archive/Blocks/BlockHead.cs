@@ -48,8 +48,11 @@ internal sealed record BlockHead(
     /// </summary>
     public const uint ArrangedVersion = 4;
 
-    /// <summary>The version of packed blocks from feature level 2: a <see cref="ColumnIndex"/> and a <see cref="ColumnBody"/>.</summary>
+    /// <summary>The version of packed blocks at feature level 2: a <see cref="ColumnIndex"/> and a <see cref="ColumnBody"/>.</summary>
     public const uint ColumnVersion = 5;
+
+    /// <summary>The version of packed blocks from feature level 3: a <see cref="Segment"/>.</summary>
+    public const uint SegmentVersion = 6;
 
     private const uint Magic = 0x4B4C_424D; // "MBLK"
     private const uint EarlierVersion = 2;
@@ -93,10 +96,10 @@ internal sealed record BlockHead(
         if (bytes.Length < Length || BinaryPrimitives.ReadUInt32LittleEndian(bytes) != Magic) return null;
         if (BinaryPrimitives.ReadUInt32LittleEndian(bytes[4..]) != Crc32C.Of(bytes[8..Length])) return null;
         var version = BinaryPrimitives.ReadUInt32LittleEndian(bytes[12..]);
-        if (version is not (EarlierVersion or ArrangedVersion or ColumnVersion))
+        if (version is not (EarlierVersion or ArrangedVersion or ColumnVersion or SegmentVersion))
         {
             throw new IOException(
-                $"The archive has format {version}, and this program reads {EarlierVersion}, {ArrangedVersion} and {ColumnVersion}.");
+                $"The archive has format {version}, and this program reads {EarlierVersion} and {ArrangedVersion} to {SegmentVersion}.");
         }
 
         return new(

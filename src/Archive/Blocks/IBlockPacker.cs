@@ -9,6 +9,9 @@ internal interface IBlockPacker
     /// <summary>Gets whether the block should be built before more batches are added.</summary>
     bool IsFull { get; }
 
+    /// <summary>Creates the packer of a columnar archive.</summary>
+    static IBlockPacker Columnar(bool hasSegments) => hasSegments ? new SegmentPacker() : new ColumnPacker();
+
     /// <summary>Adds a batch.</summary>
     void Add(in PlacedBatch placed);
 

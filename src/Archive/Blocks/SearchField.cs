@@ -40,6 +40,10 @@ public sealed class SearchField
     /// <summary>Gets the name for members and caches, which also tells how it was resolved.</summary>
     internal string Key => Places is null ? Name : TypedMark + Name;
 
+    /// <summary>Gets what must be read of an event for its value.</summary>
+    internal FieldSet Reads =>
+        Places is not null ? FieldSet.Union(Places.Select(place => place.Reads)) : _label is null ? FieldSet.Of(Id) : new([], [_label]);
+
     /// <summary>Converts a field of the schema.</summary>
     public static implicit operator SearchField(EventField field) => new(field, FieldNames.NameOf(field), null);
 

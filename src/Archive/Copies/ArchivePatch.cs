@@ -9,7 +9,6 @@ public sealed class ArchivePatch
     /// <summary>The length at which the part of a gap is complete enough to be stored.</summary>
     public const int BytesEnough = 16 * 1024 * 1024;
 
-    private readonly ColumnPacker _packer = new();
     private readonly BlockBuilder? _fresh;
     private readonly long _timeMax;
     private readonly List<byte[]> _blocks = [];
@@ -46,11 +45,16 @@ public sealed class ArchivePatch
 
     internal IReadOnlyList<ArchiveBlock> Replaces { get; }
 
+    /// <summary>Gets whether its packed blocks are segments.</summary>
+    internal bool HasSegments { get; init; }
+
     /// <summary>Gets the positions to fetch. A file that is replaced can have holes, which other files may fill.</summary>
     internal IReadOnlyList<(ulong First, ulong Last)> Runs { get; }
 
     /// <summary>Gets its blocks in the order of the feed.</summary>
     internal IReadOnlyList<byte[]> Blocks => _blocks;
+
+    private IBlockPacker Packer => field ??= IBlockPacker.Columnar(HasSegments);
 
     private bool IsLarge => _bytes >= BytesEnough || (Events > 0 && _newest - _oldest > _timeMax);
 
@@ -62,11 +66,11 @@ public sealed class ArchivePatch
         for (var i = 0; i < copy.Batches.Count; i++)
         {
             var batch = copy.Batches[i];
-            if (_fresh is null) _packer.Add(batch);
+            if (_fresh is null) Packer.Add(batch);
             else _fresh.Add(batch);
             began ??= batch.Time;
             if (i + 1 == copy.Batches.Count || copy.Batches[i + 1] is var next && next.Position == batch.Position) continue;
-            if (!(_fresh?.IsFull ?? _packer.IsFull) && next.Time - began <= _timeMax) continue;
+            if (!(_fresh?.IsFull ?? Packer.IsFull) && next.Time - began <= _timeMax) continue;
             blocks.Add(Build(first, batch.Position, batch.Time));
             (first, began) = (batch.Position + 1, null);
         }
@@ -90,5 +94,5 @@ public sealed class ArchivePatch
     }
 
     private byte[] Build(ulong first, ulong last, long ordered) =>
-        _fresh?.Build(first, last, ordered) ?? _packer.Build(first, last, ordered);
+        _fresh?.Build(first, last, ordered) ?? Packer.Build(first, last, ordered);
 }

@@ -19,7 +19,7 @@ internal sealed class CopyReader(ArchiveSpan span)
     public static IReadOnlyList<string> ChannelsOf(ArchiveBlock block)
     {
         if (block.Head.Events == 0) return [];
-        if (block.ReadIndex()?.Channels is { } listed) return listed;
+        if (block.ReadChannels() is { } listed) return listed;
         var (unpacker, names) = (new BatchUnpacker(), new HashSet<string>());
         foreach (var (packed, length) in block.ReadBatches().Select(part => part.Batch))
         {
@@ -115,13 +115,13 @@ internal sealed class CopyReader(ArchiveSpan span)
             if (!span.Channels.Has(block.File.Channel)) return;
             isMixed = false;
         }
-        else if (isMixed && block.ReadIndex()?.Channels is { } channels)
+        else if (isMixed && block.ReadChannels() is { } channels)
         {
             if (!channels.Any(span.Channels.Has)) return;
             isMixed = !channels.All(span.Channels.Has);
         }
 
-        foreach (var part in block.ReadBatches(keepsColumns: true))
+        foreach (var part in block.ReadBatches(keepsColumns: true, span.First, span.Last))
         {
             // A malformed batch has no events, and can claim any length.
             if (part.Position < span.First || part.Position > span.Last || (uint)part.Batch.UnpackedLength > BatchBuilder.BytesMax)

@@ -32,7 +32,7 @@ public sealed class StoredSpan
 
     /// <summary>Reads its batches.</summary>
     /// <exception cref="IOException">The block cannot be read.</exception>
-    public ArchiveCopy Read() => new(Span.First, _block?.ReadBatches(keepsColumns: true) ?? []);
+    public ArchiveCopy Read() => new(Span.First, _block?.ReadBatches(keepsColumns: !_block.IsSegment) ?? []);
 
     /// <summary>Records the result of a verification. The archive then tries to replace a span that has failed it.</summary>
     public void Report(bool isIntact)

@@ -22,7 +22,7 @@ public sealed class BlockStore
 
     private readonly string _directory;
     private readonly Func<long> _room;
-    private readonly ConcurrentBag<ColumnPacker> _packers = []; // Idle ones, with their buffers.
+    private readonly ConcurrentBag<IBlockPacker> _packers = []; // Idle ones, with their buffers.
     private readonly BlockCache _cache = new(BlockCache.DefaultBytes);
     private volatile Failure? _failure;
 
@@ -62,7 +62,8 @@ public sealed class BlockStore
     }
 
     /// <summary>Returns whether a request stores blocks.</summary>
-    public static bool IsWrite(ReadOnlySpan<byte> request) => request is [(byte)StoreRequest.Build or (byte)StoreRequest.Put, ..];
+    public static bool IsWrite(ReadOnlySpan<byte> request) =>
+        request is [(byte)StoreRequest.Build or (byte)StoreRequest.BuildSegments or (byte)StoreRequest.Put, ..];
 
     /// <summary>Processes a request of the core, and returns the reply. New files are durable by then.</summary>
     /// <exception cref="IOException">The disk cannot be used, or the request is truncated or has damaged blocks.</exception>
@@ -80,7 +81,9 @@ public sealed class BlockStore
                 reply.Write(true);
                 switch ((StoreRequest)reader.ReadByte())
                 {
-                    case StoreRequest.Build: Store(reader, request, Build, reply, cancel); break;
+                    case (StoreRequest.Build or StoreRequest.BuildSegments) and var kind:
+                        Store(reader, request, (fresh, names) => Build(fresh, names, kind == StoreRequest.BuildSegments), reply, cancel);
+                        break;
                     case StoreRequest.Put: Store(reader, request, Copy, reply, cancel); break;
                     case StoreRequest.Read: reply.Write(Open(reader.ReadUInt64()).Read(reader.ReadInt64(), reader.ReadInt32())); break;
                     case StoreRequest.Scan: Scan(reader, reply, turn, cancel); break;
@@ -103,9 +106,9 @@ public sealed class BlockStore
     private static List<(string Channel, ReadOnlyMemory<byte> Block)> Copy(BufferFile packed, List<string> channels) =>
         [.. packed.Blocks.Select(block => (channels.Single(), packed.BytesOf(block)))];
 
-    private List<(string Channel, ReadOnlyMemory<byte> Block)> Build(BufferFile fresh, List<string> channels)
+    private List<(string Channel, ReadOnlyMemory<byte> Block)> Build(BufferFile fresh, List<string> channels, bool hasSegments)
     {
-        if (!_packers.TryTake(out var packer)) packer = new();
+        if (!_packers.TryTake(out var packer) || packer is SegmentPacker != hasSegments) packer = IBlockPacker.Columnar(hasSegments);
         var blocks = Compaction.Pack(fresh, new(channels), packer).Select(one => (one.Channel, (ReadOnlyMemory<byte>)one.Block)).ToList();
         _packers.Add(packer); // Not after a failure, which leaves batches in it.
         return blocks;

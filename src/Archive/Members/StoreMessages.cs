@@ -31,6 +31,9 @@ internal enum StoreRequest : byte
 
     /// <summary>File IDs. The reply is empty.</summary>
     Delete,
+
+    /// <summary>The same as <see cref="Build"/>, for an archive that has segments.</summary>
+    BuildSegments,
 }
 
 /// <summary>A block of a file on a member.</summary>

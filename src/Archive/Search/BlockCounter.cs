@@ -19,6 +19,8 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
     private readonly SearchField? _field = question.CountedField;
     private readonly ConcurrentStack<SummaryCounter> _counters = []; // Idle ones, with their buffers.
     private readonly ConcurrentStack<BlockSummaryBuilder> _builders = [];
+    private readonly ConcurrentStack<GroupTally> _groups = [];
+    private readonly FieldSet _reads = question.CountedField?.Reads ?? FieldSet.None;
     private readonly bool _summarizesNewBlocks =
         scan.Blocks.Where(IsNew).Sum(block => (long)block.Head.Events) * CacheBytesPerNewEvent < cache.Capacity;
 
@@ -112,8 +114,11 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
         var hasKinds = IsOneInterval(block.Head) && (_field is null || (EventKind.Has(_field.Id) && _field.Id != EventField.Message));
         if (hasKinds && scan.TakeKinds(block, TakeKind)) return tally.Build();
         tally = new();
-        scan.Read(block, Take, cancel, hasKinds ? TakeKind : null);
-        return tally.Build();
+        if (!_groups.TryPop(out var groups)) groups = new(_field);
+        scan.Read(block, Take, cancel, hasKinds ? TakeKind : null, new(_reads, groups.Add));
+        var bytes = groups.Build(tally.Build());
+        _groups.Push(groups);
+        return bytes;
 
         bool Take(in EventView view, in PlacedBatch batch, int index)
         {

@@ -4,6 +4,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using Massif.Archive.Blocks;
 using Massif.Events;
+using Massif.Events.Typed;
 
 namespace Massif.Archive.Search;
 
@@ -13,6 +14,15 @@ internal delegate bool TakeEvent(in EventView view, in PlacedBatch batch, int in
 /// <summary>Takes a kind of events that all match. Returns whether that is enough to know.</summary>
 internal delegate bool TakeKind(in EventKind kind);
 
+/// <summary>What a search needs of the events that it finds. Typed columns provide no more than that.</summary>
+/// <param name="Fields">The fields; null for all.</param>
+/// <param name="TakeAlike">Takes groups of equal events instead of single ones; null if their places matter.</param>
+internal readonly record struct Needs(FieldSet? Fields, TakeAlike? TakeAlike = null)
+{
+    /// <summary>Gets the fields that <see cref="EventView.EventTime"/> reads.</summary>
+    public static FieldSet Times { get; } = FieldSet.Of(EventField.Time, EventField.TimeObserved);
+}
+
 /// <summary>Finds the events of blocks that match a question.</summary>
 internal sealed class BlockScan
 {
@@ -21,6 +31,8 @@ internal sealed class BlockScan
     private readonly SearchQuestion _question;
     private readonly Chance? _chance;
     private readonly ConcurrentStack<ChunkFilter> _filters = []; // Idle ones, with their buffers.
+    private readonly ConcurrentStack<TableScan> _tables = [];
+    private readonly ColumnFilter? _onColumns;
     private readonly (byte[] Name, ulong First)[] _channels; // Those with a first position of their own.
     private readonly ulong _earliest; // The first of all first positions.
     private readonly ulong _latest; // From here on, events of all channels are looked at.
@@ -33,6 +45,7 @@ internal sealed class BlockScan
     {
         _question = question;
         _chance = question.Where?.Translate(new ChanceMaker());
+        _onColumns = question.Where?.OnColumns();
         Kinds = question.Where?.Translate(new KindTestMaker());
         if (question.Result == SearchResult.Values && question.Field.Places is null)
             Kinds = KindTestMaker.Requiring(question.Field.Id, Kinds);
@@ -86,9 +99,54 @@ internal sealed class BlockScan
     /// <param name="take">Takes the events.</param>
     /// <param name="cancel">Ends the search.</param>
     /// <param name="takeKind">May take whole kinds of matching events instead, where the block shows them.</param>
+    /// <param name="needs">What is needed of the events.</param>
     /// <exception cref="IOException">The disk cannot be read, or the block is damaged.</exception>
-    public void Read(ArchiveBlock block, TakeEvent take, CancellationToken cancel, TakeKind? takeKind = null)
+    public void Read(ArchiveBlock block, TakeEvent take, CancellationToken cancel, TakeKind? takeKind = null, Needs needs = default)
     {
+        // The late mark depends on the batch, which a shape does not know.
+        var testsLate = _onColumns?.Reads.Has(EventField.Late) is true;
+        if (testsLate || needs.Fields?.Has(EventField.Late) is true)
+            needs = new(needs.Fields is null ? null : FieldSet.Union(needs.Fields, Needs.Times, _onColumns?.Reads ?? FieldSet.None));
+        if (!_tables.TryPop(out var table)) table = new(_question, testsLate ? null : _onColumns);
+        table.Cancel = cancel;
+        if (block.IsSegment) ReadSegment(block, table, take, needs);
+        else ReadOther(block, table, take, takeKind, needs);
+        _tables.Push(table);
+    }
+
+    private void ReadSegment(ArchiveBlock block, TableScan table, TakeEvent take, Needs needs)
+    {
+        var segment = block.OpenSegment();
+        segment.OpenIn(table.Table);
+        var places = block.Head.First >= _latest && block.Head.Last <= _question.Last ? null : segment.ReadPlaces();
+        var hasRows = table.Select(places);
+        if (needs is ({ } fields, { } takeAlike))
+        {
+            if (!table.Group(fields, takeAlike)) return;
+            hasRows = false;
+        }
+
+        if (!hasRows && table.Table.Events == block.Head.Events) return;
+        (places, var unpacker) = (places ?? segment.ReadPlaces(), new BatchUnpacker());
+        if (_isBackwards) places.Reverse();
+        foreach (var (placed, number) in places)
+        {
+            var goesOn = number < 0 ? !IsAsked(placed) || ReadBatch(placed, unpacker, take, table.Cancel)
+                : !hasRows || table.Read(placed, number, needs.Fields, _isBackwards, take);
+            if (!goesOn) return;
+        }
+    }
+
+    private bool ReadTyped(in PlacedBatch placed, TableScan table, TakeEvent take, Needs needs)
+    {
+        if (!table.Table.TryLoad(placed.Batch.Bytes.Span, placed.Batch.UnpackedLength)) return true;
+        if (!table.Select(placed.Position >= _latest ? null : [(placed, 0)])) return true;
+        return needs is ({ } fields, { } alike) ? table.Group(fields, alike) : table.Read(placed, 0, needs.Fields, _isBackwards, take);
+    }
+
+    private void ReadOther(ArchiveBlock block, TableScan table, TakeEvent take, TakeKind? takeKind, Needs needs)
+    {
+        var cancel = table.Cancel;
         if (HasNoMatchingKind(block)) return;
         var hasColumns = block.Head.Version == BlockHead.ColumnVersion;
         var index = hasColumns || _chance is not null || block.Head.First < _latest ? block.ReadIndex() : null;
@@ -104,7 +162,8 @@ internal sealed class BlockScan
         foreach (var placed in batches)
         {
             cancel.ThrowIfCancellationRequested();
-            if (IsAsked(placed) && !ReadBatch(placed, unpacker, take, cancel)) return;
+            var isTyped = PackedBatch.IsTyped(placed.Batch.Bytes.Span, placed.Batch.UnpackedLength);
+            if (IsAsked(placed) && !(isTyped ? ReadTyped(placed, table, take, needs) : ReadBatch(placed, unpacker, take, cancel))) return;
         }
     }
 

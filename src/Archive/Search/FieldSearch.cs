@@ -43,7 +43,7 @@ internal static class FieldSearch
         }
 
         foreach (var block in scan.Blocks.TakeWhile(block => newest.Count <= size || block.Head.Last >= newest.Peek().Position))
-            scan.Read(block, Take, cancel);
+            scan.Read(block, Take, cancel, needs: new(FieldSet.None));
         return newest.Count > size ? newest.Peek() : null;
     }
 }

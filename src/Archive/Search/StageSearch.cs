@@ -81,7 +81,13 @@ internal sealed class StageSearch
             return run.Bytes <= bytesMax && batch.Position >= run.FirstPosition;
         }
 
-        _scan.Read(block, Take, cancel);
+        bool TakeAlike(in EventView view, long interval, int count)
+        {
+            run.Add(view, count);
+            return run.Bytes <= bytesMax;
+        }
+
+        _scan.Read(block, Take, cancel, needs: new(run.Reads, run.TakesRepeats ? TakeAlike : null));
         return run.Bytes <= bytesMax;
     }
 }

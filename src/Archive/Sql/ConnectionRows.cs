@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Runtime.InteropServices;
 using System.Text;
 using Massif.Archive.Blocks;
+using Massif.Archive.Search;
 using Massif.Events;
 
 namespace Massif.Archive.Sql;
@@ -29,7 +30,9 @@ internal static class ConnectionRows
     public static IEnumerable<ReadOnlyMemory<byte>> Read(OrderedRows events, byte[] columns, bool hasTime)
     {
         var (pending, row) = (new Dictionary<Connection, long>(), new ArrayBufferWriter<byte>());
-        using var found = events.Read(Encode).GetEnumerator();
+        var fields =
+            FieldSet.Of(EventField.SourceAddress, EventField.DestinationAddress, EventField.DestinationPort, EventField.Attributes);
+        using var found = events.Read(Encode, FieldSet.Union(fields, Needs.Times)).GetEnumerator();
         do
         {
             pending.Clear();

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
 using Massif.Archive.Blocks;
+using Massif.Archive.Search;
 using Massif.Events;
 
 namespace Massif.Archive.Sql;
@@ -16,6 +17,14 @@ internal sealed class EventWriter(EventColumn[] columns, string[] labels) : IDis
     private readonly ArrayBufferWriter<byte> _labels = new();
     private readonly Utf8JsonWriter _json = new(Stream.Null, new() { SkipValidation = true });
     private readonly Dictionary<EventFlags, byte[]> _tags = [];
+
+    /// <summary>Gets the fields that it reads.</summary>
+    public FieldSet Reads => FieldSet.Union(columns.Select(column => column.Field switch
+    {
+        null => column.Name == EventColumn.Time ? Needs.Times : FieldSet.None,
+        EventField.Attributes when _wanted.Length > 0 => new([], _wanted),
+        { } one => FieldSet.Of(one),
+    }));
 
     /// <summary>Writes an event.</summary>
     public void Write(ArrayBufferWriter<byte> rows, in EventView view, in PlacedBatch batch, int index)

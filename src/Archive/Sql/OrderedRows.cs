@@ -16,7 +16,7 @@ internal sealed class OrderedRows(BlockScan scan, ISearchTurn? turn, Cancellatio
     private const int MaxBytes = 12 * BlockBuilder.BytesMax;
 
     /// <summary>Returns the rows. Each is valid until the next one is read.</summary>
-    public IEnumerable<ReadOnlyMemory<byte>> Read(EncodeRow encode)
+    public IEnumerable<ReadOnlyMemory<byte>> Read(EncodeRow encode, FieldSet fields)
     {
         var unread = new Queue<ArchiveBlock>(scan.Blocks.OrderBy(block => block.Head.First));
         var (open, spare) = (new PriorityQueue<BlockRows, FeedPlace>(), default(BlockRows));
@@ -25,7 +25,7 @@ internal sealed class OrderedRows(BlockScan scan, ISearchTurn? turn, Cancellatio
             if (!open.TryPeek(out var rows, out var place) || (unread.TryPeek(out var next) && next.Head.First <= place.Position))
             {
                 (rows, spare) = (spare ?? new(), null);
-                Fill(rows, unread.Dequeue(), encode, MaxBytes - open.UnorderedItems.Sum(one => one.Element.Bytes.WrittenCount));
+                Fill(rows, unread.Dequeue(), encode, fields, MaxBytes - open.UnorderedItems.Sum(one => one.Element.Bytes.WrittenCount));
             }
             else
             {
@@ -37,7 +37,7 @@ internal sealed class OrderedRows(BlockScan scan, ISearchTurn? turn, Cancellatio
         }
     }
 
-    private void Fill(BlockRows rows, ArchiveBlock block, EncodeRow encode, int maxBytes)
+    private void Fill(BlockRows rows, ArchiveBlock block, EncodeRow encode, FieldSet fields, int maxBytes)
     {
         bool Take(in EventView view, in PlacedBatch batch, int index)
         {
@@ -51,7 +51,7 @@ internal sealed class OrderedRows(BlockScan scan, ISearchTurn? turn, Cancellatio
         rows.Bytes.ResetWrittenCount();
         cancel.ThrowIfCancellationRequested();
         turn?.Yield();
-        scan.Read(block, Take, cancel);
+        scan.Read(block, Take, cancel, needs: new(fields));
     }
 
     private sealed class BlockRows

@@ -85,7 +85,7 @@ internal static partial class SqlSearch
     private static IEnumerable<ReadOnlyMemory<byte>> ReadEvents(OrderedRows events, List<EventColumn> columns, ScanRequest request)
     {
         using var writer = new EventWriter([.. request.Columns.Select(index => columns[index])], request.Labels);
-        foreach (var row in events.Read(writer.Write)) yield return row;
+        foreach (var row in events.Read(writer.Write, writer.Reads)) yield return row;
     }
 
     private static void CopyRows(Utf8JsonWriter json, SqlProcess worker, ChunkSource chunks, SearchQuestion question, Func<bool> isFull)

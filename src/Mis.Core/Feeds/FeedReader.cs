@@ -118,7 +118,7 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
         var place = default(JournalPlace);
         if ((stored?.Read(out place)?.Payload ?? Fetched?.ReadPayload(entry.Head.Source, entry.Head.Seq)) is not { } payload) return null;
 
-        // A columnar batch that was ordered at level 1 has no events in the feed, and must stay unreadable after an upgrade.
+        // A batch that was ordered before its encoding's level has no events in the feed, and must stay unreadable after an upgrade.
         var length = entry.Head.UnpackedLength;
         if (entry.Events == 0 && PackedBatch.IsColumnar(payload.Span, length)) length = 0;
         var batch = new DeliveredBatch(nameOf(entry.Head.Source), entry.Head.Seq, new(payload, length));

@@ -7,5 +7,6 @@ namespace Massif.Replicated.Formats;
 public static class BatchFormats
 {
     /// <summary>Returns the format at a feature level.</summary>
-    public static BatchFormat At(int level) => new(Feature.ColumnarBatches.IsAt(level), Feature.StrictFrames.IsAt(level));
+    public static BatchFormat At(int level) =>
+        new(Feature.ColumnarBatches.IsAt(level), Feature.StrictFrames.IsAt(level), Feature.Segments.IsAt(level));
 }

@@ -11,15 +11,24 @@ namespace Massif.Archive.Blocks;
 /// <param name="Offset">Where it begins.</param>
 /// <param name="Head">What it has.</param>
 /// <param name="IndexCheck">The CRC-32C of its index alone; known only for blocks on members.</param>
-internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Head, uint? IndexCheck = null)
+internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Head, uint? IndexCheck = null) : ISegmentSource
 {
     /// <summary>Gets the length of index and body together.</summary>
     public int ContentLength => Head.IndexLength + Head.BodyLength;
 
+    /// <summary>Gets whether it is a <see cref="Segment"/>.</summary>
+    public bool IsSegment => Head.Version == BlockHead.SegmentVersion;
+
+    /// <inheritdoc cref="Segment(BlockHead, ISegmentSource)"/>
+    public Segment OpenSegment() => new(Head, this);
+
+    /// <summary>Reads the channels of its events; null if it does not list them.</summary>
+    public IReadOnlyList<string>? ReadChannels() => IsSegment ? OpenSegment().Channels : ReadIndex()?.Channels;
+
     /// <summary>Reads the index; null if there is none. Without <see cref="IndexCheck"/>, damage is only seen with the body.</summary>
     public IBlockIndex? ReadIndex()
     {
-        if (Head.IndexLength == 0) return null;
+        if (Head.IndexLength == 0 || IsSegment) return null;
         var bytes = File.Read(Offset + BlockHead.Length, Head.IndexLength);
         if (IndexCheck is { } check && Crc32C.Of(bytes) != check) throw Damaged();
         return Head.Version == BlockHead.ColumnVersion ? ColumnIndex.Read(bytes) ?? throw Damaged() : new Level1Index(bytes, Head.Version);
@@ -39,7 +48,8 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
     }
 
     /// <summary>Returns the lengths of the consecutive parts that searches read singly. The first is the head with the index.</summary>
-    public IReadOnlyList<int> PartLengths() => [BlockHead.Length + Head.IndexLength, Head.BodyLength];
+    public IReadOnlyList<int> PartLengths() =>
+        [BlockHead.Length + Head.IndexLength, .. IsSegment ? OpenSegment().PartLengths : [Head.BodyLength]];
 
     /// <summary>Returns whether the bytes are what was written.</summary>
     public bool IsWhole() => Crc32C.Of(File.Read(Offset + BlockHead.Length, ContentLength)) == Head.Check;
@@ -54,11 +64,15 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
     }
 
     /// <summary>Reads the batches.</summary>
-    /// <param name="keepsColumns">Whether a batch that is a chunk of its own stays in that encoding.</param>
+    /// <param name="keepsColumns">Whether batches are columnar where possible, which makes them smaller.</param>
+    /// <param name="first">The first position that is needed. Other batches may be left out.</param>
+    /// <param name="last">The last one.</param>
     /// <exception cref="IOException">The disk cannot be read, or the bytes are not what was written.</exception>
-    public List<PlacedBatch> ReadBatches(bool keepsColumns = false)
+    public List<PlacedBatch> ReadBatches(bool keepsColumns = false, ulong first = 0, ulong last = ulong.MaxValue)
     {
-        var body = ReadBody(GC.AllocateUninitializedArray<byte>(ContentLength));
+        var content = GC.AllocateUninitializedArray<byte>(ContentLength);
+        var body = ReadBody(content);
+        if (IsSegment) return new Segment(Head, new Loaded(this, content)).Restore(first, last, keepsColumns);
         if (Head.UnpackedLength == 0)
         {
             var batches = PlacedBatch.ReadAll(body, []);
@@ -108,5 +122,18 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
 
     private static long UnpackedLengthOf(PlacedBatch placed) => Math.Clamp(placed.Batch.UnpackedLength, 0, BatchBuilder.BytesMax);
 
-    private IOException Damaged() => File.DamagedAt(Offset);
+    public IOException Damaged() => File.DamagedAt(Offset);
+
+    void ISegmentSource.Read(int offset, Span<byte> bytes) => File.Read(Offset + BlockHead.Length + offset, bytes);
+
+    void ISegmentSource.Charge(long bytes) => File.Charge(bytes);
+
+    private sealed class Loaded(ArchiveBlock block, byte[] content) : ISegmentSource
+    {
+        public void Read(int offset, Span<byte> bytes) => content.AsSpan(offset, bytes.Length).CopyTo(bytes);
+
+        public void Charge(long bytes) => block.File.Charge(bytes);
+
+        public IOException Damaged() => block.Damaged();
+    }
 }

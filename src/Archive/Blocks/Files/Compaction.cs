@@ -16,7 +16,7 @@ internal static class Compaction
 
         IEnumerable<byte[]> BlocksOf(string channel)
         {
-            var first = default(ulong?);
+            var (first, previous) = (default(ulong?), default(PlacedBatch));
             for (var i = 0; i < fresh.Blocks.Count; i++)
             {
                 var head = fresh.Blocks[i].Head;
@@ -28,10 +28,20 @@ internal static class Compaction
 
                 first ??= head.First;
                 foreach (var batch in fresh.Blocks[i].ReadBatches())
-                    foreach (var part in splitter.PartsOf(batch, channel, met)) packer.Add(part);
+                {
+                    // A segment ends with a batch, because where new blocks end differs between cores.
+                    if (packer is SegmentPacker { IsFull: true } && batch.Position > previous.Position)
+                    {
+                        yield return packer.Build(first.Value, previous.Position, previous.Time);
+                        first = previous.Position + 1;
+                    }
+
+                    foreach (var part in splitter.PartsOf(previous = batch, channel, met)) packer.Add(part);
+                }
+
                 var goesOn = i + 1 < fresh.Blocks.Count && fresh.Blocks[i + 1].Head is var next && next.First == head.Last + 1
                     && !damaged.Contains(next);
-                if (goesOn && !packer.IsFull) continue;
+                if (goesOn && packer is SegmentPacker or { IsFull: false }) continue;
                 if (!packer.IsEmpty || channel == ChannelSplitter.Others) yield return packer.Build(first.Value, head.Last, head.Ordered);
                 first = null;
             }

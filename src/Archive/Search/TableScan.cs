@@ -1,0 +1,86 @@
+using System.Runtime.CompilerServices;
+using System.Text;
+using Massif.Archive.Blocks;
+using Massif.Events;
+using Massif.Events.Typed;
+
+namespace Massif.Archive.Search;
+
+/// <summary>Finds the events that match a question in the typed columns of one segment or batch after another. Not thread-safe.</summary>
+internal sealed class TableScan
+{
+    private const int CallsPerYield = 64;
+
+    private readonly SearchQuestion _question;
+    private readonly ColumnFilter? _filter;
+    private RowSet[] _rows = [];
+    private int _calls;
+
+    /// <summary>Prepares a scan.</summary>
+    /// <param name="question">The question.</param>
+    /// <param name="filter">Its condition; null if it has none, or if that must see each event with its place.</param>
+    public TableScan(SearchQuestion question, ColumnFilter? filter) =>
+        (_question, _filter, Table) = (question, filter, new() { Pace = Pace });
+
+    public ColumnTable Table { get; }
+
+    public CancellationToken Cancel { get; set; }
+
+    /// <summary>Selects the matching rows of the table, and returns whether there are any.</summary>
+    /// <param name="places">Its batches; null if the question is about all their positions.</param>
+    public bool Select(List<(PlacedBatch Placed, int Number)>? places)
+    {
+        _rows = [.. Table.Shapes.Select(shape => shape.Between(_question.Since, _question.Until))];
+        if (places is not null) RemoveUnasked(places);
+        for (var shape = 0; shape < _rows.Length; shape++) _filter?.Narrow(Table.Shapes[shape], _rows[shape]);
+        return Array.Exists(_rows, rows => !rows.IsEmpty);
+    }
+
+    /// <summary>Hands on the selected rows in groups, in any order. Returns whether the search goes on.</summary>
+    public bool Group(FieldSet fields, TakeAlike take)
+    {
+        var step = _question.Result == SearchResult.Times ? _question.Step : 0;
+        for (var shape = 0; shape < _rows.Length; shape++)
+        {
+            Pace();
+            if (!Table.Shapes[shape].Group(_rows[shape], fields, step, take)) return false;
+        }
+
+        return true;
+    }
+
+    /// <summary>Hands on the selected events of one batch in order. Returns whether the search goes on.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public bool Read(in PlacedBatch placed, int number, FieldSet? fields, bool isBackwards, TakeEvent take)
+    {
+        var ((first, end), untested) = (Table.EventsOf(number), _filter is null ? _question.Where : null);
+        ReadOnlySpan<long> order = Table.Order[first..end], rows = Table.Rows[first..end];
+        for (var (index, step) = isBackwards ? (order.Length - 1, -1) : (0, 1); (uint)index < (uint)order.Length; index += step)
+        {
+            if (!_rows[order[index]].Has((int)rows[index])) continue;
+            Pace();
+            var view = Table.Shapes[(int)order[index]].Read((int)rows[index], fields) with { Cutoff = placed.Cutoff };
+            if (untested?.Holds(view) is not false && !take(view, placed, placed.NumberOf(index))) return false;
+        }
+
+        return true;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void RemoveUnasked(List<(PlacedBatch Placed, int Number)> places)
+    {
+        ulong[] firsts = [.. Table.Shapes.Select(shape => _question.FirstOf(Encoding.UTF8.GetString(shape.Channel)))];
+        ReadOnlySpan<long> order = Table.Order, rows = Table.Rows;
+        foreach (var (placed, number) in places)
+        {
+            for (var (i, end) = number < 0 ? (0, 0) : Table.EventsOf(number); i < end; i++)
+                if (placed.Position < firsts[order[i]] || placed.Position > _question.Last) _rows[order[i]].Remove((int)rows[i]);
+        }
+    }
+
+    private void Pace()
+    {
+        Cancel.ThrowIfCancellationRequested(); // A regular expression can take a second for each value.
+        if (++_calls % CallsPerYield == 0) _question.Turn?.Yield();
+    }
+}
