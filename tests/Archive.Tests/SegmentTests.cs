@@ -210,7 +210,7 @@ public sealed class SegmentTests(SegmentTests.Archives archives) : IClassFixture
 
         private static string Json(Random random) =>
             $$"""<14>Nov 20 12:30:00 web api: {"level":"info","msg":"Step {{random.Next(3)}} done","size":{{random.Next(-5, 500)}},"""
-            + $"\"took\":{random.Next(-2, 40)}.{random.Next(120)},\"route\":\"/v{random.Next(3)}/{random.GetString("ab/1", 2)}\","
+            + $"\"took\":{random.Next(40)}.{random.Next(120)},\"route\":\"/v{random.Next(3)}/{random.GetString("ab/1", 2)}\","
             + $"\"id\":\"{random.NextInt64():x16}\",\"peer\":\"{Address(random)}\",\"odd\":"
             + random.GetItems(["\"\"", "\"007\"", "\"7\"", "7", "7e0", "[7,\"x\"]", "\"x\"", "true", "\"a\\nb\""], 1)[0] + "}";
     }

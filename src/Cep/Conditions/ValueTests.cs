@@ -48,10 +48,17 @@ internal sealed class ComparesTo : TextTest
     {
         (_limit, _side, _includesLimit) = (TokenValues.Exact(limit), op.Text[0] == '<' ? -1 : 1, op.Text.Length > 1);
         IsBound = limit.Kind == TokenKind.Quoted;
-        var (floor, ceiling) = (_limit.Floor(), -(-_limit).Floor());
+        (Least, Most) = RangeAt(0);
+    }
+
+    /// <summary>Returns the least and the greatest number with some decimal places that pass, each without its point.</summary>
+    public (long Least, long Most) RangeAt(int places)
+    {
+        var limit = new ExactNumber(_limit.Mantissa, _limit.Exponent + places);
+        var (floor, ceiling) = (limit.Floor(), -(-limit).Floor());
         var least = _side < 0 ? long.MinValue : _includesLimit ? ceiling : floor + 1;
         var most = _side > 0 ? long.MaxValue : _includesLimit ? floor : ceiling - 1;
-        (Least, Most) = least > most ? (1, 0) : (long.CreateSaturating(least), long.CreateSaturating(most));
+        return least > most ? (1, 0) : (long.CreateSaturating(least), long.CreateSaturating(most));
     }
 
     /// <summary>Gets whether the limit is quoted, which is how the search syntax writes the two bounds of a range.</summary>
@@ -180,7 +187,8 @@ internal sealed class LabelCompares(ConditionField field, ComparesTo limit) : Co
 
     public override byte[] Outline() => RuleOutline.Text(field, []);
 
-    public override ColumnFilter OnColumns() => ColumnFilter.Of(new([], [_label]), Holds).InRanges((Limit.Least, Limit.Most));
+    public override ColumnFilter OnColumns() =>
+        ColumnFilter.Of(new([], [_label]), Holds).InRange(Limit.RangeAt).InRanges((Limit.Least, Limit.Most));
 
     public override bool Holds(in EventView view)
     {

@@ -71,14 +71,29 @@ public sealed class ColumnFilter
     {
         var (kind, _, number) = shape.Template.Slots[span.Start];
         var column = shape.Columns[number];
-        if (kind == SlotKind.LongAddress || (kind == SlotKind.Text && !(column.Bounds.Min >= 0 && IsBare(column, NotationKind.Integer))))
-            return false;
+        if (kind is SlotKind.LongAddress or SlotKind.Text) return false;
         rows.KeepAny(ranges, (range, some) =>
         {
-            var isAbsent = range.Least == range.Most && !column.IsConstant && IsBare(column, NotationKind.Address)
-                && !shape.Table.MayHave(AddressFilter.KeyOf(range.Least));
+            var isAbsent = range.Least == range.Most && column is { IsConstant: false, StemCount: 1 }
+                && column.Stems[0].Notation.Kind == NotationKind.Address && !shape.Table.MayHave(AddressFilter.KeyOf(range.Least));
             if (isAbsent) some.Clear();
             else some.KeepBetween(column, range.Least, range.Most);
+        });
+        return true;
+    });
+
+    /// <summary>States the range in which a decimal in its one label passes, as digits for a given number of decimal places.</summary>
+    public ColumnFilter InRange(Func<int, (long Least, long Most)> rangeAt) => WithShortcut(1, (shape, span, rows) =>
+    {
+        if (shape.PatternOf(span) is not { Pieces: [{ Column: { StemCount: <= AlternativesMax } column }] }
+            || column.Bounds is not ( >= 0, < long.MaxValue)
+            || !Array.TrueForAll(column.Stems, stem => stem is { Length: 0, Notation.Kind: NotationKind.Integer or NotationKind.Decimal }))
+            return false;
+        rows.KeepAny(Enumerable.Range(0, column.StemCount), (code, some) =>
+        {
+            var (least, most) = rangeAt(column.Stems[code].Notation is { Kind: NotationKind.Decimal, Width: var places } ? places : 0);
+            some.KeepBetween(column, least, most);
+            if (column.StemCount > 1 && !some.IsEmpty) some.KeepBetween(column.Load().Codes, code, code);
         });
         return true;
     });
@@ -107,9 +122,6 @@ public sealed class ColumnFilter
             return isExact;
         });
     }
-
-    private static bool IsBare(Column column, NotationKind kind) =>
-        column is { StemCount: 1, Stems: [{ Length: 0 } stem] } && stem.Notation == new Notation(kind);
 
     /// <summary>Returns whether a column has no arrays, and only numbers that parsing their text would give.</summary>
     private static bool IsParsable(Column column)

@@ -67,7 +67,7 @@ public sealed class RowSet
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void KeepBetween(ReadOnlySpan<long> numbers, long least, long most)
+    internal void KeepBetween(ReadOnlySpan<long> numbers, long least, long most)
     {
         var (low, high) = (Vector256.Create(least), Vector256.Create(most));
         for (var word = 0; word < numbers.Length / 64; word++)

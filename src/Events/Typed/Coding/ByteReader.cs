@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 using Massif.Events.Columns;
 
 namespace Massif.Events.Typed;
@@ -28,6 +29,7 @@ internal struct ByteReader
     }
 
     /// <summary>Passes over some bytes, and returns their offset.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public int Skip(int length)
     {
         Require((uint)length <= (uint)Left);
@@ -47,7 +49,15 @@ internal struct ByteReader
         return (int)count;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public long Varint()
+    {
+        if (At >= _end || Bytes[At] is not (< 0x80 and var only)) return LongVarint();
+        At++;
+        return (only >> 1) ^ -(only & 1);
+    }
+
+    private long LongVarint()
     {
         var value = 0UL;
         for (var shift = 0; ; shift += 7)
