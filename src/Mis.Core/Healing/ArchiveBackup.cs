@@ -47,6 +47,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         using var archive = new EventArchive(new(directory, Days)
         {
             IsColumnar = domain.Has(Feature.ColumnarArchive),
+            HasSegments = domain.Has(Feature.Segments),
             Channels = [.. manifest.Channels.Select(name => new KeptChannel(name, Days, null))],
         });
         var loss = manifest.CheckEvents(archive.Range);

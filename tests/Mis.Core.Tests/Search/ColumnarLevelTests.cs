@@ -8,19 +8,22 @@ using Massif.Storage.Tests;
 
 namespace Massif.Mis.Core.Tests;
 
-/// <summary>At level 1, cores of release 0.1.0 cannot read a columnar batch. Newer cores must not differ from them.</summary>
+/// <summary>A release cannot read the encodings of later levels. At its level, newer cores must not differ from it.</summary>
 public sealed class ColumnarLevelTests
 {
     [Theory]
-    [InlineData(FeatureLevels.Level1, 0)]
-    [InlineData(FeatureLevels.Level2, 200)]
-    public void A_columnar_batch_has_events_only_from_level_2(int level, int events)
+    [InlineData(FeatureLevels.Level1, false, 0)]
+    [InlineData(FeatureLevels.Level2, false, 200)]
+    [InlineData(FeatureLevels.Level2, true, 0)]
+    [InlineData(FeatureLevels.Level3, false, 200)]
+    [InlineData(FeatureLevels.Level3, true, 200)]
+    public void A_columnar_batch_has_events_only_from_the_level_of_its_encoding(int level, bool isTyped, int events)
     {
         using var test = new TestDomain();
         var feed = new Feed(new MemoryDisk(), 64 * 1024 * 1024);
         var state = new ReplicatedState(test.At(level), RuleSet.Of(FakeReplica.Rule), feed, new());
         var batch = FakeReplica.Logins(1, 200);
-        var payload = new BatchPacker().Pack(batch, allowsColumns: true).ToArray();
+        var payload = new BatchPacker().Pack(batch, allowsColumns: true, allowsTypes: isTyped).ToArray();
         var instance = new InstanceId(1, new(4, StreamClass.Bulk), 7, 1);
         foreach (var application in state.Applications) application.BeginCut(1_000_000_000_000);
         foreach (var application in state.Applications)

@@ -95,6 +95,7 @@ internal sealed class SimulatedArchive(CoreProcess core, long limitBytes, bool s
         return _archive = new(new(_directory, Days: 30)
         {
             IsColumnar = core.Domain.Has(Feature.ColumnarArchive),
+            HasSegments = core.Domain.Has(Feature.Segments),
             FileBytes = 256 * 1024,
             PackedFileBytes = 512 * 1024,
             Time = this,
