@@ -85,7 +85,7 @@ public sealed class DirectoryStore(string path) : IColdStore
     /// <inheritdoc />
     public async IAsyncEnumerable<string> ListAsync(string prefix, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var pages = Names(_root, prefix).Chunk(NamesPerPage).GetEnumerator();
+        var pages = await RunAsync(0, _ => (Exists() ? Names(_root, prefix) : []).Chunk(NamesPerPage).GetEnumerator(), cancel);
         try
         {
             while (await RunAsync(0, _ => Exists() && pages.MoveNext(), cancel))
