@@ -4,6 +4,7 @@ using Amazon;
 using Amazon.Runtime;
 using Amazon.S3;
 using Amazon.S3.Model;
+using Massif.Domain;
 using Massif.Hosting;
 using Massif.Outputs.Destinations.Http;
 

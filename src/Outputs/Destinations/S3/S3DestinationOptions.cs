@@ -1,4 +1,5 @@
 using Massif.Configuration;
+using Massif.Domain;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Destinations.S3;
@@ -16,30 +17,15 @@ public enum S3Compression
     None,
 }
 
-/// <summary>Where the gateway finds the credentials.</summary>
-public enum S3CredentialSource
-{
-    /// <summary>In the files that the settings name.</summary>
-    Files,
-
-    /// <summary>In the standard AWS variables of its environment.</summary>
-    Environment,
-}
-
 /// <summary>The settings of an output to Amazon S3 or a compatible object store.</summary>
 /// <param name="Bucket">The name of the bucket.</param>
 public sealed record S3DestinationOptions(string Bucket) : DestinationOptions
 {
-    private const string DefaultRegion = "us-east-1";
-    private const string AccessKey = "access_key_file";
-    private const string SecretKey = "secret_key_file";
-    private const string SessionToken = "session_token_file";
-
     /// <summary>Gets the start of every key, without a trailing slash; null for the name of the output.</summary>
     public string? Prefix { get; init; }
 
     /// <summary>Gets the region.</summary>
-    public string Region { get; init; } = DefaultRegion;
+    public string Region { get; init; } = S3Syntax.DefaultRegion;
 
     /// <summary>Gets the URL of the store; null for Amazon S3.</summary>
     public Uri? Endpoint { get; init; }
@@ -87,54 +73,29 @@ public sealed record S3DestinationOptions(string Bucket) : DestinationOptions
     public static S3DestinationOptions Read(YamlMap map)
     {
         ArgumentNullException.ThrowIfNull(map);
-        var bucket = map.Value("bucket", BucketOf, "3 to 63 characters of a-z, 0-9, '.' and '-'");
-        var endpoint = map.Value("endpoint", EndpointOf, "a URL without a path, such as https://s3.example.org:9000", required: false);
-        var region = map.Value("region", RegionOf, "a region such as eu-central-1", required: !map.Has("endpoint"));
+        var bucket = map.Value("bucket", S3Syntax.BucketOf, "3 to 63 characters of a-z, 0-9, '.' and '-'");
+        var endpoint = map.Value("endpoint", S3Syntax.EndpointOf, S3Syntax.EndpointFormat, required: false);
+        var region = map.Value("region", S3Syntax.RegionOf, "a region such as eu-central-1", required: !map.Has("endpoint"));
         var options = new S3DestinationOptions(bucket ?? "")
         {
-            Prefix = map.Value("prefix", PrefixOf, "up to 512 letters, digits and ._=- with / between names", required: false),
-            Region = region ?? DefaultRegion,
+            Prefix = map.Value("prefix", S3Syntax.PrefixOf, "up to 512 letters, digits and ._=- with / between names", required: false),
+            Region = region ?? S3Syntax.DefaultRegion,
             Endpoint = endpoint,
             PathStyle = map.Flag("path_style", endpoint is not null),
             CaFile = HttpSettings.FileOf(map, "ca_file"),
             Credentials = map.Enum<S3CredentialSource>("credentials", S3CredentialSource.Files),
-            AccessKeyFile = HttpSettings.FileOf(map, AccessKey),
-            SecretKeyFile = HttpSettings.FileOf(map, SecretKey),
-            SessionTokenFile = HttpSettings.FileOf(map, SessionToken),
+            AccessKeyFile = HttpSettings.FileOf(map, "access_key_file"),
+            SecretKeyFile = HttpSettings.FileOf(map, "secret_key_file"),
+            SessionTokenFile = HttpSettings.FileOf(map, "session_token_file"),
             Compression = map.Enum<S3Compression>("compress", S3Compression.Gzip),
             ObjectMebibytes = (int)map.Integer("object_mib", 1, 1024, 64),
             AgeMax = map.Duration("max_age", TimeSpan.FromSeconds(1), TimeSpan.FromDays(1), TimeSpan.FromMinutes(5)),
             Timeout = map.Duration("timeout", TimeSpan.FromSeconds(1), TimeSpan.FromHours(1), TimeSpan.FromMinutes(5)),
         };
-        foreach (var key in (string[])[AccessKey, SecretKey, SessionToken])
-        {
-            if (options.Credentials == S3CredentialSource.Environment) map.Refuse(key, "cannot be used with credentials: environment");
-            else if (key != SessionToken && !map.Has(key)) map.Error(key, "is required unless credentials is environment");
-        }
-
+        S3Syntax.CheckCredentials(map, options.Credentials);
         return options;
     }
 
     /// <inheritdoc />
     public override IDestination Create(DestinationContext context) => new S3Destination(this, context);
-
-    private static string? BucketOf(string text) =>
-        text.Length is >= 3 and <= 63 && text.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c is '.' or '-') ? text : null;
-
-    private static string? RegionOf(string text) =>
-        text.Length is >= 1 and <= 63 && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '-') ? text : null;
-
-    private static string? PrefixOf(string text)
-    {
-        var prefix = text.TrimEnd('/');
-        var isValid = prefix.Length <= 512 && prefix.Split('/').All(name =>
-            name is not ("" or "." or "..") && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '=' or '-'));
-        return isValid ? prefix : null;
-    }
-
-    private static Uri? EndpointOf(string text) =>
-        Uri.TryCreate(text, UriKind.Absolute, out var url) && url is { Scheme: "https" or "http", UserInfo: "", PathAndQuery: "/" }
-        && url.Fragment.Length == 0
-            ? url
-            : null;
 }
