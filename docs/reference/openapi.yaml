@@ -2670,6 +2670,26 @@ components:
           additionalProperties:
             type: string
           description: The arguments by name, in a fixed order. Absent ones are left out.
+    ColdStoreReport:
+      type: object
+      description: The cold store with which a core is configured.
+      required: [store, object_lock, on_local_disk]
+      properties:
+        store:
+          type: string
+          description: Its URL, followed by the address of a custom endpoint.
+        object_lock:
+          type: boolean
+          description: Whether the core requests Object Lock.
+        on_local_disk:
+          type: boolean
+          description: Whether it is a directory on the file system of the core's data or archive.
+        key_id:
+          type: string
+          description: A fingerprint of the key in the key file. Absent if a key file cannot be used.
+        key_error:
+          type: string
+          description: Why a key file cannot be used. Absent if all can.
     CommandPlace:
       type: object
       description: A command at one edge.
@@ -4609,6 +4629,9 @@ components:
         archive:
           $ref: '#/components/schemas/ArchiveRetention'
           description: The retention of the archive. Absent if it is disabled or not open.
+        cold_store:
+          $ref: '#/components/schemas/ColdStoreReport'
+          description: The settings of the cold tier. Absent if none is configured.
     RuleHistoryResponse:
       type: object
       description: The retained versions of the rules.

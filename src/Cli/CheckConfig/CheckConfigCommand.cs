@@ -150,7 +150,16 @@ internal static partial class CheckConfigCommand
         var options = NodeOptions.Load(path, EdgeOptions.Read).Options;
         if (options?.Edge is EdgeOptions edge) return [.. edge.Parsers.Refused, .. GeoIpFile.LoadAll(edge.GeoIpFiles, path)];
         if (options?.Core?.Archive is not { } archive) return [];
-        return NodeConfig.LoadDomain(options).Domain is { } domain ? ArchiveChannel.Unknown(archive.Channels, domain) : [];
+        var errors = NodeConfig.LoadDomain(options).Domain is { } domain ? ArchiveChannel.Unknown(archive.Channels, domain) : [];
+        try
+        {
+            archive.Cold?.ReadKeys();
+            return errors;
+        }
+        catch (IOException failure)
+        {
+            return errors.Append(new(path, 0, "core.archive.cold", failure.Message));
+        }
     }
 
     private static IReadOnlyList<ConfigError> Check(string path, Action<string, ConfigErrors> read)

@@ -20,6 +20,28 @@ public sealed record RetentionReport
 
     /// <summary>Gets the retention of the archive. Absent if it is disabled or not open.</summary>
     public ArchiveRetention? Archive { get; init; }
+
+    /// <summary>Gets the settings of the cold tier. Absent if none is configured.</summary>
+    public ColdStoreReport? ColdStore { get; init; }
+}
+
+/// <summary>The cold store with which a core is configured.</summary>
+public sealed record ColdStoreReport
+{
+    /// <summary>Gets its URL, followed by the address of a custom endpoint.</summary>
+    public required string Store { get; init; }
+
+    /// <summary>Gets whether the core requests Object Lock.</summary>
+    public bool ObjectLock { get; init; }
+
+    /// <summary>Gets whether it is a directory on the file system of the core's data or archive.</summary>
+    public bool OnLocalDisk { get; init; }
+
+    /// <summary>Gets a fingerprint of the key in the key file. Absent if a key file cannot be used.</summary>
+    public string? KeyId { get; init; }
+
+    /// <summary>Gets why a key file cannot be used. Absent if all can.</summary>
+    public string? KeyError { get; init; }
 }
 
 /// <summary>The time that an archive covers, and what its size limits cost.</summary>

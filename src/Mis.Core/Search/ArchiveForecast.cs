@@ -16,7 +16,11 @@ internal static class ArchiveForecast
         var sharing = bytesPerDay.Where(rate => !limited.Exists(forecast => forecast.Channel == rate.Key))
             .Select(rate => (rate.Value, settings.Channels.FirstOrDefault(channel => channel.Name == rate.Key)?.Days ?? settings.Days));
         var reserved = limited.Sum(forecast => Math.Min(forecast.NeededBytes, forecast.LimitBytes));
-        return [Predict(null, settings.LimitBytes, reserved, [.. sharing.DefaultIfEmpty((0, settings.Days))]), .. limited];
+        var all = limited.Prepend(Predict(null, settings.LimitBytes, reserved, [.. sharing.DefaultIfEmpty((0, settings.Days))]));
+        if (settings.Cold is null) return [.. all];
+
+        // What exceeds a limit is in the cold tier.
+        return [.. all.Select(one => one with { NeededBytes = Math.Min(one.NeededBytes, one.LimitBytes), ExpectedSpanSeconds = null })];
     }
 
     private static RetentionForecast Predict(string? channel, long limit, long reserved, List<(double BytesPerDay, int Days)> sharing)

@@ -1,6 +1,7 @@
 using Massif.Archive;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Ledgers;
 using Massif.Reb.Kernel;
 using Massif.Telemetry;
@@ -17,6 +18,10 @@ internal sealed class RetentionReporter(NodeOptions options, Journal journal, Fu
     private const int LedgerForecastDays = 90;
 
     private readonly CoreOptions _core = options.Core!;
+    private readonly ColdStoreReporter _coldStore = new(options);
+
+    /// <summary>Gets whether the level of the domain allows a cold tier.</summary>
+    public bool AllowsColdTier { get; init; }
 
     /// <summary>Gets what measures the ledger; null without one.</summary>
     public LedgerScrubber? Ledger { get; init; }
@@ -35,6 +40,7 @@ internal sealed class RetentionReporter(NodeOptions options, Journal journal, Fu
             JournalSpanSeconds = SecondsOf(now - oldest),
             DiskShortfallBytes = DiskBudget.Shortfall(_core.StopAtFreePercent, stores),
             Archive = archive is null ? null : Describe(archive, _core.Archive!, seals, now),
+            ColdStore = _coldStore.Report(),
             LedgerBytes = Ledger?.Bytes.Permanent + seals,
             LedgerGrowthBytes = Ledger?.BytesPerDay * LedgerForecastDays,
         };
@@ -58,7 +64,7 @@ internal sealed class RetentionReporter(NodeOptions options, Journal journal, Fu
             archive.Forecasts.Select(forecast => KeyValuePair.Create(forecast.Channel ?? "", value(forecast)));
     }
 
-    private static ArchiveRetention Describe(EventArchive archive, ArchiveSettings settings, long seals, DateTimeOffset now)
+    private ArchiveRetention Describe(EventArchive archive, ArchiveSettings settings, long seals, DateTimeOffset now)
     {
         var usage = archive.Usage;
         var withSeals = 1 + Math.Min(1, seals / Math.Max(1.0, usage.Bytes)); // They count only toward the limit of the whole archive.
@@ -74,7 +80,7 @@ internal sealed class RetentionReporter(NodeOptions options, Journal journal, Fu
             LimitBytes = settings.LimitBytes,
             EvictedEvents = usage.EvictedEvents,
             LastEviction = usage.LastEviction,
-            Forecasts = ArchiveForecast.Of(settings, rates),
+            Forecasts = ArchiveForecast.Of(AllowsColdTier ? settings : settings with { Cold = null }, rates),
         };
     }
 

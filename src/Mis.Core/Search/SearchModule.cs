@@ -34,6 +34,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             core.Config.Options, host.Replica.Kernel.Journal, () => Archive?.Invoke(), () => isColumnar && !members.Listed.IsEmpty)
         {
             Ledger = ledger.Ledger?.Scrubber,
+            AllowsColdTier = core.Domain.Has(Feature.ColdTier),
         };
         ledger.Ledger?.OldestInJournal = () => host.Replica.Kernel.Journal.OldestBatchTime;
         model.Retention = () => retention.Report(TimeProvider.System.GetUtcNow());

@@ -44,6 +44,7 @@ internal static class CoreTemplate
 
         if (node.Core?.Archive is { } archive && !WardenOptions.Contains(node.DataDirectory, archive.Directory))
             errors.Add(node.File, 0, "core.archive.directory", "must be below data, because the new instance must not trust old files");
+        if (node.Core?.Archive?.Cold is { } cold) CheckCold(warden, node.File, cold, errors);
         return errors.None ? node : null;
     }
 
@@ -54,4 +55,20 @@ internal static class CoreTemplate
     public static IEnumerable<string> Differences(WardenOptions warden) => Directory.EnumerateFiles(warden.Template)
         .Where(file => Path.Combine(warden.NodeDirectory, Path.GetFileName(file)) is var copy
             && (!File.Exists(copy) || new FileInfo(copy).LinkTarget is not null || FileDigests.Of(copy) != FileDigests.Of(file)));
+
+    // A renewal deletes the core's directory, and with it the only copy of a key or store there.
+    private static void CheckCold(WardenOptions warden, string file, ColdSettings cold, ConfigErrors errors)
+    {
+        string?[] paths =
+        [
+            cold.Directory, cold.KeyFile, .. cold.OldKeyFiles, cold.CaFile,
+            cold.CredentialFiles?.AccessKey, cold.CredentialFiles?.SecretKey, cold.CredentialFiles?.SessionToken,
+        ];
+        foreach (var path in paths.OfType<string>())
+        {
+            var home = Array.Find([warden.Template, warden.NodeDirectory], one => WardenOptions.Contains(one, path));
+            if (home is null || File.Exists(Path.Combine(warden.Template, Path.GetRelativePath(home, path)))) continue;
+            errors.Add(file, 0, "core.archive.cold", $"{path} would be missing after a renewal; keep it outside the core's directory");
+        }
+    }
 }

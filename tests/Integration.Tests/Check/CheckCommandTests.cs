@@ -190,7 +190,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
         var (code, output, _) = await It.CheckAsync();
         Assert.Equal(1, code);
         const string Untested =
-            "no replica responds: versions, releases, rules, votes, clocks, disks, retention, links, members, diversity, custody, " +
+            "no replica responds: versions, releases, rules, votes, clocks, disks, retention, cold, links, members, diversity, custody, " +
             "outages, renewals, blocking, geoip, evidence, signing, events, order, outputs\n";
         Assert.Contains(Untested, output, StringComparison.Ordinal);
         Assert.Matches("(?m)^paths +ok", output);

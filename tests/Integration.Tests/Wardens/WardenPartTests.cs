@@ -156,6 +156,7 @@ public sealed class WardenPartTests
     [Theory]
     [InlineData("data: data", "data: ../elsewhere", "data")]
     [InlineData("\ncore:\n", "\ncore:\n  archive: {directory: ../elsewhere}\n", "core.archive.directory")]
+    [InlineData("\ncore:\n", "\ncore:\n  archive: {cold: {url: 's3://logs', key_file: cold.key}}\n", "core.archive.cold")]
     [InlineData("id: core1", "id: core2", "id")]
     public async Task A_template_that_would_not_give_a_fresh_instance_is_rejected(string setting, string edited, string key)
     {

@@ -28,6 +28,9 @@ public sealed class RetentionReportTests
         Assert.Equal(
             [(null, 5_000, 10 * Day), ("pay", 3_650, 100 * Day)],
             forecasts.Select(forecast => (forecast.Channel, forecast.NeededBytes, forecast.ExpectedSpanSeconds ?? 0)));
+
+        forecasts = ArchiveForecast.Of(settings with { Cold = new("", "") }, new Dictionary<string, double> { [""] = 100, ["pay"] = 10 });
+        Assert.All(forecasts, forecast => Assert.Equal((forecast.LimitBytes, null), (forecast.NeededBytes, forecast.ExpectedSpanSeconds)));
     }
 
     [Fact]

@@ -16,6 +16,7 @@ internal static class CheckList
         new CertificateCheck(),
         new DiskCheck(),
         new RetentionCheck(),
+        new ColdStoreCheck(),
         new LinkCheck(),
         new PathCheck(),
         new MemberCheck(),

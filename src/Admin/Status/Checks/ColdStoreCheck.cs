@@ -1,0 +1,59 @@
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Admin;
+
+/// <summary>The cores' cold stores and keys match, and what a faulty core can do to them. Reports nothing without a cold tier.</summary>
+internal sealed class ColdStoreCheck : StateCheck
+{
+    /// <inheritdoc />
+    public override string Name => "cold";
+
+    internal static IEnumerable<Finding> Check(IReadOnlyList<(string Id, ColdStoreReport? Cold)> cores, bool isAllowed)
+    {
+        var stores = cores.Where(core => core.Cold is not null).GroupBy(core => core.Cold!.Store).ToList();
+        if (stores.Count == 0) yield break;
+        if (!isAllowed)
+            yield return Finding.Warning("the cold tier is not in use, so limit_gib deletes", Feature.ColdTier.UpgradeMessage("it needs"));
+        if (Names(cores.Where(core => core.Cold is null)) is { Length: > 0 } without)
+            yield return Finding.Warning($"{without}: no cold store; a search needs f + 1 cores with one", "set core.archive.cold there");
+        foreach (var finding in stores.SelectMany(store => CheckStore(store.Key, [.. store]))) yield return finding;
+    }
+
+    /// <inheritdoc />
+    protected override IEnumerable<Finding> Look(CheckedDomain domain) => Check(
+        [.. domain.Answers.Select(core => (core.Id, core.Report.Retention?.ColdStore))], domain.Description.Has(Feature.ColdTier));
+
+    private static IEnumerable<Finding> CheckStore(string store, List<(string Id, ColdStoreReport? Cold)> cores)
+    {
+        foreach (var same in cores.GroupBy(core => core.Cold!.KeyError))
+        {
+            yield return same.Key is null
+                ? Finding.Ok($"{Names(same)}: the settings for {store} are valid")
+                : Finding.Problem($"{Names(same)}: {same.Key}", "restore the key file; a new key cannot decrypt existing objects");
+        }
+
+        if (cores.GroupBy(core => core.Cold!.KeyId).Where(same => same.Key is not null).ToList() is { Count: > 1 } keys)
+        {
+            yield return Finding.Warning(
+                $"cores use different keys for {store}: {string.Join("; ", keys.Select(same => $"{same.Key} on {Names(same)}"))}",
+                "give them the same key_file, list the other keys in old_key_files, and restart them");
+        }
+
+        if (cores.Count > 1 && cores.Exists(core => !core.Cold!.ObjectLock))
+        {
+            yield return Finding.Warning(
+                $"{Names(cores)} use {store} without Object Lock: one faulty core can delete the objects of all that share it",
+                "use a bucket with object_lock: true on every core, or a separate store for each core");
+        }
+
+        if (Names(cores.Where(core => core.Cold!.OnLocalDisk)) is { Length: > 0 } local)
+        {
+            yield return Finding.Warning(
+                $"{local}: {store} is on the core's own disk, which it can fill, because limit_gib does not bound it",
+                "move the store to another file system");
+        }
+    }
+
+    private static string Names(IEnumerable<(string Id, ColdStoreReport? Cold)> cores) => string.Join(", ", cores.Select(core => core.Id));
+}

@@ -1,0 +1,41 @@
+using System.Security.Cryptography;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Mis.Core.Cold;
+
+/// <summary>Describes the settings of a core's cold store without touching the store, which may hang. For any thread.</summary>
+internal sealed class ColdStoreReporter(NodeOptions options)
+{
+    public ColdStoreReport? Report()
+    {
+        if (options.Core?.Archive is not { Cold: { } cold } archive) return null;
+        var endpoint = cold.Endpoint ?? EndpointIn("AWS_ENDPOINT_URL_S3") ?? EndpointIn("AWS_ENDPOINT_URL");
+        var report = new ColdStoreReport
+        {
+            Store = cold.Directory is null && endpoint is not null ? $"{cold.Url} at {endpoint.Authority}" : cold.Url,
+            ObjectLock = cold.ObjectLock,
+            OnLocalDisk = cold.Directory is { } path && DeviceOf(path) is { } device
+                && (device == DeviceOf(archive.Directory) || device == DeviceOf(options.DataDirectory)),
+        };
+        try
+        {
+            return report with { KeyId = Convert.ToHexStringLower(HMACSHA256.HashData(cold.ReadKeys()[0], "massif check"u8), 0, 4) };
+        }
+        catch (IOException failure)
+        {
+            return report with { KeyError = failure.Message };
+        }
+    }
+
+    private static Uri? EndpointIn(string variable) => S3Syntax.EndpointOf(Environment.GetEnvironmentVariable(variable) ?? "");
+
+    // Mount points do not identify a file system, because systemd makes one of each writable path.
+    private static string? DeviceOf(string path) => !File.Exists("/proc/self/mountinfo") ? null : (
+        from line in File.ReadLines("/proc/self/mountinfo")
+        let fields = line.Split(' ')
+        let mount = fields[4].Replace(@"\040", " ", StringComparison.Ordinal).TrimEnd('/')
+        where $"{path}/".StartsWith($"{mount}/", StringComparison.Ordinal)
+        orderby mount.Length
+        select fields[2]).LastOrDefault();
+}

@@ -1,0 +1,33 @@
+using Massif.Admin;
+using Massif.Contracts;
+
+namespace Massif.Integration.Tests.Check;
+
+public sealed class ColdStoreCheckTests
+{
+    private static readonly ColdStoreReport Locked = new() { Store = "s3://logs", KeyId = "aa", ObjectLock = true };
+
+    [Fact]
+    public void Locked_or_separate_stores_are_fine()
+    {
+        Assert.Empty(ColdStoreCheck.Check([("core1", null)], isAllowed: false));
+        Assert.Empty(Issues(Locked));
+        Assert.Empty(Issues(new() { Store = "file:///mnt/cold", KeyId = "bb" }));
+    }
+
+    [Fact]
+    public void Only_an_unusable_key_is_a_problem()
+    {
+        Assert.Matches("^Problem core2: no file", Assert.Single(Issues(Locked with { KeyId = null, KeyError = "no file" })));
+        Assert.Matches("^Warning .*aa on core1; bb on core2", Assert.Single(Issues(Locked with { KeyId = "bb" })));
+        Assert.Matches("^Warning .*faulty core can delete", Assert.Single(Issues(Locked with { ObjectLock = false })));
+        Assert.Matches("^Warning core2: .*own disk", Assert.Single(Issues(Locked with { OnLocalDisk = true })));
+        Assert.Matches("^Warning core2: no cold store", Assert.Single(Issues(null)));
+        Assert.Matches("^Warning .*level 3", Assert.Single(Issues(Locked, isAllowed: false)));
+    }
+
+    private static IEnumerable<string> Issues(ColdStoreReport? second, bool isAllowed = true) =>
+        from finding in ColdStoreCheck.Check([("core1", Locked), ("core2", second)], isAllowed)
+        where finding.Outcome != Outcome.Ok
+        select $"{finding.Outcome} {finding.Detail} {finding.Next}";
+}
