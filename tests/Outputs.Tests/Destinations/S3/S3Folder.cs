@@ -7,8 +7,8 @@ namespace Massif.Outputs.Tests.Destinations.S3;
 /// <summary>The directory, credentials and clock of a gateway with an S3 output.</summary>
 internal sealed class S3Folder : IDisposable
 {
-    public const string AccessKey = "test-access-key";
-    public const string SecretKey = "test-secret-key";
+    public const string AccessKey = SeaweedFs.AccessKey;
+    public const string SecretKey = SeaweedFs.SecretKey;
 
     public S3Folder()
     {

@@ -1,8 +1,4 @@
-using System.Diagnostics;
 using System.IO.Compression;
-using System.Net;
-using System.Net.Sockets;
-using Amazon.Runtime;
 using Amazon.S3;
 using Massif.Outputs.Destinations.S3;
 
@@ -10,40 +6,17 @@ namespace Massif.Outputs.Tests.Destinations.S3;
 
 /// <summary>The S3 output against a real SeaweedFS on loopback.</summary>
 [Trait(Tier.Name, Tier.System)]
-public sealed class SeaweedFsTests : IDisposable
+public sealed class SeaweedFsTests(SeaweedFs server) : IClassFixture<SeaweedFs>, IDisposable
 {
-    private const string Tool = "weed";
-
     private readonly S3Folder _folder = new();
-    private Process? _server;
 
-    public void Dispose()
-    {
-        _server?.Kill();
-        _server?.WaitForExit();
-        _server?.Dispose();
-        _folder.Dispose();
-    }
+    public void Dispose() => _folder.Dispose();
 
-    [ToolFact(Tool)]
+    [ToolFact(SeaweedFs.Tool)]
     public async Task Objects_are_signed_compressed_and_stored_once()
     {
-        var endpoint = Start();
-        using var client = new AmazonS3Client(new BasicAWSCredentials(S3Folder.AccessKey, S3Folder.SecretKey), new AmazonS3Config
-        {
-            DefaultConfigurationMode = DefaultConfigurationMode.Standard,
-            ServiceURL = endpoint.AbsoluteUri,
-            AuthenticationRegion = "us-east-1",
-            ForcePathStyle = true,
-        });
-        await Wait.UntilAsync(async () =>
-        {
-            Assert.False(_server!.HasExited, await File.ReadAllTextAsync(_folder.At("weed.log")));
-            using var probe = new TcpClient();
-            return await Record.ExceptionAsync(() => probe.ConnectAsync(endpoint.Host, endpoint.Port)) is null;
-        }, () => File.ReadAllText(_folder.At("weed.log")));
-        await client.PutBucketAsync("logs");
-
+        await server.CreateBucketAsync("logs");
+        var (endpoint, client) = (server.Endpoint, server.Client);
         foreach (var compression in Enum.GetValues<S3Compression>())
         {
             var options = _folder.Options(endpoint) with { Compression = compression, Prefix = $"kind={compression}" };
@@ -81,28 +54,5 @@ public sealed class SeaweedFsTests : IDisposable
             _ => response.ResponseStream,
         });
         return (await reader.ReadToEndAsync()).TrimEnd('\n').Split('\n');
-    }
-
-    private Uri Start()
-    {
-        File.WriteAllText(_folder.At("s3.json"), $$"""
-            {"identities":[{"name":"test","actions":["Admin"],
-            "credentials":[{"accessKey":"{{S3Folder.AccessKey}}","secretKey":"{{S3Folder.SecretKey}}"}]}]}
-            """);
-        File.WriteAllText(_folder.At("weed.log"), "");
-        string[] names = [.. "s3 master volume filer".Split(' ').SelectMany(part => (string[])[$"{part}.port", $"{part}.port.grpc"])];
-        var listeners = names.Select(_ => new TcpListener(OwnAddress.AnyPort)).ToList();
-        listeners.ForEach(listener => listener.Start());
-        var ports = listeners.ConvertAll(listener => ((IPEndPoint)listener.LocalEndpoint).Port);
-        listeners.ForEach(listener => listener.Dispose());
-        string[] arguments =
-        [
-            "-c", "exec \"$@\" >weed.log 2>&1", "sh", Tool, "server", "-dir=.", $"-ip={OwnAddress.Value}", $"-ip.bind={OwnAddress.Value}",
-            "-master.telemetry=false", "-master.peers=none", "-master.volumeSizeLimitMB=16", "-volume.max=32", "-volume.minFreeSpace=0",
-            "-s3", "-s3.config=s3.json", "-s3.port.iceberg=0", "-s3.localSocket=s3.sock", "-filer.localSocket=filer.sock",
-            .. names.Zip(ports, (name, port) => $"-{name}={port}"),
-        ];
-        _server = Process.Start(new ProcessStartInfo("sh", arguments) { WorkingDirectory = _folder.Root });
-        return new($"http://{OwnAddress.Value}:{ports[0]}");
     }
 }

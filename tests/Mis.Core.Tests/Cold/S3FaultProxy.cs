@@ -1,0 +1,115 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+
+namespace Massif.Tests.Support;
+
+internal enum S3Fault
+{
+    None,
+    Down,
+    SlowDown,
+    AlterBytes,
+    DropLock,
+    IgnoreRange,
+    WrongRange,
+    StallBody,
+    CutBody,
+    LoseResponse,
+}
+
+/// <summary>Forwards requests to <see cref="SeaweedFs"/>, with faults.</summary>
+internal sealed class S3FaultProxy : IAsyncDisposable
+{
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
+    private readonly WebApplication _server;
+    private long _bytesRead;
+
+    private S3FaultProxy(Uri target)
+    {
+        var builder = WebApplication.CreateEmptyBuilder(new());
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
+        {
+            kestrel.Listen(OwnAddress.AnyPort);
+            kestrel.Limits.MaxRequestBodySize = null;
+        });
+        (_server, _http.BaseAddress) = (builder.Build(), target);
+        _server.Run(ForwardAsync);
+    }
+
+    public Uri Endpoint => new(_server.Urls.Single());
+
+    /// <summary>Gets or sets the choice of a fault for each request.</summary>
+    public Func<HttpRequest, S3Fault> Fault { get; set; } = _ => S3Fault.None;
+
+    /// <summary>Gets the bytes that range reads have returned.</summary>
+    public long BytesRead => Interlocked.Read(ref _bytesRead);
+
+    public static async Task<S3FaultProxy> StartAsync(Uri target)
+    {
+        var proxy = new S3FaultProxy(target);
+        await proxy._server.StartAsync();
+        return proxy;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _server.DisposeAsync();
+        _http.Dispose();
+    }
+
+    private async Task ForwardAsync(HttpContext context)
+    {
+        var fault = Fault(context.Request);
+        if (fault == S3Fault.SlowDown)
+        {
+            context.Response.StatusCode = 503;
+            await context.Response.WriteAsync("<Error><Code>SlowDown</Code><Message>Too many requests.</Message></Error>");
+            return;
+        }
+
+        var isRead = context.Request.Headers.ContainsKey("Range");
+        using var response = fault == S3Fault.Down ? null : await SendAsync(context, fault);
+        if (response is null || fault == S3Fault.LoseResponse)
+        {
+            context.Abort();
+            return;
+        }
+
+        var body = await response.Content.ReadAsByteArrayAsync();
+        context.Response.StatusCode = (int)response.StatusCode;
+        foreach (var (name, values) in response.Headers.NonValidated.Concat(response.Content.Headers.NonValidated))
+            if (name != "Transfer-Encoding") context.Response.Headers[name] = values.ToString();
+        if (body.Length == 0) return;
+        if (isRead && response.IsSuccessStatusCode)
+        {
+            Interlocked.Add(ref _bytesRead, body.Length);
+            if (fault == S3Fault.AlterBytes) body[body.Length / 2] ^= 1;
+        }
+
+        var sent = fault is S3Fault.StallBody or S3Fault.CutBody ? body.Length / 2 : body.Length;
+        await context.Response.Body.WriteAsync(body.AsMemory(0, sent));
+        if (fault == S3Fault.StallBody) await Task.Delay(Timeout.Infinite, context.RequestAborted);
+    }
+
+    private async Task<HttpResponseMessage> SendAsync(HttpContext context, S3Fault fault)
+    {
+        var headers = context.Request.Headers;
+        var dropped = fault switch
+        {
+            S3Fault.DropLock => headers.Remove("x-amz-object-lock-mode") && headers.Remove("x-amz-object-lock-retain-until-date"),
+            S3Fault.IgnoreRange or S3Fault.WrongRange => headers.Remove("Range"),
+            _ => false,
+        };
+        if (dropped) headers.Remove("Authorization");
+        if (dropped && fault == S3Fault.WrongRange) headers.Range = "bytes=1-";
+        using var body = new MemoryStream();
+        await context.Request.Body.CopyToAsync(body);
+        using var request = new HttpRequestMessage(new(context.Request.Method), context.Features.Get<IHttpRequestFeature>()!.RawTarget);
+        request.Content = new ByteArrayContent(body.ToArray());
+        foreach (var (name, value) in headers)
+            if (!request.Headers.TryAddWithoutValidation(name, $"{value}")) request.Content.Headers.Add(name, $"{value}");
+        return await _http.SendAsync(request);
+    }
+}
