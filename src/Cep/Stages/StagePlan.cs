@@ -43,6 +43,9 @@ public sealed class StagePlan
 
     internal StageScope Scope { get; }
 
+    /// <summary>Returns the full name of the field that a column shows or aggregates: empty for a count of events, or else null.</summary>
+    public string? SourceOf(string column) => Scope.SourceOf(column);
+
     /// <summary>Reads stages, with or without the first <c>|</c>.</summary>
     /// <param name="text">The stages, or a whole query.</param>
     /// <param name="context">What they read besides events.</param>

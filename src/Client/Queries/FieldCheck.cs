@@ -95,14 +95,23 @@ public sealed partial class FieldCheck(Func<SearchRequest, CancellationToken, Ta
     /// <summary>Returns the fields of which the result does not show that they occur.</summary>
     private static IEnumerable<string> Doubtful(TypedQuery query, SearchRequest request, JsonElement result)
     {
-        var hasMatches = HasMatches(request, result);
+        var shown = request.Kind == SearchKind.Table && query.Plan is { } plan ? ShownFields(plan, result.GetProperty("rows")) : [];
+        var hasMatches = shown.Count > 0 || HasMatches(request, result);
         var tested = hasMatches && !MayMatchWithout().IsMatch(query.Condition ?? "") ? [] : query.FilterFields;
         string[] counted = !hasMatches && request is { Kind: SearchKind.Values, Field: { } field } ? [field] : [];
         var events = request.Kind == SearchKind.Events ? result.GetProperty("events").EnumerateArray().ToList() : [];
         return tested.Concat(counted).Concat(query.Plan?.Fields ?? []).Distinct()
             .Where(name => name is not ("tags" or "event.original" or "_raw" or "massif.channel" or "log.level" or "event.dataset"))
-            .Where(name => !events.Exists(one => one.TryGetProperty(name, out _)));
+            .Where(name => !shown.Contains(StageSyntax.FullName(name)) && !events.Exists(one => one.TryGetProperty(name, out _)));
     }
+
+    // An aggregate of no values is null, zero or an empty list.
+    private static List<string> ShownFields(StagePlan plan, JsonElement rows) =>
+    [
+        .. plan.Columns.Where(column => rows.EnumerateArray().Any(row =>
+                row.TryGetProperty(column, out var value) && value.GetRawText() is not ("null" or "0" or "[]" or "\"\"")))
+            .Select(plan.SourceOf).OfType<string>(),
+    ];
 
     private static string Suggest(string name, List<string> names)
     {

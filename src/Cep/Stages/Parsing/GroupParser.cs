@@ -212,6 +212,8 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
         {
             _states.TryAdd($"{function} {text}", new(create, values, scope.Omission(NotNumbers())), out var index);
             _outputs.Add(new(scope.NewSlot(at), index, (state, row) => result((T)state, row)));
+            if (scope.HasEvents && aggregate.Field is { } name && (name is "" || scope.IsOfEvent(name)))
+                scope.Aggregated[_outputs[^1].Slot] = name is "" ? "" : EventInputs.FullName(name);
         }
 
         FieldValue Mark(StageRow row, FieldValue value, bool isEstimate, string error)

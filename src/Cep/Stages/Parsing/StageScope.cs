@@ -57,6 +57,9 @@ internal sealed class StageScope(StageContext context)
 
     public List<string> Fields { get; } = [];
 
+    /// <summary>Gets the full name of the field that each slot aggregates; empty for a count of events.</summary>
+    public Dictionary<int, string> Aggregated { get; } = [];
+
     public List<string> Lists { get; } = [];
 
     public bool ReadsAssets { get; set; }
@@ -72,6 +75,11 @@ internal sealed class StageScope(StageContext context)
 
     /// <summary>Returns whether a resolved name has the values of the event's field, perhaps as a group's.</summary>
     public bool IsOfEvent(string name) => FindColumn(name) is not { } column || _inputSlots.GetValueOrDefault(name) == column.Slot;
+
+    /// <inheritdoc cref="StagePlan.SourceOf"/>
+    public string? SourceOf(string column) => Columns.Find(one => one.Name == column) is { Slot: var slot }
+        ? Aggregated.GetValueOrDefault(slot) ?? _inputSlots.Keys.FirstOrDefault(name => _inputSlots[name] == slot)
+        : null;
 
     /// <summary>Returns the slot with what a name stands for so far, without expecting that any event has it.</summary>
     public int? Previous(string name, int at) => FindColumn(name)?.Slot
