@@ -63,8 +63,20 @@ internal sealed class FeedQueries(ClientOptions options, ReplicaConnection[] rep
     public static string PathFor(string from) => FeedApi.Page.PathFor(new(from, Limit: 0));
 
     /// <summary>Parses the response to that request; null if it is invalid.</summary>
-    public static FeedFacts? Read(JsonElement response) =>
-        ApiJson.TryRead<FeedPage>(response) is { } page && FeedPlace.TryParse(page.Next, out var place)
-            ? new(place, page.Gap is not null, page.EventsBefore) { HasMore = page.More }
-            : null;
+    /// <remarks>Every search needs this, and preparing the serializer for a <see cref="FeedPage"/> would slow the command.</remarks>
+    public static FeedFacts? Read(JsonElement response)
+    {
+        try
+        {
+            if (!FeedPlace.TryParse(response.GetProperty("next").GetString() ?? "", out var place)) return null;
+            long? events = Has("events_before", out var before) ? before.GetInt64() : null;
+            return new(place, Has("gap", out _), events) { HasMore = response.GetProperty("more").GetBoolean() };
+        }
+        catch (Exception invalid) when (invalid is InvalidOperationException or KeyNotFoundException or FormatException)
+        {
+            return null;
+        }
+
+        bool Has(string name, out JsonElement value) => response.TryGetProperty(name, out value) && value.ValueKind != JsonValueKind.Null;
+    }
 }
