@@ -33,9 +33,7 @@ internal static class CommandLine
     /// <param name="error">Standard error for usage errors; null for the process's.</param>
     public static async Task<int> RunAsync(string[] arguments, TextWriter? output = null, TextWriter? error = null)
     {
-        var parsing = ResponseFiles.CreateConfiguration();
-        parsing.EnablePosixBundling = arguments is not ["search", ..]; // The query term -http is not the option -h.
-        var parsed = ParseNodeStart(arguments) ?? Create().Parse(arguments, parsing);
+        var parsed = ParseAlone(arguments) ?? Parse(Create(), arguments);
         var command = parsed.CommandResult.Command;
         var configuration = new InvocationConfiguration
         {
@@ -68,9 +66,9 @@ internal static class CommandLine
         }
     }
 
-    /// <summary>Parses a valid command line that starts nodes; returns null for any other, including a request for help.</summary>
-    /// <remarks>Creating all other commands would slow the startup and load assemblies that a node never uses.</remarks>
-    internal static ParseResult? ParseNodeStart(string[] arguments)
+    /// <summary>Parses a valid command line that starts nodes or queries them; returns null for any other, and for help.</summary>
+    /// <remarks>Creating all other commands would slow the startup and load assemblies that these never use.</remarks>
+    internal static ParseResult? ParseAlone(string[] arguments)
     {
         var command = arguments switch
         {
@@ -81,11 +79,22 @@ internal static class CommandLine
             ["warden", "-c" or "--config", ..] => WardenCommand.Create(),
             ["relay", ..] => NodeCommands.CreateRelay(),
             ["gateway", ..] => NodeCommands.CreateGateway(),
+            ["search", ..] => SearchCommand.Create(),
+            ["fields", ..] => FieldsCommand.Create(),
+            ["tail", ..] => TailCommand.Create(),
+            ["status", ..] => StatusCommand.Create(),
             _ => null,
         };
         if (command is null) return null;
-        var parsed = new RootCommand { command }.Parse(arguments, ResponseFiles.CreateConfiguration());
+        var parsed = Parse(new RootCommand { command }, arguments);
         return parsed.Action == command.Action && UnknownArguments.Find(parsed, arguments) is null ? parsed : null;
+    }
+
+    private static ParseResult Parse(RootCommand root, string[] arguments)
+    {
+        var parsing = ResponseFiles.CreateConfiguration();
+        parsing.EnablePosixBundling = arguments is not ["search", ..]; // The query term -http is not the option -h.
+        return root.Parse(arguments, parsing);
     }
 
     /// <summary>

@@ -3,6 +3,7 @@ using Massif.Cli;
 
 if (args is [SqlWorker.Argument]) return SqlWorker.Run();
 RuntimeSettings.Apply(args);
+using var startup = QueryStartup.Begin(args);
 if (AgentPackage.Reject(args) is not { } error) return await CommandLine.RunAsync(args);
 await Console.Error.WriteLineAsync(error);
 return ExitCodes.Usage;

@@ -43,6 +43,13 @@ internal static class RuntimeSettings
         }
     }
 
+    /// <summary>Keeps .NET from parsing all CAs of the system, which it does even for a chain that must not use them.</summary>
+    public static void HideSystemAuthorities()
+    {
+        _ = SetVariable(Native("SSL_CERT_FILE"), Native("/dev/null"), overwrite: 1);
+        _ = SetVariable(Native("SSL_CERT_DIR"), Native("/dev/null"), overwrite: 1);
+    }
+
     /// <summary>Returns argv as the kernel has it, including the arguments of the dotnet host.</summary>
     private static nint[] ReadCommandLine()
     {

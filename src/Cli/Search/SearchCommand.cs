@@ -119,7 +119,7 @@ internal static class SearchCommand
             Description = "Count the matching events for each value of this field. One login attempt can log several events.",
             HelpName = "FIELD",
         };
-        field.CompletionSources.Add([.. FieldNames.All.Where(one => one != EventField.Flags).Select(FieldNames.NameOf)]);
+        field.CompletionSources.Add(_ => FieldNames.All.Where(one => one != EventField.Flags).Select(FieldNames.NameOf));
         field.Validators.Add(result =>
         {
             if (result.Tokens is not [{ Value: var name }]) return;

@@ -16,9 +16,13 @@ public sealed class NodeStartTests
     [InlineData("up @arguments", false)]
     [InlineData("edge preview -c node.yaml", false)]
     [InlineData("edge -c node.yaml preview", false)]
-    [InlineData("status", false)]
-    public void Only_a_valid_start_of_nodes_is_parsed_without_the_other_commands(string line, bool isParsed) =>
-        Assert.Equal(isParsed, CommandLine.ParseNodeStart(line.Split(' ')) is not null);
+    [InlineData("search failed -http --count", true)]
+    [InlineData("search --count --sql x", false)]
+    [InlineData("search -h", false)]
+    [InlineData("status", true)]
+    [InlineData("init dom", false)]
+    public void Only_a_valid_start_of_nodes_or_query_is_parsed_without_the_other_commands(string line, bool isParsed) =>
+        Assert.Equal(isParsed, CommandLine.ParseAlone(line.Split(' ')) is not null);
 
     [Fact]
     public void Every_invalid_rule_file_is_reported_among_identical_valid_ones()

@@ -32,4 +32,23 @@ public sealed class RuntimeSettingsTests
         await edge.WaitForExitAsync();
         Assert.Equal(0, edge.ExitCode);
     }
+
+    [Fact]
+    public async Task A_query_replaces_a_damaged_startup_profile_and_also_runs_without_a_cache()
+    {
+        using var directory = new TemporaryDirectory();
+        var profile = Path.Join(Directory.CreateDirectory(directory["cache/massif"]).FullName, "search.startup");
+        await File.WriteAllTextAsync(profile, "damaged");
+        string[] line = [.. SelfCommand.Line, "search", "--domain", directory["none"]];
+        foreach (var cache in new[] { directory["cache"], profile })
+        {
+            var own = new Dictionary<string, string> { ["XDG_CACHE_HOME"] = cache, ["DOTNET_MultiCoreJitMinNumCpus"] = "1" };
+            using var search = Shell.Start(line[0], line[1..], environment: own);
+            await search.WaitForExitAsync();
+            Assert.Equal(ExitCodes.Usage, search.ExitCode);
+        }
+
+        Assert.Equal(profile, Assert.Single(Directory.GetFiles(directory["cache/massif"])));
+        Assert.Contains("Massif.Client", await File.ReadAllTextAsync(profile), StringComparison.Ordinal);
+    }
 }
