@@ -10,6 +10,7 @@ internal sealed class ProbeKey
 
     private const int OwnBytes = 320; // The object, and its entries in the table and the queue.
     private const int NameAlignment = 16; // Names of similar length share a buffer size.
+    private const int ReusedValuesMax = 4;
 
     private byte[] _name = [];
     private int _nameLength;
@@ -40,8 +41,8 @@ internal sealed class ProbeKey
     /// <summary>Gets or sets when its state ends; <see cref="long.MaxValue"/> if it can stay.</summary>
     public long Deadline { get; set; } = long.MaxValue;
 
-    /// <summary>Gets or sets its place among the deadlines; null if it has none.</summary>
-    public int? Place { get; set; }
+    /// <summary>Gets or sets its number among the deadlines; null if it has none.</summary>
+    public int? Number { get; set; }
 
     /// <summary>Gets or sets the key that was used before this one.</summary>
     public ProbeKey? Older { get; set; }
@@ -65,7 +66,9 @@ internal sealed class ProbeKey
     /// <summary>Goes to a state.</summary>
     public void Enter(int state)
     {
-        (State, Counted, Last, _values, Deadline) = (state, 0, null, null, long.MaxValue);
+        (State, Counted, Last, Deadline) = (state, 0, null, long.MaxValue);
+        if (_values?.Capacity > ReusedValuesMax) _values = null;
+        _values?.Clear();
         if (state == 0) First = null;
     }
 
