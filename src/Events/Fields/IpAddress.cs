@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Globalization;
+using System.Numerics;
 using System.Text;
 
 namespace Massif.Events;
@@ -52,11 +53,9 @@ public readonly record struct IpAddress(UInt128 Value)
     /// </summary>
     public static bool TryParse(ReadOnlySpan<byte> text, out IpAddress address)
     {
-        if (text.Contains((byte)':')) return TryParseIPv6(text, out address);
-
         var parsed = TryParseIPv4(text, out var bits);
         address = parsed ? FromIPv4(bits) : default;
-        return parsed;
+        return parsed || (text.Contains((byte)':') && TryParseIPv6(text, out address));
     }
 
     /// <inheritdoc cref="TryParse(ReadOnlySpan{byte}, out IpAddress)" />
@@ -87,24 +86,23 @@ public readonly record struct IpAddress(UInt128 Value)
         bits = 0;
         if (text.Length is < 7 or > 15) return false;
 
-        var (part, digits, dots) = (0u, 0, 0);
-        foreach (var c in text)
+        // No branch depends on the number of digits, which the processor cannot predict.
+        for (var (at, parts) = (0, 1); at < text.Length; parts++)
         {
-            if (c == '.')
-            {
-                if (digits == 0 || ++dots > 3) return false;
-                (bits, part, digits) = ((bits << 8) | part, 0, 0);
-                continue;
-            }
-
-            if (!char.IsAsciiDigit((char)c) || (digits > 0 && part == 0)) return false;
-            part = (part * 10) + (c - (uint)'0');
-            digits++;
-            if (part > 255) return false;
+            var word = at <= text.Length - 4
+                ? BinaryPrimitives.ReadUInt32LittleEndian(text[at..])
+                : BinaryPrimitives.ReadUInt32LittleEndian(text[^4..]) >> (8 * (at + 4 - text.Length));
+            word ^= 0x3030_3030; // Digits become 0 to 9.
+            var count = BitOperations.TrailingZeroCount((word | (word + 0x7676_7676)) & 0x8080_8080) >> 3;
+            var digits = word << (32 - (8 * count));
+            var part = (100u * (byte)(digits >> 8)) + (10u * (byte)(digits >> 16)) + (digits >> 24);
+            if (count is 0 or 4 || part > 255 || ((byte)word == 0 && count > 1)) return false;
+            (bits, at) = ((bits << 8) | part, at + count);
+            if (parts == 4 || at == text.Length) return parts == 4 && at == text.Length;
+            if (text[at++] != '.') return false;
         }
 
-        bits = (bits << 8) | part;
-        return dots == 3 && digits > 0;
+        return false;
     }
 
     private static bool TryParseIPv6(ReadOnlySpan<byte> text, out IpAddress address)
