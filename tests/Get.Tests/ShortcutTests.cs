@@ -1,7 +1,10 @@
+using System.Net;
 using System.Text;
+using System.Text.Json;
 using Massif.Events;
 using Massif.Get.Definitions;
 using Massif.Get.Recognition;
+using Massif.Get.Structured;
 
 namespace Massif.Get.Tests;
 
@@ -37,6 +40,52 @@ public sealed class ShortcutTests
             for (var before = 0; before < 4; before++)
                 Assert.NotEqual(0UL, filter.BitsOf([.. Bytes("xy", before), .. keywords[i]]) & (1UL << (i / 4)));
         Assert.NotEqual(ulong.MaxValue, filter.BitsOf("xyxyxyxy"u8));
+    }
+
+    [Fact]
+    public void The_keyword_filter_finds_exactly_the_keywords_of_four_or_more_bytes()
+    {
+        var keywords = Enumerable.Range(0, 64).Select(_ => Bytes("abC", _random.Next(4, 8))).ToList();
+        var filter = new KeywordFilter([.. keywords.Select(
+            own => new DefinedParser(Datasets.Generic, Datasets.Generic, [], [Encoding.ASCII.GetString(own)], new(), []))]);
+        for (var round = 0; round < 2_000; round++)
+        {
+            var (message, expected) = (Bytes("abC", _random.Next(20)), 0UL);
+            for (var i = 0; i < keywords.Count; i++) expected |= message.AsSpan().IndexOf(keywords[i]) >= 0 ? 1UL << i : 0;
+            Assert.Equal(expected, filter.BitsOf(message));
+        }
+    }
+
+    [Fact]
+    public void The_json_parser_accepts_what_the_runtime_accepts()
+    {
+        const string Valid = """{"a":-0.5e+3, "b" : {"c":{},"d":null},"e":[1,"]"],"f\u0041":"\n\"y","t":true,"g":false,"z":10,"s":"v"}""";
+        var (parser, draft) = (new JsonLogParser(), new EventDraft());
+        for (var at = 2; at < Valid.Length - 1; at++)
+        {
+            foreach (var other in "{}[]\",:\\ \t/01.-+Eu\0".Select(char.ToString).Append(""))
+            {
+                foreach (var rest in new[] { Valid[at..], Valid[(at + 1)..], "}" })
+                {
+                    var json = Valid[..at] + other + rest;
+                    draft.Reset(Encoding.ASCII.GetBytes(json));
+                    var isValid = Record.Exception(() => JsonDocument.Parse(json).Dispose()) is null;
+                    Assert.True(isValid == parser.TryRead([], draft.Raw, Translated.Context, draft), json);
+                }
+            }
+        }
+    }
+
+    [Fact]
+    public void An_ipv4_address_is_accepted_only_as_the_runtime_writes_it()
+    {
+        string[] parts = ["0", "7", "10", "99", "100", "255", "256", "00", "01", "1000", "", "1/", "é", "1a1"];
+        for (var round = 0; round < 20_000; round++)
+        {
+            var text = string.Join('.', _random.GetItems(parts, _random.Next(3, 6)));
+            var expected = IPAddress.TryParse(text, out var known) && known.ToString() == text ? text : null;
+            Assert.Equal(expected, IpAddress.TryParse(text, out var address) ? address.ToString() : null);
+        }
     }
 
     [Fact]

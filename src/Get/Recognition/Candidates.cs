@@ -1,3 +1,4 @@
+using System.Numerics;
 using Massif.Events;
 using Massif.Get.Parsers;
 
@@ -102,7 +103,9 @@ internal sealed class Candidates
                 {
                     if ((selection.Bits[at] & _bits) == 0) continue;
                     if (_tries++ == TriesBeforeKeywords) _keywords = selection.KeywordBitsOf(_message);
-                    if (((_keywords >> (at - selection.Unfiltered)) & 1) == 0) continue;
+                    var ruledOut = BitOperations.TrailingZeroCount(BitOperations.RotateRight(_keywords, at - selection.Unfiltered));
+                    _next = at + Math.Max(1, ruledOut);
+                    if (ruledOut > 0) continue;
                 }
 
                 parser = selection.Parsers[at];

@@ -5,57 +5,85 @@ namespace Massif.Get.Recognition;
 
 /// <summary>Finds in one pass over a message which parsers may find one of their <see cref="IMessageParser.Keywords"/> in it.</summary>
 /// <remarks>
-/// It hashes four bytes at every second position of the message. The table has two overlapping pieces of each keyword, so one of them is
-/// hashed wherever the keyword is. A collision only lets a parser search for itself.
+/// It hashes three bytes at every second position of the message. The table has two overlapping pieces of each keyword, so one of them is
+/// hashed wherever the keyword is. A parser with a keyword too short for that searches for itself.
 /// </remarks>
 internal sealed class KeywordFilter
 {
     private const int HashBits = 14;
-    private const int Piece = sizeof(uint);
+    private const int PieceBytes = 3;
 
-    private readonly byte[] _byHash = new byte[1 << HashBits]; // An index into _parsers, which keeps the table small.
-    private readonly ulong[] _parsers = new ulong[256];
+    private readonly ushort[] _byHash = new ushort[1 << HashBits]; // An index into _pieces, which keeps the table small.
+    private readonly Piece[][] _pieces;
     private readonly ulong _always;
 
     /// <summary>Creates a filter. Parser i has bit i; beyond 64 parsers, some share a bit and are filtered less.</summary>
     public KeywordFilter(IReadOnlyList<IMessageParser> parsers)
     {
-        List<ulong> sets = [0];
+        List<Piece[]> pieces = [[]];
         for (var i = 0; i < parsers.Count; i++)
         {
-            if (parsers[i].Keywords.Count == 0) _always |= 1UL << i;
+            if (parsers[i].Keywords.Count == 0 || parsers[i].Keywords.Any(keyword => keyword.Length <= PieceBytes))
+            {
+                _always |= 1UL << i;
+                continue;
+            }
+
             foreach (var keyword in parsers[i].Keywords)
             {
-                var middle = (keyword.Length - Piece - 1) / 2;
-                if (keyword.Length <= Piece || !TryAdd(keyword, middle, 1UL << i, sets) || !TryAdd(keyword, middle + 1, 1UL << i, sets))
-                    _always |= 1UL << i;
+                var at = RarestPart(keyword);
+                Add(new(keyword, at, 1UL << i), pieces);
+                Add(new(keyword, at + 1, 1UL << i), pieces);
             }
         }
 
-        sets.CopyTo(_parsers);
+        _pieces = [.. pieces];
     }
 
     /// <summary>Returns the bits of the parsers that are not ruled out.</summary>
     public ulong BitsOf(ReadOnlySpan<byte> message)
     {
-        var (bits, byHash, parsers) = (_always, _byHash, _parsers);
-        for (; message.Length >= Piece; message = message[2..]) bits |= parsers[byHash[HashOf(message)]];
+        var (bits, byHash) = (_always, _byHash);
+        var rest = message;
+        for (; rest.Length > PieceBytes; rest = rest[2..])
+        {
+            var index = byHash[HashOf(BinaryPrimitives.ReadUInt32LittleEndian(rest))];
+            if (index != 0) bits |= Confirm(_pieces[index], message, message.Length - rest.Length);
+        }
+
+        return rest.Length < PieceBytes ? bits : bits | Confirm(_pieces[byHash[HashOf(rest)]], message, message.Length - PieceBytes);
+    }
+
+    private static ulong Confirm(Piece[] pieces, ReadOnlySpan<byte> message, int at)
+    {
+        var bits = 0UL;
+        foreach (var (keyword, offset, bit) in pieces)
+            if (at >= offset && message[at - offset] == keyword[0] && message[(at - offset)..].StartsWith(keyword)) bits |= bit;
         return bits;
     }
 
-    private static uint HashOf(ReadOnlySpan<byte> text) => (BinaryPrimitives.ReadUInt32LittleEndian(text) * 0x9E3779B1) >> (32 - HashBits);
+    private static uint HashOf(ReadOnlySpan<byte> piece) => HashOf((uint)(piece[0] | (piece[1] << 8) | (piece[2] << 16)));
 
-    private bool TryAdd(ReadOnlySpan<byte> keyword, int at, ulong bit, List<ulong> sets)
+    // The factor ends with a zero byte, so the fourth byte does not count.
+    private static uint HashOf(uint bytes) => (bytes * 0x9E37_7900) >> (32 - HashBits);
+
+    // Chooses by the two bytes that both pieces have.
+    private static int RarestPart(byte[] keyword) =>
+        Enumerable.Range(0, keyword.Length - PieceBytes).MinBy(at => Frequency(keyword[at + 1]) + Frequency(keyword[at + 2]));
+
+    private static int Frequency(byte one) => "wvkbyfghpmucdlnirsoate\" "u8.IndexOf(one);
+
+    private void Add(Piece piece, List<Piece[]> pieces)
     {
-        ref var index = ref _byHash[HashOf(keyword[at..])];
-        var set = sets[index] | bit;
-        if (!sets.Contains(set))
+        ref var index = ref _byHash[HashOf(piece.Keyword.AsSpan(piece.Offset))];
+        if (index == 0)
         {
-            if (sets.Count == _parsers.Length) return false;
-            sets.Add(set);
+            index = (ushort)pieces.Count;
+            pieces.Add([]);
         }
 
-        index = (byte)sets.IndexOf(set);
-        return true;
+        pieces[index] = [.. pieces[index], piece];
     }
+
+    private readonly record struct Piece(byte[] Keyword, int Offset, ulong Bit);
 }

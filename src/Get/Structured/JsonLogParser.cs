@@ -1,4 +1,4 @@
-using System.Text.Json;
+using System.Runtime.CompilerServices;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Records;
@@ -23,7 +23,7 @@ internal sealed class JsonLogParser : IMessageParser
     public bool TryRead(ReadOnlySpan<byte> app, ReadOnlySpan<byte> message, scoped in ReceiveContext context, EventDraft draft)
     {
         message = message.TrimEnd(Blanks);
-        if (message is not [(byte)'{', .., (byte)'}'] || message[1..].TrimStart(Blanks)[0] != '"') return false; // Saves an exception.
+        if (message is not [(byte)'{', .., (byte)'}'] || message[1..].TrimStart(Blanks)[0] != '"') return false;
         var fields = new LogFields(message);
         if (!TryCollect(message, ref fields))
         {
@@ -49,55 +49,52 @@ internal sealed class JsonLogParser : IMessageParser
     {
         Span<byte> path = stackalloc byte[RecordFields.NameBytesMax + 1];
         Span<short> outer = stackalloc short[SentLines.DepthMax]; // The length of the path at each depth.
-        var reader = new Utf8JsonReader(json, new JsonReaderOptions { MaxDepth = int.MaxValue });
-        var (depth, start) = (0, 0);
-        try
+        var (depth, start, isFirst) = (0, 0, true);
+        for (var at = 1; at > 0 && at < json.Length;)
         {
-            reader.Read();
-            while (reader.Read())
+            at = JsonTokens.SkipBlanks(json, at);
+            if (json[at] == '}')
             {
-                if (reader.TokenType == JsonTokenType.EndObject)
-                {
-                    if (depth == 0) break;
-                    start = outer[--depth];
-                    continue;
-                }
-
-                var own = reader.ValueIsEscaped ? JsonEscapes.Remove(reader.ValueSpan) : reader.ValueSpan;
-                var end = start + own.Length;
-                reader.Read();
-                var isObject = reader.TokenType == JsonTokenType.StartObject;
-                if (end >= path.Length || (isObject && depth == outer.Length))
-                {
-                    fields.IsFull = true;
-                    reader.Skip();
-                    continue;
-                }
-
-                if (start > 0 || isObject) own.CopyTo(path[start..]);
-                var name = start > 0 ? path[..end] : own;
-                if (isObject)
-                {
-                    (outer[depth++], path[end], start) = ((short)start, (byte)'.', end == 0 ? 0 : end + 1);
-                }
-                else if (reader.TokenType == JsonTokenType.StartArray)
-                {
-                    var from = (int)reader.TokenStartIndex;
-                    reader.Skip();
-                    fields.Add(name, json[from..(int)reader.BytesConsumed], isText: false);
-                }
-                else if (reader.TokenType != JsonTokenType.Null)
-                {
-                    fields.Add(name, reader.ValueSpan, reader.ValueIsEscaped, reader.TokenType == JsonTokenType.String);
-                }
+                if (depth == 0) return at == json.Length - 1;
+                (start, isFirst, at) = (outer[--depth], false, at + 1);
+                continue;
             }
-        }
-        catch (JsonException)
-        {
-            return false;
+
+            if (!isFirst && json[at++] != ',') return false;
+            var from = ReadName(json, at, out var own);
+            if (from < 0) return false;
+            var (kind, end, isEscaped) = ((char)json[from], start + own.Length, false);
+            var isLeftOut = end >= path.Length || (kind == '{' && depth == outer.Length);
+            isFirst = kind == '{' && !isLeftOut;
+            at = kind == '"' ? JsonTokens.EndOfString(json, from, out isEscaped)
+                : isFirst ? from + 1
+                : kind is '{' or '[' ? JsonTokens.EndOfContainer(json, from)
+                : JsonTokens.EndOfScalar(json, from);
+            if (isLeftOut && (at > 0 || kind is '{' or '[')) fields.IsFull = true;
+            if (isLeftOut || at < 0 || kind == 'n') continue;
+
+            if (start > 0 || isFirst) own.CopyTo(path[start..]);
+            var quote = kind == '"' ? 1 : 0;
+            if (isFirst) (outer[depth++], path[end], start) = ((short)start, (byte)'.', end == 0 ? 0 : end + 1);
+            else fields.Add(start > 0 ? path[..end] : own, json[(from + quote)..(at - quote)], isEscaped, isText: quote > 0);
         }
 
-        return reader.BytesConsumed == json.Length;
+        return false;
+    }
+
+    /// <summary>Reads a name and its colon, and returns the position of the value; -1 if they are invalid.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int ReadName(ReadOnlySpan<byte> json, int at, out ReadOnlySpan<byte> name)
+    {
+        name = [];
+        at = JsonTokens.SkipBlanks(json, at);
+        if (json[at] != '"') return -1;
+        var end = JsonTokens.EndOfString(json, at, out var isEscaped);
+        if (end < 0) return -1;
+        name = json[(at + 1)..(end - 1)];
+        if (isEscaped) name = JsonEscapes.Remove(name);
+        end = JsonTokens.SkipBlanks(json, end);
+        return json[end] == ':' ? JsonTokens.SkipBlanks(json, end + 1) : -1;
     }
 
     /// <summary>Quotes Python's NaN and Infinity, and escapes the <c>\x22</c> of nginx. Null if the text has none of them.</summary>

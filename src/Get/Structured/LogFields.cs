@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Massif.Get.Parsers;
 using Massif.Get.Records;
 
@@ -34,6 +35,8 @@ internal ref struct LogFields
 
     public readonly ReadOnlySpan<byte> Value(int index) => TextOf(_storage.Entries[index].Value);
 
+    public readonly NameMeaning Meaning(int index) => _storage.Entries[index].Meaning;
+
     /// <summary>Returns whether a value is a string, and not a number, boolean or array.</summary>
     public readonly bool IsText(int index) => _storage.Entries[index].IsText;
 
@@ -45,15 +48,16 @@ internal ref struct LogFields
     public void Add(scoped ReadOnlySpan<byte> name, scoped ReadOnlySpan<byte> value, bool isEscaped = false, bool isText = true)
     {
         if (name.IsEmpty) return;
+        var meaning = _storage.Names.Find(name);
         if (name.Length > RecordFields.NameBytesMax || Count == CountMax
-            || (Count >= LabelsMax && FactNames.Of(name).Fact == Fact.None && SchemaNames.Of(name) is null))
+            || (Count >= LabelsMax && meaning is { Fact.Fact: Fact.None, IsOfSchema: false }))
         {
             IsFull = true;
             return;
         }
 
         if (Count == _storage.Entries.Length) Array.Resize(ref _storage.Entries, 2 * Count);
-        _storage.Entries[Count++] = new(Keep(name, isEscaped: false), Keep(value, isEscaped), isText);
+        _storage.Entries[Count++] = new(Keep(name, isEscaped: false), Keep(value, isEscaped), meaning, isText);
     }
 
     private readonly int IndexOf(scoped ReadOnlySpan<byte> name)
@@ -63,9 +67,12 @@ internal ref struct LogFields
         return -1;
     }
 
-    private Part Keep(scoped ReadOnlySpan<byte> text, bool isEscaped)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Part Keep(scoped ReadOnlySpan<byte> text, bool isEscaped) =>
+        !isEscaped && _line.Overlaps(text, out var at) ? new(at, text.Length) : Copy(text, isEscaped);
+
+    private Part Copy(scoped ReadOnlySpan<byte> text, bool isEscaped)
     {
-        if (!isEscaped && _line.Overlaps(text, out var at)) return new(at, text.Length);
         if (_copied + text.Length > _storage.Bytes.Length) Array.Resize(ref _storage.Bytes, 2 * (_copied + text.Length));
         var copy = _storage.Bytes.AsSpan(_copied);
         if (!isEscaped) text.CopyTo(copy);
@@ -80,10 +87,11 @@ internal ref struct LogFields
     /// <summary>A part of the line or, with the complement of its start, of the copied bytes.</summary>
     private readonly record struct Part(int Start, int Length);
 
-    private readonly record struct Entry(Part Name, Part Value, bool IsText);
+    private readonly record struct Entry(Part Name, Part Value, NameMeaning Meaning, bool IsText);
 
     private sealed class Storage
     {
+        public readonly NameCache Names = new();
         public Entry[] Entries = new Entry[64];
         public byte[] Bytes = new byte[2048];
     }

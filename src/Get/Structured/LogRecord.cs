@@ -18,7 +18,8 @@ internal static class LogRecord
         var (severity, claimed, hasLevelName, hasNumber) = (0, default(ClaimedTime), false, false);
         for (var i = 0; i < fields.Count; i++)
         {
-            var meaning = FactNames.Of(fields.Name(i));
+            var meaning = fields.Meaning(i).Fact;
+            if (meaning.Fact == Fact.None) continue;
             var value = fields.Value(i);
             switch (meaning.Fact)
             {
@@ -73,7 +74,7 @@ internal static class LogRecord
         {
             if (except.Contains(i) || fields.Value(i) is not { IsEmpty: false } value) continue;
             var name = fields.Name(i);
-            draft.AddAttribute(MessageLabel.IsReserved(name) ? LabelNames.Further(name, 2) : name, value);
+            draft.AddAttribute(fields.Meaning(i).IsReserved ? LabelNames.Further(name, 2) : name, value);
         }
 
         if (fields.IsFull) draft.Flags |= EventFlags.FieldOverLimit;

@@ -51,7 +51,7 @@ internal static class SchemaFields
         var (conventions, client, status, target, request) = (0, 0, 0, 0, -1);
         for (var i = from; i < to; i++)
         {
-            if (SchemaNames.Of(fields.Name(i)) is not { } name) continue;
+            if (!fields.Meaning(i).IsOfSchema || SchemaNames.Of(fields.Name(i)) is not { } name) continue;
             conventions |= 1 << (int)name.Convention;
             if (name.Convention < Convention.Nginx) continue;
             if (name.Field == EventField.SourceAddress) client = 1;
