@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 using Massif.Get.Parsers;
 
 namespace Massif.Get.Recognition;
@@ -41,31 +42,36 @@ internal sealed class KeywordFilter
     }
 
     /// <summary>Returns the bits of the parsers that are not ruled out.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)] // In its large caller, the loop would be short of registers.
     public ulong BitsOf(ReadOnlySpan<byte> message)
     {
-        var (bits, byHash) = (_always, _byHash);
-        var rest = message;
-        for (; rest.Length > PieceBytes; rest = rest[2..])
+        var (bits, at) = (_always, 0);
+        var byHash = _byHash.AsSpan(0, 1 << HashBits);
+        for (; at + sizeof(ulong) <= message.Length; at += 6)
         {
-            var index = byHash[HashOf(BinaryPrimitives.ReadUInt32LittleEndian(rest))];
-            if (index != 0) bits |= Confirm(_pieces[index], message, message.Length - rest.Length);
+            var bytes = BinaryPrimitives.ReadUInt64LittleEndian(message.Slice(at, sizeof(ulong)));
+            if (byHash[HashOf((uint)bytes)] != 0) bits |= Confirm(message, at);
+            if (byHash[HashOf((uint)(bytes >> 16))] != 0) bits |= Confirm(message, at + 2);
+            if (byHash[HashOf((uint)(bytes >> 32))] != 0) bits |= Confirm(message, at + 4);
         }
 
-        return rest.Length < PieceBytes ? bits : bits | Confirm(_pieces[byHash[HashOf(rest)]], message, message.Length - PieceBytes);
+        for (; at + PieceBytes <= message.Length; at += 2) bits |= Confirm(message, at);
+        return bits;
     }
 
-    private static ulong Confirm(Piece[] pieces, ReadOnlySpan<byte> message, int at)
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private ulong Confirm(ReadOnlySpan<byte> message, int at)
     {
         var bits = 0UL;
-        foreach (var (keyword, offset, bit) in pieces)
+        foreach (var (keyword, offset, bit) in _pieces[_byHash[HashOf(message[at..])]])
             if (at >= offset && message[at - offset] == keyword[0] && message[(at - offset)..].StartsWith(keyword)) bits |= bit;
         return bits;
     }
 
-    private static uint HashOf(ReadOnlySpan<byte> piece) => HashOf((uint)(piece[0] | (piece[1] << 8) | (piece[2] << 16)));
+    private static int HashOf(ReadOnlySpan<byte> piece) => HashOf((uint)(piece[0] | (piece[1] << 8) | (piece[2] << 16)));
 
     // The factor ends with a zero byte, so the fourth byte does not count.
-    private static uint HashOf(uint bytes) => (bytes * 0x9E37_7900) >> (32 - HashBits);
+    private static int HashOf(uint bytes) => (int)((bytes * 0x9E37_7900) >> (32 - HashBits));
 
     // Chooses by the two bytes that both pieces have.
     private static int RarestPart(byte[] keyword) =>

@@ -35,7 +35,7 @@ internal ref struct LogFields
 
     public readonly ReadOnlySpan<byte> Value(int index) => TextOf(_storage.Entries[index].Value);
 
-    public readonly NameMeaning Meaning(int index) => _storage.Entries[index].Meaning;
+    public readonly ref readonly NameMeaning Meaning(int index) => ref _storage.Entries[index].Meaning;
 
     /// <summary>Returns whether a value is a string, and not a number, boolean or array.</summary>
     public readonly bool IsText(int index) => _storage.Entries[index].IsText;
@@ -48,16 +48,20 @@ internal ref struct LogFields
     public void Add(scoped ReadOnlySpan<byte> name, scoped ReadOnlySpan<byte> value, bool isEscaped = false, bool isText = true)
     {
         if (name.IsEmpty) return;
-        var meaning = _storage.Names.Find(name);
+        ref readonly var meaning = ref _storage.Names.Find(name);
         if (name.Length > RecordFields.NameBytesMax || Count == CountMax
-            || (Count >= LabelsMax && meaning is { Fact.Fact: Fact.None, IsOfSchema: false }))
+            || (Count >= LabelsMax && meaning.Fact.Fact == Fact.None && !meaning.IsOfSchema))
         {
             IsFull = true;
             return;
         }
 
         if (Count == _storage.Entries.Length) Array.Resize(ref _storage.Entries, 2 * Count);
-        _storage.Entries[Count++] = new(Keep(name, isEscaped: false), Keep(value, isEscaped), meaning, isText);
+        ref var entry = ref _storage.Entries[Count++];
+        entry.Meaning = meaning;
+        entry.IsText = isText;
+        entry.Name = Keep(name, isEscaped: false);
+        entry.Value = Keep(value, isEscaped);
     }
 
     private readonly int IndexOf(scoped ReadOnlySpan<byte> name)
@@ -71,6 +75,7 @@ internal ref struct LogFields
     private Part Keep(scoped ReadOnlySpan<byte> text, bool isEscaped) =>
         !isEscaped && _line.Overlaps(text, out var at) ? new(at, text.Length) : Copy(text, isEscaped);
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private Part Copy(scoped ReadOnlySpan<byte> text, bool isEscaped)
     {
         if (_copied + text.Length > _storage.Bytes.Length) Array.Resize(ref _storage.Bytes, 2 * (_copied + text.Length));
@@ -87,7 +92,12 @@ internal ref struct LogFields
     /// <summary>A part of the line or, with the complement of its start, of the copied bytes.</summary>
     private readonly record struct Part(int Start, int Length);
 
-    private readonly record struct Entry(Part Name, Part Value, NameMeaning Meaning, bool IsText);
+    private struct Entry
+    {
+        public Part Name, Value;
+        public NameMeaning Meaning;
+        public bool IsText;
+    }
 
     private sealed class Storage
     {

@@ -70,9 +70,11 @@ internal static class LogRecord
     /// <summary>Adds the fields as labels, except those with these indexes, and fills the schema.</summary>
     public static void AddFields(ref LogFields fields, scoped ReadOnlySpan<int> except, scoped in ReceiveContext context, EventDraft draft)
     {
+        var excepted = 0UL; // Indexes beyond 63 share these bits.
+        foreach (var index in except) excepted |= 1UL << index;
         for (var i = 0; i < fields.Count; i++)
         {
-            if (except.Contains(i) || fields.Value(i) is not { IsEmpty: false } value) continue;
+            if ((((excepted >> i) & 1) != 0 && except.Contains(i)) || fields.Value(i) is not { IsEmpty: false } value) continue;
             var name = fields.Name(i);
             draft.AddAttribute(fields.Meaning(i).IsReserved ? LabelNames.Further(name, 2) : name, value);
         }

@@ -16,26 +16,27 @@ internal sealed class NameCache
 {
     private const int SlotBits = 10;
 
-    private readonly (ulong First, ulong Last, byte Length, NameMeaning Meaning)[] _slots =
-        new (ulong, ulong, byte, NameMeaning)[1 << SlotBits];
+    private readonly (ulong First, ulong Last, int Length, NameMeaning Meaning)[] _slots =
+        new (ulong, ulong, int, NameMeaning)[1 << SlotBits];
 
-    /// <summary>Returns the meaning of a name, which must not be empty.</summary>
+    /// <summary>Returns the meaning of a name, which must not be empty. It is valid until the next call.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public NameMeaning Find(ReadOnlySpan<byte> name)
+    public ref readonly NameMeaning Find(ReadOnlySpan<byte> name)
     {
-        if (name.Length > 2 * sizeof(ulong)) return Resolve(name);
-        (ulong First, ulong Last) key = name.Length switch // With the length, the two ends are the whole name.
+        (ulong First, ulong Last) key = name.Length switch
         {
             >= 8 => (BinaryPrimitives.ReadUInt64LittleEndian(name), BinaryPrimitives.ReadUInt64LittleEndian(name[^8..])),
             >= 4 => (BinaryPrimitives.ReadUInt32LittleEndian(name), BinaryPrimitives.ReadUInt32LittleEndian(name[^4..])),
             _ => (name[0] | ((ulong)name[name.Length / 2] << 8), name[^1]),
         };
         ref var slot = ref _slots[(int)(((key.First + (key.Last * 30)) * 0x9E37_79B9_7F4A_7C15) >> (64 - SlotBits))];
-        if (slot.First != key.First || slot.Last != key.Last || slot.Length != name.Length)
-            slot = (key.First, key.Last, (byte)name.Length, Resolve(name));
-        return slot.Meaning;
+        // With its length, the two ends of a short name are all of it.
+        if (name.Length > 2 * sizeof(ulong) || slot.First != key.First || slot.Last != key.Last || slot.Length != name.Length)
+            slot = (key.First, key.Last, name.Length, Resolve(name));
+        return ref slot.Meaning;
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private static NameMeaning Resolve(ReadOnlySpan<byte> name) =>
         new(FactNames.Of(name), SchemaNames.Of(name) is not null, MessageLabel.IsReserved(name));
 }

@@ -85,7 +85,8 @@ public sealed class EdgeProbes
             // Replayed events come faster than their times say. So their time-outs are found with the next event of the key.
             if (isReplayed) probe.Replayed.Take(number, view, view.WindowTime, _show);
             else probe.Live.Take(number, view, now.Nanoseconds, _show);
-            _mayHaveAlerts |= probe.HasNews;
+            probe.UpdateCounters();
+            _mayHaveAlerts |= probe.Live.HasAlerts || probe.Replayed.HasAlerts;
         }
     }
 
@@ -163,14 +164,15 @@ public sealed class EdgeProbes
 
         public ProbeTable Replayed { get; } = new(probe, ReplayedBytesMax);
 
-        /// <summary>Gets whether <see cref="TryRead"/> has something to do.</summary>
-        public bool HasNews => Live.HasAlerts || Replayed.HasAlerts
-            || _suppressed.Value != Live.Suppressed + Replayed.Suppressed || _forgotten.Value != Live.Forgotten + Replayed.Forgotten;
-
-        public bool TryRead(out ProbeAlert alert)
+        public void UpdateCounters()
         {
             _suppressed.Value = Live.Suppressed + Replayed.Suppressed;
             _forgotten.Value = Live.Forgotten + Replayed.Forgotten;
+        }
+
+        public bool TryRead(out ProbeAlert alert)
+        {
+            UpdateCounters();
             if (!Live.TryRead(out alert) && !Replayed.TryRead(out alert)) return false;
             _alerts.Add();
             return true;
