@@ -171,6 +171,9 @@ public enum Feature
     /// <summary>Read-only tokens for the query route of the consoles.</summary>
     Tokens,
 
+    /// <summary>Seals hash a batch as eight stripes, which a processor can do at once.</summary>
+    StripedSeals,
+
     /// <summary>Edges may pack a batch as typed columns, and archives merge those into segments.</summary>
     Segments,
 

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Security.Cryptography;
 using System.Text;
 using Massif.Events;
 
@@ -135,6 +136,39 @@ public sealed class ProofTests
         foreach (var number in new[] { -1, 0, 4, 65_536 + 3 }) Rejects("no such event", With(way with { Event = number }));
 
         Proof With(SealedEvent changed) => proof with { Data = data with { Sealed = changed } };
+    }
+
+    [Fact]
+    public async Task A_striped_seal_proves_an_event_and_covers_every_stripe_and_the_rest()
+    {
+        _ledger.IsStriped = true;
+        var bytes = TestLedger.Batch(("events", new string('a', 3_000)), ("events", "second"));
+        var seal = _ledger.AddSeal(30, bytes);
+        var proof = await _ledger.ProveEventAsync(seal, 0, bytes, "events", 1, Ours.Sign(_ledger.Tree.Head, "core1", "core2"));
+        Assert.Equal(JsonOf(bytes, new("edge1", 7, 30, 1)), Encoding.UTF8.GetString(Verify(proof.ToString()).Content.Span));
+        var way = proof.Data.Sealed! with { Item = proof.Data.Sealed.Item.Replace(" striped", "", StringComparison.Ordinal) };
+        Rejects("not under the seal", proof with { Data = proof.Data with { Sealed = way } });
+        for (var at = proof.Data.Body.Length - 1; at >= 0; at -= 100)
+        {
+            var forged = proof.Data.Body.ToArray();
+            forged[at] ^= 1;
+            Rejects("not those of the batch", proof with { Data = proof.Data with { Body = forged } });
+        }
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(511)]
+    [InlineData(512)]
+    [InlineData(1_025)]
+    [InlineData(BatchBuilder.BytesMax)]
+    public void A_striped_digest_is_the_documented_construction_from_SHA_256(int length)
+    {
+        var (bytes, stripe) = (RandomNumberGenerator.GetBytes(length), length / 512 * 64);
+        var hashes = Enumerable.Range(0, 8).SelectMany(number => SHA256.HashData(bytes.AsSpan(number * stripe, stripe)));
+        var expected = SHA256.HashData([.. "salt"u8, .. BitConverter.GetBytes(length), 0, 0, .. hashes, .. bytes[(8 * stripe)..]]);
+        var digest = new ChannelContent("events", 0, [new(bytes, default)]).DigestWith("salt"u8, isStriped: true);
+        Assert.Equal(Convert.ToHexStringLower(expected), digest.ToString());
     }
 
     [Fact]

@@ -22,6 +22,8 @@ internal sealed class TestLedger : ILedgerSource
     /// <summary>Gets or sets by how many nanoseconds the time of new leaves is wrong.</summary>
     public long Ahead { get; set; }
 
+    public bool IsStriped { get; set; }
+
     public List<Leaf> Leaves { get; } = [];
 
     public SortedDictionary<long, Body> Bodies { get; } = [];
@@ -97,7 +99,11 @@ internal sealed class TestLedger : ILedgerSource
         var lines = new StringBuilder();
         foreach (var bytes in batches)
         {
-            var batch = new SealedBatch(++_position, Time, new("edge1", 7, seq++, 0), 2_000, []) { Salt = NextSalt() };
+            var batch = new SealedBatch(++_position, Time, new("edge1", 7, seq++, 0), 2_000, [])
+            {
+                Salt = NextSalt(),
+                IsStriped = IsStriped,
+            };
             lines.Append((batch with { Channels = [.. ContentsOf(bytes).Select(batch.Commit)] }).Line);
         }
 

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Massif.Events;
 
@@ -14,8 +15,8 @@ public sealed class BatchMatches
 {
     private const int HeadBytes = 2 + (3 * sizeof(int));
 
-    private readonly List<RuleMatch> _items = [];
-    private readonly List<long> _replayed = [];
+    private List<RuleMatch> _items = [];
+    private List<long> _replayed = [];
     private byte[] _keys = new byte[1_024];
     private int _keyBytes;
 
@@ -32,7 +33,7 @@ public sealed class BatchMatches
     public TimeQuality? Quality { get; internal set; }
 
     /// <summary>Gets about how much memory it holds, in bytes.</summary>
-    public long MemoryBytes => _keys.Length + (64L * _items.Capacity) + (8L * _replayed.Capacity);
+    public long MemoryBytes => _keys.Length + ((long)Unsafe.SizeOf<RuleMatch>() * _items.Capacity) + (8L * _replayed.Capacity);
 
     /// <summary>Gets the matches, in the order of the events, and for each event in the order of the rules.</summary>
     internal ReadOnlySpan<RuleMatch> Items => CollectionsMarshal.AsSpan(_items);
@@ -42,6 +43,14 @@ public sealed class BatchMatches
 
     /// <summary>Returns the key of a match.</summary>
     internal ReadOnlySpan<byte> KeyOf(in RuleMatch match) => _keys.AsSpan(match.KeyAt, match.KeyLength);
+
+    /// <summary>Returns a copy without spare capacity.</summary>
+    public BatchMatches Copy()
+    {
+        var copy = (BatchMatches)MemberwiseClone();
+        (copy._items, copy._replayed, copy._keys) = ([.. _items], [.. _replayed], _keys[.._keyBytes]);
+        return copy;
+    }
 
     internal void Clear()
     {

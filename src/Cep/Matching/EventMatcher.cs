@@ -76,6 +76,9 @@ public sealed class EventMatcher
     /// <param name="found">Gets them; what it had before is gone.</param>
     public void Find(ReadOnlySpan<byte> payload, BatchMatches found) => Find(payload, _index, found);
 
+    /// <summary>Finds the matches of an unpacked batch whose events are known to be valid.</summary>
+    internal void FindValidated(ReadOnlySpan<byte> batch, BatchMatches found) => Find(batch, _index, found, isValidated: true);
+
     private byte[] MakeOutline()
     {
         var parts = _rules.Rules.Select(rule => rule.Where.Outline());
@@ -87,7 +90,7 @@ public sealed class EventMatcher
     private ReadOnlySpan<byte> Unpack(ReadOnlySpan<byte> payload, int unpackedLength) =>
         _rules.ReadsTexts ? _unpacker.Unpack(payload, unpackedLength) : _unpacker.UnpackStart(payload, unpackedLength);
 
-    private void Find(ReadOnlySpan<byte> payload, RuleIndex among, BatchMatches found)
+    private void Find(ReadOnlySpan<byte> payload, RuleIndex among, BatchMatches found, bool isValidated = false)
     {
         ArgumentNullException.ThrowIfNull(found);
         found.Clear();
@@ -105,7 +108,8 @@ public sealed class EventMatcher
         var index = 0;
         for (var events = batch.GetEnumerator(); events.MoveNext(); index++)
         {
-            if (_rulesOfHeader[events.HeaderNumber] is { } candidates) Find(events.Current, among, candidates, index, found);
+            if (_rulesOfHeader[events.HeaderNumber] is { } candidates && (isValidated || events.Current.IsValid))
+                Find(events.Current, among, candidates, index, found);
             if (listsReplayed && (events.Current.Flags & EventFlags.Replayed) != 0) found.AddReplayed(EventTime.Of(events.Current));
         }
 
@@ -115,7 +119,6 @@ public sealed class EventMatcher
 
     private void Find(in EventView view, RuleIndex among, HeaderRules candidates, int index, BatchMatches found)
     {
-        if (!view.IsValid) return;
         var rules = among.Of(view, candidates);
         for (var rule = RuleIndex.Next(rules, 0); rule >= 0; rule = RuleIndex.Next(rules, rule + 1))
         {

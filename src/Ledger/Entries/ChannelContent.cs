@@ -13,6 +13,9 @@ namespace Massif.Ledger;
 /// <param name="Numbers">The index of each event in the ordered batch; empty if this is that batch itself.</param>
 public readonly record struct BatchPart(ReadOnlyMemory<byte> Batch, ReadOnlyMemory<ushort> Numbers)
 {
+    /// <summary>Gets whether its events are known to be valid, so that they need no further check.</summary>
+    public bool IsValidated { get; init; }
+
     /// <summary>Returns the index that one of its events has in the ordered batch.</summary>
     public int NumberOf(int index) => Numbers.IsEmpty ? index : Numbers.Span[index];
 }
@@ -57,16 +60,18 @@ public sealed record ChannelContent(string Channel, int Events, IReadOnlyList<Ba
     public byte[] ToBytes()
     {
         var bytes = new ArrayBufferWriter<byte>();
-        Write(part => bytes.Write(part));
+        Write(part => bytes.Write(part), isStriped: false);
         return bytes.WrittenSpan.ToArray();
     }
 
     /// <summary>Returns SHA-256 of the channel's salt and <see cref="ToBytes"/>.</summary>
-    public Digest DigestWith(ReadOnlySpan<byte> channelSalt)
+    /// <param name="channelSalt">The salt.</param>
+    /// <param name="isStriped">Whether each batch is replaced by its <see cref="StripeHashes"/>.</param>
+    public Digest DigestWith(ReadOnlySpan<byte> channelSalt, bool isStriped)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(channelSalt);
-        Write(hash.AppendData);
+        Write(hash.AppendData, isStriped);
         return Digest.Read(hash.GetHashAndReset());
     }
 
@@ -87,7 +92,7 @@ public sealed record ChannelContent(string Channel, int Events, IReadOnlyList<Ba
         return null;
     }
 
-    private void Write(Action<ReadOnlySpan<byte>> write)
+    private void Write(Action<ReadOnlySpan<byte>> write, bool isStriped)
     {
         Span<byte> head = stackalloc byte[PartHeadLength];
         foreach (var (batch, numbers) in Parts)
@@ -96,7 +101,7 @@ public sealed record ChannelContent(string Channel, int Events, IReadOnlyList<Ba
             BinaryPrimitives.WriteUInt16LittleEndian(head[sizeof(int)..], (ushort)numbers.Length);
             write(head);
             write(MemoryMarshal.AsBytes(numbers.Span)); // Processors that run .NET are little-endian, as the format is.
-            write(batch.Span);
+            write(isStriped ? StripeHashes.Of(batch.Span) : batch.Span);
         }
     }
 }
@@ -123,7 +128,9 @@ public sealed class ContentSplitter
         var (channels, valid, events) = (new SortedSet<string>(StringComparer.Ordinal), new List<BatchPart>(), 0);
         foreach (var part in parts)
         {
-            if (!BatchReader.TryOpen(part.Batch.Span, out var batch, out _)) continue;
+            var bytes = part.Batch.Span;
+            if (!(part.IsValidated ? BatchReader.TryOpenStart(bytes, out var batch) : BatchReader.TryOpen(bytes, out batch, out _)))
+                continue;
             if (!part.Numbers.IsEmpty && part.Numbers.Length != batch.Count) continue;
             valid.Add(part);
             events += batch.Count;

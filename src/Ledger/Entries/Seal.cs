@@ -20,12 +20,18 @@ public readonly record struct SealedChannel(string Channel, int Events, Digest D
 /// <param name="Channels">Its channels; none if the batch is malformed.</param>
 public sealed record SealedBatch(ulong Position, long Time, EventId Batch, int DeadlineMilliseconds, IReadOnlyList<SealedChannel> Channels)
 {
+    private const string Striped = "striped";
+
+    /// <summary>Gets whether the digests of its channels are computed from <see cref="StripeHashes"/>.</summary>
+    public bool IsStriped { get; init; }
+
     /// <summary>Gets the salt from which those of the channels derive. It is not part of <see cref="Item"/>.</summary>
     public ReadOnlyMemory<byte> Salt { get; init; }
 
     /// <summary>Gets the leaf that stands for it in the tree of its seal.</summary>
     public string Item =>
         Invariant($"{Position} {Rfc3339.ToString(Time)} {Batch.Edge}/{Batch.Incarnation}/{Batch.Seq} {DeadlineMilliseconds}")
+        + (IsStriped ? $" {Striped}" : "")
         + string.Concat(Channels.Select(one => Invariant($" {one.Channel}:{one.Events}:{Base64Text.Of(one.Digest)}")));
 
     /// <summary>Gets its line in the body of the seal: the salt and the item.</summary>
@@ -47,18 +53,20 @@ public sealed record SealedBatch(ulong Position, long Time, EventId Batch, int D
             throw new FormatException("the item of the seal is malformed");
         }
 
-        return new(position, time, id, deadline, [.. channels.Select(text =>
+        var isStriped = channels is [Striped, ..];
+        var parsed = channels.Skip(isStriped ? 1 : 0).Select(text =>
             text.Split(':') is [var name, var count, var hash] && int.TryParse(count, Digits, culture, out var events)
             && Base64Text.ToDigest(hash) is { } digest
                 ? new SealedChannel(name, events, digest)
-                : throw new FormatException("a channel in the item of the seal is malformed"))]);
+                : throw new FormatException("a channel in the item of the seal is malformed"));
+        return new(position, time, id, deadline, [.. parsed]) { IsStriped = isStriped };
     }
 
     /// <summary>Returns the commitment to the content of one of its channels.</summary>
     public SealedChannel Commit(ChannelContent content)
     {
         ArgumentNullException.ThrowIfNull(content);
-        return new(content.Channel, content.Events, content.DigestWith(ChannelContent.SaltOf(Salt.Span, content.Channel)));
+        return new(content.Channel, content.Events, content.DigestWith(ChannelContent.SaltOf(Salt.Span, content.Channel), IsStriped));
     }
 
     /// <summary>Returns whether some content is exactly what the cores ordered for its channel.</summary>

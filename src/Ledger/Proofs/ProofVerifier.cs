@@ -32,20 +32,22 @@ public static class ProofVerifier
         var (leaf, digest) = (Leaf.Parse(bytes), Digest.Of([.. data.Salt.Span, .. data.Body.Span]));
         Require(data.Sealed is not null || leaf.Commitment == digest, "the content is not what the leaf commits to");
         var proven = data.Sealed is { } one
-            ? VerifySealed(new(proof.Index, leaf), one, data.Body, digest)
+            ? VerifySealed(new(proof.Index, leaf), one, data.Body, data.Salt.Span)
             : new(leaf.Kind, leaf.Time, data.Body);
         Require(proof.IsIntact, "the file was changed after it was written: its checksum is wrong");
         return proven;
     }
 
-    private static ProvenEntry VerifySealed(Seal seal, SealedEvent one, ReadOnlyMemory<byte> body, Digest digest)
+    private static ProvenEntry VerifySealed(Seal seal, SealedEvent one, ReadOnlyMemory<byte> body, ReadOnlySpan<byte> salt)
     {
         var root = Merkle.RootFrom(Merkle.Leaf(Encoding.UTF8.GetBytes(one.Item)), one.Index, seal.Count, Proof.PathOf(one.Path));
         Require(seal.Leaf.Kind == LeafKind.Seal && root is not null && root == seal.Root, "the batch is not under the seal");
         var batch = SealedBatch.Parse(one.Item);
+        var content = ChannelContent.Read(one.Channel, body);
+        var digest = content?.DigestWith(salt, batch.IsStriped);
         Require(batch.Channels.Any(own => own.Channel == one.Channel && own.Digest == digest), "the events are not those of the batch");
-        return one.Event is >= 0 and < BatchBuilder.EventsMax && ChannelContent.Read(one.Channel, body) is { } content
-            && content.JsonOf(batch.Batch with { Index = one.Event }, batch.Cutoff) is { } json
+        return one.Event is >= 0 and < BatchBuilder.EventsMax
+            && content?.JsonOf(batch.Batch with { Index = one.Event }, batch.Cutoff) is { } json
                 ? new(LeafKind.Event, batch.Time, json, content.Events - 1)
                 : throw new FormatException("the batch has no such event in this channel");
     }

@@ -162,7 +162,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _forgotten.Value = _forgottenBefore + _engine.ForgottenKeys;
     }
 
-    /// <summary>Matches a waiting batch that another application has unpacked, so that it need not be unpacked again.</summary>
+    /// <summary>Matches a waiting batch that another application has unpacked and validated, so that neither is repeated.</summary>
     internal void MatchEarly(BatchHeader header, ReadOnlySpan<byte> batch)
     {
         if (UsableAhead?.Covers(header) != true) _early.Add(header.Instance, batch, _engine);

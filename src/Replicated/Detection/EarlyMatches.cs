@@ -8,26 +8,23 @@ internal sealed class EarlyMatches
 {
     public const long BytesMax = 8 * 1024 * 1024;
 
-    private const int SpareMax = 4;
-
     private readonly Dictionary<InstanceId, BatchMatches> _found = [];
-    private readonly Stack<BatchMatches> _spare = [];
+    private readonly BatchMatches _scratch = new();
     private long _bytes;
 
     public void Add(in InstanceId instance, ReadOnlySpan<byte> batch, CorrelationEngine engine)
     {
         if (_bytes >= BytesMax) return;
-        var matches = _found[instance] = _spare.TryPop(out var spare) ? spare : new();
-        engine.Find(batch, matches);
+        engine.Find(batch, _scratch);
+        var matches = _found[instance] = _scratch.Copy(); // A busy core's cuts are long, and what does not fit here is unpacked twice.
         _bytes += matches.MemoryBytes;
     }
 
-    /// <summary>Returns the matches of a batch, valid until the next <see cref="Add"/>; null if they are not here.</summary>
+    /// <summary>Returns the matches of a batch; null if they are not here.</summary>
     public BatchMatches? Take(in InstanceId instance)
     {
         if (!_found.Remove(instance, out var matches)) return null;
         _bytes -= matches.MemoryBytes;
-        if (_spare.Count < SpareMax) _spare.Push(matches);
         return matches;
     }
 

@@ -49,7 +49,7 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
     /// <summary>Gets or sets the table that selects the messages for subscribers; null at feature level 1.</summary>
     internal AgreedTopics? Topics { get; set; }
 
-    /// <summary>Gets or sets the handler for each unpacked columnar batch. Rules may read other batches only in part.</summary>
+    /// <summary>Gets or sets the handler for each valid columnar batch. Rules may read other batches only in part.</summary>
     internal Action<BatchHeader, ReadOnlySpan<byte>>? Unpacked { get; set; }
 
     /// <summary>Gets or sets the epoch that new links of the hash chain name; null below feature level 3.</summary>
@@ -127,8 +127,9 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
         if (Ledger is null) return;
         _batch.ResetWrittenCount();
         _batch.Write(_unpacker.Unpack(payload.Span, header.UnpackedLength));
-        Ledger.Add(Position, head, _batch.WrittenMemory);
-        if (PackedBatch.IsColumnar(payload.Span, header.UnpackedLength)) Unpacked?.Invoke(header, _batch.WrittenSpan);
+        var isValid = BatchReader.TryOpen(_batch.WrittenSpan, out _, out _);
+        Ledger.Add(Position, head, new(_batch.WrittenMemory, default) { IsValidated = isValid });
+        if (isValid && PackedBatch.IsColumnar(payload.Span, header.UnpackedLength)) Unpacked?.Invoke(header, _batch.WrittenSpan);
         if (Topics is not null) _cut[^1] = _cut[^1] with { Data = Topics.Select(source.Stream.Source, _batch.WrittenSpan) };
     }
 

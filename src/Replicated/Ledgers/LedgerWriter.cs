@@ -22,11 +22,14 @@ internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger
     private readonly ArrayBufferWriter<byte> _json = new();
 
     /// <summary>Seals a batch, and gives each event of a ledger channel a leaf.</summary>
-    public void Add(ulong position, in OutputItemHead head, ReadOnlyMemory<byte> unpacked)
+    public void Add(ulong position, in OutputItemHead head, BatchPart unpacked)
     {
         var id = new EventId(domain.Nodes[head.Source.Stream.Source].Id, head.Source.Number, head.Seq, 0);
-        var batch = new SealedBatch(position, head.Time, id, head.DeadlineMilliseconds, []);
-        var contents = _splitter.Split(new BatchPart(unpacked, default));
+        var batch = new SealedBatch(position, head.Time, id, head.DeadlineMilliseconds, [])
+        {
+            IsStriped = domain.Has(Feature.StripedSeals),
+        };
+        var contents = _splitter.Split(unpacked);
         foreach (var content in contents.Where(content => _individual.Contains(content.Channel)))
             foreach (var part in content.Parts) AddEvents(batch, content.Channel, part);
         ledger.Add(batch, contents);
