@@ -39,19 +39,20 @@ internal sealed class NeedleIndex
     {
         foreach (var number in _others)
             if (test(state, number, text)) return true;
-        var at = Next(text, 0, out var start);
-        return at >= 0 && AnyFrom(text, at, start, state, test);
+        var at = Next(text, 0);
+        return at >= 0 && AnyFrom(text, at, state, test);
     }
 
     /// <summary>A test of the text with a number.</summary>
     public delegate bool Test<in T>(T state, int number, ReadOnlySpan<byte> text);
 
-    private bool AnyFrom<T>(ReadOnlySpan<byte> text, int at, uint start, T state, Test<T> test)
+    private bool AnyFrom<T>(ReadOnlySpan<byte> text, int at, T state, Test<T> test)
     {
         Span<ulong> tested = stackalloc ulong[(_needles.Count / 64) + 1];
         tested.Clear();
-        for (; at >= 0; at = Next(text, at + 1, out start))
+        for (; at >= 0; at = Next(text, at + 1))
         {
+            var start = (uint)(ByteText.Lower(text[at]) << 16 | ByteText.Lower(text[at + 1]) << 8 | ByteText.Lower(text[at + 2]));
             if (!_numbers.TryGetValue(start, out var numbers)) continue;
             foreach (var (number, offset) in numbers)
             {
@@ -66,16 +67,16 @@ internal sealed class NeedleIndex
         return false;
     }
 
-    /// <summary>Returns the next position whose three bytes may belong to a needle, and these bytes; -1 if there is none.</summary>
-    private int Next(ReadOnlySpan<byte> text, int from, out uint start)
+    /// <summary>Returns the next position whose three bytes may belong to a needle; -1 if there is none.</summary>
+    private int Next(ReadOnlySpan<byte> text, int from)
     {
         var positions = text.Length - Length + 1;
         var lastBlock = positions - TrigramFilter.Positions;
         if (lastBlock < 0 && from < positions)
         {
-            start = (uint)(ByteText.Lower(text[from]) << 8 | ByteText.Lower(text[from + 1]));
+            var start = (uint)(text[from] << 8 | text[from + 1]);
             for (; from < positions; from++)
-                if (MayBegin(start = (start << 8 | ByteText.Lower(text[from + 2])) & 0xFFFFFF)) return from;
+                if (MayBegin(start = (start << 8 | text[from + 2]) & 0xFFFFFF)) return from;
         }
 
         while (from < positions)
@@ -84,14 +85,12 @@ internal sealed class NeedleIndex
             for (var candidates = _filter.Candidates(text[block..]) >> (from - block); candidates != 0; candidates &= candidates - 1)
             {
                 var at = from + BitOperations.TrailingZeroCount(candidates);
-                start = (uint)(ByteText.Lower(text[at]) << 16 | ByteText.Lower(text[at + 1]) << 8 | ByteText.Lower(text[at + 2]));
-                if (MayBegin(start)) return at;
+                if (MayBegin((uint)(text[at] << 16 | text[at + 1] << 8 | text[at + 2]))) return at;
             }
 
             from = block + TrigramFilter.Positions;
         }
 
-        start = 0;
         return -1;
     }
 
@@ -106,5 +105,6 @@ internal sealed class NeedleIndex
         Enumerable.Range(0, Math.Max(0, needle.Length - Length + 1))
             .Select(at => (uint)(needle[at] << 16 | needle[at + 1] << 8 | needle[at + 2]));
 
-    private static uint Hash(uint start) => (start * 0x9E3779B1) >> (32 - Bits);
+    /// <summary>Ignores the bit that distinguishes upper from lower case, so the text needs no conversion.</summary>
+    private static uint Hash(uint start) => ((start | 0x202020) * 0x9E3779B1) >> (32 - Bits);
 }

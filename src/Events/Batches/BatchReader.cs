@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 
 namespace Massif.Events;
 
@@ -111,8 +112,9 @@ public readonly ref struct BatchReader
     {
         for (var i = 0; i < Count; i++)
         {
-            if (HeaderNumber(i) >= HeaderCount) return false;
-            var header = HeaderBytes(HeaderNumber(i));
+            var number = HeaderNumber(i);
+            if (number >= HeaderCount) return false;
+            var header = HeaderBytes(number);
             fieldBytes -= EventFormat.FieldsLength(header);
             var raw = RawLength(header, i);
             if (raw < 0 || raw > textBytes) return false; // Each one: a sum can be right although one is below zero.
@@ -148,7 +150,7 @@ public readonly ref struct BatchReader
         }
 
         /// <summary>Gets the number of the current event's header.</summary>
-        public readonly int HeaderNumber => _reader.HeaderNumber(_index);
+        public int HeaderNumber { get; private set; }
 
         /// <summary>Gets the current event.</summary>
         public readonly EventView Current => new(
@@ -160,12 +162,14 @@ public readonly ref struct BatchReader
             _reader.TimeAt(_reader._layout.TimesAt, _index));
 
         /// <summary>Moves to the next event; false at the end.</summary>
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
         public bool MoveNext()
         {
             if (++_index >= _reader.Count) return false;
             _fieldsAt += _fieldsLength;
             _textAt += _rawLength;
-            _header = _reader.HeaderBytes(_reader.HeaderNumber(_index));
+            HeaderNumber = _reader.HeaderNumber(_index);
+            _header = _reader.HeaderBytes(HeaderNumber);
             _fieldsLength = EventFormat.FieldsLength(_header);
             _rawLength = _reader.RawLength(_header, _index);
             return true;
