@@ -9,7 +9,8 @@ namespace Massif.Reb.Kernel;
 /// Passes the state on in parts while it is written. A single buffer of megabytes would be copied at every doubling, and the old
 /// buffers would stay in memory until a full collection.
 /// </summary>
-internal sealed class PartWriter(Action<ReadOnlyMemory<byte>> take) : IBufferWriter<byte>
+/// <param name="take">Receives the parts; null if the bytes are only counted, and one buffer serves for all.</param>
+internal sealed class PartWriter(Action<ReadOnlyMemory<byte>>? take) : IBufferWriter<byte>
 {
     /// <summary>Longest part in bytes, unless a single request for a buffer is larger.</summary>
     public const int PartBytes = 512 * 1024;
@@ -33,6 +34,14 @@ internal sealed class PartWriter(Action<ReadOnlyMemory<byte>> take) : IBufferWri
         writer.End();
         length = checked((int)writer.Written);
         return Digest.Read(hash.GetHashAndReset());
+    }
+
+    /// <summary>Returns the length of a state.</summary>
+    public static long LengthOf(Action<IBufferWriter<byte>> write)
+    {
+        var writer = new PartWriter(null);
+        write(writer);
+        return writer.Written;
     }
 
     public void Advance(int count)
@@ -87,14 +96,14 @@ internal sealed class PartWriter(Action<ReadOnlyMemory<byte>> take) : IBufferWri
     private void EndPart()
     {
         _held.Add(_part.AsMemory(0, _used));
-        (_bytesBefore, _part, _used) = (Written, [], 0); // The disk still reads the old part until it is durable.
+        (_bytesBefore, _part, _used) = (Written, take is null ? _part : [], 0); // The disk still reads the old part until it is durable.
         Flush();
     }
 
     private void Flush()
     {
         if (_openPrefixes > 0) return;
-        foreach (var part in _held) take(part);
+        foreach (var part in _held) take?.Invoke(part);
         _held.Clear();
     }
 }

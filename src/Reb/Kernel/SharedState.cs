@@ -47,11 +47,11 @@ internal sealed class SharedState(Journal journal, byte partKind, byte reference
     /// <summary>Appends a state, or one section of it. An empty one is one empty part.</summary>
     public void Write(Action<IBufferWriter<byte>> write, PartCallback? visit = null)
     {
-        var pieces = new PartWriter(piece => Split(piece.Span, visit));
+        var pieces = new PartWriter(piece => Split(piece, visit));
         var before = journal.LastRecord;
         write(pieces);
         pieces.End();
-        if (_part.WrittenCount > 0 || journal.LastRecord == before) EndPart(visit);
+        if (_part.WrittenCount > 0 || journal.LastRecord == before) EndPart(default, visit);
     }
 
     /// <summary>All sections of this version are written.</summary>
@@ -59,10 +59,11 @@ internal sealed class SharedState(Journal journal, byte partKind, byte reference
 
     private static byte[] Hash(byte value) => System.Security.Cryptography.SHA256.HashData([value]);
 
-    private void Split(ReadOnlySpan<byte> bytes, PartCallback? visit)
+    private void Split(ReadOnlyMemory<byte> piece, PartCallback? visit)
     {
-        while (!bytes.IsEmpty)
+        while (!piece.IsEmpty)
         {
+            var bytes = piece.Span;
             var (mixers, hash, isBoundary) = (Mixers, _hash, false);
             var end = Math.Min(bytes.Length, PartBytesMax - _part.WrittenCount);
             var count = Math.Clamp(PartBytesMin - _part.WrittenCount, 0, end);
@@ -73,21 +74,21 @@ internal sealed class SharedState(Journal journal, byte partKind, byte reference
             }
 
             _hash = hash;
-            _part.Write(bytes[..count]);
-            bytes = bytes[count..];
-            if (isBoundary || _part.WrittenCount == PartBytesMax) EndPart(visit);
+            if (isBoundary || _part.WrittenCount + count == PartBytesMax) EndPart(piece[..count], visit);
+            else _part.Write(bytes[..count]);
+            piece = piece[count..];
         }
     }
 
-    private void EndPart(PartCallback? visit)
+    private void EndPart(ReadOnlyMemory<byte> end, PartCallback? visit)
     {
-        var part = _part.WrittenSpan;
-        var digest = Digest.Of(part);
+        var part = _part.WrittenCount == 0 ? end : (byte[])[.. _part.WrittenSpan, .. end.Span];
+        var digest = Digest.Of(StripeHashes.Of(part.Span));
         if (part.Length >= PartBytesMin && _last.TryGetValue(digest, out var address) && journal.MayReferTo(address))
             journal.Append(referenceKind, Reference(address, part.Length));
-        else address = journal.Append(partKind, part.ToArray());
+        else address = journal.Append(partKind, part);
         _next[digest] = address;
-        visit?.Invoke(part, address);
+        visit?.Invoke(part.Span, address);
         _part.ResetWrittenCount();
         _hash = 0;
     }

@@ -49,7 +49,7 @@ internal sealed class OrderCheckpoints(IKernel kernel, TotalOrder core, Checkpoi
         if (isDue && kernel.Parts.Domain.Has(Feature.SparseCheckpoints))
         {
             // The debt is a part of the state, so it is set before any checkpoint of this cut is written.
-            PartWriter.DigestOf(destination => Write(state, destination), out var stateBytes);
+            var stateBytes = PartWriter.LengthOf(destination => Write(state, destination));
             state.CheckpointDebt = CheckpointPace.DebtOf(stateBytes, _interval);
         }
 
