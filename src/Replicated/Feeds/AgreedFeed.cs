@@ -127,7 +127,9 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
         if (Ledger is null) return;
         _batch.ResetWrittenCount();
         _batch.Write(_unpacker.Unpack(payload.Span, header.UnpackedLength));
-        var isValid = BatchReader.TryOpen(_batch.WrittenSpan, out _, out _);
+        var isValid = PackedBatch.IsTyped(payload.Span, header.UnpackedLength)
+            ? _batch.WrittenCount > 0
+            : BatchReader.TryOpen(_batch.WrittenSpan, out _, out _);
         Ledger.Add(Position, head, new(_batch.WrittenMemory, default) { IsValidated = isValid });
         if (isValid && PackedBatch.IsColumnar(payload.Span, header.UnpackedLength)) Unpacked?.Invoke(header, _batch.WrittenSpan);
         if (Topics is not null) _cut[^1] = _cut[^1] with { Data = Topics.Select(source.Stream.Source, _batch.WrittenSpan) };
