@@ -33,6 +33,8 @@ public static class Bench
         ("archive", ArchiveBenchmark.RunAsync),
         (IntelBenchmark.Name, IntelBenchmark.RunAsync),
         (DashboardBenchmark.Name, DashboardBenchmark.RunAsync),
+        (LogsBenchmark.MixedName, LogsBenchmark.MixedAsync),
+        (LogsBenchmark.JsonName, LogsBenchmark.JsonAsync),
         (ExposureBenchmark.Name, ExposureBenchmark.RunAsync),
         (EvidenceBenchmark.Name, EvidenceBenchmark.RunAsync),
         (BackfillBenchmark.Name, BackfillBenchmark.RunAsync),
@@ -51,13 +53,14 @@ public static class Bench
         (AgedBenchmark.Name, AgedBenchmark.RunAsync),
         (GrowthBenchmark.Name, GrowthBenchmark.RunAsync),
         (QueriesBenchmark.Name, QueriesBenchmark.RunAsync),
+        (SlicesBenchmark.Name, SlicesBenchmark.RunAsync),
     ];
 
     /// <summary>Gets the names of the benchmarks, and <c>scale</c>, which selects all that start with it.</summary>
     public static IReadOnlyList<string> Names { get; } = [.. All.Select(benchmark => benchmark.Name), Scale];
 
     /// <summary>Gets the names of other programs that can also be measured if they are installed.</summary>
-    public static IReadOnlyList<string> Peers { get; } = [Rsyslog.Name, OpenSearch.Name];
+    public static IReadOnlyList<string> Peers { get; } = [Rsyslog.Name, OpenSearch.Name, VictoriaLogs.Name];
 
     /// <summary>Returns why a selection of benchmarks cannot measure the given peers; null if it can.</summary>
     public static string? CheckPeers(IReadOnlyList<string> only, IReadOnlyList<string> peers) =>
@@ -67,7 +70,8 @@ public static class Bench
 
     /// <summary>
     /// Measures the machine, then the requested benchmarks in the order of <see cref="Names"/>. Peers are measured as part of
-    /// <c>sustained</c>. rsyslog also follows each of our inputs, with the same protocol; if none of these was requested, with TCP.
+    /// <c>sustained</c>, and VictoriaLogs as part of <c>logs-*</c>. rsyslog also follows each of our inputs, with the same protocol;
+    /// if none of these was requested, with TCP.
     /// </summary>
     /// <exception cref="BenchException">A measurement failed.</exception>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRequest request, CancellationToken cancel)
@@ -75,18 +79,28 @@ public static class Bench
         ArgumentNullException.ThrowIfNull(request);
         var rsyslog = request.Peers.Contains(Rsyslog.Name) ? Rsyslog.Find() : null; // First, as the rest takes minutes.
         var openSearch = request.Peers.Contains(OpenSearch.Name) ? OpenSearch.Find() : default((string, string)?);
+        var victoriaLogs = request.Peers.Contains(VictoriaLogs.Name) ? VictoriaLogs.Find(name => PeerProcess.Find(name)) : null;
+        var only = Selection(request.Only, request.Peers);
         request.Progress("machine: memory copy, SHA-256, loopback TCP, TLS 1.3");
         var machine = await MachineLimits.MeasureAsync(cancel);
-        var run = new BenchRun(request, machine, rsyslog, openSearch);
+        var run = new BenchRun(request, machine, rsyslog, openSearch) { VictoriaLogs = victoriaLogs };
         var rows = new List<BenchRow>(machine.Rows);
         foreach (var (name, benchmark) in All)
         {
-            if (IsSelected(request.Only, name)) rows.AddRange(await benchmark(run, cancel));
+            if (IsSelected(only, name)) rows.AddRange(await benchmark(run, cancel));
         }
 
-        if (rsyslog is not null && !rows.Exists(row => row.Name.StartsWith("peer ", StringComparison.Ordinal)))
+        if (rsyslog is not null && !rows.Exists(row => row.Name.StartsWith($"peer {Rsyslog.Name}", StringComparison.Ordinal)))
             rows.Add(await RsyslogPeer.RunAsync(run, IngestWay.Tcp, cancel));
         return rows;
+    }
+
+    /// <summary>Adds the benchmarks for VictoriaLogs if none of them is named. As the only option, that peer selects no others.</summary>
+    internal static IReadOnlyList<string> Selection(IReadOnlyList<string> only, IReadOnlyList<string> peers)
+    {
+        string[] compared = [LogsBenchmark.MixedName, LogsBenchmark.JsonName];
+        var runsAll = only.Count == 0 && peers.Any(peer => peer != VictoriaLogs.Name);
+        return runsAll || !peers.Contains(VictoriaLogs.Name) || only.Intersect(compared).Any() ? only : [.. only, .. compared];
     }
 
     /// <summary>Returns whether a benchmark runs. Those that take long run only on request.</summary>
@@ -94,7 +108,8 @@ public static class Bench
     {
         var group = name.StartsWith(Scale, StringComparison.Ordinal) ? Scale : name;
         return only.Count == 0
-            ? group is not (Scale or Soak or AgedBenchmark.Name or GrowthBenchmark.Name or QueriesBenchmark.Name)
+            ? group is not (Scale or Soak or AgedBenchmark.Name or GrowthBenchmark.Name or QueriesBenchmark.Name
+                or SlicesBenchmark.Name)
             : only.Contains(name) || only.Contains(group);
     }
 }
@@ -106,6 +121,9 @@ public static class Bench
 /// <param name="OpenSearch">The installation of OpenSearch; null if it is not measured.</param>
 internal sealed record BenchRun(BenchRequest Request, MachineLimits Machine, string? Rsyslog, (string Home, string Java)? OpenSearch)
 {
+    /// <summary>Gets the path of VictoriaLogs; null if it is not measured.</summary>
+    public string? VictoriaLogs { get; init; }
+
     /// <summary>Gets the shortest warm-up. The JIT compiler needs some seconds to find the most used code.</summary>
     public TimeSpan WarmUp { get; } = TimeSpan.FromSeconds(Math.Clamp(Request.Seconds, 2, 6));
 

@@ -60,10 +60,14 @@ internal sealed class BenchDomain : IDisposable
         var metrics = await Task.WhenAll(_processes.Keys.Select(id => MetricsAsync(id, CancellationToken.None)));
         var written = _processes.Values.Select(process => Read(process, p => WrittenBytes(p.Id))).ToList();
         return new(
-            _processes.ToDictionary(pair => pair.Key, pair => Read(pair.Value, p => p.TotalProcessorTime)),
+            CpuTime(),
             metrics.Sum(node => node.Sum("massif_link_received_bytes_total")),
             written.Contains(null) ? null : written.Sum());
     }
+
+    /// <summary>Returns the CPU time of each node, without causing it any work.</summary>
+    public Dictionary<string, TimeSpan> CpuTime() =>
+        _processes.ToDictionary(pair => pair.Key, pair => Read(pair.Value, p => p.TotalProcessorTime));
 
     /// <summary>Returns the working time of each node's JIT compiler.</summary>
     public async Task<IReadOnlyDictionary<string, TimeSpan>> CompilingAsync()
@@ -225,6 +229,19 @@ internal sealed class BenchDomain : IDisposable
         command.Start();
         if (!command.WaitForEnd(StartTime)) throw new BenchException($"massif {arguments[0]} timed out: {command.LastWords()}");
         return command.LastWords();
+    }
+
+    /// <summary>Runs <c>massif search --json</c> as the operator, and returns its output and warnings.</summary>
+    public string Search(string[] arguments, CancellationToken cancel)
+    {
+        var output = Path.Combine(_directory, "search.log");
+        File.Delete(output);
+        using var command = _launch("search", ["search", .. arguments, "--json", "--domain", _directory], output);
+        command.Start();
+        while (!command.WaitForEnd(TimeSpan.FromSeconds(1))) cancel.ThrowIfCancellationRequested();
+        return command.HasSucceeded
+            ? File.ReadAllText(output)
+            : throw new BenchException($"massif search {string.Join(' ', arguments)} failed: {command.LastWords()}");
     }
 
     /// <summary>Returns the process of a node that was started.</summary>

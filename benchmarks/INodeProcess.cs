@@ -6,6 +6,9 @@ public interface INodeProcess : IDisposable
     /// <summary>Gets the process id while it runs; null otherwise.</summary>
     int? ProcessId { get; }
 
+    /// <summary>Gets whether it has exited with code 0.</summary>
+    bool HasSucceeded { get; }
+
     /// <summary>Starts it.</summary>
     void Start();
 

@@ -38,7 +38,11 @@ internal sealed class PeerProcess : IDisposable
     }
 
     /// <summary>Returns its peak memory in MiB.</summary>
-    public Dictionary<string, double> Memory() => new() { [_name] = Math.Round(_process.PeakWorkingSet64 / 1048576.0, 1) };
+    public Dictionary<string, double> Memory()
+    {
+        _process.Refresh();
+        return new() { [_name] = Math.Round(_process.PeakWorkingSet64 / 1048576.0, 1) };
+    }
 
     /// <summary>Returns the last lines that it printed.</summary>
     public string LastWords() => File.Exists(Log) ? string.Join(Environment.NewLine, File.ReadLines(Log).TakeLast(5)) : "";

@@ -133,8 +133,14 @@ internal sealed class BenchArchive : IDisposable
     }
 
     // Without the cache, because each search is repeated.
-    private EventArchive Open() => new(
-        new(_directory, Days: 30) { IsColumnar = true, StreamsSql = true, CacheBytes = 0, OnSqlPeakMemory = peak => SqlPeakBytes = peak });
+    private EventArchive Open() => new(new(_directory, Days: 30)
+    {
+        IsColumnar = true,
+        HasSegments = true,
+        StreamsSql = true,
+        CacheBytes = 0,
+        OnSqlPeakMemory = peak => SqlPeakBytes = peak,
+    });
 
     private double Time(string where, SearchQuestion question, CancellationToken cancel)
     {

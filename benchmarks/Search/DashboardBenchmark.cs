@@ -1,16 +1,18 @@
 using System.Diagnostics;
 using Massif.Client;
+using Massif.Configuration;
 
 namespace Massif.Benchmarks;
 
-/// <summary>The eight searches of a dashboard over the last 24 hours, through the voting client on the default domain.</summary>
+/// <summary>The searches of dashboards over the last 24 hours, through the voting client on the default domain.</summary>
 internal static class DashboardBenchmark
 {
     /// <summary>The name on the command line.</summary>
     public const string Name = "dashboard";
 
     private const int EventsPerSecondOfRun = 1_250_000;
-    private const int Repeats = 5;
+    private const int Repeats = 3;
+    private const int ValuesPerPanel = 7;
     private const string FailedLogins = "event.action == login and event.outcome == failure and not tags has same_attempt";
 
     private static readonly SearchRequest[] Panels =
@@ -29,7 +31,7 @@ internal static class DashboardBenchmark
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
     {
         var events = (long)run.Slices * EventsPerSecondOfRun;
-        run.Request.Progress($"{Name}: {events:N0} varied lines into the default domain, then {Panels.Length} searches at once");
+        run.Request.Progress($"{Name}: {events:N0} varied lines into the default domain, then the searches of each dashboard at once");
         using var load = PreparedLoad.OfVariedLines(events, cancel);
         using var domain = BenchDomain.CreateDefault(run.Request);
         await domain.StartAllAsync(cancel);
@@ -37,6 +39,7 @@ internal static class DashboardBenchmark
         using var client = new OperatorClient(domain);
         var rows = new List<BenchRow>();
         await MeasureAsync("eight panels", Panels);
+        await MeasureAsync("Web", WebPanels());
         await MeasureAsync("top of all addresses", [new() { Kind = SearchKind.Values, Field = "source.ip" }]);
         await MeasureAsync("a panel that reads events", [new() { Kind = SearchKind.Values, Field = "url.path" }]);
         rows.Add(BenchRow.OfTime($"{Name}: eight panels beside a slow search", await BesideSlowSearchAsync(client.Voting, cancel)));
@@ -52,22 +55,45 @@ internal static class DashboardBenchmark
         }
     }
 
+    /// <summary>Returns the search that the console sends for each panel of its built-in Web dashboard.</summary>
+    internal static SearchRequest[] WebPanels()
+    {
+        const string File = "web.yaml";
+        using var reader = new StreamReader(typeof(DashboardBenchmark).Assembly.GetManifestResourceStream(File)!);
+        return [.. YamlDocument.Parse(File, reader.ReadToEnd(), new())!.Maps("panels", 1, int.MaxValue).Select(SearchOf)];
+
+        static SearchRequest SearchOf(YamlMap panel)
+        {
+            var search = new SearchRequest { Where = panel.Text("search", ""), Limit = ValuesPerPanel };
+            return (panel.Text("chart", ""), panel.Text("field", "")) switch
+            {
+                ("number", "") => search with { Kind = SearchKind.Count },
+                ("number", var field) => search with { Kind = SearchKind.Values, Field = field, Limit = 1 },
+                ("columns" or "lines", var field) => search with { Kind = SearchKind.Times, SplitBy = field },
+                (_, var field) => search with { Kind = SearchKind.Values, Field = field },
+            };
+        }
+    }
+
     private static async Task<double> BesideSlowSearchAsync(VotingClient client, CancellationToken cancel)
     {
-        // No index helps with a negation, so every event is tested against every pattern.
-        var where = string.Join(" and ", Enumerable.Range(0, 60).Select(i => $"not message like \"*e*{i}*never*\""));
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var slow = client.SearchAsync(new() { Kind = SearchKind.Count, Where = where }, stop.Token);
-        try
+        return await Load.UntilAsync(SearchSlowlyAsync, LoadTwiceAsync, cancel);
+
+        async Task SearchSlowlyAsync(CancellationToken stop)
         {
-            await LoadAsync(client, Panels, cancel); // Meanwhile the slow search starts on all cores.
-            var time = await LoadAsync(client, Panels, cancel);
-            return slow.IsCompleted ? throw new BenchException($"the slow search ended first: {(await slow).Error ?? "no error"}") : time;
+            for (var round = 0; !stop.IsCancellationRequested; round++)
+            {
+                // No index helps with a negation, and no cache with a new pattern.
+                var where = string.Join(" and ", Enumerable.Range(round, 60).Select(i => $"not message like \"*e*{i}*r*t*\""));
+                var answer = await client.SearchAsync(new() { Kind = SearchKind.Count, Where = where }, stop);
+                if (answer.Json is null) throw new BenchException($"the slow search failed: {answer.Error}");
+            }
         }
-        finally
+
+        async Task<double> LoadTwiceAsync(CancellationToken stop)
         {
-            await stop.CancelAsync();
-            await Task.WhenAny(slow);
+            await LoadAsync(client, Panels, stop); // Meanwhile the slow search starts on all cores.
+            return await LoadAsync(client, Panels, stop);
         }
     }
 
@@ -75,7 +101,8 @@ internal static class DashboardBenchmark
     {
         var (now, watch) = (TimeProvider.System.GetUtcNow(), Stopwatch.StartNew());
         var answers = await Task.WhenAll(panels.Select(panel => client.SearchAsync(
-            panel with { Since = now.AddDays(-1), Until = now, Step = 1_800, Limit = 10, IsUrgent = true }, cancel)));
+            panel with { Since = now.AddDays(-1), Until = now, Step = 1_800, Limit = Math.Min(panel.Limit, 10), IsUrgent = true },
+            cancel)));
         watch.Stop();
         foreach (var answer in answers)
         {

@@ -14,7 +14,7 @@ internal static class BenchCommand
         var only = new Option<string[]>("--only")
         {
             Description = $"Run only this benchmark: {string.Join(", ", Bench.Names)}. Repeatable. scale selects all scale-* " +
-                "benchmarks; they, soak, aged, growth and queries run only when selected.",
+                "benchmarks; they, soak, aged, growth, queries, slices and history run only when selected.",
             HelpName = "NAME",
             AllowMultipleArgumentsPerToken = true,
         };
@@ -26,7 +26,8 @@ internal static class BenchCommand
         });
         var peer = new Option<string[]>("--peer")
         {
-            Description = $"Also benchmark an installed program with the same input: {string.Join(", ", Bench.Peers)}. Repeatable.",
+            Description = $"Also benchmark an installed program with the same input: {string.Join(", ", Bench.Peers)}. Repeatable. " +
+                "victorialogs selects logs-mixed and logs-json, and fails if a search has different results.",
             HelpName = "PROGRAM",
             AllowMultipleArgumentsPerToken = true,
         };
@@ -46,7 +47,8 @@ internal static class BenchCommand
         var noArchive = new Option<bool>("--no-archive")
         {
             Description = "Disable the cores' search archive. In a benchmark all cores share one disk, which is slower than one disk " +
-                "per core. Does not apply to sustained, relay-faults, paths, urgent, forwarding, broker, scale, soak, aged, and growth.",
+                "per core. Does not apply to sustained, relay-faults, paths, urgent, forwarding, broker, scale, soak, aged, growth, " +
+                "and the benchmarks of searches.",
         };
         var archiveLines = new Option<FileInfo>("--archive-lines")
         {
@@ -110,8 +112,9 @@ internal static class BenchCommand
             return RunAsync(parse, request, parse.GetValue(json), cancel);
         });
         return command.WithExamples(
-            "massif bench  # run all benchmarks but scale, soak, aged, growth and queries (about 20 minutes)",
+            "massif bench  # run all but the long benchmarks (about 25 minutes)",
             "massif bench --only sustained --peer rsyslog --peer opensearch  # the default domain compared with installed programs",
+            "massif bench --peer victorialogs  # compare intake, size and searches",
             "massif bench --only parse --only ingest  # measure only the edge",
             "massif bench --only ingest --peer rsyslog  # compare the edge with an installed rsyslog",
             "massif bench broker  # the MQTT broker, compared with mosquitto and nats-server if they are installed",

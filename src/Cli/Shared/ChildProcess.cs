@@ -28,6 +28,15 @@ internal abstract class ChildProcess(string id) : IDisposable
         }
     }
 
+    /// <summary>Gets whether it has exited with code 0.</summary>
+    public bool HasSucceeded
+    {
+        get
+        {
+            lock (_gate) return _process is { HasExited: true, ExitCode: 0 };
+        }
+    }
+
     /// <summary>Gets how often it was started.</summary>
     public int Starts { get; private set; }
 

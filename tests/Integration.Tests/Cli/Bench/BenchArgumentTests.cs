@@ -10,10 +10,10 @@ public sealed class BenchArgumentTests
         "--only everything",
         "--only is everything; allowed: sustained, parse, parsers, ingest, ingest-tls, ingest-relp, ingest-udp, sources, broadcast-4, " +
         "broadcast-7, whole-way, whole-way-3-paths, delivered, delivered-zstd, faults, relay-faults, paths, coder, urgent, " +
-        "forwarding, broker, idle, archive, intel, dashboard, exposure, evidence, backfill, restore, ledger, correlate, processes, " +
-        "members, members-edge, scale-edges, " +
-        "scale-cores, scale-connections, scale-keys, scale-archive, soak, aged, growth, queries, scale.")]
-    [InlineData("--peer rsyslog --peer syslogd", "--peer is syslogd; allowed: rsyslog, opensearch.")]
+        "forwarding, broker, idle, archive, intel, dashboard, logs-mixed, logs-json, exposure, evidence, backfill, restore, ledger, " +
+        "correlate, processes, members, members-edge, scale-edges, " +
+        "scale-cores, scale-connections, scale-keys, scale-archive, soak, aged, growth, queries, slices, scale.")]
+    [InlineData("--peer rsyslog --peer syslogd", "--peer is syslogd; allowed: rsyslog, opensearch, victorialogs.")]
     [InlineData("--only parse --peer opensearch", "--only sustained")]
     [InlineData("--seconds 0", "--seconds is 0; allowed: 1 to 600.")]
     [InlineData("--seconds 601", "--seconds is 601; allowed: 1 to 600.")]
@@ -31,6 +31,8 @@ public sealed class BenchArgumentTests
     [InlineData("", "aged", false)]
     [InlineData("", "growth", false)]
     [InlineData("", "queries", false)]
+    [InlineData("", "slices", false)]
+    [InlineData("", "logs-json", true)]
     [InlineData("aged", "aged", true)]
     [InlineData("", "soak", false)]
     [InlineData("soak", "soak", true)]

@@ -60,7 +60,10 @@ public sealed class BenchCommandTests
     [InlineData("backfill", 1, "backfill")]
     [InlineData("restore", 3, "restore")]
     [InlineData("ledger", 2, "ledger: line to verified proof, slowest")]
-    public async Task A_benchmark_of_the_bus_reports_all_its_rows(string name, int rows, string row)
+    [InlineData("logs-mixed", 12, "logs-mixed: all searches")]
+    [InlineData("logs-json", 9, "logs-json: all searches")]
+    [InlineData("slices", 7, "slices: 7 cores compared with 4")]
+    public async Task A_benchmark_reports_all_its_rows(string name, int rows, string row)
     {
         var values = await MeasureAsync(name);
         Assert.Equal(rows, values.Count);
