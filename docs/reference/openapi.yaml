@@ -211,6 +211,26 @@ paths:
       summary: Get the searchable range
       description: Returns 404 if the core keeps no archive.
       parameters:
+      - name: shares
+        in: query
+        required: false
+        description: The number of shares in `cuts`. Ignored below feature level 3.
+        schema:
+          type: integer
+          minimum: 1
+          maximum: 1024
+      - name: since
+        in: query
+        required: false
+        description: The RFC 3339 start of the search's time range.
+        schema:
+          type: string
+      - name: until
+        in: query
+        required: false
+        description: Its end.
+        schema:
+          type: string
       - $ref: '#/components/parameters/User'
       responses:
         "200":
@@ -230,8 +250,8 @@ paths:
       operationId: search
       summary: Search the archive
       description: All cores that have the positions `first` to `last` return byte-identical responses; others return 409.
-        A search times out after 30 s with 422, and 500 means that an archive file is corrupt. Each client can run 16 searches
-        at a time, 6 for each user, and further searches wait. A core's certificate cannot search.
+        A search without `slice` times out after 30 s with 422, and 500 means that stored events cannot be read. Each client
+        can run 16 searches at a time, 6 for each user, and further searches wait. A core's certificate cannot search.
       parameters:
       - name: first
         in: query
@@ -383,6 +403,29 @@ paths:
           type: integer
           minimum: 1
           maximum: 100000
+      - name: slice
+        in: query
+        required: false
+        description: From feature level 3, lifts the time limit (docs/internals/protocols/slices.md). `all` returns the ordinary
+          response, and positions such as `100-199` return their `part`. While it works, the core sends status 200 and a line
+          feed every second. A later error is a JSON array of its status and its text.
+        schema:
+          type: string
+          maxLength: 40
+      - name: pass
+        in: query
+        required: false
+        description: What a slice counts in a further pass, in base64url.
+        schema:
+          type: string
+          maxLength: 8192
+      - name: search_id
+        in: query
+        required: false
+        description: A random number that the slices of one search share, so that they get one audit record.
+        schema:
+          type: integer
+          minimum: 0
       - $ref: '#/components/parameters/User'
       responses:
         "200":
@@ -2461,6 +2504,19 @@ components:
         signature:
           type: string
           description: The Ed25519 signature in base64.
+    ArchiveCuts:
+      type: object
+      description: Where the events of a time range are stored. Cores can differ in it.
+      required: [events, positions]
+      properties:
+        events:
+          type: integer
+          description: Number of events in the blocks that overlap the range.
+        positions:
+          type: array
+          items:
+            type: integer
+          description: Descending positions that bound about equal shares of them. Empty if there are none.
     ArchiveGap:
       type: object
       description: Consecutive feed positions that are missing from an archive.
@@ -2541,6 +2597,9 @@ components:
           additionalProperties:
             type: integer
           description: The last position that a size limit deleted, by channel. The empty name stands for all other channels.
+        cuts:
+          $ref: '#/components/schemas/ArchiveCuts'
+          description: Present if the request has `shares`.
     ArchiveRetention:
       type: object
       description: The time that an archive covers, and what its size limits cost.
@@ -4791,6 +4850,9 @@ components:
           items:
             $ref: '#/components/schemas/FieldSummary'
           description: The fields that occur, ordered by name.
+        part:
+          type: string
+          description: The mergeable state of a slice, in base64. Empty if it is too large.
     ShareTransfer:
       type: object
       description: An administrator's request to a custodian, which verifies it by itself.

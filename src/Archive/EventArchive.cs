@@ -5,6 +5,7 @@ using Massif.Archive.Blocks;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
 using Massif.Archive.Sql;
+using Massif.Cep.Results;
 using Massif.Events;
 
 namespace Massif.Archive;

@@ -74,6 +74,12 @@ public sealed record ClientOptions(
     /// <summary>Gets how many replicas answer if at most f are faulty: n - f.</summary>
     public int AllCorrect => Replicas.Count - Faults;
 
+    /// <summary>Gets the number of events from which a search is sliced. Below it all cores are asked, which names every liar.</summary>
+    internal long SlicedFromEvents { get; init; } = 128 * 1024;
+
+    /// <summary>Gets about the most events in a slice.</summary>
+    internal long MaxSliceEvents { get; init; } = 8 * 1024 * 1024;
+
     /// <summary>Gets whether epochs end without anybody's action, so that all cores can be briefly unavailable at any time.</summary>
     internal bool ExpectsRenewals => Follower is { Current.HasWardens: true };
 

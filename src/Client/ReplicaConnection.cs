@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
@@ -183,6 +184,50 @@ internal sealed class ReplicaConnection : IDisposable
             return Utf8.IsValid(bytes) ? new(JsonDocument.Parse(bytes), false, null) : new(null, false, "the response is not UTF-8");
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException or JsonException)
+        {
+            return new(null, false, ErrorOf(exception));
+        }
+    }
+
+    /// <summary>Sends a query whose response follows heartbeats, and waits for as long as these arrive.</summary>
+    public async Task<Answer> AskWhileAliveAsync(string path, CancellationToken cancel)
+    {
+        using var silence = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        var limit = 2 * _options.LongestTimeout;
+        silence.CancelAfter(limit);
+        try
+        {
+            using var request = CreateGet(path);
+            using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, silence.Token);
+            if (response.StatusCode == HttpStatusCode.NotFound) return new(null, true, "not found");
+            if (!response.IsSuccessStatusCode)
+            {
+                await response.Content.LoadIntoBufferAsync(AnswerBytesMax, silence.Token); // An error can quote a long query.
+                return new(null, false, await RefusalAsync(response, silence.Token)) { ErrorStatus = response.StatusCode };
+            }
+
+            var body = new ArrayBufferWriter<byte>(1 + (int)Math.Min(response.Content.Headers.ContentLength ?? 0, AnswerBytesMax));
+            var stream = await response.Content.ReadAsStreamAsync(silence.Token);
+            while (await stream.ReadAsync(body.GetMemory(), silence.Token) is > 0 and var length)
+            {
+                body.Advance(length);
+                if (body.WrittenCount > AnswerBytesMax) return new(null, false, "the response is too long");
+                silence.CancelAfter(limit);
+            }
+
+            if (!Utf8.IsValid(body.WrittenSpan)) return new(null, false, "the response is not UTF-8");
+            if (body.WrittenSpan.TrimStart((byte)'\n') is not [(byte)'[', ..])
+                return new(JsonDocument.Parse(body.WrittenMemory), false, null);
+            var error = JsonElement.Parse(body.WrittenSpan);
+            return error.GetArrayLength() == 2 && error[0].TryGetInt32(out var status)
+                ? new(null, false, $"HTTP {status}: {error[1].GetString()}") { ErrorStatus = (HttpStatusCode)status }
+                : new(null, false, "invalid response");
+        }
+        catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
+        {
+            return new(null, false, "no response");
+        }
+        catch (Exception exception) when (exception is HttpRequestException or IOException or JsonException or InvalidOperationException)
         {
             return new(null, false, ErrorOf(exception));
         }

@@ -3,10 +3,16 @@ using Massif.Contracts;
 namespace Massif.Client;
 
 /// <summary>Queues the searches that a core would not start yet, so that they use neither a connection nor their timeout.</summary>
+/// <remarks>Searches can be endless, so a user who has had no slot for a while gets an extra one. The cores then make room.</remarks>
 internal sealed class SearchSlots
 {
+    private const int MaxWithExtra = 3 * SearchApi.SearchesPerClient;
+
     private readonly List<Slot> _queued = [], _running = [];
     private readonly Lock _lock = new();
+
+    /// <summary>Gets how long a user waits for an extra slot.</summary>
+    public TimeSpan ExtraAfter { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>Runs a search once a slot is free. The user with the fewest running searches goes first.</summary>
     public async Task<T> RunAsync<T>(string? user, Func<Task<T>> search, CancellationToken cancel)
@@ -20,7 +26,16 @@ internal sealed class SearchSlots
 
         try
         {
-            await slot.Started.Task.WaitAsync(cancel);
+            while (!slot.Started.Task.IsCompleted)
+            {
+                await slot.Started.Task.WaitAsync(ExtraAfter, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                cancel.ThrowIfCancellationRequested();
+                lock (_lock)
+                {
+                    if (RunningFor(slot) == 0 && _running.Count < MaxWithExtra) Start(slot);
+                }
+            }
+
             return await search();
         }
         finally
@@ -35,8 +50,12 @@ internal sealed class SearchSlots
 
     private void StartNext()
     {
-        if (_running.Count == SearchApi.SearchesPerClient || _queued.MinBy(RunningFor) is not { } next) return;
-        if (RunningFor(next) == SearchApi.SearchesPerUser) return;
+        if (_running.Count >= SearchApi.SearchesPerClient || _queued.MinBy(RunningFor) is not { } next) return;
+        if (RunningFor(next) < SearchApi.SearchesPerUser) Start(next);
+    }
+
+    private void Start(Slot next)
+    {
         _queued.Remove(next);
         _running.Add(next);
         next.Started.SetResult();

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
+using Massif.Cep.Results;
 using Massif.Events;
 
 namespace Massif.Archive.Tests;
@@ -198,22 +199,54 @@ public sealed class AggregationTests(AggregationTests.Layouts layouts) : IClassF
         Assert.EndsWith("\"different\":199950}", Count(values.Chunk(30_000), mayEstimate: false), StringComparison.Ordinal);
         Assert.Throws<SearchException>(() => Count(Enumerable.Range(0, TopValues.ValuesMax + 1).Chunk(30_000), mayEstimate: false));
 
+        // Some slices have a sketch, and some have few enough values.
+        var merged = New(mayEstimate: true);
+        for (var pass = Array.Empty<byte>(); pass is not null; pass = merged.NextPass())
+        {
+            foreach (var slice in new[] { values[..10_000], values[10_000..90_000], values[90_000..180_000], values[180_000..] })
+            {
+                Assert.Equal(PartOf(slice.Chunk(9_000), pass), PartOf(Enumerable.Reverse(slice).Chunk(20_000), pass));
+                merged.Merge(PartOf([slice], pass));
+            }
+        }
+
+        Assert.Equal(text, SliceRig.TextOf(merged));
+
+        static Aggregation New(bool mayEstimate) => new(new(100, mayEstimate), hasIntervals: false);
+
+        static byte[] PartOf(IEnumerable<int[]> blocks, byte[] pass)
+        {
+            var sums = New(mayEstimate: true);
+            if (pass.Length > 0) sums.BeginPass(pass);
+            Add(blocks, sums);
+            return sums.ToPart();
+        }
+
         static string Count(IEnumerable<int[]> blocks, bool mayEstimate)
         {
-            var top = new TopValues(new(1, 1) { Result = SearchResult.Values, MayEstimate = mayEstimate }, () => blocks.Select(block =>
-            {
-                var tally = new TallyBuilder();
-                foreach (var value in block) tally.AddValue(0, Encoding.UTF8.GetBytes(value.ToString(CultureInfo.InvariantCulture)), 1);
-                return tally.Build();
-            }));
-            using var bytes = new MemoryStream();
-            using var json = new System.Text.Json.Utf8JsonWriter(bytes);
-            json.WriteStartObject();
-            top.Write(json);
-            json.WriteEndObject();
-            json.Flush();
-            return Encoding.UTF8.GetString(bytes.ToArray());
+            var sums = New(mayEstimate);
+            do Add(blocks, sums);
+            while (sums.NextPass() is not null);
+            return SliceRig.TextOf(sums);
         }
+
+        static void Add(IEnumerable<int[]> blocks, Aggregation sums)
+        {
+            foreach (var block in blocks)
+            {
+                foreach (var value in block) sums.AddValue(Encoding.UTF8.GetBytes(value.ToString(CultureInfo.InvariantCulture)), 1);
+                sums.EndBlock();
+            }
+        }
+    }
+
+    [Fact]
+    public void Cuts_divide_any_number_of_extents_evenly()
+    {
+        var extents = Enumerable.Range(1, 100_000).Reverse().Select(i => ((ulong)i, (ulong)i, i > 50_000 ? 1L : 3L));
+        var (events, cuts) = SliceCuts.Of(extents, 4);
+        Assert.Equal(200_000, events);
+        Assert.All(cuts.Zip([100_000, 50_000, 33_333, 16_667, 0]), cut => Assert.InRange((long)cut.First - cut.Second, -50, 50));
     }
 
     [Fact]
@@ -246,8 +279,12 @@ public sealed class AggregationTests(AggregationTests.Layouts layouts) : IClassF
     private static List<KeyValuePair<string, int>> ValuesOf(JsonNode answer) =>
         [.. answer["values"]!.AsArray().Select(one => KeyValuePair.Create((string)one!["value"]!, (int)one["count"]!))];
 
-    private JsonNode Ask(SearchQuestion question) =>
-        JsonNode.Parse(Assert.Single(layouts.All.Select(archive => archive.Ask(question)).Distinct()))!;
+    private JsonNode Ask(SearchQuestion question)
+    {
+        var answer = Assert.Single(layouts.All.Select(archive => archive.Ask(question)).Distinct());
+        Assert.Equal(answer, SliceRig.Ask(question, new(answer.Length), layouts.All));
+        return JsonNode.Parse(answer)!;
+    }
 
     /// <summary>The same events in new blocks, in one compacted block, in several by channel, at level 1, and on members.</summary>
     public sealed class Layouts : IDisposable

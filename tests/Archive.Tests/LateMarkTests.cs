@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Massif.Archive.Search;
+using Massif.Cep.Results;
 using Massif.Events;
 
 namespace Massif.Archive.Tests;

@@ -67,6 +67,26 @@ public sealed class SearchSchedulerTests : IDisposable
         await second;
     }
 
+    [Fact]
+    public async Task Only_one_search_has_to_make_room_and_only_for_another_reader()
+    {
+        var first = await StartEndlessAsync("bob", _stop.Token, isLarge: true);
+        ISearchTurn[] ann = [.. await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => StartEndlessAsync("ann", _stop.Token)))];
+        _ = RunAsync("console", "ann");
+        Assert.DoesNotContain(ann.Append(first), _scheduler.BlocksOthers);
+        _ = RunAsync("console", "eve");
+        Assert.Equal([ann[0]], ann.Append(first).Where(_scheduler.BlocksOthers));
+    }
+
+    [Fact]
+    public async Task A_large_search_has_to_make_room_for_that_of_another_reader()
+    {
+        var large = await StartEndlessAsync("ann", _stop.Token, isLarge: true);
+        Assert.False(_scheduler.BlocksOthers(large));
+        _ = RunAsync("console", "bob", isLarge: true);
+        Assert.True(SpinWait.SpinUntil(() => _scheduler.BlocksOthers(large), Wait.Hang));
+    }
+
     private Task<bool> RunAsync(string client, string? user, bool isLarge = false)
     {
         return _scheduler.RunAsync(client, user, Search, _stop.Token);
@@ -78,16 +98,16 @@ public sealed class SearchSchedulerTests : IDisposable
         }
     }
 
-    private Task StartEndlessAsync(string user, CancellationToken cancel, string name = "", bool isLarge = false)
+    private Task<ISearchTurn> StartEndlessAsync(string user, CancellationToken cancel, string name = "", bool isLarge = false)
     {
-        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var started = new TaskCompletionSource<ISearchTurn>(TaskCreationOptions.RunContinuationsAsynchronously);
         _ = _scheduler.RunAsync("console", user, Search, cancel);
         return started.Task.WaitAsync(cancel);
 
         bool Search(ISearchTurn turn)
         {
             if (isLarge) turn.ReserveMemory();
-            for (started.SetResult(); ; turn.Yield())
+            for (started.SetResult(turn); ; turn.Yield())
                 if (!_slices.Contains(name)) _slices.Enqueue(name);
         }
     }

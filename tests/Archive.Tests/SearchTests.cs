@@ -1,6 +1,7 @@
 using System.Globalization;
 using Massif.Archive.Search;
 using Massif.Archive.Sql;
+using Massif.Cep.Results;
 using Massif.Events;
 
 namespace Massif.Archive.Tests;

@@ -116,7 +116,7 @@ public sealed class SegmentTests(SegmentTests.Archives archives) : IClassFixture
             if (!BatchReader.TryOpen(archives.Batches[random.Next(archives.Batches.Count)], out var batch, out _)
                 || !field.TryRead(batch[random.Next(batch.Count)], new byte[SearchField.BufferBytes], out var bytes)
                 || ((int)field.Id > 63 && field.Id != EventField.Original && random.Next(8) > 0)) continue;
-            var value = field.Format(bytes);
+            var value = field.IsAddress && IpAddress.TryRead(bytes, out var address) ? address.ToString() : Encoding.UTF8.GetString(bytes);
             var start = random.Next(value.Length);
             var part = value.Substring(start, Math.Min(random.Next(1, 20), value.Length - start));
             var leaf = random.Next(12) switch

@@ -13,6 +13,7 @@ internal sealed class TestReplicas : IAsyncDisposable
     private readonly KeptArchive?[] _archives = new KeptArchive?[4];
     private readonly CoreApiLimits _limits;
     private readonly EventArchive? _archive;
+    private bool _isNewest;
 
     private TestReplicas(CoreApiLimits limits, EventArchive? archive, int alarmsKept)
     {
@@ -34,9 +35,9 @@ internal sealed class TestReplicas : IAsyncDisposable
 
     /// <summary>Starts them. All answer searches from the same archive, if there is one.</summary>
     public static async Task<TestReplicas> StartAsync(
-        CoreApiLimits? limits = null, EventArchive? archive = null, int alarmsKept = AlarmStore.CapacityDefault)
+        CoreApiLimits? limits = null, EventArchive? archive = null, int alarmsKept = AlarmStore.CapacityDefault, bool isNewest = false)
     {
-        var all = new TestReplicas(limits ?? PatientLimits.Value, archive, alarmsKept);
+        var all = new TestReplicas(limits ?? PatientLimits.Value, archive, alarmsKept) { _isNewest = isNewest };
         for (var i = 0; i < 4; i++) await all.StartAsync(i, port: 0);
         all.Options = new(
             all.Domain.Name,
@@ -93,7 +94,7 @@ internal sealed class TestReplicas : IAsyncDisposable
     private async Task StartAsync(int replica, int port) => _apis[replica] = await CoreApi.StartAsync(
         new(OwnAddress.Value, port),
         Domain.Identity($"core{replica + 1}"),
-        Domain.Trust,
+        _isNewest ? new(Domain.With(), Domain.Authority) : Domain.Trust,
         Replicas[replica],
         _limits,
         archive: () => _archives[replica]?.Archive ?? OwnArchives[replica] ?? _archive);

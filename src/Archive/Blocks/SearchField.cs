@@ -37,6 +37,9 @@ public sealed class SearchField
     /// <summary>Gets the fields that an ECS name stands for, of which the first present counts; null for other names.</summary>
     internal SearchField[]? Places { get; private init; }
 
+    /// <summary>Gets whether its values are counted as binary addresses.</summary>
+    internal bool IsAddress => _kind == FieldKind.Address;
+
     /// <summary>Gets the name for members and caches, which also tells how it was resolved.</summary>
     internal string Key => Places is null ? Name : TypedMark + Name;
 
@@ -107,10 +110,6 @@ public sealed class SearchField
             : Normalize(value);
         return true;
     }
-
-    /// <summary>Returns a value of <see cref="TryRead"/> as text.</summary>
-    internal string Format(ReadOnlySpan<byte> value) =>
-        _kind == FieldKind.Address && IpAddress.TryRead(value, out var address) ? address.ToString() : Encoding.UTF8.GetString(value);
 
     /// <summary>Returns bytes that sort like the value, with numbers before texts; empty if the event lacks the field.</summary>
     internal ReadOnlySpan<byte> ReadSortKey(in EventView view, Span<byte> buffer)

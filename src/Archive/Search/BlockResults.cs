@@ -1,9 +1,6 @@
-using Massif.Events;
+using Massif.Cep.Results;
 
 namespace Massif.Archive.Search;
-
-/// <summary>A matching event. Its sort key is empty unless the search sorts by a field that it has.</summary>
-internal sealed record FoundEvent(FeedPlace Place, byte[] Json, byte[] SortKey);
 
 /// <summary>Encodes what a search found in one block, for the way from a member to its core.</summary>
 internal static class BlockResults

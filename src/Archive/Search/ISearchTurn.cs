@@ -1,10 +1,12 @@
+using Massif.Cep.Results;
+
 namespace Massif.Archive.Search;
 
 /// <summary>Lets a search share processors and memory with others. The methods affect only the thread that started the search.</summary>
 public interface ISearchTurn
 {
     /// <summary>The size of intermediate results above which a search calls <see cref="ReserveMemory"/>.</summary>
-    const int SmallBytes = 4 * 1024 * 1024;
+    const int SmallBytes = PartialResult.SmallBytes;
 
     /// <summary>Gets whether no other search is in progress, so that this one may use further threads.</summary>
     bool IsAlone { get; }

@@ -1,6 +1,7 @@
 using System.Collections.ObjectModel;
 using Massif.Archive.Blocks;
 using Massif.Cep;
+using Massif.Cep.Results;
 using Massif.Cep.Stages;
 using Massif.Events;
 
@@ -96,6 +97,9 @@ public sealed record SearchQuestion(ulong First, ulong Last)
     /// <summary>Gets how many events, values or rows are returned at most.</summary>
     public int Limit { get; init; } = 100;
 
+    /// <summary>Gets the pass for which a slice returns its part, which is empty for the first; null for a whole search.</summary>
+    internal byte[]? Pass { get; private init; }
+
     /// <summary>Gets the field whose values are counted; null for none.</summary>
     internal SearchField? CountedField => Result == SearchResult.Values ? Field : Result == SearchResult.Times ? SplitBy : null;
 
@@ -113,9 +117,16 @@ public sealed record SearchQuestion(ulong First, ulong Last)
     /// <summary>Returns the first position for the events of a channel.</summary>
     public ulong FirstOf(string channel) => Channels.GetValueOrDefault(channel, First);
 
+    /// <summary>Returns the question for the part of a <see cref="PartialResult"/> that some of its positions contribute.</summary>
+    public SearchQuestion Slice(ulong first, ulong last, byte[] pass)
+    {
+        var channels = Channels.ToDictionary(one => one.Key, one => Narrow(one.Value));
+        return this with { First = Narrow(First), Last = Math.Min(Last, last), Channels = channels, Pass = pass };
+
+        // A channel that begins after the slice must not fail it when retention moves on.
+        ulong Narrow(ulong own) => own > last ? long.MaxValue : Math.Max(own, first);
+    }
+
     /// <summary>Returns the start of the interval that contains a time; 0 if the result has no intervals.</summary>
     internal long IntervalOf(long time) => Result == SearchResult.Times ? time - (((time % Step) + Step) % Step) : 0;
 }
-
-/// <summary>A search cannot be answered, and the text says why.</summary>
-public sealed class SearchException(string message) : Exception(message);

@@ -2,6 +2,8 @@ using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Massif.Archive.Blocks;
+using Massif.Cep.Results;
+using Massif.Cep.Stages;
 using Massif.Events;
 
 namespace Massif.Archive.Search;
@@ -29,13 +31,14 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         json.WriteStartObject();
         switch (question.Result)
         {
-            case SearchResult.Events when question.SortBy is not null: WriteSorted(json, isFull, cancel); break;
-            case SearchResult.Events: WriteEvents(json, isFull, cancel); break;
-            case SearchResult.Count: json.WriteNumber("count", Tallies(cancel).Sum(EventsIn)); break;
-            case SearchResult.Values: new TopValues(question, () => Tallies(cancel)).Write(json); break;
+            case var _ when question.Pass is { } pass:
+                json.WriteBase64String("part", ToPart(pass, cancel) is { Length: <= PartialResult.MaxPartBytes } part ? part : []);
+                break;
+            case SearchResult.Events when question.SortBy is not null: Sorted(cancel).Write(json, isFull); break;
+            case SearchResult.Events: EventPage.Write(json, InOrder(cancel), question.Limit, isFull); break;
             case SearchResult.Table: Stages.Write(json, isFull, cancel); break;
             case SearchResult.Fields: FieldSearch.Write(json, blocks, question, cancel); break;
-            default: WriteTimes(json, isFull, cancel); break;
+            default: WriteCounts(json, isFull, cancel); break;
         }
 
         json.WriteEndObject();
@@ -62,13 +65,6 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         return question.SortBy is null ? events.Count : 0;
     }
 
-    private static long EventsIn(byte[] bytes)
-    {
-        var events = 0L;
-        for (var tally = new Tally(bytes); tally.MoveNext();) events += tally.Events;
-        return events;
-    }
-
     private static byte[] ToJson(in EventView view, in PlacedBatch batch, int index, ArrayBufferWriter<byte> buffer)
     {
         buffer.ResetWrittenCount();
@@ -77,30 +73,33 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         return buffer.WrittenSpan.ToArray();
     }
 
-    private IEnumerable<byte[]> Tallies(CancellationToken cancel) => Each(Counter.Count, BlockResults.ReadBytes, cancel);
+    private void ReserveMemory() => question.Turn?.ReserveMemory();
 
     private IEnumerable<T> Each<T>(Func<ArchiveBlock, CancellationToken, T> read, Func<BinaryReader, T> decode, CancellationToken cancel) =>
         RemoteScan.Each(_scan.Blocks, question, read, decode, cancel);
 
-    private void WriteEvents(Utf8JsonWriter json, Func<bool> isFull, CancellationToken cancel)
+    /// <summary>Returns the part for a slice; empty at a limit, because which one is reached first depends on the blocks.</summary>
+    private byte[] ToPart(byte[] pass, CancellationToken cancel)
     {
-        var (written, next) = (0, default(FeedPlace?));
-        json.WriteStartArray("events");
-        foreach (var (place, text) in InOrder(Each(Events, BlockResults.ReadEvents, cancel)))
+        var sums = NewAggregation(pass);
+        try
         {
-            if (written == question.Limit || isFull())
-            {
-                next = place;
-                break;
-            }
-
-            json.WriteRawValue(text, skipInputValidation: true);
-            written++;
+            if (question.Result == SearchResult.Table) return Stages.ToPart(cancel);
+            if (question.Result != SearchResult.Events) return Count(sums, cancel) ? sums.ToPart() : [];
+            if (question.SortBy is not null) return FoundEvent.ToPart(Sorted(cancel).ToList());
+            var page = new EventPage(question.Limit, ReserveMemory);
+            using var events = InOrder(cancel).GetEnumerator();
+            while (!page.IsComplete && events.MoveNext()) page.Add(new(events.Current.Place, events.Current.Json, []));
+            return page.ToPart();
         }
-
-        json.WriteEndArray();
-        if (next is { } behind) json.WriteString("next", behind.ToString());
+        catch (Exception limit) when (limit is SearchException or StageException)
+        {
+            return [];
+        }
     }
+
+    private IEnumerable<(FeedPlace Place, byte[] Json)> InOrder(CancellationToken cancel) =>
+        InOrder(Each(Events, BlockResults.ReadEvents, cancel));
 
     /// <summary>Returns the events of blocks in the order that is asked for. Blocks with different channels overlap.</summary>
     private IEnumerable<(FeedPlace Place, byte[] Json)> InOrder(IEnumerable<List<FoundEvent>> blocks)
@@ -143,7 +142,7 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
 
     private List<FoundEvent> Sort(ArchiveBlock block, SearchField field, CancellationToken cancel)
     {
-        var (sorted, buffer, keyBuffer) = (new SortedEvents(question), new ArrayBufferWriter<byte>(), new byte[SearchField.BufferBytes]);
+        var (sorted, buffer, keyBuffer) = (NewSorted(), new ArrayBufferWriter<byte>(), new byte[SearchField.BufferBytes]);
         bool Take(in EventView view, in PlacedBatch batch, int index)
         {
             var place = new FeedPlace(batch.Position, index);
@@ -156,19 +155,49 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         return sorted.ToList();
     }
 
-    private void WriteSorted(Utf8JsonWriter json, Func<bool> isFull, CancellationToken cancel)
+    private SortedEvents NewSorted() => new(question.Limit, question.NewestFirst, ReserveMemory);
+
+    private SortedEvents Sorted(CancellationToken cancel)
     {
-        var sorted = new SortedEvents(question);
+        var sorted = NewSorted();
         foreach (var found in Each(Events, BlockResults.ReadEvents, cancel)) found.ForEach(sorted.Add);
-        sorted.Write(json, isFull);
+        return sorted;
     }
 
-    private void WriteTimes(Utf8JsonWriter json, Func<bool> isFull, CancellationToken cancel)
+    private Aggregation NewAggregation(byte[] pass)
     {
-        var split = question.SplitBy is null ? null : new TopValues(question, () => Tallies(cancel));
-        var histogram = new Histogram(split?.Top, question.Turn);
-        foreach (var tally in Tallies(cancel)) histogram.Add(tally);
-        split?.Write(json);
-        histogram.Write(json, isFull);
+        var sums = new Aggregation(
+            question.CountedField is { } field ? new(question.Limit, question.MayEstimate, field.IsAddress, ReserveMemory) : null,
+            question.Result == SearchResult.Times,
+            ReserveMemory);
+        try
+        {
+            if (pass.Length > 0) sums.BeginPass(pass);
+            return sums;
+        }
+        catch (FormatException)
+        {
+            throw new SearchException("pass does not belong to this search");
+        }
+    }
+
+    /// <summary>Adds the tallies of all blocks. False if they are too large for the part of a slice.</summary>
+    private bool Count(Aggregation sums, CancellationToken cancel)
+    {
+        foreach (var tally in Each(Counter.Count, BlockResults.ReadBytes, cancel))
+        {
+            new Tally(tally).AddTo(sums);
+            if (question.Pass is not null && sums.OutgrowsPart) return false;
+        }
+
+        return true;
+    }
+
+    private void WriteCounts(Utf8JsonWriter json, Func<bool> isFull, CancellationToken cancel)
+    {
+        var sums = NewAggregation([]);
+        do Count(sums, cancel);
+        while (sums.NextPass() is not null);
+        sums.Write(json, isFull);
     }
 }

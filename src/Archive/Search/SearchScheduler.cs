@@ -57,6 +57,22 @@ public sealed class SearchScheduler(SearchLimits limits)
         }
     }
 
+    /// <summary>Returns whether a search is the one that has to end for another reader to get a slot or memory.</summary>
+    public bool BlocksOthers(ISearchTurn search)
+    {
+        lock (_gate) return _queued.Concat(_started).Any(turn => BlockerOf(turn) is { } one && one == search && !one.HasSameUser(turn));
+    }
+
+    private Turn? BlockerOf(Turn turn)
+    {
+        if (turn.State == TurnState.Waiting && !MayRun(turn))
+            return _started.Find(other => other.HasMemory && turn.HasSameClient(other)) ?? _started.Find(other => other.HasMemory);
+        var own = _started.Count(turn.HasSameUser);
+        if (turn.Admitted.Task.IsCompleted || own >= limits.PerUser) return null;
+        var rivals = _started.Count(turn.HasSameClient) < limits.PerClient ? _started : _started.FindAll(turn.HasSameClient);
+        return rivals.Where(other => _started.Count(other.HasSameUser) > own).MaxBy(other => _started.Count(other.HasSameUser));
+    }
+
     private void Update(Action change)
     {
         lock (_gate)

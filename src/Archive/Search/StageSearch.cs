@@ -25,21 +25,10 @@ internal sealed class StageSearch
         _scan = new(blocks, _question with { Result = SearchResult.Events, NewestFirst = run.PrefersNewestFirst });
     }
 
-    public void Write(Utf8JsonWriter json, Func<bool> isFull, CancellationToken cancel)
-    {
-        var run = NewRun(isWhole: true, cancel);
-        using (var parts = RemoteScan.Each(_scan.Blocks, _question, Reduce, BlockResults.ReadBytes, cancel).GetEnumerator())
-        {
-            foreach (var block in _scan.Blocks.TakeWhile(block => block.Head.Last >= run.FirstPosition))
-            {
-                parts.MoveNext();
-                if (parts.Current.Length > 0) run.Merge(parts.Current);
-                else Read(block, run, long.MaxValue, cancel);
-            }
-        }
+    public void Write(Utf8JsonWriter json, Func<bool> isFull, CancellationToken cancel) => ReadAll(cancel).Write(json, isFull);
 
-        run.Write(json, isFull);
-    }
+    /// <summary>Returns the part for a slice; empty if it would be large.</summary>
+    public byte[] ToPart(CancellationToken cancel) => ReadAll(cancel) is { OutgrowsPart: false } run ? run.ToPart(isCanonical: true) : [];
 
     /// <summary>Returns the part for a block; empty if it would be large.</summary>
     public byte[] Reduce(ArchiveBlock block, CancellationToken cancel)
@@ -57,6 +46,21 @@ internal sealed class StageSearch
 
         _hasLargeParts = true;
         return [];
+    }
+
+    private StageRun ReadAll(CancellationToken cancel)
+    {
+        var run = NewRun(isWhole: true, cancel);
+        using var parts = RemoteScan.Each(_scan.Blocks, _question, Reduce, BlockResults.ReadBytes, cancel).GetEnumerator();
+        foreach (var block in _scan.Blocks.TakeWhile(block => block.Head.Last >= run.FirstPosition))
+        {
+            parts.MoveNext();
+            if (parts.Current.Length > 0) run.Merge(parts.Current);
+            else Read(block, run, long.MaxValue, cancel);
+            if (_question.Pass is not null && run.OutgrowsPart) break;
+        }
+
+        return run;
     }
 
     private StageRun NewRun(bool isWhole, CancellationToken cancel)

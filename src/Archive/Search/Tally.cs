@@ -1,7 +1,9 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Massif.Archive.Blocks;
+using Massif.Cep.Results;
 
 namespace Massif.Archive.Search;
 
@@ -29,6 +31,18 @@ internal ref struct Tally(ReadOnlySpan<byte> bytes)
         BinaryPrimitives.WriteInt32LittleEndian(row[12..], values.Length);
         values.CopyTo(row[HeadBytes..]);
         tally.Advance(HeadBytes + values.Length);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Too few calls for tiered compilation, but most of the time.
+    public void AddTo(Aggregation sums)
+    {
+        while (MoveNext())
+        {
+            sums.AddEvents(Time, Events);
+            for (var values = Values; values.HasMore;) sums.AddValue(values.ReadValue(out var count), count);
+        }
+
+        sums.EndBlock();
     }
 
     public bool MoveNext()

@@ -1,6 +1,7 @@
 using System.Buffers;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
+using Massif.Cep.Results;
 using Massif.Events;
 
 namespace Massif.Archive.Sql;

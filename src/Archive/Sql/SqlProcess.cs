@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using Massif.Archive.Search;
+using Massif.Cep.Results;
 
 namespace Massif.Archive.Sql;
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
+using Massif.Cep.Results;
 using Massif.Events;
 
 namespace Massif.Archive.Sql;

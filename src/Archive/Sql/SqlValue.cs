@@ -3,6 +3,7 @@ using System.Data.Common;
 using System.Globalization;
 using System.Text;
 using Massif.Archive.Search;
+using Massif.Cep.Results;
 
 namespace Massif.Archive.Sql;
 

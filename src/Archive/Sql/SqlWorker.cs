@@ -1,7 +1,7 @@
 using System.Data;
 using DuckDB.NET.Data;
 using DuckDB.NET.Native;
-using Massif.Archive.Search;
+using Massif.Cep.Results;
 
 namespace Massif.Archive.Sql;
 

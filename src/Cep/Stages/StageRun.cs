@@ -67,6 +67,11 @@ public sealed class StageRun
     /// <summary>Gets the position before which further events cannot change the result.</summary>
     public ulong FirstPosition => NewestRows?.Following is { } row ? (ulong)row[StageRow.PositionSlot].Integer : 0;
 
+    /// <summary>Gets whether its groups are too large to send. That never ends, and is the same for any order of the events.</summary>
+    public bool OutgrowsPart => _collector is not FirstRows && Bytes > PageBytesMax;
+
+    internal bool KeepsNewestRows => NewestRows is not null;
+
     private FirstRows? NewestRows => _segments[0].Order == RowOrder.NewestFirst ? _collector as FirstRows : null;
 
     /// <summary>Takes events that match the filter and are equal in what it reads, if it <see cref="TakesRepeats"/>.</summary>
@@ -96,14 +101,17 @@ public sealed class StageRun
         kept[StageRow.EventSlot] = FieldValue.OfEvent(slots[StageRow.EventSlot].Integer, _json.WrittenSpan.ToArray());
     }
 
-    /// <summary>Returns what it has made of its events, for <see cref="Merge"/> in the same build.</summary>
-    public byte[] ToPart()
+    /// <summary>Returns what it has made of its events, for <see cref="Merge"/>.</summary>
+    /// <param name="isCanonical">Whether the bytes must depend on the events alone, because they are compared. That takes longer.</param>
+    public byte[] ToPart(bool isCanonical = false)
     {
+        // Runs skip different events before this position, and Write then ignores the counts.
+        var first = isCanonical ? FirstPosition : 0;
         var part = new ArrayBufferWriter<byte>();
         part.WriteInt32(_row.Omitted.Length);
-        foreach (var count in _row.Omitted) part.WriteVariable((ulong)count);
-        foreach (var (_, position) in _newestOmissions) part.WriteVariable(position);
-        _collector.Write(part);
+        foreach (var count in _row.Omitted) part.WriteVariable(first > 0 ? 0 : (ulong)count);
+        foreach (var (_, position) in _newestOmissions) part.WriteVariable(position < first ? 0 : position);
+        _collector.Write(part, isCanonical);
         return part.WrittenSpan.ToArray();
     }
 

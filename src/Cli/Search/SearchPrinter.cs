@@ -22,8 +22,6 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
     private const int LimitDefault = 100;
     private const int PageMax = 10_000;
 
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
-
     private readonly SearchWarnings _warnings = new(parse, client);
     private bool _isEmpty = true;
 
@@ -64,22 +62,20 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         if (form.Csv || form.Parquet is not null) return await ExportAsync(cancel);
         if (request.Kind != SearchKind.Events) return await PrintOneAsync(cancel);
         if (form.Json && limit is null)
-            return await EachAsync(request, int.MaxValue, one => Text.WriteLineAsync(Output.Json(parse, one)), cancel);
+            return await EachAsync(request, int.MaxValue, one => Text.WriteLine(Output.Json(parse, one)), cancel);
 
         var newest = new List<string>(); // They come newest first, and a reader wants them in order.
-        var code = await EachAsync(
-            request with { NewestFirst = true },
-            limit ?? LimitDefault,
-            one =>
-            {
-                newest.Add(one);
-                return Task.CompletedTask;
-            },
-            cancel);
-        newest.Reverse();
-        foreach (var one in newest)
-            await Text.WriteLineAsync(form.Json ? Output.Json(parse, one) : EventLine.Of(one, asRulesSeeIt: true));
-        return code;
+        try
+        {
+            return await EachAsync(request with { NewestFirst = true }, limit ?? LimitDefault, newest.Add, cancel);
+        }
+        finally
+        {
+            // After Ctrl-C, these are the newest matches.
+            newest.Reverse();
+            foreach (var one in newest)
+                await Text.WriteLineAsync(form.Json ? Output.Json(parse, one) : EventLine.Of(one, asRulesSeeIt: true));
+        }
     }
 
     private async Task<int> PrintStagesAsync(TablePrinter table, CancellationToken cancel)
@@ -90,20 +86,17 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
     }
 
     /// <summary>Hands on the events page by page.</summary>
-    private async Task<int> EachAsync(SearchRequest all, int most, Func<string, Task> take, CancellationToken cancel)
+    private async Task<int> EachAsync(SearchRequest all, int most, Action<string> take, CancellationToken cancel)
     {
         var wanted = most;
         for (var page = all with { Limit = Math.Min(most, PageMax) }; ;)
         {
-            var answer = await AskAsync(page, cancel);
+            var events = new EarlyRows(one => take(one.GetRawText()));
+            var answer = await AskAsync(page with { OnProgress = events.OnProgress }, cancel);
             if (answer.Json is not { } json) return await RefuseAsync(answer);
-            foreach (var one in json.GetProperty("events").EnumerateArray())
-            {
-                await take(one.GetRawText());
-                most--;
-                _isEmpty = false;
-            }
-
+            events.Add(json.GetProperty("events").EnumerateArray());
+            most -= events.Count;
+            _isEmpty &= events.Count == 0;
             if (!json.TryGetProperty("next", out var next)) return ExitCodes.Ok;
             if (most > 0)
             {
@@ -193,15 +186,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         using var rows = new TableFile();
         if (request.Kind == SearchKind.Events)
         {
-            var code = await EachAsync(
-                request,
-                limit ?? int.MaxValue,
-                one =>
-                {
-                    rows.AddEvent(one);
-                    return Task.CompletedTask;
-                },
-                cancel);
+            var code = await EachAsync(request, limit ?? int.MaxValue, rows.AddEvent, cancel);
             if (code != ExitCodes.Ok) return code;
         }
         else
@@ -218,13 +203,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         return ExitCodes.Ok;
     }
 
-    private async Task<SearchAnswer> AskAsync(SearchRequest page, CancellationToken cancel)
-    {
-        var answer = _warnings.SearchAsync(page, cancel);
-        if (!Console.IsErrorRedirected && await Task.WhenAny(answer, Task.Delay(Timeout, cancel)) != answer)
-            await Error.WriteLineAsync("Searching... (press Ctrl-C to cancel)");
-        return await answer;
-    }
+    private Task<SearchAnswer> AskAsync(SearchRequest page, CancellationToken cancel) => _warnings.SearchAsync(page, cancel);
 
     private async Task<int> RefuseAsync(SearchAnswer answer)
     {

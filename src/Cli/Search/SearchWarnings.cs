@@ -26,7 +26,7 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
     /// <summary>Requests one page, and reports each faulty or unresponsive core once.</summary>
     public async Task<SearchAnswer> SearchAsync(SearchRequest page, CancellationToken cancel)
     {
-        var answer = await client.SearchAsync(page, cancel);
+        var answer = await new ProgressLine(parse.InvocationConfiguration.Error).SearchAsync(client, page, cancel);
         _firstPage ??= (page, answer);
         foreach (var core in answer.Replicas.Where(core => core.State != ReplicaState.Agrees))
         {

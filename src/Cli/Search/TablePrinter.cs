@@ -29,16 +29,16 @@ internal sealed class TablePrinter(ParseResult parse, StagePlan plan, SearchForm
         using var file = IsExport ? new TableFile() : null;
         for (var page = request; page is not null;)
         {
-            var answer = await ask(page with { Limit = Math.Min(wanted - Rows, PageMax) });
-            if (answer.Read() is not { Rows: { } rows } response) return answer;
-            Rows += rows.Count;
-            foreach (var row in rows)
+            var early = new EarlyRows(row =>
             {
                 if (file is not null) file.Add(row.GetRawText());
-                else if (form.Json) await _output.WriteLineAsync(Output.Json(parse, row.GetRawText()));
+                else if (form.Json) _output.WriteLine(Output.Json(parse, row.GetRawText()));
                 else _shown.Add(row);
-            }
-
+            });
+            var answer = await ask(page with { Limit = Math.Min(wanted - Rows, PageMax), OnProgress = early.OnProgress });
+            if (answer.Read() is not { Rows: { } rows } response) return answer;
+            Rows += rows.Count;
+            early.Add(rows);
             notes.AddRange(response.Notes?.Select(note => $"Note: {Output.Printable(note.Text)}") ?? []);
             page = Rows < wanted && response.Next is { } next ? page with { From = next, Scope = answer.Scope } : null;
             if (page is not null || response.More != true) continue;

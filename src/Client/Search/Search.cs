@@ -57,6 +57,15 @@ public sealed record SearchScope(ulong First, ulong Last)
     /// <summary>Gets the time of the first page, if it had stages. Equality ignores it.</summary>
     internal DateTimeOffset? Now { get; init; }
 
+    /// <summary>Gets where a core suggests to cut the search. Equality ignores it.</summary>
+    internal ArchiveCuts? Cuts { get; init; }
+
+    /// <summary>Gets how to cut searches; null if the domain has no slices. Equality ignores it.</summary>
+    internal SlicePlan? Plan { get; init; }
+
+    /// <summary>Gets why each core was named on an earlier page, if it was. Equality ignores it.</summary>
+    internal IReadOnlyList<SearchReply?> Faulted { get; init; } = [];
+
     /// <summary>Returns the first position for the events of a channel.</summary>
     public ulong FirstOf(string channel) => Channels.GetValueOrDefault(channel, First);
 
@@ -132,6 +141,9 @@ public sealed record SearchRequest
     /// </summary>
     public bool IsUrgent { get; init; }
 
+    /// <summary>Gets the callback for the progress of a search with several slices. The search waits for it.</summary>
+    public Action<SearchProgress>? OnProgress { get; init; }
+
     /// <summary>Gets the version of the indicator lists, if the condition reads any.</summary>
     internal long? Intel { get; init; }
 
@@ -141,12 +153,12 @@ public sealed record SearchRequest
     /// <summary>Gets the time for the stages.</summary>
     internal DateTimeOffset? Now { get; init; }
 
-    /// <summary>Returns the path and query of the request.</summary>
-    internal string PathFor(SearchScope scope)
+    /// <summary>Returns the parameters of the request.</summary>
+    internal SearchParameters ParametersFor(SearchScope scope)
     {
-        if (FeedPlace.TryParse(From, out var from)) scope = Rest(scope, from.Position);
+        scope = Rest(scope);
         var channels = scope.Channels.Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.Key}:{one.Value}"));
-        return SearchApi.Search.PathFor(new((long)scope.First, (long)scope.Last)
+        return new((long)scope.First, (long)scope.Last)
         {
             Channels = scope.Channels.IsEmpty ? null : string.Join(',', channels),
             Where = Where,
@@ -167,8 +179,11 @@ public sealed record SearchRequest
             SplitBy = Kind == SearchKind.Times ? SplitBy : null,
             SortBy = Kind == SearchKind.Events ? SortBy : null,
             Accuracy = !IsExact && (Kind == SearchKind.Values || SplitBy is not null) ? "bounded" : null,
-        });
+        };
     }
+
+    /// <summary>Returns the positions that this page can have.</summary>
+    internal SearchScope Rest(SearchScope scope) => FeedPlace.TryParse(From, out var from) ? Rest(scope, from.Position) : scope;
 
     /// <summary>Returns the positions that are left from a place on, so that no replica reads the others again.</summary>
     private SearchScope Rest(SearchScope scope, ulong position) => NewestFirst
@@ -209,6 +224,9 @@ public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnl
 
     /// <summary>Gets the positions that each replica with an archive claimed to have. Empty if the request named positions.</summary>
     internal IReadOnlyList<SearchScope> Claims { get; init; } = [];
+
+    /// <summary>Gets when a search without a time limit chose its scope.</summary>
+    internal DateTimeOffset? Began { get; init; }
 
     /// <summary>Gets how many replicas did not say what they have.</summary>
     internal int Silent { get; init; }

@@ -21,7 +21,7 @@ internal sealed class SearchLagCheck(ClientOptions options, ReplicaConnection[] 
     public async Task<SearchLag?> RunAsync(SearchAnswer answer, DateTimeOffset? until, CancellationToken cancel)
     {
         if (answer.Json is null || answer.Claims.Count < options.OneCorrect) return null;
-        var settled = TimeProvider.System.GetUtcNow() - NormalDelay;
+        var settled = (answer.Began ?? TimeProvider.System.GetUtcNow()) - NormalDelay;
         var isPast = until < settled - AgreementDelay;
         var end = isPast ? until!.Value + AgreementDelay : settled;
         if (end < DateTimeOffset.UnixEpoch) return null;

@@ -13,6 +13,12 @@ public static class SearchApi
     /// <summary>The number of those that can be for one user.</summary>
     public const int SearchesPerUser = 6;
 
+    /// <summary>The <c>slice</c> that returns the ordinary response.</summary>
+    public const string WholeSlice = "all";
+
+    /// <summary>The maximum length of <c>pass</c>.</summary>
+    public const int MaxPassLength = 8_192;
+
     /// <summary>The error for a stage that reads what its reader may not.</summary>
     public const string LookupIsRestricted = "a reader who is limited to channels cannot read assets or indicator lists in a stage";
 
@@ -20,7 +26,7 @@ public static class SearchApi
     public static string StagesNeedUpgrade => Feature.Stages.UpgradeMessage("stages and the list of fields require");
 
     /// <summary>Gets <c>GET /v1/archive</c>.</summary>
-    public static ApiEndpoint<Empty, ArchiveResponse> Archive { get; } =
+    public static ApiEndpoint<ArchiveRequest, ArchiveResponse> Archive { get; } =
         new("readArchive", "/v1/archive", "Get the searchable range")
         {
             Description = "Returns 404 if the core keeps no archive.",
@@ -44,8 +50,8 @@ public static class SearchApi
         new("search", "/v1/search", "Search the archive")
         {
             Description = "All cores that have the positions `first` to `last` return byte-identical responses; others return 409. A "
-                + "search times out after 30 s with 422, and 500 means that an archive file is corrupt. Each client can run 16 "
-                + "searches at a time, 6 for each user, and further searches wait. A core's certificate cannot search.",
+                + "search without `slice` times out after 30 s with 422, and 500 means that stored events cannot be read. Each client "
+                + "can run 16 searches at a time, 6 for each user, and further searches wait. A core's certificate cannot search.",
             Errors = [400, 404, 409, 422, 500],
             AllowsRestrictedReaders = true,
         };
@@ -83,6 +89,13 @@ public static class SearchApi
 /// <param name="Now">The RFC 3339 time that <c>now()</c> returns in stages.</param>
 /// <param name="Assets">The revision of the assets that <c>lookup</c> must use. A core with another one returns 409.</param>
 /// <param name="Sample">The number of the newest events that <c>fields</c> reads. Default: all.</param>
+/// <param name="Slice">
+/// From feature level 3, lifts the time limit (docs/internals/protocols/slices.md). <c>all</c> returns the ordinary response, and
+/// positions such as <c>100-199</c> return their <c>part</c>. While it works, the core sends status 200 and a line feed every second. A
+/// later error is a JSON array of its status and its text.
+/// </param>
+/// <param name="Pass">What a slice counts in a further pass, in base64url.</param>
+/// <param name="SearchId">A random number that the slices of one search share, so that they get one audit record.</param>
 public sealed record SearchParameters(
     [Range(1, int.MaxValue)] long First,
     [Range(1, int.MaxValue)] long Last,
@@ -104,7 +117,21 @@ public sealed record SearchParameters(
     [MaxLength(4_096)] string? Stages = null,
     string? Now = null,
     long? Assets = null,
-    [Range(1, 100_000)] int? Sample = null);
+    [Range(1, 100_000)] int? Sample = null,
+    [MaxLength(40)] string? Slice = null,
+    [MaxLength(SearchApi.MaxPassLength)] string? Pass = null,
+    long? SearchId = null);
+
+/// <summary>Asks for hints on where to cut a search.</summary>
+/// <param name="Shares">The number of shares in <c>cuts</c>. Ignored below feature level 3.</param>
+/// <param name="Since">The RFC 3339 start of the search's time range.</param>
+/// <param name="Until">Its end.</param>
+public sealed record ArchiveRequest([Range(1, 1_024)] int? Shares = null, string? Since = null, string? Until = null);
+
+/// <summary>Where the events of a time range are stored. Cores can differ in it.</summary>
+/// <param name="Events">Number of events in the blocks that overlap the range.</param>
+/// <param name="Positions">Descending positions that bound about equal shares of them. Empty if there are none.</param>
+public sealed record ArchiveCuts(long Events, IReadOnlyList<ulong> Positions);
 
 /// <summary>The range of feed positions in this core's archive.</summary>
 /// <param name="First">First position from which the archive is complete.</param>
@@ -114,9 +141,10 @@ public sealed record SearchParameters(
 /// <param name="Channels">The first position for each channel where it differs from <c>first</c>.</param>
 /// <param name="SingleCoreUntil">The position up to which only one core vouches for the events. Absent if there is none.</param>
 /// <param name="Evicted">The last position that a size limit deleted, by channel. The empty name stands for all other channels.</param>
+/// <param name="Cuts">Present if the request has <c>shares</c>.</param>
 public sealed record ArchiveResponse(
     ulong First, ulong Last, long Events = 0, long Bytes = 0, IReadOnlyDictionary<string, ulong>? Channels = null,
-    ulong? SingleCoreUntil = null, IReadOnlyDictionary<string, ulong>? Evicted = null);
+    ulong? SingleCoreUntil = null, IReadOnlyDictionary<string, ulong>? Evicted = null, ArchiveCuts? Cuts = null);
 
 /// <summary>Selects the batches to copy.</summary>
 /// <param name="First">The first position.</param>
@@ -147,6 +175,7 @@ public sealed record CopyRequest(
 /// <param name="Span">The interval of a timechart, in seconds.</param>
 /// <param name="Notes">What is estimated or was left out.</param>
 /// <param name="Fields">The fields that occur, ordered by name.</param>
+/// <param name="Part">The mergeable state of a slice, in base64. Empty if it is too large.</param>
 public sealed record SearchResponse(
     IReadOnlyList<RawJson<EventRecord>>? Events,
     string? Next,
@@ -161,7 +190,8 @@ public sealed record SearchResponse(
     bool? HasEvents = null,
     double? Span = null,
     IReadOnlyList<SearchNote>? Notes = null,
-    IReadOnlyList<FieldSummary>? Fields = null);
+    IReadOnlyList<FieldSummary>? Fields = null,
+    string? Part = null);
 
 /// <summary>How often a value occurs.</summary>
 /// <param name="Value">The value.</param>

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Massif.Contracts;
 using Microsoft.AspNetCore.Http;
 
@@ -24,6 +25,13 @@ internal static class ApiAnswers
     /// <summary>Sends an error. It is only a few bytes long, so it does not count as an answer for the limits.</summary>
     public static async Task ErrorAsync(HttpContext context, int status, string reason, string? code = null)
     {
+        if (context.Response.HasStarted)
+        {
+            // Only heartbeats were sent, but with them the status.
+            await context.Response.WriteAsync(new JsonArray(status, reason).ToJsonString(), context.RequestAborted);
+            return;
+        }
+
         var body = JsonSerializer.SerializeToUtf8Bytes(new ApiError(reason, code ?? ApiError.CodeOf(status)), ApiJson.Options);
         context.Response.StatusCode = status;
         context.Response.ContentType = "application/json; charset=utf-8";

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Massif.Archive.Search;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated;
@@ -37,6 +38,9 @@ internal sealed class ApiRouter(
 
     /// <summary>Gets the live streams of all clients.</summary>
     public UseCount Streams { get; } = new(limits.StreamsMax);
+
+    /// <summary>Gets the searches of all clients, which can outlast an epoch.</summary>
+    public SearchScheduler Searches { get; } = new(limits.Searches);
 
     /// <summary>Gets the endpoints that have a handler.</summary>
     public IReadOnlyList<ApiEndpoint> Endpoints => _endpoints;
@@ -118,7 +122,7 @@ internal sealed class ApiRouter(
         {
             // The client is gone, so nothing can be reported.
         }
-        catch (RegexMatchTimeoutException slow) when (!context.Response.HasStarted)
+        catch (RegexMatchTimeoutException slow) when (!context.Response.HasStarted || context.Request.Path == SearchApi.Search.Path)
         {
             refused("search_too_long");
             var start = string.Concat(slow.Pattern.EnumerateRunes().Take(200));

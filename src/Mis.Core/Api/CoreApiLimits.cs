@@ -63,6 +63,7 @@ public sealed record CoreApiLimits
         new(2 * SearchApi.SearchesPerClient, SearchApi.SearchesPerClient, SearchApi.SearchesPerUser);
 
     /// <summary>Gets how long a search may take, with its wait for others. Default 30 s.</summary>
+    /// <remarks>A slice may take longer, unless it has kept another reader waiting for half of that time.</remarks>
     public TimeSpan SearchTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>Gets how long a client may read nothing before its connection is closed. Default 10 s.</summary>

@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using System.Text;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
@@ -9,13 +11,17 @@ namespace Massif.Mis.Core.Api;
 /// <summary>Records the requests of a core's API: reads of event data individually, and everything else as counts.</summary>
 internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> polls, TimeProvider clock)
 {
+    private const int MaxSearches = 1_024;
+
     // What a core reads from the others to repair its copies.
     private static readonly ApiEndpoint[] Replication = [SearchApi.Copy, EvidenceApi.Piece, LedgerApi.Bodies];
 
     // With these, a search that counts reveals no value of any field.
-    private static readonly string[] CountParameters = ["first", "last", "channels", "since", "until", "result", "step", "order", "limit"];
+    private static readonly string[] CountParameters =
+        ["first", "last", "channels", "since", "until", "result", "step", "order", "limit", "slice", "search_id"];
 
     private readonly ConcurrentDictionary<string, string> _lastPage = new(StringComparer.Ordinal); // By client.
+    private readonly ConcurrentDictionary<string, long> _searches = new(StringComparer.Ordinal); // When each was recorded.
 
     /// <summary>Records a request that was only counted, because its response turns out to contain events.</summary>
     public static void OnEventData(HttpContext context)
@@ -39,10 +45,31 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
         var isWaiting = isAllowed && (endpoint == LedgerApi.Bodies
             || (endpoint == FeedApi.Page && (textOf("limit") == "0" || IsRepeat(client.Name, $"{user} {context.Request.QueryString}"))));
         if (isPoll || isWaiting) queue.Poll(actor, isAllowed ? endpoint.Path : $"denied {endpoint.Path}");
+        else if (isAllowed && endpoint == SearchApi.Search && textOf("search_id") is not null) RecordSlice(actor, textOf, AddRecord);
         else AddRecord();
         if (isWaiting && !isPoll) context.Items[typeof(ReadAudit)] = (Action)AddRecord;
 
         void AddRecord() => Add(context, endpoint, textOf, actor, user, isAllowed);
+    }
+
+    /// <summary>Records the first slice of a search, and counts the others. None reads beyond the recorded query and positions.</summary>
+    private void RecordSlice(AuditActor actor, Func<string, string?> textOf, Action record)
+    {
+        var texts = ApiParameter.Of(SearchApi.Search.RequestType).Where(one => one.Name is not ("slice" or "pass"))
+            .Select(one => textOf(one.Name))
+            .Concat([actor.Client, actor.User, textOf("slice") is null or SearchApi.WholeSlice ? null : "sliced"])
+            .Select(text => FormattableString.Invariant($"{text?.Length}:{text}"));
+        var key = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(texts))));
+        if (_searches.TryGetValue(key, out var recorded) && clock.GetElapsedTime(recorded) < AuditQueue.PollWindow)
+        {
+            queue.Poll(actor, SearchApi.Search.Path);
+            return;
+        }
+
+        var omitted = queue.Omitted;
+        record();
+        if (_searches.Count >= MaxSearches) _searches.Clear(); // That only repeats records.
+        if (queue.Omitted == omitted) _searches[key] = clock.GetTimestamp();
     }
 
     private void Add(
@@ -51,6 +78,9 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
         var details = new Dictionary<string, string> { ["route"] = endpoint.Path };
         foreach (var parameter in ApiParameter.Of(endpoint.RequestType))
             if (textOf(parameter.Name) is { } text) details[parameter.Name] = text;
+        details.Remove("pass");
+        details.Remove("search_id");
+        if (details.Remove("slice", out var slice) && slice != SearchApi.WholeSlice) details["sliced"] = "true";
         if (!isAllowed) details["denied"] = "true";
         // The client's name can stand for several certificates. This one has the form spiffe://DOMAIN/ROLE/ID.
         var name = DomainTrust.NameOf(context.Connection.ClientCertificate!)!.Split('/', 4)[^1];

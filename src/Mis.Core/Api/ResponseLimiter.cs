@@ -119,8 +119,7 @@ internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refus
     {
         try
         {
-            context.Response.ContentType = mediaType;
-            context.Response.ContentLength = body.Length;
+            if (!context.Response.HasStarted) (context.Response.ContentType, context.Response.ContentLength) = (mediaType, body.Length);
             await SlowClient.WriteAsync(context.Response, body, limits.ReadTimeout);
         }
         finally

@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Globalization;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
@@ -37,7 +38,18 @@ internal static class SearchQuery
             MayEstimate = request.Accuracy == "bounded",
         };
         question = ReadWhere(request, ReadResult(request, question, isTyped, ref error), isTyped, ref error);
+        if (request.Slice is not (null or SearchApi.WholeSlice)) question = ReadSlice(request, question, ref error);
         return error.Length > 0 ? null : question with { Where = scope.Narrow(question.Where) };
+    }
+
+    private static SearchQuestion ReadSlice(SearchParameters request, SearchQuestion question, ref string error)
+    {
+        if (request.Slice!.Split('-') is not [var from, var to] || !TryPosition(from, out var first) || !TryPosition(to, out var last))
+            error = "slice must be all, or positions such as 100-199";
+        else if (question.Result is SearchResult.Rows or SearchResult.Fields) error = "rows and fields require slice=all";
+        else if (!Base64Url.IsValid(request.Pass)) error = "pass must be in base64url";
+        else return question.Slice(first, last, Base64Url.DecodeFromChars(request.Pass));
+        return question;
     }
 
     private static SearchQuestion ReadResult(SearchParameters request, SearchQuestion question, bool isTyped, ref string error)

@@ -3,9 +3,11 @@ using System.Text.Json;
 using Massif.Archive;
 using Massif.Archive.Members;
 using Massif.Archive.Search;
+using Massif.Cep.Results;
 using Massif.Cep.Stages;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Healing;
 using Microsoft.AspNetCore.Http;
@@ -16,22 +18,32 @@ namespace Massif.Mis.Core;
 /// <remarks>The function returns null while the archive is not open, and is null for a replica without one.</remarks>
 internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
 {
-    private readonly SearchScheduler _scheduler = new(api.Limits.Searches);
+    private static readonly byte[] Heartbeat = [(byte)'\n'];
 
     public void Map()
     {
-        api.Map(SearchApi.Archive, call => RangeAsync(call.Context));
+        api.Map(SearchApi.Archive, call => RangeAsync(call.Context, call.Request));
         api.Map(SearchApi.Search, SearchAsync);
         api.Map(SearchApi.Copy, CopyAsync);
     }
 
-    private async Task RangeAsync(HttpContext context)
+    private async Task RangeAsync(HttpContext context, ArchiveRequest request)
     {
         if (await ArchiveAsync(context) is not { View: { Range: var range, SingleCoreUntil: var single } } archive) return;
         var channels = range.Channels.Count > 0 ? range.Channels : null;
         var evicted = archive.Evicted is { Count: > 0 } positions ? positions : null;
         var response = new ArchiveResponse(
             range.First, range.Last, range.Events, range.Bytes, channels, single > 0 ? single : null, evicted);
+        if (request.Shares is { } shares && api.Trust.Has(Feature.Slices))
+        {
+            // The search itself rejects an invalid time.
+            if (!Rfc3339.TryParse(request.Since ?? "", out var since)) since = long.MinValue;
+            if (!Rfc3339.TryParse(request.Until ?? "", out var until)) until = long.MaxValue;
+            var first = range.Channels.Values.Append(range.First).Min();
+            var (events, cuts) = SliceCuts.Of(archive.View.Extents(first, range.Last, since, until), shares);
+            response = response with { Cuts = new(events, cuts) };
+        }
+
         await api.SendJsonAsync(context, response, context.RequestAborted);
     }
 
@@ -77,7 +89,8 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
         }
 
         if (await ArchiveAsync(context) is not { } archive) return;
-        if (SearchQuery.Read(call.Request, call.Scope, call.IsTyped, out var error) is not { } parsed)
+        var request = api.Trust.Has(Feature.Slices) ? call.Request : call.Request with { Slice = null };
+        if (SearchQuery.Read(request, call.Scope, call.IsTyped, out var error) is not { } parsed)
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, error);
             return;
@@ -93,9 +106,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
             return;
         }
 
-        using var cancel = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
-        cancel.CancelAfter(api.Limits.SearchTimeout);
-        if (await RunAsync(context, archive, question, cancel.Token) is { } answer)
+        if (await RunAsync(context, archive, question, isSlice: request.Slice is not null) is { } answer)
         {
             void Write(Utf8JsonWriter json) => json.WriteRawValue(answer.WrittenSpan, skipInputValidation: true);
             await api.Responses.AnswerAsync(context, Write, context.RequestAborted);
@@ -103,13 +114,17 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
     }
 
     /// <summary>Runs a search when it is its turn. Returns null after an error, which the client has got.</summary>
-    private async Task<ArrayBufferWriter<byte>?> RunAsync(
-        HttpContext context, EventArchive archive, SearchQuestion question, CancellationToken cancel)
+    private async Task<ArrayBufferWriter<byte>?> RunAsync(HttpContext context, EventArchive archive, SearchQuestion question, bool isSlice)
     {
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
+        var (cancel, own) = (end.Token, default(ISearchTurn));
         var (client, user) = (ApiClients.Of(context).Name, (string?)context.Request.Headers[ApiEndpoint.UserHeader]);
         try
         {
-            return await _scheduler.RunAsync(client, user, turn => Search(archive, question with { Turn = turn }, cancel), cancel);
+            var search = api.Searches.RunAsync(client, user, turn => Search(archive, question with { Turn = own = turn }, cancel), cancel);
+            if (isSlice) await KeepAliveAsync(context, search, () => own is not null && api.Searches.BlocksOthers(own), end);
+            else end.CancelAfter(api.Limits.SearchTimeout);
+            return await search;
         }
         catch (MissingRangeException deleted)
         {
@@ -133,10 +148,32 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
         {
             api.CountRejection("search_too_long");
             var text = FormattableString.Invariant($"the search took longer than {api.Limits.SearchTimeout.TotalSeconds} s");
+            if (isSlice) text += ", and other readers were waiting for its slot or memory";
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status422UnprocessableEntity, text);
         }
 
         return null;
+    }
+
+    /// <summary>Sends heartbeats while a search runs. Ends it if the client is gone, or if it keeps other readers waiting.</summary>
+    private async Task KeepAliveAsync(HttpContext context, Task search, Func<bool> blocksOthers, CancellationTokenSource end)
+    {
+        var (limits, age, blocking) = (api.Limits, TimeSpan.Zero, TimeSpan.Zero);
+        context.Response.ContentType = "application/json; charset=utf-8";
+        try
+        {
+            while (age < limits.SearchTimeout || blocking <= limits.SearchTimeout / 2)
+            {
+                await search.WaitAsync(limits.Heartbeat, end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                if (search.IsCompleted || end.IsCancellationRequested) return;
+                await SlowClient.WriteAsync(context.Response, Heartbeat, limits.ReadTimeout);
+                (age, blocking) = (age + limits.Heartbeat, blocksOthers() ? blocking + limits.Heartbeat : TimeSpan.Zero);
+            }
+        }
+        finally
+        {
+            if (!search.IsCompleted) await end.CancelAsync();
+        }
     }
 
     private static Task ConflictAsync(HttpContext context, MissingRangeException missing) =>

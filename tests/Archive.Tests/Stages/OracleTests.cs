@@ -45,11 +45,15 @@ public sealed class OracleTests
         var rows = RowsOf(JsonElement.Parse(answer));
         Compare(query, events.Rows(query.Sql), rows);
         Assert.Equal(answer, events.Compacted.Ask(Question(events.Compacted)));
+        var cuts = new Random(answer.Length);
+        Assert.Equal(answer, SliceRig.Ask(Question(events.Plain), cuts, events.Plain, events.Compacted));
 
         var (question, paged) = (Question(events.Compacted) with { Limit = Math.Max(1, rows.Count / 3) }, new List<JsonElement>());
         do
         {
             var page = JsonElement.Parse(events.Compacted.Ask(question));
+            if (paged.Count <= question.Limit)
+                Assert.Equal(page.GetRawText(), SliceRig.Ask(question, cuts, events.Plain, events.Compacted));
             Assert.InRange(RowsOf(page).Count, Math.Sign(rows.Count), question.Limit);
             paged.AddRange(RowsOf(page));
             question = question with { Cursor = page.GetProperty("more").GetBoolean() ? page.GetProperty("next").GetString() : null };

@@ -30,7 +30,11 @@ internal static class StageRig
         var plan = StagePlan.Parse(stages, context ?? new(TestArchive.Received));
         var direct = Result(run => batches.Index().ToList().ForEach(batch => Feed(run, batch)));
         Assert.Equal(direct, Result(run => batches.Index().Reverse().ToList().ForEach(batch => run.Merge(Feed(New(), batch).ToPart()))));
+        if (direct is ['{', ..])
+            Assert.Equal(PartOf(batches.Index()), PartOf(batches.Index().Reverse()));
         return direct;
+
+        byte[] PartOf(IEnumerable<(int, byte[])> stored) => stored.Aggregate(New(), Feed).ToPart(isCanonical: true);
 
         StageRun New() => new(plan, 10_000, null, _ => { }, bytesMax);
 

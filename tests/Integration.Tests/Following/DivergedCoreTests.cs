@@ -58,7 +58,7 @@ public sealed class DivergedCoreTests
         using var alone = new VotingClient(
             domain.Options with { Faults = 0, Replicas = [.. domain.Options.Replicas.Where(one => one.Id == core)] });
         var page = await alone.QueryAsync(FeedApi.Page, new FeedRequest("beginning"), default);
-        if (page is not { Gap: null } || await alone.QueryAsync(SearchApi.Archive, Empty.Value, default) is not { } range) return null;
+        if (page is not { Gap: null } || await alone.QueryAsync(SearchApi.Archive, new(), default) is not { } range) return null;
         var (bytes, _) = await new ArchiveClient(alone).GetCopyAsync(core, new(1, (long)range.Last), default);
         return bytes is not null && Massif.Archive.Copies.ArchiveCopy.Read(bytes, new(new(null, []), 1, range.Last)) is { First: 1 } copy
             ? string.Join(' ', page.Items.Select(item => item.Next).Concat(copy.Batches.Select(batch => $"{batch.Position}:{batch.Seq}")))

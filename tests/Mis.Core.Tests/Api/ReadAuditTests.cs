@@ -70,6 +70,16 @@ public sealed class ReadAuditTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task The_slices_of_a_search_share_a_record_that_covers_no_other_query()
+    {
+        const string Search = "/v1/search?first=1&last=9&search_id=5";
+        Assert.True(await IsRecordedAsync($"{Search}&slice=5-9"));
+        Assert.False(await IsRecordedAsync($"{Search}&slice=1-4&pass=AA"));
+        Assert.True(await IsRecordedAsync($"{Search}&slice=1-4&where=x"));
+        Assert.True(await IsRecordedAsync($"{Search}6&slice=1-4"));
+    }
+
+    [Fact]
     public async Task A_repeated_request_for_the_feed_is_recorded_when_it_returns_events()
     {
         var end = JsonElement.Parse(await _client.GetStringAsync("/v1/feed?limit=0")).GetProperty("next").GetString();

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Contracts;
@@ -65,6 +66,27 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
                 Assert.All(await GetRestrictedAsync(path), response => Assert.Equal(expected, response.Status));
         }
     }
+
+    [Fact]
+    public async Task A_slice_has_only_the_readable_channels_and_the_positions_of_its_search()
+    {
+        const string Slice = "/v1/search?last=3&slice=1-3&first=";
+        Assert.Contains(Hidden, PartOf((await GetAsync(core.Admin, Slice + "1")).Body), StringComparison.Ordinal);
+        foreach (var (_, body) in (await GetRestrictedAsync(Slice + "1")).Append(await GetAsync(core.Admin, Slice + "2")))
+        {
+            Assert.Contains(Visible, PartOf(body), StringComparison.Ordinal);
+            Assert.DoesNotContain(Hidden, PartOf(body), StringComparison.Ordinal);
+        }
+
+        static string PartOf(string body) => Encoding.UTF8.GetString(JsonElement.Parse(body).GetProperty("part").GetBytesFromBase64());
+    }
+
+    [Theory]
+    [InlineData("x")]
+    [InlineData("1-3&result=fields")]
+    [InlineData("1-3&pass=*")]
+    public async Task An_invalid_slice_is_rejected(string slice) =>
+        Assert.Equal(HttpStatusCode.BadRequest, (await GetAsync(core.Admin, $"/v1/search?first=1&last=3&slice={slice}")).Status);
 
     [Fact]
     public async Task A_stream_skips_other_channels()

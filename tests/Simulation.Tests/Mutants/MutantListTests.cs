@@ -28,7 +28,7 @@ public sealed class MutantListTests
             .. IntelMutants.Mutants, .. ScanMutants.Mutants, .. QuietMutants.Mutants,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
             .. RestrictionMutants.Mutants, .. RenewalMutants.Mutants,
-            .. TypedFieldMutants.Mutants,
+            .. TypedFieldMutants.Mutants, .. SliceMutants.Mutants,
             .. TimingMutants.Mutants, .. ChainMutants.Mutants, .. OnDemandMutants.Mutants, .. LedgerMutants.Mutants,
             .. LedgerQuotaMutants.Mutants, .. TimeResetMutants.Mutants,
             .. AttestationMutants.Mutants, .. CatchUpMutants.Mutants, .. SigningMutants.Mutants,

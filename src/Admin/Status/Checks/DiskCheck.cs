@@ -51,7 +51,7 @@ internal sealed class DiskCheck : IDomainCheck
         if (report.DiskBytes == 0 || domain.Description.Find(id)?.Warden is null) return null;
         var options = domain.Client.Options;
         using var alone = new VotingClient(options with { Faults = 0, Replicas = [.. options.Replicas.Where(one => one.Id == id)] });
-        var archive = await alone.QueryAsync(SearchApi.Archive, Empty.Value, cancel);
+        var archive = await alone.QueryAsync(SearchApi.Archive, new(), cancel);
         var needed = (archive?.Bytes ?? 0) + (long)(report.DiskBytes * FreeFractionMin);
         return report.DiskFreeBytes >= needed ? null : Finding.Warning(
             $"{id} has {InWords(report.DiskFreeBytes)} free, and keeping its old instance at a renewal needs {InWords(needed)}",

@@ -13,6 +13,9 @@ internal abstract class AggregateState
 
     public abstract void Write(IBufferWriter<byte> destination);
 
+    /// <summary>Writes bytes that depend on the values alone.</summary>
+    public virtual void WriteCanonical(IBufferWriter<byte> destination) => Write(destination);
+
     /// <summary>Adds what another state of the same kind has written.</summary>
     public abstract void Merge(ref BinaryFormReader reader);
 

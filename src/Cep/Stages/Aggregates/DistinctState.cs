@@ -36,13 +36,9 @@ internal sealed class DistinctState : AggregateState
         return true;
     }
 
-    public override void Write(IBufferWriter<byte> destination)
-    {
-        destination.WriteBytes(_ranks);
-        destination.WriteInt32(_count);
-        foreach (var hash in _hashes)
-            if (hash != 0) destination.WriteUInt64(hash);
-    }
+    public override void Write(IBufferWriter<byte> destination) => Write(destination, _hashes);
+
+    public override void WriteCanonical(IBufferWriter<byte> destination) => Write(destination, [.. _hashes.Order()]);
 
     public override void Merge(ref BinaryFormReader reader)
     {
@@ -67,6 +63,14 @@ internal sealed class DistinctState : AggregateState
         _hashes[at] = hash;
         if (++_count > ExactMax) Rebuild(capacity: 0);
         else if (_count * 5 > _hashes.Length * 4) Rebuild(2 * _hashes.Length);
+    }
+
+    private void Write(IBufferWriter<byte> destination, ulong[] hashes)
+    {
+        destination.WriteBytes(_ranks);
+        destination.WriteInt32(_count);
+        foreach (var hash in hashes)
+            if (hash != 0) destination.WriteUInt64(hash);
     }
 
     private void Rebuild(int capacity)

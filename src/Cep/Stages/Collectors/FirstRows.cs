@@ -22,10 +22,10 @@ internal sealed class FirstRows(RowOrder order, int count) : RowCollector
 
     public override FieldValue[]? Add(StageRow row) => Wants(row.Slots) ? Keep([.. row.Slots]) : null;
 
-    public override void Write(IBufferWriter<byte> destination)
+    public override void Write(IBufferWriter<byte> destination, bool isCanonical)
     {
         WriteSlots(destination, Following ?? []);
-        foreach (var slots in Kept) WriteSlots(destination, slots);
+        foreach (var slots in isCanonical ? Sorted : Kept) WriteSlots(destination, slots);
     }
 
     public override void Merge(ref BinaryFormReader reader)

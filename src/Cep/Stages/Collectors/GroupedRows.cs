@@ -47,12 +47,16 @@ internal class GroupedRows(Grouping grouping) : RowCollector
         return null;
     }
 
-    public override void Write(IBufferWriter<byte> destination)
+    public override void Write(IBufferWriter<byte> destination, bool isCanonical)
     {
-        foreach (var (key, states) in _groups)
+        foreach (var (key, states) in Entries(_groups, isCanonical))
         {
             destination.WriteBytes(key);
-            foreach (var state in states) state.Write(destination);
+            foreach (var state in states)
+            {
+                if (isCanonical) state.WriteCanonical(destination);
+                else state.Write(destination);
+            }
         }
     }
 

@@ -17,7 +17,7 @@ internal abstract class RowCollector
     /// <summary>Takes a row. Returns the copy that it keeps, if any.</summary>
     public abstract FieldValue[]? Add(StageRow row);
 
-    public abstract void Write(IBufferWriter<byte> destination);
+    public abstract void Write(IBufferWriter<byte> destination, bool isCanonical);
 
     /// <summary>Adds what another collector of the same stage has written.</summary>
     public abstract void Merge(ref BinaryFormReader reader);
@@ -25,6 +25,9 @@ internal abstract class RowCollector
     /// <summary>Puts each resulting row into <paramref name="row"/>, in any order, and calls <paramref name="next"/>.</summary>
     /// <returns>False if the result does not fit in <see cref="WeightMax"/>.</returns>
     public abstract bool Drain(StageRow row, Action next);
+
+    protected static IEnumerable<KeyValuePair<byte[], T>> Entries<T>(Dictionary<byte[], T> rows, bool isSorted) =>
+        isSorted ? rows.OrderBy(row => row.Key, Comparer<byte[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other))) : rows;
 
     protected static long WeightOf(FieldValue[] slots)
     {

@@ -12,9 +12,9 @@ internal sealed class UniqueRows(RowOrder order, int[] keySlots) : RowCollector
 
     public override FieldValue[]? Add(StageRow row) => Add(row.Slots, WeightOf(row.Slots));
 
-    public override void Write(IBufferWriter<byte> destination)
+    public override void Write(IBufferWriter<byte> destination, bool isCanonical)
     {
-        foreach (var (slots, heaviest) in _rows.Values)
+        foreach (var (_, (slots, heaviest)) in Entries(_rows, isCanonical))
         {
             WriteSlots(destination, slots);
             destination.WriteInt64(heaviest);

@@ -1,6 +1,8 @@
+using System.Text.Json;
 using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Client.Queries;
+using Massif.Contracts;
 using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole.Search.Pages;
@@ -17,6 +19,8 @@ internal sealed class SearchResults(UserClient client, TypedQuery query, SearchS
     private SearchRequest _request = new() { Where = query.Condition, Since = span.Since, Until = span.Until };
     private string? _next;
     private bool _isFull;
+    private Action? _changed;
+    private int _searches;
 
     public SearchSpan Span => span;
 
@@ -49,7 +53,19 @@ internal sealed class SearchResults(UserClient client, TypedQuery query, SearchS
 
     public bool IsLoadingMore { get; private set; }
 
-    public bool CanLoadMore => Events is { Count: < MaxRows } && Events.Count != Count && (layout.IsByTime ? _next is not null : _isFull);
+    public bool IsSearching => _searches > 0 && !IsCanceled;
+
+    public bool IsCanceled => _running.IsCancellationRequested;
+
+    public SearchProgress? Progress { get; private set; }
+
+    /// <summary>Gets whether the events or rows are only the first of a search that has not completed.</summary>
+    public bool IsPreview { get; private set; }
+
+    public bool CanLoadMore =>
+        !IsCanceled && Events is { Count: < MaxRows } && Events.Count != Count && (layout.IsByTime ? _next is not null : _isFull);
+
+    public void Cancel() => _running.Cancel();
 
     public void Dispose()
     {
@@ -60,6 +76,7 @@ internal sealed class SearchResults(UserClient client, TypedQuery query, SearchS
     /// <summary>Loads the first events or rows and then what describes them, and reports each step.</summary>
     public Task LoadAsync(Action changed) => RunAsync(async cancel =>
     {
+        _changed = changed;
         if (await (query.Plan is { } plan ? LoadRowsAsync(plan, cancel) : LoadPageAsync(cancel)) is not { } first) return;
         changed();
         await Task.WhenAll(DescribeAsync(first, changed, cancel), CheckFieldsAsync(first, changed, cancel));
@@ -81,7 +98,7 @@ internal sealed class SearchResults(UserClient client, TypedQuery query, SearchS
         }
         catch (OperationCanceledException)
         {
-            // Another search has started, or the page is closed.
+            // The user has canceled, another search has started, or the page is closed.
         }
     }
 
@@ -108,29 +125,47 @@ internal sealed class SearchResults(UserClient client, TypedQuery query, SearchS
     {
         var isGrouped = plan.Stages.Any(stage => stage.Aggregates.Count > 0);
         _request = span.Table(query.Condition, plan, isGrouped ? ResultTable.MaxRows : MaxRows);
-        var answer = await SearchAsync(_request, cancel);
+        var answer = await SearchAsync(
+            _request, cancel, rows => Views = new(new(plan, ApiJson.TryRead<SearchResponse>(rows)!), span));
         if (answer.Read() is { } response) Views = new(new(plan, response), span);
         else Failure = answer;
-        return Views is null ? null : answer;
+        return Failure is not null ? null : answer;
     }
 
     // A sorted result has no next page, so it is requested again with a higher limit.
     private async Task<SearchAnswer?> LoadPageAsync(CancellationToken cancel)
     {
         var limit = layout.IsByTime ? PageSize : Math.Clamp(2 * (Events?.Count ?? 0), PageSize, MaxRows);
-        var answer = await SearchAsync(layout.Order(_request) with { Limit = limit, From = _next, IsUrgent = true }, cancel);
+        var (request, earlier) = (layout.Order(_request) with { Limit = limit, From = _next, IsUrgent = true }, Events);
+        var answer = await SearchAsync(request, cancel, earlier is null ? first => Events = EventFields.In(first) : null);
         Failure = answer.Json is null ? answer : null;
         if (answer.Json is not { } page) return null;
         var events = EventFields.In(page);
-        Events = layout.IsByTime ? [.. Events ?? [], .. events] : events;
+        Events = layout.IsByTime ? [.. earlier ?? [], .. events] : events;
         (_next, _isFull) = (page.TryGetProperty("next", out var next) ? next.GetString() : null, events.Count == limit);
         _request = _request with { Scope = answer.Scope };
         return answer;
     }
 
-    private async Task<SearchAnswer> SearchAsync(SearchRequest request, CancellationToken cancel)
+    private async Task<SearchAnswer> SearchAsync(SearchRequest request, CancellationToken cancel, Action<JsonElement>? preview = null)
     {
-        var answer = await client.SearchAsync(request, cancel);
+        var hasEnded = false;
+        IProgress<SearchProgress> onPage = new Progress<SearchProgress>(progress =>
+        {
+            if (hasEnded || IsCanceled) return;
+            Progress = progress;
+            if (preview is not null && progress.Rows.Any())
+            {
+                IsPreview = true;
+                preview(progress.Preview!.Value);
+            }
+
+            _changed?.Invoke();
+        });
+        _searches++;
+        _changed?.Invoke();
+        var answer = await client.SearchAsync(request with { OnProgress = onPage.Report }, cancel);
+        (hasEnded, _searches, Progress, IsPreview) = (true, _searches - 1, null, IsPreview && answer.Json is null);
         Outvoted = [.. Outvoted.UnionBy(answer.Replicas.Where(core => core.State == ReplicaState.Differs), core => core.Id)];
         return answer;
     }

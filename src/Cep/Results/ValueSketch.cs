@@ -1,9 +1,8 @@
-using System.Collections;
+using System.Buffers;
 using System.Runtime.CompilerServices;
-using Massif.Archive.Blocks;
 using Massif.Events.Columns;
 
-namespace Massif.Archive.Search;
+namespace Massif.Cep.Results;
 
 /// <summary>Finds the candidates for the most frequent among any number of values, in 1 MiB.</summary>
 /// <remarks>
@@ -12,11 +11,11 @@ namespace Massif.Archive.Search;
 /// </remarks>
 internal sealed class ValueSketch
 {
-    private const int Buckets = 1 << 17;
+    public const int Buckets = 1 << 17;
+
     private const int Samples = 1_024; // A standard error of 3 %.
 
     private readonly long[] _sums = new long[Buckets];
-    private readonly BitArray _selected = new(Buckets);
     private readonly PriorityQueue<long, long> _largestSample = new();
     private readonly HashSet<long> _samples = [];
     private long _sampleLimit = long.MaxValue;
@@ -32,24 +31,33 @@ internal sealed class ValueSketch
         if (hash < _sampleLimit) Sample(hash);
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void Add(CountList values)
+    /// <summary>Returns the fullest buckets, and the highest count that a value in another bucket can have.</summary>
+    public List<int> Select(int buckets, out long threshold)
     {
-        while (values.HasMore) Add(values.ReadValue(out var count), count);
-    }
-
-    /// <summary>Selects the fullest buckets, and returns the highest count that a value in another bucket can have.</summary>
-    public long Select(int buckets)
-    {
-        var threshold = ValueCounts.Largest(_sums, buckets + 1);
+        var selected = new List<int>();
+        threshold = ValueCounts.Largest(_sums, buckets + 1);
         foreach (var sum in _sums)
             if (sum > threshold) buckets--;
-        for (var i = 0; i < Buckets; i++) _selected[i] = _sums[i] > threshold || (_sums[i] == threshold && buckets-- > 0);
-        return threshold;
+        for (var i = 0; i < Buckets; i++)
+            if (_sums[i] > threshold || (_sums[i] == threshold && buckets-- > 0)) selected.Add(i);
+        return selected;
+    }
+
+    public void Write(IBufferWriter<byte> part)
+    {
+        foreach (var sum in _sums) part.WriteVariable((ulong)sum);
+        foreach (var hash in _samples.Order().Append(_sampleLimit)) part.WriteInt64(hash);
+    }
+
+    public void Merge(ref BinaryFormReader reader)
+    {
+        for (var i = 0; i < Buckets; i++) _sums[i] += (long)reader.ReadVariable();
+        while (!reader.AtEnd)
+            if (reader.ReadInt64() is var hash && hash < _sampleLimit) Sample(hash);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public bool IsSelected(ReadOnlySpan<byte> value) => _selected[(int)HashOf(value) & (Buckets - 1)];
+    public static int BucketOf(ReadOnlySpan<byte> value) => (int)HashOf(value) & (Buckets - 1);
 
     private static long HashOf(ReadOnlySpan<byte> value) => (long)(ByteSet.Hash(1, value) >> 1);
 

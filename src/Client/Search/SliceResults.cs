@@ -1,0 +1,74 @@
+using System.Buffers;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using Massif.Cep.Results;
+using Massif.Cep.Stages;
+using Massif.Events;
+
+namespace Massif.Client;
+
+/// <summary>How far a search in slices has come.</summary>
+/// <param name="Done">The number of confirmed slices.</param>
+/// <param name="Slices">The number of all slices.</param>
+/// <param name="Pass">The pass over them, from 1. Counts by value can take three.</param>
+/// <param name="Preview">A response with the first events or rows of the final one; null if the order allows none.</param>
+public sealed record SearchProgress(int Done, int Slices, int Pass, JsonElement? Preview)
+{
+    /// <summary>Gets the events or rows of the preview.</summary>
+    public IEnumerable<JsonElement> Rows =>
+        Preview is { } json && (json.TryGetProperty("events", out var rows) || json.TryGetProperty("rows", out rows))
+            ? rows.EnumerateArray()
+            : Enumerable.Empty<JsonElement>();
+
+    /// <summary>Gets the progress as text.</summary>
+    public string Text => FormattableString.Invariant($"{100 * Done / Slices}%{(Pass > 1 ? $" of pass {Pass}" : "")}");
+}
+
+/// <summary>Builds the response to a search from parts, exactly as a core builds it from blocks.</summary>
+internal static class SliceResults
+{
+    private const long MaxStageBytes = 64 * 1024 * 1024; // A console merges many searches at a time.
+
+    /// <summary>Returns an empty result; null if only a core can compute it.</summary>
+    public static PartialResult? For(SearchRequest request, CancellationToken cancel) => request.Kind switch
+    {
+        SearchKind.Events when request.SortBy is null => new EventPage(request.Limit),
+        SearchKind.Events => new SortedEvents(request.Limit, request.NewestFirst),
+        SearchKind.Count => new Aggregation(null, hasIntervals: false),
+        SearchKind.Times when request.SplitBy is null => new Aggregation(null, hasIntervals: true),
+        SearchKind.Times or SearchKind.Values => new Aggregation(new(request.Limit, !request.IsExact), request.Kind == SearchKind.Times),
+        SearchKind.Table => TableFor(request, cancel),
+        _ => null,
+    };
+
+    /// <summary>Decodes a confirmed part.</summary>
+    /// <exception cref="InsufficientMemoryException">It was too large to send.</exception>
+    public static byte[] PartOf(string text) => text.Length > 0 ? Convert.FromBase64String(text) : throw new InsufficientMemoryException();
+
+    public static JsonElement ToJson(PartialResult result)
+    {
+        var bytes = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(bytes, new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping }))
+        {
+            json.WriteStartObject();
+            result.Write(json, () => json.BytesCommitted + json.BytesPending >= PartialResult.MaxPageBytes);
+            json.WriteEndObject();
+        }
+
+        return JsonElement.Parse(bytes.WrittenSpan);
+    }
+
+    private static StageTable? TableFor(SearchRequest request, CancellationToken cancel)
+    {
+        var sent = request.ParametersFor(new(1, 1));
+        var until = Math.Min(TimeOf(sent.Until) ?? long.MaxValue, TimeOf(sent.Now) ?? long.MaxValue);
+        var plan = StagePlan.Parse(request.Stages!, new(TimeOf(sent.Now), StageSyntax.SpanFor(TimeOf(sent.Since) ?? long.MinValue, until)));
+        return plan.ReadsAssets || plan.Lists.Any() ? null : new(plan, request.Limit, request.From, bytes =>
+        {
+            cancel.ThrowIfCancellationRequested();
+            if (bytes > MaxStageBytes) throw new InsufficientMemoryException();
+        });
+
+        static long? TimeOf(string? text) => text is not null && Rfc3339.TryParse(text, out var time) ? time : null;
+    }
+}
