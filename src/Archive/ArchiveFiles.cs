@@ -11,6 +11,8 @@ namespace Massif.Archive;
 /// </remarks>
 internal sealed class ArchiveFiles : IDisposable
 {
+    private const int MaxDiscarded = 1_024;
+
     private readonly ArchiveOptions _options;
     private readonly Retention _retention;
     private readonly IBlockPacker _packer;
@@ -25,6 +27,7 @@ internal sealed class ArchiveFiles : IDisposable
         (_options, _retention) = (options, retention);
         _packer = options.IsColumnar ? IBlockPacker.Columnar(options.HasSegments) : new Level1Packer();
         _splitter = new(options.Channels.Select(channel => channel.Name));
+        (Cold, ColdReader) = (ColdCatalog.Open(options.Directory), new(options.Cold));
         Catalog = new(options.Directory, options.Members);
         List<BlockFile> packed = [.. BlockFile.OpenAll(options.Directory, arePacked: true)];
         _fresh = [.. BlockFile.OpenAll(options.Directory, arePacked: false)];
@@ -39,6 +42,21 @@ internal sealed class ArchiveFiles : IDisposable
 
     /// <summary>Gets the catalog of the files on members.</summary>
     public Catalog Catalog { get; }
+
+    /// <summary>Gets the catalog of the cold objects. Packed files can have copies of their blocks.</summary>
+    public ColdCatalog Cold { get; private set; }
+
+    /// <summary>Gets what reads those objects.</summary>
+    public ColdReader ColdReader { get; }
+
+    /// <summary>Gets the hashes of the damaged objects that were given up last, which must not be adopted again.</summary>
+    public Queue<string> Discarded { get; } = [];
+
+    /// <summary>Gets or sets how often objects of other cores were adopted.</summary>
+    public int Adoptions { get; set; }
+
+    /// <summary>Gets or sets the last position of the blocks that an offload moves out. No file spans it.</summary>
+    public ulong Cut { get; set; }
 
     /// <summary>Gets the packed files by first position. They precede the fresh ones; those of different channels overlap.</summary>
     public IReadOnlyList<ArchiveFile> Packed => _packed;
@@ -57,6 +75,18 @@ internal sealed class ArchiveFiles : IDisposable
 
     /// <summary>Gets the files that were removed from members or moved to them, and that running searches may still read.</summary>
     public Queue<ArchiveFile> Retired { get; } = [];
+
+    /// <inheritdoc cref="ColdCatalog.Change"/>
+    public void ChangeCold(string channel, ColdRun? removed, params IReadOnlyList<ColdObject> added)
+    {
+        Cold = Cold.Change(channel, removed, added);
+        Cold.DeleteObsolete();
+    }
+
+    /// <summary>Returns the packed blocks of a channel that overlap some positions.</summary>
+    public IEnumerable<ArchiveBlock> PackedAt(string channel, ulong first, ulong last) => _packed
+        .Where(file => file.Channel == channel && file.First <= last && file.Last >= first).SelectMany(file => file.Blocks)
+        .Where(block => block.Head.First <= last && block.Head.Last >= first);
 
     /// <summary>Closes the open file.</summary>
     public void Close() => Open = null;
@@ -124,6 +154,14 @@ internal sealed class ArchiveFiles : IDisposable
         List<MemberFile> held = [.. files.OfType<MemberFile>()];
         if (held.Count > 0) Catalog.Change(held, []);
         held.ForEach(Retired.Enqueue);
+        foreach (var entry in files.OfType<ColdFile>().Select(file => file.Entry))
+        {
+            ChangeCold(entry.Channel, new(entry.First, entry.Last));
+            ColdReader.Damaged.TryRemove(entry, out _);
+            Discarded.Enqueue(entry.Hash);
+            if (Discarded.Count > MaxDiscarded) Discarded.Dequeue();
+        }
+
         foreach (var file in files.OfType<BlockFile>()) File.Delete(file.Path);
         Unlist(files);
     }
@@ -142,12 +180,13 @@ internal sealed class ArchiveFiles : IDisposable
     }
 
     /// <summary>Returns the first position from which the shared channels have no gap before another position.</summary>
-    public static ulong FirstOfShared(IEnumerable<ArchiveFile> files, ulong next)
+    public static ulong FirstOfShared(IEnumerable<ArchiveFile> files, ColdCatalog cold, ulong next)
     {
-        var firsts = new Dictionary<ulong, ulong>(); // A file that fills a gap can lie between the runs of another.
-        foreach (var (first, last) in files.Where(file => file.Channel == ChannelSplitter.Others).SelectMany(file => file.Runs))
-            firsts[last] = first;
-        while (firsts.Remove(next - 1, out var first)) next = first;
+        // A file that fills a gap can lie between the runs of another.
+        var runs = files.Where(file => file.Channel == ChannelSplitter.Others).SelectMany(file => file.Runs)
+            .Concat(cold.RunsOf(ChannelSplitter.Others).Select(run => (run.First, run.Last)));
+        foreach (var (first, last) in runs.OrderByDescending(run => run.Last))
+            if (last + 1 >= next) next = Math.Min(next, first);
         return next;
     }
 
@@ -185,7 +224,7 @@ internal sealed class ArchiveFiles : IDisposable
 
     private BlockFile? Preceding(ArchiveFile source, string channel) =>
         _packed.FindLast(file => file.Channel == channel && file.First < source.First) is BlockFile { IsSealed: false } last
-        && last.Last < source.First && last.Length < _options.PackedFileBytes
+        && last.Last < source.First && last.Length < _options.PackedFileBytes && (last.First > Cut || source.First <= Cut)
         && !_retention.IsLongPacked(last, source.Blocks[0].Head.Ordered) ? last : null;
 
     private BlockFile CreatePacked(ulong first, string channel, byte[] block)

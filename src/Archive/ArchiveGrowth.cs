@@ -30,6 +30,19 @@ internal static class ArchiveGrowth
         return rates;
     }
 
+    /// <summary>Returns the same with a cold tier. A page of its catalog counts as having grown evenly.</summary>
+    public static Dictionary<string, double> BytesPerDay(IEnumerable<ArchiveBlock> pending, ColdCatalog cold, long now) => cold.Pages
+        .SelectMany(pages => pages).Select(page => (page.Channel, page.Oldest, page.Newest, page.Bytes))
+        .Concat(pending.Select(block =>
+            (block.File.Channel, Oldest: block.Head.Ordered, Newest: block.Head.Ordered, Bytes: block.Head.TotalLength)))
+        .GroupBy(piece => piece.Channel).ToDictionary(pieces => pieces.Key, pieces =>
+        {
+            var end = Math.Max(now, pieces.Max(piece => piece.Newest));
+            var start = Math.Max(end - Day, pieces.Min(piece => piece.Oldest));
+            var bytes = pieces.Sum(one => one.Bytes * Math.Clamp((one.Newest - start + 1.0) / (one.Newest - one.Oldest + 1), 0, 1));
+            return bytes * Day / Math.Max(end - start, Hour);
+        });
+
     private static long BytesSince(ImmutableList<ArchiveBlock> blocks, long start) =>
         blocks[^1].Head.Ordered < start ? 0
         : blocks[0].Head.Ordered >= start ? blocks[0].File.Length

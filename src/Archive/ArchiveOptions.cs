@@ -36,6 +36,9 @@ public sealed record ArchiveOptions(string Directory, int Days)
     /// <summary>Gets whether a columnar archive packs its blocks as segments.</summary>
     public bool HasSegments { get; init; }
 
+    /// <summary>Gets the cold tier, which requires segments; null for none. With one, size limits bound only the local copies.</summary>
+    public ColdOptions? Cold { get; init; }
+
     /// <summary>Gets the members of the core; null if it cannot have any. They get blocks only from a columnar archive.</summary>
     public IArchiveMembers? Members { get; init; }
 
@@ -62,7 +65,7 @@ public sealed record KeptChannel(string Name, int Days, long? LimitBytes);
 /// <param name="First">The first position from which it has everything; above <paramref name="Last"/> if it has nothing.</param>
 /// <param name="Last">The last position that it has; 0 for none.</param>
 /// <param name="Events">How many events it has.</param>
-/// <param name="Bytes">How large its files are.</param>
+/// <param name="Bytes">How large its files are, without the cold tier.</param>
 public sealed record ArchiveRange(ulong First, ulong Last, long Events, long Bytes)
 {
     /// <summary>

@@ -55,25 +55,35 @@ public sealed class ArchiveRepair
     }
 
     /// <summary>Starts a patch for the newest gap of some channels; null if there is none, or if it has to wait for compaction.</summary>
+    /// <param name="channels">The channels.</param>
+    /// <param name="now">The time.</param>
+    /// <param name="awaited">The position up to which nothing is copied, because cold objects wait for their adoption.</param>
     /// <exception cref="IOException">The disk or a member cannot be read.</exception>
-    public ArchivePatch? BeginGap(ChannelSelection channels, DateTimeOffset now)
+    public ArchivePatch? BeginGap(ChannelSelection channels, DateTimeOffset now, ulong awaited = 0)
     {
         ArgumentNullException.ThrowIfNull(channels);
-        while (FindGaps().FirstOrDefault(gap => gap.Channels.Only == channels.Only) is { Last: > 0 } gap)
+        while (FindGaps().FirstOrDefault(gap => gap.Channels.Only == channels.Only) is var gap && gap.Last > awaited)
         {
             ArchiveView view;
             ulong floor, apart;
+            int adoptions;
             lock (_gate)
             {
                 // Packed files must precede the fresh ones.
                 if (_files.Open?.First <= gap.Last) _files.Close();
                 if (_files.Fresh is [var oldest, ..] && oldest.First <= gap.Last) return null;
-                (view, floor) = (_current(), _retention.DeletedUpTo(channels.FileChannel));
+                (view, floor, adoptions) = (_current(), Math.Max(awaited, _retention.DeletedUpTo(channels.FileChannel)), _files.Adoptions);
                 apart = channels.Only is null ? 0 : _starts.ApartFrom(channels.Only);
             }
 
             var (first, last) = PreviousRun(view, channels, gap.Last, apart);
-            if (last < gap.Last) return Begin(new(gap.Channels, Math.Max(last, floor) + 1, gap.Last), [], Retention.TimeOf(now));
+            if (last < gap.Last)
+            {
+                var patch = Begin(new(gap.Channels, Math.Max(last, floor) + 1, gap.Last), [], Retention.TimeOf(now));
+                patch.Adoptions = adoptions;
+                return patch;
+            }
+
             if (channels.Only is not { } name) break;
             lock (_gate)
             {
@@ -112,7 +122,8 @@ public sealed class ArchiveRepair
             foreach (var name in view.Apart.Keys)
             {
                 var next = Math.Max(_starts.FirstOf(name), _starts.ApartFrom(name));
-                var own = blocks.Where(block => block.File.Channel == name).Select(block => (block.Head.First, block.Head.Last));
+                var own = blocks.Where(block => block.File.Channel == name).Select(block => (block.Head.First, block.Head.Last))
+                    .Concat(view.Cold.RunsOf(name).Select(run => (run.First, run.Last))).Order();
                 foreach (var (first, last) in own.Append((end, end)))
                 {
                     if (first > next) spans.Add(new(new(new(name, []), next, first - 1), OnMissing));
@@ -123,6 +134,12 @@ public sealed class ArchiveRepair
             return spans;
         }
     }
+
+    /// <summary>Lists the blocks of cold objects for verification. It fetches their tables.</summary>
+    public IEnumerable<StoredSpan> ListStored(IEnumerable<ColdObject> entries, CancellationToken cancel) =>
+        from file in ColdFile.Open(_files.ColdReader, entries, null, cancel)
+        from block in file.Blocks
+        select new StoredSpan(block, new(null, file.Entry.ListExcept()));
 
     /// <summary>Records durably that the events up to a position come from a single core. To be called before they are stored.</summary>
     /// <exception cref="IOException">The disk cannot be written.</exception>
@@ -147,13 +164,8 @@ public sealed class ArchiveRepair
         {
             var replaced = patch.Replaces is [var first, ..] ? first.File : null;
             if (replaced is { IsRemoved: true }) return false;
-            foreach (var name in channels.Except)
-            {
-                // At these positions the channel may have been in the shared files, and the patch does not have it.
-                _starts.Delete(name, 0);
-                if (_starts.ApartFrom(name) is var apart && patch.First < apart) _starts.Miss(name, patch.First, Math.Min(last, apart - 1));
-            }
-
+            if (patch.Adoptions < _files.Adoptions || (replaced is ColdFile cold && !_files.Cold.Contains(cold.Entry))) return false;
+            foreach (var name in channels.Except) _starts.NoteLacking(name, patch.First, last);
             if (replaced is BlockFile local) _files.Rewrite(local, patch.Replaces[0], patch.Blocks);
             else StoreFiles(patch, replaced);
             _publish();
@@ -175,8 +187,11 @@ public sealed class ArchiveRepair
     {
         var known = (channels.Only is null ? [] : view.Apart[channels.Only]).Where(run => run.First <= position).DefaultIfEmpty()
             .MaxBy(run => run.Last);
+        if (view.Cold.RunUpTo(channels.FileChannel, position) is var cold && cold.Last > known.Last) known = (cold.First, cold.Last);
         var read = 0;
-        foreach (var block in view.Blocks.Where(block => block.Head.First <= position).OrderByDescending(block => block.Head.Last))
+        var local = view.Blocks.Where(block => block.Head.First <= position).OrderByDescending(block => block.Head.Last);
+        var mixed = view.SharedColdBlocks(known.Last + 1, Math.Min(position, Math.Max(apart, 1) - 1));
+        foreach (var block in ColdCatalog.MergeDescending([local, mixed], block => block.Head.Last))
         {
             var head = block.Head;
             if (head.Last <= known.Last) break;
@@ -204,6 +219,8 @@ public sealed class ArchiveRepair
             }
         }
 
+        foreach (var (entry, damage) in _files.ColdReader.Damaged.Where(one => one.Value.Attempts > 0))
+            damaged.Add(ColdFile.Unreadable(_files.ColdReader, entry, new(damage.Cause)).Blocks);
         return damaged;
     }
 
@@ -221,6 +238,10 @@ public sealed class ArchiveRepair
             _files.Remove([replaced]);
         }
 
+        // If the other tier has some of these blocks, the rest is filled as gaps.
+        var (channel, end) = (channels.FileChannel, patch.Span.Last);
+        if (_files.Cold.Overlaps(channel, patch.First, end) || (replaced is ColdFile && _files.PackedAt(channel, patch.First, end).Any()))
+            return;
         if (channels.Only is null || patch.Events > 0)
             foreach (var blocks in patch.Files()) _files.Insert(channels.FileChannel, blocks);
         foreach (var (first, last) in runs) _starts.Complete(channels.Only!, first, last);

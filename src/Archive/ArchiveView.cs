@@ -9,28 +9,35 @@ namespace Massif.Archive;
 public sealed class ArchiveView
 {
     private const int FilesPerCopy = 64;
+    private const int SmallColdBlocks = 8 * 1024, MaxColdBlocks = 128 * 1024; // Per request. Each takes about 450 bytes.
 
     private readonly ImmutableList<ArchiveBlock>[] _packed, _fresh;
-    private readonly ulong _unwritten;
+    private readonly ColdReader? _reader;
 
     /// <summary>Takes the view.</summary>
     /// <param name="packed">The packed files.</param>
     /// <param name="fresh">The files of new blocks.</param>
     /// <param name="starts">Where the channels with files of their own are complete.</param>
     /// <param name="tail">The position from which nothing is missing although no block covers it, and the next one to be added.</param>
+    /// <param name="cold">The cold objects, and what reads them.</param>
     internal ArchiveView(
-        IEnumerable<ArchiveFile> packed, IEnumerable<ArchiveFile> fresh, ChannelStarts starts, (ulong From, ulong Next) tail)
+        IEnumerable<ArchiveFile> packed, IEnumerable<ArchiveFile> fresh, ChannelStarts starts, (ulong From, ulong Next) tail,
+        (ColdCatalog Catalog, ColdReader Reader)? cold = null)
     {
+        (Cold, _reader) = (cold?.Catalog ?? ColdCatalog.Empty, cold?.Reader);
         List<ArchiveFile> files = [.. packed, .. fresh];
-        (_packed, _fresh, _unwritten) = ([.. packed.Select(file => file.Blocks)], [.. fresh.Select(file => file.Blocks)], tail.From);
-        var first = ArchiveFiles.FirstOfShared(files, tail.From);
-        Range = new(first, tail.Next - 1, files.Sum(file => file.Events), files.Sum(file => file.Length))
+        (_packed, _fresh, Unwritten) = ([.. packed.Select(file => file.Blocks)], [.. fresh.Select(file => file.Blocks)], tail.From);
+        var first = ArchiveFiles.FirstOfShared(files, Cold, tail.From);
+        var events = Cold.Events + files.Sum(file => Cold.Overlaps(file.Channel, file.First, file.Last)
+            ? Cold.Uncovered(file.Blocks).Sum(block => (long)block.Head.Events)
+            : file.Events);
+        Range = new(first, tail.Next - 1, events, files.Sum(file => file.Length))
         {
             Channels = starts.Firsts(first),
             MemberBytes = files.OfType<Members.MemberFile>().Sum(file => file.Length),
         };
         Apart = starts.Runs(Range.Last);
-        Shared = new(null, [.. Apart.Keys.Union(files.Select(file => file.Channel))
+        Shared = new(null, [.. Apart.Keys.Union(files.Select(file => file.Channel)).Union(Cold.Channels)
             .Except([ChannelSplitter.Others]).Order(StringComparer.Ordinal)]);
     }
 
@@ -38,7 +45,8 @@ public sealed class ArchiveView
     public ArchiveRange Range { get; }
 
     /// <summary>Gets the first position that any block covers, or that the next one will.</summary>
-    public ulong FirstStored => _packed.Concat(_fresh).Min(blocks => blocks.IsEmpty ? null : (ulong?)blocks[0].Head.First) ?? _unwritten;
+    public ulong FirstStored =>
+        _packed.Concat(_fresh).Select(blocks => blocks.IsEmpty ? null : (ulong?)blocks[0].Head.First).Append(Cold.First).Min() ?? Unwritten;
 
     /// <summary>Gets the position up to which it took events from a single core, without proof; 0 for none.</summary>
     public ulong SingleCoreUntil { get; internal init; }
@@ -53,7 +61,28 @@ public sealed class ArchiveView
         .Select(blocks => blocks.Find(block => block.Head.First >= Range.First)).MinBy(block => block?.Head.Ordered);
 
     /// <inheritdoc cref="ArchiveUsage.Newest"/>
-    internal DateTimeOffset? Newest => TimeOf(_packed.Concat(_fresh).Max(blocks => blocks.IsEmpty ? null : (long?)blocks[^1].Head.Ordered));
+    internal DateTimeOffset? Newest =>
+        TimeOf(_packed.Concat(_fresh).Select(blocks => blocks.IsEmpty ? null : (long?)blocks[^1].Head.Ordered).Append(Cold.Newest).Max());
+
+    /// <summary>Gets about when the oldest searchable batch of the shared channels was ordered; null unless it is only cold.</summary>
+    internal DateTimeOffset? OldestCold => Oldest?.Head.First <= Range.First ? null
+        : TimeOf(Cold.Pages[ChannelSplitter.Others].Where(page => page.Last >= Range.First)
+            .Min(page => (long?)(page.First >= Range.First ? page.Oldest : page.Newest)));
+
+    /// <summary>Gets its cold objects.</summary>
+    internal ColdCatalog Cold { get; }
+
+    /// <summary>Gets the first position that the next block will cover.</summary>
+    internal ulong Unwritten { get; }
+
+    /// <summary>Gets the packed blocks that are not in the cold tier.</summary>
+    internal IEnumerable<ArchiveBlock> Pending => _packed.SelectMany(Cold.Uncovered);
+
+    /// <summary>Gets the size of all blocks that are not in the cold tier.</summary>
+    internal long PendingBytes => _packed.Concat(_fresh).SelectMany(Cold.Uncovered).Sum(block => block.Head.TotalLength);
+
+    /// <summary>Gets the head of the first block that is not packed.</summary>
+    internal BlockHead? OldestFresh => _fresh.SelectMany(blocks => blocks).FirstOrDefault()?.Head;
 
     /// <summary>Gets the channels that share files.</summary>
     internal ChannelSelection Shared { get; }
@@ -61,7 +90,7 @@ public sealed class ArchiveView
     /// <summary>Gets the positions at which each of the other channels is complete.</summary>
     internal IReadOnlyDictionary<string, List<(ulong First, ulong Last)>> Apart { get; }
 
-    /// <summary>Gets its blocks in the order of the feed.</summary>
+    /// <summary>Gets its local blocks in the order of the feed.</summary>
     internal ImmutableArray<ArchiveBlock> Blocks =>
         [.. _packed.SelectMany(blocks => blocks).OrderBy(block => block.Head.First), .. _fresh.SelectMany(blocks => blocks)];
 
@@ -75,18 +104,21 @@ public sealed class ArchiveView
     }
 
     /// <summary>Returns the recent growth of each channel with files of its own, and that of the others under an empty name.</summary>
-    public IReadOnlyDictionary<string, double> BytesPerDay(DateTimeOffset now) =>
-        ArchiveGrowth.BytesPerDay(_packed.Concat(_fresh), (now - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick);
+    public IReadOnlyDictionary<string, double> BytesPerDay(DateTimeOffset now) => Cold.Objects == 0
+        ? ArchiveGrowth.BytesPerDay(_packed.Concat(_fresh), Retention.TimeOf(now))
+        : ArchiveGrowth.BytesPerDay(_packed.Concat(_fresh).SelectMany(Cold.Uncovered), Cold, Retention.TimeOf(now));
 
     /// <summary>Returns the stored pieces that may have events at some positions and times, by descending last position.</summary>
     /// <remarks>Pieces of different channels overlap. They only guide how a search is cut, so one may stand for many blocks.</remarks>
-    public IEnumerable<(ulong First, ulong Last, long Events)> Extents(ulong first, ulong last, long since, long until) =>
-        from blocks in _packed.Concat(_fresh)
-        where !blocks.IsEmpty && blocks[0].Head.First <= last && blocks[^1].Head.Last >= first
-        from head in blocks.Select(block => block.Head)
-        where head.Events > 0 && head.First <= last && head.Last >= first && head.LastTime >= since && head.FirstTime < until
-        orderby head.Last descending
-        select (head.First, head.Last, (long)head.Events);
+    public IEnumerable<(ulong First, ulong Last, long Events)> Extents(ulong first, ulong last, long since, long until)
+    {
+        var local = from head in LocalAt(first, last).Select(block => block.Head)
+                    where head.Events > 0 && head.LastTime >= since && head.FirstTime < until
+                    orderby head.Last descending
+                    select (head.First, head.Last, Events: (long)head.Events);
+        var cold = Cold.FindEvents(first, last, since, until).Where(entry => LocalCopyOf(entry) is null);
+        return ColdCatalog.MergeDescending([local, cold.Select(entry => (entry.First, entry.Last, entry.Events))], piece => piece.Last);
+    }
 
     /// <summary>Copies the end of a span; null if the archive does not have its last position.</summary>
     /// <exception cref="IOException">A block with that position cannot be read.</exception>
@@ -98,7 +130,11 @@ public sealed class ArchiveView
             .OrderByDescending(blocks => blocks[^1].Head.Last).ToList();
         var taken = Math.Max(FilesPerCopy, files.Count(blocks => blocks[^1].Head.Last >= span.Last));
         if (files.Count > taken) span = span with { First = Math.Max(span.First, files[taken][^1].Head.Last + 1) };
-        List<ArchiveBlock> near = [.. files.Take(taken).SelectMany(blocks => blocks).OrderByDescending(block => block.Head.Last)];
+        // Only the newest cold object of each channel is opened.
+        var cold = Cold.Channels.Select(channel => Cold.Find(channel, span.First, span.Last).Take(2).ToList()).ToList();
+        span = span with { First = cold.SelectMany(two => two.Skip(1)).Select(entry => entry.Last + 1).Append(span.First).Max() };
+        var newest = cold.SelectMany(two => two.Take(1)).Where(entry => entry.Last >= span.First);
+        var near = WithCold(files.Take(taken).SelectMany(blocks => blocks), newest).OrderByDescending(block => block.Head.Last).ToList();
         span = span with { First = Math.Max(span.First, CompleteFrom(span, near)) };
         if (span.First > span.Last) return null;
         var copy = new CopyReader(span).Read(near.Where(block => Overlaps(block.Head.First, block.Head.Last)));
@@ -110,14 +146,57 @@ public sealed class ArchiveView
     /// <summary>Returns the events that it has at a position, of whichever channels.</summary>
     /// <exception cref="IOException">A block cannot be read.</exception>
     public IReadOnlyList<PlacedBatch> Read(ulong position) => new CopyReader(new(ChannelSelection.All, position, position))
-        .Read(_packed.Concat(_fresh).SelectMany(blocks => blocks)
+        .Read(WithCold(LocalAt(position, position), Cold.FindEvents(position, position))
             .Where(block => block.Head.First <= position && block.Head.Last >= position))
         .Batches;
 
     /// <summary>Writes all events that match a question as JSON, oldest first.</summary>
     /// <exception cref="IOException">A block cannot be read.</exception>
     public void Export(SearchQuestion question, Action<byte[]> write, CancellationToken cancel) =>
-        new SearchRun(Blocks, question).Export(write, cancel);
+        new SearchRun(BlocksFor(question, cancel), question).Export(write, cancel);
+
+    /// <summary>Returns at least the blocks that a question is about, in the order of the feed.</summary>
+    /// <exception cref="SearchException">Too many of them are cold.</exception>
+    internal ImmutableArray<ArchiveBlock> BlocksFor(SearchQuestion question, CancellationToken cancel)
+    {
+        var (first, entries, count) = (question.Channels.Values.Append(question.First).Min(), new List<ColdObject>(), 0);
+        foreach (var entry in Cold.FindEvents(first, question.Last, question.Since, question.Until))
+        {
+            entries.Add(entry);
+            if ((count += entry.Blocks) > MaxColdBlocks)
+                throw new SearchException("this time range has too many cold segments for one request; narrow it, or use stages");
+        }
+
+        if (count > SmallColdBlocks) question.Turn?.ReserveMemory();
+        return [.. WithCold(LocalAt(first, question.Last), entries, question, cancel).OrderBy(block => block.Head.First)];
+    }
+
+    /// <summary>Returns the local blocks of an object; null unless all are there and seem intact.</summary>
+    internal List<ArchiveBlock>? LocalCopyOf(ColdObject entry)
+    {
+        var blocks = LocalAt(entry.First, entry.Last).Where(block => block.File.Channel == entry.Channel && !block.File.IsDamaged)
+            .OrderBy(block => block.Head.First).ToList();
+        return blocks.Count == entry.Blocks && blocks.Sum(block => block.Head.TotalLength) == entry.BlockBytes ? blocks : null;
+    }
+
+    /// <summary>Returns the cold blocks of the shared channels at some positions, newest first. It opens objects as it goes.</summary>
+    internal IEnumerable<ArchiveBlock> SharedColdBlocks(ulong first, ulong last) => Cold.Find(ChannelSplitter.Others, first, last)
+        .SelectMany(entry => WithCold([], [entry]).Reverse()).Where(block => block.Head.First <= last);
+
+    private IEnumerable<ArchiveBlock> LocalAt(ulong first, ulong last) => _packed.Concat(_fresh)
+        .Where(blocks => !blocks.IsEmpty && blocks[0].Head.First <= last && blocks[^1].Head.Last >= first).SelectMany(blocks => blocks)
+        .Where(block => block.Head.First <= last && block.Head.Last >= first);
+
+    /// <summary>Returns the blocks of some objects, from local copies where possible, and the local blocks that are in no object.</summary>
+    private IEnumerable<ArchiveBlock> WithCold(
+        IEnumerable<ArchiveBlock> local, IEnumerable<ColdObject> entries, SearchQuestion? question = null,
+        CancellationToken cancel = default)
+    {
+        var copies = entries.Select(entry => (Entry: entry, Blocks: LocalCopyOf(entry))).ToList();
+        var remote = ColdFile.Open(_reader!, copies.Where(one => one.Blocks is null).Select(one => one.Entry), question, cancel);
+        return local.Where(block => !Cold.Covers(block)).Concat(copies.SelectMany(one => one.Blocks ?? []))
+            .Concat(remote.SelectMany(file => file.Blocks));
+    }
 
     private static DateTimeOffset? TimeOf(long? nanoseconds) =>
         nanoseconds is { } time ? DateTimeOffset.UnixEpoch.AddTicks(time / TimeSpan.NanosecondsPerTick) : null;
@@ -125,7 +204,7 @@ public sealed class ArchiveView
     /// <summary>Returns the first position from which the selected channels are complete up to the end of a span.</summary>
     private ulong CompleteFrom(ArchiveSpan span, List<ArchiveBlock> descending)
     {
-        var shared = Math.Min(_unwritten, span.Last + 1);
+        var shared = Math.Min(Unwritten, span.Last + 1);
         foreach (var head in descending.Where(block => block.File.Channel == ChannelSplitter.Others).Select(block => block.Head))
             if (head.Last + 1 >= shared) shared = Math.Min(shared, head.First);
         return Apart.Where(one => span.Channels.Has(one.Key))

@@ -92,6 +92,17 @@ internal sealed class ChannelStarts
         Change(name => name == channel, start => start.Without(last));
     }
 
+    /// <summary>Notes that new shared blocks lack a channel, which may have been in the shared files at their positions.</summary>
+    public void NoteLacking(string channel, ulong first, ulong last)
+    {
+        Delete(channel, 0);
+        if (ApartFrom(channel) is var apart && first < apart) Miss(channel, first, Math.Min(last, apart - 1));
+    }
+
+    /// <summary>Notes that shared blocks up to a position may have events of a channel.</summary>
+    public void NoteShared(string channel, ulong last) =>
+        Change(name => name == channel, start => start with { Apart = Math.Max(start.Apart, last + 1) });
+
     /// <summary>Notes that events of all channels up to a position are deleted, except of those that were apart then.</summary>
     public void DeleteShared(ulong last) => Change(_ => true, start => start.Without(Math.Min(last, start.Apart - 1)));
 

@@ -40,13 +40,15 @@ public sealed class EventArchive : IDisposable
     private readonly Retention _retention;
     private readonly ArchiveFiles _files;
     private readonly ChannelStarts _starts;
-    private readonly RunningSearches _searches = new();
     private readonly BlockCache _cache;
     private readonly Offloader? _offloader;
+    private readonly SegmentCutter? _cutter;
+    private readonly ColdHistory _history;
     private readonly Lock _gate = new();
     private volatile ArchiveView _view;
     private volatile int _closed;
     private long? _unnoted; // The time of the newest block at the start. The archive may be older than the file of its clock.
+    private ulong? _pendingCut;
     private ulong _from; // The first position that the next block covers.
 
     /// <summary>Opens an archive, or makes a new one.</summary>
@@ -60,15 +62,28 @@ public sealed class EventArchive : IDisposable
         _cache = new(options.CacheBytes);
         _retention = new(options);
         _files = new(options, _retention);
-        _from = Next = _files.All.Select(file => file.Last).DefaultIfEmpty().Max() + 1;
+        _from = Next = _files.All.Select(file => file.Last).Append(_files.Cold.Last).Max() + 1;
         var unpacked = _files.Fresh is [var oldest, ..] ? oldest.First : Next;
-        var first = ArchiveFiles.FirstOfShared(_files.All, _from);
+        var first = ArchiveFiles.FirstOfShared(_files.All, _files.Cold, _from);
         _starts = new(options.Directory, [.. options.Channels.Select(channel => channel.Name)], first, unpacked);
-        if (options is { Members: { } members, IsColumnar: true }) _offloader = new(options, members, _files, _searches);
+        if (options is { Members: { } members, IsColumnar: true }) _offloader = new(options, members, _files, Searches);
         Repair = new(options, _files, _starts, _retention, _gate, (() => View, Publish));
+        _history = new(_files, _starts, _retention);
+        if (HasColdHistory) Cold = new(this, options, _files, _retention, _history);
+        if (options.HasSegments) _cutter = new(options);
+        ResumeSegment();
         _view = Publish();
-        _unnoted = _files.All.MaxBy(file => file.Last)?.Ordered;
+        _unnoted = _files.All.MaxBy(file => file.Last)?.Ordered ?? _files.Cold.Newest;
     }
+
+    /// <summary>Gets the cold tier; null if none is configured and the archive has no cold history.</summary>
+    public ColdTier? Cold { get; }
+
+    /// <summary>Gets the searches that may still read a removed file.</summary>
+    internal RunningSearches Searches { get; } = new();
+
+    /// <summary>Gets the last position that <see cref="CutAfter"/> was given and the archive has reached.</summary>
+    internal ulong CutPosition { get; private set; }
 
     /// <inheritdoc cref="ArchiveOptions.IsColumnar"/>
     public bool IsColumnar => _options.IsColumnar;
@@ -132,8 +147,14 @@ public sealed class EventArchive : IDisposable
         var format = new BatchFormat(IsColumnar, AllowsTypes: IsColumnar);
         var isReadable = !format.Readable(batch.Batch.Bytes, batch.Batch.UnpackedLength).IsEmpty;
         using var scope = _gate.EnterScope();
-        _block.Add(isReadable ? batch : batch with { Batch = batch.Batch with { UnpackedLength = 0 } });
-        if (_block.IsFull || IsUnitFull) WriteBlock(batch.Position);
+        var stored = isReadable ? batch : batch with { Batch = batch.Batch with { UnpackedLength = 0 } };
+        CutIfBefore(batch.Position);
+        if (_cutter?.EndsBefore(stored) is true) CloseSegment();
+        if (_files.Open is null && _block.IsEmpty) _cutter?.Reset();
+        _cutter?.Add(stored);
+        _block.Add(stored);
+        if (_cutter is { IsFull: true }) CloseSegment();
+        else if (_block.IsFull || IsUnitFull) WriteBlock(batch.Position);
     }
 
     /// <summary>Positions before this one do not exist any more, so the archive is complete only from here on.</summary>
@@ -155,7 +176,8 @@ public sealed class EventArchive : IDisposable
     {
         using var scope = _gate.EnterScope();
         Next = next;
-        if (!_block.IsEmpty) WriteBlock(next - 1);
+        if (!_block.IsEmpty) WriteBlock(_cutter?.Last ?? next - 1);
+        CutIfBefore(next);
         Publish();
     }
 
@@ -175,16 +197,17 @@ public sealed class EventArchive : IDisposable
     public void Tidy(DateTimeOffset now, long limitBytes)
     {
         using var scope = _gate.EnterScope();
-        if (_unnoted is { } newest) _retention.NoteNewest(newest);
-        _unnoted = null;
-        if (_files.Open is { } open && _retention.IsLongFresh(open, Retention.TimeOf(now))) _files.Close();
+        NoteNewestAtStart();
+        // A core that catches up has old events in its open file, and must still cut where the others did.
+        if (_files.Open is { } open && (_options.Cold is null ? _retention.IsLongFresh(open, Retention.TimeOf(now)) : IsIdle))
+            _files.Close();
         while (HasFullFile && !IsOutOfSpace)
         {
             _files.Pack(damaged => _starts.Miss(damaged.First, damaged.Last));
             Publish(); // Searches see either the fresh blocks or the packed ones.
         }
 
-        Delete(_retention.Expired(_files.Packed, _files.Fresh, now, limitBytes));
+        Delete(_retention.Expired(_files.Packed, _files.Fresh, now, limitBytes, evicts: !HasColdHistory));
         Publish();
     }
 
@@ -216,7 +239,9 @@ public sealed class EventArchive : IDisposable
         if (epoch <= knownEpoch) return 0; // A replica whose state is older than its archive knows only earlier restarts.
         _starts.Rewind(position + 1);
         _offloader?.Abandon();
+        _history.Rewind(position);
         _files.Rewind(position, lost => NoteDeleted(lost.Channel, position));
+        ResumeSegment();
         (_from, Next) = (Math.Min(_from, position + 1), Math.Min(Next, position + 1));
         Publish();
         File.WriteAllText(path, epoch.ToString(CultureInfo.InvariantCulture)); // Last: a crash before it only repeats the rest.
@@ -240,12 +265,12 @@ public sealed class EventArchive : IDisposable
         if (!_options.IsColumnar && question.Level2Feature is { } feature)
             throw new SearchException($"{feature} requires feature level 2. Run: massif domain upgrade");
         if (!_options.IsColumnar) question = question with { MayEstimate = false };
-        var search = _searches.Begin();
+        var search = Searches.Begin();
         try
         {
             var state = _view;
             if (!state.Range.Has(question)) throw new MissingRangeException(state.Range);
-            var blocks = state.Blocks;
+            var blocks = state.BlocksFor(question, cancel);
             var sql = new SqlOptions(IsColumnar, _options.StreamsSql, _options.OnSqlPeakMemory);
             if (question.Result == SearchResult.Rows) SqlSearch.Write(json, blocks, question, sql, isFull, cancel);
             else new SearchRun(blocks, question, _cache).Write(json, isFull, cancel);
@@ -257,7 +282,7 @@ public sealed class EventArchive : IDisposable
         }
         finally
         {
-            _searches.End(search);
+            Searches.End(search);
         }
     }
 
@@ -266,16 +291,75 @@ public sealed class EventArchive : IDisposable
     {
         _offloader?.Dispose();
         _files.Dispose();
+        _options.Cold?.Store.Dispose();
     }
 
-    // Whether the open file and the next block together are enough for a member.
-    private bool IsUnitFull => _offloader is { CanPlace: true }
+    /// <summary>Has the segment end after a position, or at once if the archive is beyond it. The caller holds the lock.</summary>
+    internal void CutAfter(ulong position)
+    {
+        if (position > CutPosition) _pendingCut = position;
+        CutIfBefore(Next);
+    }
+
+    internal UploadPlan PlanUploads() => Locked(() => new UploadPlan(
+        _view, _view.Apart.Keys.ToDictionary(name => name, _starts.ApartFrom), _files.Cut, IsIdle, _options.Cold!.ObjectBytes));
+
+    internal T Locked<T>(Func<T> read)
+    {
+        lock (_gate) return read();
+    }
+
+    /// <summary>Runs a change of the cold tier under the lock, and publishes its result.</summary>
+    internal void Change(Action change)
+    {
+        using var scope = _gate.EnterScope();
+        NoteNewestAtStart();
+        try
+        {
+            change();
+        }
+        finally
+        {
+            Publish();
+        }
+    }
+
+    private bool HasColdHistory => _options.Cold is not null || _files.Cold.Objects > 0;
+
+    private bool IsIdle => _cutter is { IsIdle: true };
+
+    // Whether the open file and the next block together are enough for a member. With a cold tier, all cores must cut alike instead.
+    private bool IsUnitFull => _offloader is { CanPlace: true } && _options.Cold is null
         && ((_files.Open?.Events ?? 0) + _block.Size.Events >= _offloader.UnitEvents
             || (_files.Open?.Length ?? 0) + _block.Size.Bytes >= Offloader.UnitBytes);
 
+    private void NoteNewestAtStart()
+    {
+        if (_unnoted is { } newest) _retention.NoteNewest(newest);
+        _unnoted = null;
+    }
+
+    private void ResumeSegment()
+    {
+        if (_files.Open is { } open && _cutter?.TryResume(open) is false) _files.Close();
+    }
+
+    private void CloseSegment()
+    {
+        if (!_block.IsEmpty) WriteBlock(_cutter!.Last);
+        _files.Close();
+    }
+
+    private void CutIfBefore(ulong position)
+    {
+        if (_pendingCut is not { } cut || cut >= position) return;
+        CloseSegment();
+        (CutPosition, _files.Cut, _pendingCut) = (cut, _from - 1, null);
+    }
+
     private void WriteBlock(ulong last)
     {
-        if (_files.Open is { } open && (IsFull(open) || _retention.IsLongFresh(open, _block.Ordered))) _files.Close();
+        if (_cutter is null && _files.Open is { } open && (IsFull(open) || _retention.IsLongFresh(open, _block.Ordered))) _files.Close();
         _retention.NoteNewest(_block.Ordered);
         _files.Append(_from, _block.Build(_from, last, _block.Ordered));
         _from = last + 1;
@@ -306,11 +390,9 @@ public sealed class EventArchive : IDisposable
     private ArchiveView Publish()
     {
         _closed = _files.Closed;
-        return _view = new(_files.Packed, _files.Fresh, _starts, (_from, Next)) { SingleCoreUntil = Repair.SingleCoreUntil };
-    }
-
-    private bool Locked(Func<bool> read)
-    {
-        lock (_gate) return read();
+        return _view = new(_files.Packed, _files.Fresh, _starts, (_from, Next), (_files.Cold, _files.ColdReader))
+        {
+            SingleCoreUntil = Repair.SingleCoreUntil,
+        };
     }
 }

@@ -165,6 +165,7 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
     // The rest of a burst is handed over too, unless that would fill the catalog with tiny files.
     private void CloseIfIdle(DateTimeOffset now)
     {
+        if (options.Cold is not null) return; // The other cores would cut elsewhere.
         if (files.Open is not { Length: > 0 } open) return;
         if (open.Last != _idle.Last) _idle = (open.Last, now);
         var isWorthIt = files.Catalog.Files.Count < SmallArchiveFiles || open.Events >= UnitEvents / 4;

@@ -19,6 +19,9 @@ internal sealed class Retention(ArchiveOptions options)
     /// <summary>Gets what the size limits have deleted.</summary>
     public Evictions Evictions { get; } = new(options.Directory);
 
+    /// <summary>Gets the size limit of the last run. For any thread.</summary>
+    public long LimitBytes => _usage.LimitBytes;
+
     /// <summary>Returns the usage of an archive. For any thread.</summary>
     public ArchiveUsage UsageOf(ArchiveView view)
     {
@@ -26,7 +29,7 @@ internal sealed class Retention(ArchiveOptions options)
         return _usage with
         {
             Bytes = view.Range.Bytes,
-            Oldest = view.Oldest is { } block ? _start.Of(block) : null,
+            Oldest = view.OldestCold ?? (view.Oldest is { } block ? _start.Of(block) : null),
             Newest = view.Newest,
             EvictedEvents = events,
             EvictedBytes = bytes,
@@ -52,6 +55,9 @@ internal sealed class Retention(ArchiveOptions options)
     /// <summary>Returns the last position of a channel that it has deleted since the start. Earlier ones are not fetched again.</summary>
     public ulong DeletedUpTo(string channel) => Math.Max(_deletedOfAll, _deleted.GetValueOrDefault(channel));
 
+    /// <summary>Notes that a channel is deleted up to a position.</summary>
+    public void NoteDeleted(string channel, ulong last) => _deleted[channel] = Math.Max(last, DeletedUpTo(channel));
+
     /// <summary>Returns whether a file of new blocks spans so long a time that later events belong in another one.</summary>
     public bool IsLongFresh(ArchiveFile file, long time) =>
         IsLong(file, time, options.Channels.Select(channel => channel.Days).Append(options.Days).Min());
@@ -64,8 +70,9 @@ internal sealed class Retention(ArchiveOptions options)
     /// <param name="fresh">The files of new blocks, oldest first.</param>
     /// <param name="now">The reading of the wall clock.</param>
     /// <param name="limitBytes">How large all files may be.</param>
+    /// <param name="evicts">Whether size limits delete events. With a cold tier, they only drop copies.</param>
     public List<ArchiveFile> Expired(
-        IReadOnlyList<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, DateTimeOffset now, long limitBytes)
+        IReadOnlyList<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, DateTimeOffset now, long limitBytes, bool evicts)
     {
         var cutoffs = options.Channels.Select(channel => channel.Days).Append(options.Days).Distinct()
             .ToDictionary(days => days, days => TimeOf(Cutoff(now, days)));
@@ -78,7 +85,7 @@ internal sealed class Retention(ArchiveOptions options)
         var lastOld = packed.Where(file => file.Ordered < cutoffs[DaysOf(file.Channel)]).GroupBy(file => file.Channel)
             .ToDictionary(files => files.Key, files => files.Max(file => file.Last));
         var isOld = packed.ToLookup(file => lastOld.TryGetValue(file.Channel, out var last) && file.Last <= last);
-        var evicted = OverLimits([.. isOld[false]], fresh, limitBytes);
+        var evicted = evicts ? OverLimits([.. isOld[false]], fresh, limitBytes) : [];
         foreach (var file in evicted)
         {
             var others = file is BlockFile { IsPacked: false } ? options.Channels.Select(channel => channel.Name) : [];
@@ -90,7 +97,7 @@ internal sealed class Retention(ArchiveOptions options)
         foreach (var file in expired)
         {
             if (file is BlockFile { IsPacked: false }) _deletedOfAll = file.Last;
-            else _deleted[file.Channel] = Math.Max(file.Last, DeletedUpTo(file.Channel));
+            else NoteDeleted(file.Channel, file.Last);
         }
 
         return expired;
@@ -125,7 +132,8 @@ internal sealed class Retention(ArchiveOptions options)
         return evicted;
     }
 
-    private int DaysOf(string channel)
+    /// <summary>Returns the retention of a channel. For any thread.</summary>
+    public int DaysOf(string channel)
     {
         for (var i = 0; i < options.Channels.Count; i++)
             if (options.Channels[i].Name == channel) return options.Channels[i].Days;

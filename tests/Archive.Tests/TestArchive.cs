@@ -105,6 +105,13 @@ internal sealed class TestArchive : IDisposable
         Reopen();
     }
 
+    /// <summary>Closes the archive, and opens it with other options.</summary>
+    public void ReopenWith(Func<ArchiveOptions, ArchiveOptions> change)
+    {
+        _options = change(_options);
+        Reopen();
+    }
+
     /// <summary>Returns the answer to a question.</summary>
     public string Ask(SearchQuestion question, long bytesMax = long.MaxValue, CancellationToken cancel = default)
     {

@@ -48,6 +48,9 @@ public sealed class ArchivePatch
     /// <summary>Gets whether its packed blocks are segments.</summary>
     internal bool HasSegments { get; init; }
 
+    /// <summary>Gets or sets how often the archive had adopted cold objects when it found the gap.</summary>
+    internal int? Adoptions { get; set; }
+
     /// <summary>Gets the positions to fetch. A file that is replaced can have holes, which other files may fill.</summary>
     internal IReadOnlyList<(ulong First, ulong Last)> Runs { get; }
 

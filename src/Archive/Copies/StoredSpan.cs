@@ -38,6 +38,7 @@ public sealed class StoredSpan
     public void Report(bool isIntact)
     {
         _block?.File.MarkDamaged(_block.Offset, !isIntact);
+        if (!isIntact) (_block?.File as ColdFile)?.MarkFalse();
         if (!isIntact) _onMissing?.Invoke(Span);
     }
 

@@ -1,0 +1,108 @@
+using System.Buffers;
+using System.Collections.Concurrent;
+
+namespace Massif.Archive;
+
+/// <summary>Fetches, decrypts and verifies parts of objects, and remembers which objects have failed that. Thread-safe.</summary>
+/// <param name="options">The settings; null if they have been removed although the catalog has objects.</param>
+internal sealed class ColdReader(ColdOptions? options)
+{
+    public const int CacheBytes = 8 * 1024 * 1024;
+
+    private const int MaxDamaged = 1_024, EntryBytes = 320;
+
+    private readonly Lock _gate = new();
+    private readonly Lazy<ColdKey[]> _keys = new(
+        () => [.. (options ?? throw NotConfigured()).ReadKeys().Select(key => new ColdKey(key))], LazyThreadSafetyMode.PublicationOnly);
+
+    private Dictionary<string, Lazy<Task<byte[][]>>> _recent = [], _older = [];
+    private long _recentBytes, _fetched, _requests, _verified;
+
+    /// <summary>Gets the settings.</summary>
+    /// <exception cref="IOException">There are none.</exception>
+    public ColdOptions Options => options ?? throw NotConfigured();
+
+    /// <summary>Gets the keys, the current one first.</summary>
+    /// <exception cref="IOException">They cannot be read.</exception>
+    public IReadOnlyList<ColdKey> Keys => _keys.Value;
+
+    /// <summary>Gets the lost and altered objects. Those beyond its limit are found again later.</summary>
+    public ConcurrentDictionary<ColdObject, ColdDamage> Damaged { get; } = [];
+
+    public (long Fetched, long Requests, long Verified) Counts =>
+        (Volatile.Read(ref _fetched), Volatile.Read(ref _requests), Volatile.Read(ref _verified));
+
+    /// <summary>Returns a key.</summary>
+    /// <exception cref="IOException">It is not configured.</exception>
+    public ColdKey KeyOf(string id) => Keys.FirstOrDefault(key => key.Id == id) ?? throw new IOException(
+        $"the key with the ID {id} is missing: key_file has the key {Keys[0].Id}. Restore that file, or list the key in old_key_files");
+
+    public void MarkDamaged(ColdObject entry, ColdDamage damage)
+    {
+        if (Damaged.Count < MaxDamaged) Damaged.TryAdd(entry, damage);
+    }
+
+    /// <summary>Reads one part through the cache. Readers share the request, so none of them can cancel it.</summary>
+    public Task<byte[][]> ReadCachedAsync(ColdObject entry, ColdPart part)
+    {
+        Lazy<Task<byte[][]>>? read;
+        lock (_gate)
+        {
+            read = _recent.GetValueOrDefault(part.Hash) ?? _older.GetValueOrDefault(part.Hash);
+            if (read is null or { IsValueCreated: true, Value: { IsCompleted: true, IsCompletedSuccessfully: false } })
+                read = new(() => ReadAsync(entry, [part], CancellationToken.None));
+            if (!_recent.ContainsKey(part.Hash) && (_recentBytes += part.Length + EntryBytes) > CacheBytes / 2)
+                (_older, _recent, _recentBytes) = (_recent, [], part.Length + EntryBytes);
+            _recent[part.Hash] = read;
+        }
+
+        return read.Value;
+    }
+
+    /// <summary>Reads consecutive parts with one request.</summary>
+    public async Task<byte[][]> ReadAsync(ColdObject entry, IReadOnlyList<ColdPart> parts, CancellationToken cancel)
+    {
+        try
+        {
+            Interlocked.Increment(ref _requests);
+            Interlocked.Add(ref _fetched, parts[^1].End - parts[0].Offset);
+            return await FetchAsync(entry, parts, cancel);
+        }
+        catch (ColdStoreException lost) when (lost.IsLost)
+        {
+            MarkDamaged(entry, new(lost.Message));
+            if (entry.Version is null) throw;
+            return await FetchAsync(entry with { Version = null }, parts, cancel); // A copy of a bucket has other version IDs.
+        }
+    }
+
+    /// <summary>Reads consecutive parts to verify an object.</summary>
+    public Task<byte[][]> VerifyAsync(ColdObject entry, IReadOnlyList<ColdPart> parts, CancellationToken cancel)
+    {
+        Interlocked.Add(ref _verified, parts[^1].End - parts[0].Offset);
+        return FetchAsync(entry, parts, cancel);
+    }
+
+    private static IOException NotConfigured() =>
+        new("part of the history is in a cold tier, but core.archive.cold is not configured. Restore that setting");
+
+    private async Task<byte[][]> FetchAsync(ColdObject entry, IReadOnlyList<ColdPart> parts, CancellationToken cancel)
+    {
+        var (key, start, length) = (KeyOf(entry.KeyId), parts[0].Offset, (int)(parts[^1].End - parts[0].Offset));
+        var stored = ArrayPool<byte>.Shared.Rent(length);
+        await Options.Store.ReadAsync(entry.Name, entry.Version, start, stored.AsMemory(0, length), cancel);
+        byte[][] plain = [.. parts.Select(Decrypt)];
+        ArrayPool<byte>.Shared.Return(stored); // Not after a failure, when the store may still write to it.
+        return plain;
+
+        byte[] Decrypt(ColdPart part) => key.Decrypt(stored.AsSpan((int)(part.Offset - start), part.Length + ColdKey.Overhead), part.Hash)
+            ?? throw new ColdStoreException($"it has been altered in {Options.Store.Url}") { IsLost = true };
+    }
+}
+
+/// <summary>What is wrong with an object.</summary>
+/// <param name="Cause">The error.</param>
+/// <param name="IsFalse">Whether it is what was uploaded, but not what the cores ordered.</param>
+/// <param name="Attempts">How often this core has failed to repair it alone.</param>
+/// <param name="Attempted">The monotonic time of the last attempt.</param>
+internal sealed record ColdDamage(string Cause, bool IsFalse = false, int Attempts = 0, long Attempted = 0);

@@ -1,0 +1,138 @@
+using System.Security.Cryptography;
+using Massif.Archive.Blocks;
+
+namespace Massif.Archive;
+
+/// <summary>How much of an object a verification reads.</summary>
+internal enum ColdDepth
+{
+    Table,
+    Sample,
+    Whole,
+}
+
+/// <summary>Uploads, verifies, locks and deletes objects. It does not change the catalog. Thread-safe.</summary>
+/// <param name="reader">Reads from the store.</param>
+/// <param name="daysOf">Returns the retention of a channel.</param>
+internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
+{
+    private const int SharedCopies = 4, MaxVersions = 16;
+
+    private static readonly TimeSpan LockMargin = TimeSpan.FromHours(1);
+
+    // A faulty core can take all names that it can predict. This one changes hourly, which bounds the garbage in a broken store.
+    private readonly int _ownCopy = RandomNumberGenerator.GetInt32(SharedCopies, int.MaxValue / 2);
+    private volatile bool _enforcesLocks;
+
+    private IColdStore Store => reader.Options.Store;
+
+    /// <summary>Returns an object with some blocks that has been read back completely. Another core may have uploaded it.</summary>
+    public async Task<ColdObject> UploadAsync(IReadOnlyList<ArchiveBlock> blocks, DateTimeOffset now, CancellationToken cancel)
+    {
+        using var content = new ObjectStream(blocks, reader.Keys[0], reader.Options.Domain);
+        await RequireLocksAsync(cancel);
+        var (damage, own) = ("", _ownCopy + (int)(now.Ticks / TimeSpan.TicksPerHour));
+        foreach (var copy in Enumerable.Range(0, SharedCopies).Append(own).Select(content.Entry.AsCopy))
+        {
+            content.Position = 0;
+            var stored = await Store.FindAsync(copy.Name, null, cancel)
+                ?? await Store.CreateAsync(copy.Name, content, LockOf(copy, now), cancel);
+            var entry = copy with { Version = stored.Version };
+            if ((damage = await FindDamageAsync(entry, ColdDepth.Whole, now, cancel)) is null) return entry;
+        }
+
+        throw new ColdStoreException($"{content.Entry.Describe()} could not be read back after its upload: {damage}");
+    }
+
+    /// <summary>Returns the first intact one among an object and its other copies; null if there is none.</summary>
+    public async Task<ColdObject?> LocateAsync(ColdObject known, ColdDepth depth, DateTimeOffset now, CancellationToken cancel)
+    {
+        foreach (var place in Enumerable.Range(0, SharedCopies).Select(known.AsCopy).Prepend(known).Distinct())
+        {
+            if (await Store.FindAsync(place.Name, place.Version, cancel) is not { } stored) continue;
+            var entry = place with { Version = stored.Version };
+            if (await FindDamageAsync(entry, stored, depth, now, cancel) is null) return entry;
+        }
+
+        return null;
+    }
+
+    /// <summary>Verifies an object, and extends its lock if that is too short. Returns how it is damaged; null if it is intact.</summary>
+    /// <exception cref="IOException">The store does not work or ignores the lock, or the key is missing.</exception>
+    public async Task<string?> FindDamageAsync(ColdObject entry, ColdDepth depth, DateTimeOffset now, CancellationToken cancel) =>
+        await Store.FindAsync(entry.Name, entry.Version, cancel) is { } stored
+            ? await FindDamageAsync(entry, stored, depth, now, cancel)
+            : $"it is missing from {Store.Url}";
+
+    /// <summary>Deletes the unlocked objects of this domain that no core needs, also those in no catalog. Returns their number.</summary>
+    /// <param name="needs">For every core, the time from which it needs each channel. The empty name stands for the others.</param>
+    /// <param name="now">The time.</param>
+    /// <param name="cancel">Ends it.</param>
+    public async Task<int> SweepAsync(
+        IEnumerable<IReadOnlyDictionary<string, DateTimeOffset>> needs, DateTimeOffset now, CancellationToken cancel)
+    {
+        var floors = needs.Select(core => (Tagged: core.ToLookup(one => ColdObject.TagOf(one.Key), one => one.Value),
+            Others: core.GetValueOrDefault(ChannelSplitter.Others))).ToList();
+        var deleted = 0;
+        foreach (var key in reader.Keys)
+        {
+            await foreach (var name in Store.ListAsync(ColdObject.PrefixOf(key, reader.Options.Domain), cancel))
+            {
+                if (ColdObject.ParseName(name) is not var (tag, end)) continue;
+                if (floors.Exists(core => end > core.Tagged[tag].DefaultIfEmpty(core.Others).Min())) continue;
+                for (var i = 0; i < MaxVersions && await Store.FindAsync(name, null, cancel) is { } stored; i++, deleted++)
+                {
+                    if (stored.LockedUntil > now) break;
+                    await Store.DeleteAsync(name, stored.Version, cancel);
+                }
+            }
+        }
+
+        return deleted;
+    }
+
+    private static List<T> Choose<T>(List<T> all, ColdDepth depth) => depth == ColdDepth.Table ? []
+        : depth == ColdDepth.Whole || all.Count == 0 ? all : [all[RandomNumberGenerator.GetInt32(all.Count)]];
+
+    private async Task<string?> FindDamageAsync(
+        ColdObject entry, StoredObject stored, ColdDepth depth, DateTimeOffset now, CancellationToken cancel)
+    {
+        if (stored.Length != entry.Length) return $"its length has been altered in {Store.Url}";
+        try
+        {
+            var table = await reader.VerifyAsync(entry, [ObjectFormat.TableOf(entry)], cancel);
+            foreach (var row in Choose(ObjectFormat.ReadTable(table[0]), depth))
+            {
+                var front = await reader.VerifyAsync(entry, [row.Front], cancel);
+                if (Choose(ObjectFormat.PartsIn(row, front[0]).Parts, depth) is [_, ..] parts)
+                    await reader.VerifyAsync(entry, parts, cancel);
+            }
+        }
+        catch (ColdStoreException lost) when (lost.IsLost)
+        {
+            return lost.Message;
+        }
+
+        await RequireLocksAsync(cancel);
+        if (LockOf(entry, now) is not { } until || IsLocked(stored)) return null;
+        return IsLocked(await Store.LockAsync(entry.Name, entry.Version, until, cancel)) ? null
+            : throw new ColdStoreException($"{Store.Url} has ignored the lock on {entry.Name}");
+
+        bool IsLocked(StoredObject found) => found.Version is not null && found.LockedUntil >= until - LockMargin;
+    }
+
+    private async Task RequireLocksAsync(CancellationToken cancel)
+    {
+        if (!reader.Options.ObjectLock || _enforcesLocks) return;
+        if (await Store.TestLockAsync(cancel) is { } error) throw new ColdStoreException($"Object Lock does not work: {error}");
+        _enforcesLocks = true;
+    }
+
+    // Nobody can shorten a lock, so neither a wrong agreed time nor a wrong clock alone may lengthen it.
+    private DateTimeOffset? LockOf(ColdObject entry, DateTimeOffset now)
+    {
+        var seconds = Math.Min(ColdObject.TimeOf(entry.Ordered).ToUnixTimeSeconds(), now.ToUnixTimeSeconds()) + 1;
+        var end = DateTimeOffset.FromUnixTimeSeconds(seconds).AddDays(daysOf(entry.Channel));
+        return reader.Options.ObjectLock && end > now ? end + LockMargin : null;
+    }
+}

@@ -1,0 +1,107 @@
+using Massif.Archive.Blocks;
+using Massif.Archive.Copies;
+
+namespace Massif.Archive;
+
+/// <summary>Changes the cold catalog of an archive in step with its files and channels. The caller holds the archive's lock.</summary>
+internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Retention retention)
+{
+    /// <summary>Records an upload, unless its blocks have been replaced or deleted meanwhile.</summary>
+    public void Add(ColdObject entry, IReadOnlyList<ArchiveBlock> blocks)
+    {
+        if (!blocks.Any(block => block.File.IsRemoved) && !files.Cold.Overlaps(entry.Channel, entry.First, entry.Last)
+            && LocalAt(entry.Channel, entry).Count() == blocks.Count)
+            files.ChangeCold(entry.Channel, null, entry);
+    }
+
+    /// <summary>Replaces a damaged object with another one for the same positions.</summary>
+    public void Replace(ColdObject damaged, ColdObject entry)
+    {
+        if (entry != damaged && files.Cold.Contains(damaged)) files.ChangeCold(entry.Channel, new(entry.First, entry.Last), entry);
+        files.ColdReader.Damaged.TryRemove(damaged, out _);
+    }
+
+    /// <summary>Returns whether an object of other cores lies within a gap, so that no event would be stored twice.</summary>
+    public bool CanAdopt(ColdObject entry, ArchiveView view)
+    {
+        if (entry.Last >= (files.Fresh is [var oldest, ..] ? oldest.First : view.Unwritten) || Has(entry.Channel)) return false;
+        if (entry.Last <= retention.DeletedUpTo(entry.Channel) || files.Discarded.Contains(entry.Hash)) return false;
+        return entry.Channel == ChannelSplitter.Others
+            ? !MixedIn(entry, view.Shared).Any(Has)
+            : view.Apart.ContainsKey(entry.Channel) && entry.First >= starts.ApartFrom(entry.Channel);
+
+        bool Has(string channel) => files.Cold.Overlaps(channel, entry.First, entry.Last) || LocalAt(channel, entry).Any();
+    }
+
+    /// <summary>Adds objects of one channel that <see cref="CanAdopt"/> accepts, and that do not overlap.</summary>
+    public void Adopt(List<ColdObject> entries, ChannelSelection shared)
+    {
+        var channel = entries[0].Channel;
+        foreach (var entry in entries.Where(_ => channel == ChannelSplitter.Others).OrderByDescending(entry => entry.Last))
+        {
+            foreach (var name in MixedIn(entry, shared)) starts.NoteShared(name, entry.Last);
+            foreach (var name in entry.ListExcept()) starts.NoteLacking(name, entry.First, entry.Last);
+        }
+
+        files.ChangeCold(channel, null, entries);
+        files.Adoptions++;
+        foreach (var run in ColdRun.Merge(entries.OrderBy(entry => entry.First).Select(entry => new ColdRun(entry.First, entry.Last))))
+            starts.Complete(channel, run.First, run.Last);
+    }
+
+    /// <summary>Removes expired objects from the catalog. One stays as long as a local file has its blocks, or earlier ones.</summary>
+    public void Expire(DateTimeOffset now)
+    {
+        foreach (var channel in files.Cold.Channels)
+        {
+            var cutoff = Retention.TimeOf(retention.Cutoff(now, retention.DaysOf(channel)));
+            var local = files.Packed.FirstOrDefault(file => file.Channel == channel)?.First ?? ulong.MaxValue;
+            var old = files.Cold.Find(channel, 0, local, page => page.Oldest < cutoff)
+                .FirstOrDefault(entry => entry.Ordered < cutoff && entry.Last < local);
+            if (old is null) continue;
+            if (channel == ChannelSplitter.Others) starts.DeleteShared(old.Last);
+            else starts.Delete(channel, old.Last);
+            retention.NoteDeleted(channel, old.Last);
+            files.ChangeCold(channel, new(0, old.Last));
+        }
+    }
+
+    /// <summary>Removes the objects that reach beyond a position, after fetching their blocks up to it.</summary>
+    /// <exception cref="IOException">The store does not work.</exception>
+    public void Rewind(ulong position)
+    {
+        foreach (var channel in files.Cold.Channels.Where(channel => files.Cold.Overlaps(channel, position + 1, ulong.MaxValue)))
+        {
+            if (files.Cold.Find(channel, position, position).FirstOrDefault(entry => entry.Last > position) is { } spanning)
+                Fetch(spanning, position);
+            files.ChangeCold(channel, new(position + 1, ulong.MaxValue));
+        }
+    }
+
+    /// <summary>Returns the channels with their own files here of which a shared object may have events.</summary>
+    private static IEnumerable<string> MixedIn(ColdObject entry, ChannelSelection shared) =>
+        entry.IsMixed ? shared.Except : shared.Except.Except(entry.ListExcept());
+
+    private IEnumerable<ArchiveBlock> LocalAt(string channel, ColdObject entry) => files.PackedAt(channel, entry.First, entry.Last);
+
+    private void Fetch(ColdObject entry, ulong position)
+    {
+        try
+        {
+            var blocks = ColdFile.Open(files.ColdReader, [entry], null, CancellationToken.None).Single().Blocks;
+            foreach (var (file, offset, head, _) in blocks.Where(block => block.Head.First <= position))
+            {
+                if (!files.PackedAt(entry.Channel, head.First, head.Last).Any())
+                    files.Insert(entry.Channel, [file.Read(offset, (int)head.TotalLength)]);
+            }
+
+            if (blocks.Count == entry.Blocks) return;
+        }
+        catch (IOException failure) when (failure.InnerException is ColdStoreException { IsLost: true })
+        {
+            // It becomes a gap.
+        }
+
+        starts.Miss(entry.First, position);
+    }
+}

@@ -1,0 +1,288 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using Massif.Archive.Blocks;
+
+namespace Massif.Archive;
+
+/// <summary>Moves the blocks of an archive to a cold store, and maintains them there (docs/internals/cold-tier.md).</summary>
+/// <remarks>One thread calls <see cref="Step"/>, and any thread the rest. It never waits for the store under the archive's lock.</remarks>
+public sealed class ColdTier
+{
+    /// <summary>Memory for cached parts and for the block that is being uploaded or verified, in bytes.</summary>
+    public const long MaxBytes = ColdReader.CacheBytes + (3 * BlockBuilder.BytesMax);
+
+    private const int Concurrency = 16, MaxGroupsPerStep = 8;
+
+    private static readonly TimeSpan ScrubInterval = TimeSpan.FromSeconds(15), Minute = TimeSpan.FromMinutes(1);
+
+    private readonly EventArchive _archive;
+    private readonly ArchiveOptions _options;
+    private readonly ArchiveFiles _files;
+    private readonly Retention _retention;
+    private readonly ColdHistory _history;
+    private readonly ColdWriter _writer;
+    private readonly Job[] _jobs;
+    private readonly ConcurrentDictionary<ColdObject, long> _verified = []; // Read completely at that monotonic time.
+    private readonly Queue<(long Search, long Time, BlockFile File)> _dropped = [];
+    private IEnumerator<ColdObject>? _scrubbing;
+    private int _offloads;
+
+    internal ColdTier(EventArchive archive, ArchiveOptions options, ArchiveFiles files, Retention retention, ColdHistory history)
+    {
+        (_archive, _options, _files, _retention, _history) = (archive, options, files, retention, history);
+        _writer = new(files.ColdReader, retention.DaysOf);
+        _jobs = [new(CheckKeys), new(Upload), new(Drop), new(Repair), new(Expire, Minute), new(Scrub, ScrubInterval)];
+    }
+
+    /// <summary>Gets its state.</summary>
+    public ColdStatus Status
+    {
+        get
+        {
+            var (view, (fetched, requests, verified)) = (_archive.View, Reader.Counts);
+            var error = _jobs.Select(job => job.Error).Concat(Reader.Damaged.Select(one => $"{one.Key.Describe()}: {one.Value.Cause}"))
+                .FirstOrDefault(text => text is not null);
+            return new(
+                view.Cold.Objects, view.Cold.Bytes, view.Cold.Events, view.Range.Bytes, view.PendingBytes, Reader.Damaged.Count, error)
+            {
+                FetchedBytes = fetched,
+                Requests = requests,
+                VerifiedBytes = verified,
+            };
+        }
+    }
+
+    private ColdReader Reader => _files.ColdReader;
+
+    private TimeProvider Time => _options.Time;
+
+    /// <summary>Does a bounded piece of the work that is due. Returns whether there may be more. Errors go to the status.</summary>
+    public bool Step(DateTimeOffset now, CancellationToken cancel)
+    {
+        var (hasWorked, offloads) = (false, Volatile.Read(ref _offloads));
+        foreach (var old in _verified.Where(one => Time.GetElapsedTime(one.Value) > Minute)) _verified.TryRemove(old);
+        foreach (var job in _jobs)
+        {
+            var isAwaited = job.Error is not null && job.Offloads != offloads;
+            var interval = job.Failures == 0 ? job.Interval : Backoff(job.Failures, Minute);
+            if (!isAwaited && job.Ended is { } ended && Time.GetElapsedTime(ended) < interval) continue;
+            try
+            {
+                hasWorked |= job.Run(now, cancel);
+                (job.Error, job.Failures) = (null, 0);
+            }
+            catch (Exception failure) when (!cancel.IsCancellationRequested)
+            {
+                (job.Error, job.Failures) = (failure.Message, job.Failures + 1);
+            }
+
+            (job.Ended, job.Offloads) = (Time.GetTimestamp(), offloads);
+        }
+
+        return hasWorked;
+    }
+
+    /// <summary>Closes the segments at a position, and has everything up to it moved out. Repeat the call to follow the progress.</summary>
+    /// <returns>The size of the local files that are left; null until the archive has reached the position.</returns>
+    /// <exception cref="IOException">The disk cannot be written.</exception>
+    public long? Offload(ulong position)
+    {
+        Interlocked.Increment(ref _offloads);
+        if (position > _archive.CutPosition) _verified.Clear();
+        _archive.Change(() => _archive.CutAfter(position));
+        return position > _archive.CutPosition ? null : _archive.Locked(() => _files.All.Where(IsOffloaded).Sum(file => file.Length));
+    }
+
+    /// <summary>Returns the objects of a channel that end up to a position, newest first.</summary>
+    /// <exception cref="IOException">The catalog cannot be read.</exception>
+    public IEnumerable<ColdObject> List(string channel, ulong last) =>
+        _archive.View.Cold.Find(channel, 0, last).Where(entry => entry.Last <= last);
+
+    /// <summary>Returns the agreed time from which this core needs each channel's objects. The empty name stands for the others.</summary>
+    public IReadOnlyDictionary<string, DateTimeOffset> Needs(DateTimeOffset now)
+    {
+        var catalog = _archive.View.Cold;
+        return catalog.Channels.Union(_options.Channels.Select(channel => channel.Name).Append(ChannelSplitter.Others)).ToDictionary(
+            channel => channel,
+            channel => catalog.Pages[channel].Select(page => ColdObject.TimeOf(page.Oldest))
+                .Append(_retention.Cutoff(now, _retention.DaysOf(channel))).Min());
+    }
+
+    /// <summary>Deletes the objects that no core needs, given the <see cref="Needs"/> of all other cores. Returns their number.</summary>
+    /// <exception cref="IOException">The store does not work.</exception>
+    public Task<int> SweepAsync(
+        IEnumerable<IReadOnlyDictionary<string, DateTimeOffset>> others, DateTimeOffset now, CancellationToken cancel) =>
+        _writer.SweepAsync(others.Append(Needs(now)), now, cancel);
+
+    /// <summary>Adds trusted objects that fill gaps, unless this core has another store. It reads only their tables.</summary>
+    /// <remarks>A lost object among intact ones is added as damaged, because a gap would hide all history before it.</remarks>
+    /// <param name="entries">Objects of one channel, newest first.</param>
+    /// <param name="now">The time.</param>
+    /// <param name="cancel">Ends it.</param>
+    /// <returns>How many it has added, and the first that the store lacks.</returns>
+    /// <exception cref="IOException">The store does not work, or a key is missing.</exception>
+    public async Task<(int Adopted, ColdObject? Missing)> AdoptAsync(
+        IReadOnlyList<ColdObject> entries, DateTimeOffset now, CancellationToken cancel)
+    {
+        var (wanted, found) = (_archive.Locked(() => entries.Where(CanAdopt).ToList()), new List<(ColdObject Entry, bool IsThere)>());
+        if (wanted.Zip(wanted.Skip(1)).Any(two => two.Second.Last >= two.First.First || two.Second.Channel != two.First.Channel))
+            throw new InvalidDataException("the objects overlap, or have different channels");
+        foreach (var chunk in wanted.Chunk(Concurrency))
+        {
+            var located = await Task.WhenAll(chunk.Select(LocateAsync));
+            if (found.Count == 0 && located.All(entry => entry is null) && await LocateAsync(wanted[^1]) is null) return (0, chunk[0]);
+            found.AddRange(chunk.Zip(located, (entry, own) => (own ?? entry, own is not null)));
+        }
+
+        _archive.Change(() =>
+        {
+            found.RemoveAll(one => !CanAdopt(one.Entry));
+            if (found.Count > 0) _history.Adopt(found.ConvertAll(one => one.Entry), _archive.View.Shared);
+        });
+        var lost = found.Where(one => !one.IsThere).Select(one => one.Entry).ToList();
+        foreach (var entry in lost) Reader.MarkDamaged(entry, new($"it is missing from {Reader.Options.Store.Url}, or altered"));
+        return (found.Count, lost.FirstOrDefault());
+
+        Task<ColdObject?> LocateAsync(ColdObject entry) => _writer.LocateAsync(entry, ColdDepth.Table, now, cancel);
+
+        bool CanAdopt(ColdObject entry) => _history.CanAdopt(entry, _archive.View);
+    }
+
+    private static TimeSpan Backoff(int failures, TimeSpan longest) =>
+        TimeSpan.FromSeconds(Math.Min(longest.TotalSeconds, Math.Pow(2, failures - 1)));
+
+    private static T Wait<T>(Task<T> task) => task.GetAwaiter().GetResult();
+
+    private bool IsOffloaded(ArchiveFile file) => file.First <= _files.Cut;
+
+    private bool CheckKeys(DateTimeOffset now, CancellationToken cancel)
+    {
+        if (_options.Cold is not null) _ = Reader.Keys;
+        foreach (var id in _archive.View.Cold.Keys) Reader.KeyOf(id);
+        return false;
+    }
+
+    private bool Upload(DateTimeOffset now, CancellationToken cancel)
+    {
+        if (_options.Cold is null) return false;
+        var (plan, unreadable) = (_archive.PlanUploads(), default(IOException));
+        foreach (var (first, blocks) in plan.Groups().Take(MaxGroupsPerStep))
+        {
+            try
+            {
+                var entry = plan.Describe(Wait(_writer.UploadAsync(blocks, now, cancel)), first);
+                _archive.Change(() => _history.Add(entry, blocks));
+                _verified[entry] = Time.GetTimestamp();
+                return true;
+            }
+            catch (IOException failure) when (failure is not ColdStoreException)
+            {
+                unreadable ??= failure; // A damaged block or an absent member must not hold up the other groups.
+            }
+        }
+
+        return unreadable is null ? false : throw unreadable;
+    }
+
+    // The upload may have been days ago, so the objects are read again before the last other copy goes.
+    private bool Drop(DateTimeOffset now, CancellationToken cancel)
+    {
+        // An open file still takes its space. Copies and proofs are not tracked like searches, but they are short.
+        while (_dropped.TryPeek(out var old) && old.Search <= _archive.Searches.Oldest && Time.GetElapsedTime(old.Time) > Minute)
+            _dropped.Dequeue().File.Dispose();
+        if (_archive.Locked(FindDroppable) is not { Blocks: var blocks } file) return false;
+        var catalog = _archive.View.Cold;
+        foreach (var entry in catalog.Find(file.Channel, file.First, file.Last).Where(entry => !_verified.ContainsKey(entry)))
+        {
+            if (Wait(_writer.FindDamageAsync(entry, ColdDepth.Whole, now, cancel)) is { } damage)
+            {
+                Reader.Damaged[entry] = new(damage);
+                return true;
+            }
+
+            _verified[entry] = Time.GetTimestamp();
+        }
+
+        _archive.Change(() =>
+        {
+            if (!file.IsRemoved && file.Blocks == blocks && _files.Cold == catalog && IsSafe(file)) _files.Remove([file]);
+        });
+        if (file is BlockFile { IsRemoved: true } local) _dropped.Enqueue((_archive.Searches.Next, Time.GetTimestamp(), local));
+        return true;
+    }
+
+    private bool IsSafe(ArchiveFile file) => !_files.Cold.Uncovered(file.Blocks).Any()
+        && !Reader.Damaged.Any(one => one.Key.Channel == file.Channel && one.Key.First <= file.Last && one.Key.Last >= file.First);
+
+    private ArchiveFile? FindDroppable()
+    {
+        var isOver = _archive.Range.Bytes > _retention.LimitBytes || _options.Space().Room < Retention.MarginOf(_options);
+        var channels = _options.Channels
+            .Where(channel => _files.Packed.Where(file => file.Channel == channel.Name).Sum(file => file.Length) > channel.LimitBytes)
+            .Select(channel => channel.Name).ToHashSet();
+        return _files.Packed.FirstOrDefault(
+            file => (isOver || channels.Contains(file.Channel) || IsOffloaded(file) || file.IsDamaged) && IsSafe(file));
+    }
+
+    // What fails here is left to the repair of the archive, which asks the other cores.
+    private bool Repair(DateTimeOffset now, CancellationToken cancel)
+    {
+        var (entry, damage) = Reader.Damaged.FirstOrDefault(one =>
+            one.Value.Attempts == 0 || Time.GetElapsedTime(one.Value.Attempted) >= Backoff(one.Value.Attempts, 60 * Minute));
+        if (entry is null) return false;
+        _verified.TryRemove(entry, out _);
+        Reader.Damaged[entry] = damage with { Attempts = damage.Attempts + 1, Attempted = Time.GetTimestamp() };
+        var intact = !_archive.View.Cold.Contains(entry) ? entry
+            : damage.IsFalse ? null
+            : Wait(_writer.LocateAsync(entry, ColdDepth.Whole, now, cancel));
+        if (intact is null && !damage.IsFalse && _archive.View.LocalCopyOf(entry) is { } blocks)
+        {
+            var uploaded = Wait(_writer.UploadAsync(blocks, now, cancel));
+            intact = uploaded with { First = entry.First, Except = entry.Except, IsMixed = entry.IsMixed };
+        }
+
+        if (intact is not null) _archive.Change(() => _history.Replace(entry, intact));
+        return true;
+    }
+
+    private bool Expire(DateTimeOffset now, CancellationToken cancel)
+    {
+        _archive.Change(() => _history.Expire(now));
+        return false;
+    }
+
+    // The first pass starts at a random position, so that a core that often restarts still reaches all objects.
+    private bool Scrub(DateTimeOffset now, CancellationToken cancel)
+    {
+        _scrubbing ??= ScrubOrder().GetEnumerator();
+        if (!_scrubbing.MoveNext()) _scrubbing = null;
+        else if (Wait(_writer.FindDamageAsync(_scrubbing.Current, ColdDepth.Sample, now, cancel)) is { } damage)
+            Reader.MarkDamaged(_scrubbing.Current, new(damage));
+        return false;
+    }
+
+    private IEnumerable<ColdObject> ScrubOrder()
+    {
+        if (_archive.View.Cold is not { First: { } first, Last: var last }) yield break;
+        var start = last - (BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) % (last - first + 1));
+        for (; _archive.View.Cold.Objects > 0; start = ulong.MaxValue)
+        {
+            string[] channels = [.. _archive.View.Cold.Channels];
+            RandomNumberGenerator.Shuffle<string>(channels);
+            foreach (var channel in channels)
+                for (var next = start; List(channel, next).FirstOrDefault() is { } entry; next = entry.First - 1) yield return entry;
+        }
+    }
+
+    /// <summary>A task that is repeated at an interval, and with a backoff while it fails.</summary>
+    private sealed record Job(Func<DateTimeOffset, CancellationToken, bool> Run, TimeSpan Interval = default)
+    {
+        public string? Error { get; set; }
+
+        public int Failures { get; set; }
+
+        public long? Ended { get; set; }
+
+        public int Offloads { get; set; }
+    }
+}

@@ -1,0 +1,60 @@
+using System.Collections.Concurrent;
+
+namespace Massif.Archive.Tests;
+
+/// <summary>A cold store with faults.</summary>
+internal sealed class MemoryStore : IColdStore
+{
+    public ConcurrentDictionary<string, byte[]> Objects { get; } = [];
+
+    public ConcurrentDictionary<string, DateTimeOffset?> Locks { get; } = [];
+
+    public bool IsDown { get; set; }
+
+    public bool AltersUploads { get; set; }
+
+    public bool DropsLocks { get; set; }
+
+    public string? LockError { get; set; }
+
+    public string Url => "memory:";
+
+    public async Task<StoredObject> CreateAsync(string name, Stream seekableContent, DateTimeOffset? lockUntil, CancellationToken cancel)
+    {
+        if (Find(name) is { } taken) return taken;
+        var bytes = new byte[seekableContent.Length];
+        await seekableContent.ReadExactlyAsync(bytes, cancel);
+        if (AltersUploads) bytes[^20] ^= 1;
+        (Objects[name], Locks[name]) = (bytes, lockUntil);
+        return Find(name)!;
+    }
+
+    public Task<StoredObject?> FindAsync(string name, string? version, CancellationToken cancel) => Task.FromResult(Find(name));
+
+    public Task ReadAsync(string name, string? version, long offset, Memory<byte> bytes, CancellationToken cancel)
+    {
+        if ((Find(name)?.Length ?? 0) < offset + bytes.Length) throw new ColdStoreException("it is missing") { IsLost = true };
+        Objects[name].AsMemory((int)offset, bytes.Length).CopyTo(bytes);
+        return Task.CompletedTask;
+    }
+
+    public Task<StoredObject> LockAsync(string name, string? version, DateTimeOffset until, CancellationToken cancel)
+    {
+        Locks[name] = until;
+        return Task.FromResult(Find(name)!);
+    }
+
+    public Task DeleteAsync(string name, string? version, CancellationToken cancel) => Task.FromResult(Objects.TryRemove(name, out _));
+
+    public IAsyncEnumerable<string> ListAsync(string prefix, CancellationToken cancel) =>
+        Objects.Keys.Where(name => name.StartsWith(prefix, StringComparison.Ordinal)).ToAsyncEnumerable();
+
+    public Task<string?> TestLockAsync(CancellationToken cancel) => Task.FromResult(LockError);
+
+    public void Dispose()
+    {
+    }
+
+    private StoredObject? Find(string name) => IsDown ? throw new ColdStoreException("the store is down")
+        : Objects.TryGetValue(name, out var bytes) ? new(bytes.Length, "1", DropsLocks ? null : Locks.GetValueOrDefault(name)) : null;
+}
