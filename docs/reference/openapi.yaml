@@ -500,6 +500,100 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/cold/objects:
+    get:
+      operationId: listColdObjects
+      summary: List this core's cold objects
+      parameters:
+      - name: last
+        in: query
+        required: true
+        description: Only those that end at or before this position.
+        schema:
+          type: integer
+          minimum: 0
+      - name: channel
+        in: query
+        required: false
+        description: 'A channel with its own files. Default: the other channels.'
+        schema:
+          type: string
+          maxLength: 64
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ColdListResponse'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/cold/offload:
+    post:
+      operationId: offloadArchive
+      summary: Move the archive to the cold tier
+      description: Without `position`, the archive pauses for up to 5 s, so that all cores can be given a position that none
+        has passed. Repeat the request with that position to follow the progress.
+      parameters:
+      - name: position
+        in: query
+        required: false
+        description: The last position to move.
+        schema:
+          type: integer
+          minimum: 0
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: Empty.
+        content:
+          application/octet-stream: {}
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OffloadResponse'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/restore/cold:
+    post:
+      operationId: restoreColdObjects
+      summary: Fill gaps of a restored archive with cold objects
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: Entries of /v1/cold/objects, one per line.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/ledger:
     get:
       operationId: getLedger
@@ -2567,6 +2661,9 @@ components:
         restore_error:
           type: string
           description: Why the backup that the core should restore from cannot be used. Absent if it can.
+        cold:
+          $ref: '#/components/schemas/ColdReport'
+          description: The state of its cold tier. Absent without one.
     ArchiveResponse:
       type: object
       description: The range of feed positions in this core's archive.
@@ -2729,6 +2826,46 @@ components:
           additionalProperties:
             type: string
           description: The arguments by name, in a fixed order. Absent ones are left out.
+    ColdListResponse:
+      type: object
+      description: A page of a core's cold catalog.
+      required: [objects, needs]
+      properties:
+        objects:
+          type: array
+          items:
+            type: string
+          description: Up to 256 entries, newest first (docs/internals/cold-tier.md).
+        needs:
+          type: object
+          additionalProperties:
+            type: string
+            format: date-time
+          description: The agreed time from which the core needs the objects of each channel. The empty name stands for the
+            others.
+    ColdReport:
+      type: object
+      description: The state of a core's cold tier.
+      required: [objects, bytes, events, pending_bytes, damaged]
+      properties:
+        objects:
+          type: integer
+          description: The number of its objects.
+        bytes:
+          type: integer
+          description: Their size.
+        events:
+          type: integer
+          description: The number of their events.
+        pending_bytes:
+          type: integer
+          description: The size of the blocks that are not in the store yet.
+        damaged:
+          type: integer
+          description: The number of objects that are known to be lost or altered.
+        error:
+          type: string
+          description: What does not work. Absent if nothing is known.
     ColdStoreReport:
       type: object
       description: The cold store with which a core is configured.
@@ -4111,6 +4248,20 @@ components:
         attestation:
           $ref: '#/components/schemas/Attestation'
           description: What the warden says.
+    OffloadResponse:
+      type: object
+      description: The progress of an offload.
+      required: [ordered, cold]
+      properties:
+        ordered:
+          type: integer
+          description: The last position of the core's feed.
+        cold:
+          $ref: '#/components/schemas/ColdReport'
+          description: The state of its cold tier.
+        remaining_bytes:
+          type: integer
+          description: The size of the local files up to the position. Absent until the archive has reached it.
     OutputReport:
       type: object
       description: An output as one core sees it.

@@ -408,6 +408,17 @@ tests:
         exp_samples:
           - {labels: '{alertname="MassifArchiveDamaged", domain="d", instance="core1"}', value: 1}
 
+  - name: cold tier failing
+    interval: 1m
+    input_series:
+      - {series: 'massif_cold_failing{domain="d", instance="core1"}', values: 1x25}
+      - {series: 'massif_cold_failing{domain="d", instance="core2"}', values: 0x25}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="MassifColdTierFailing", domain="d", instance="core1"}', value: 1}
+
   - name: archive too small
     interval: 1m
     input_series:

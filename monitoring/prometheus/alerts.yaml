@@ -263,6 +263,16 @@ groups:
           description: "For 30 minutes, it has had blocks that are corrupt or lost and that it has not replaced."
           runbook: docs/operate/runbook.md#massifarchivedamaged
 
+      - alert: MassifColdTierFailing
+        expr: massif_cold_failing > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The cold tier of {{ $labels.instance }} is failing"
+          description: "For 15 minutes, its store or key has not worked, or an object has been lost or altered."
+          runbook: docs/operate/runbook.md#massifcoldtierfailing
+
       - alert: MassifArchiveTooSmall
         expr: massif_archive_needed_bytes > massif_archive_limit_bytes
         for: 1h

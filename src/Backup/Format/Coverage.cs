@@ -23,7 +23,8 @@ internal static class Coverage
 
     /// <summary>Returns the parts with the events of a channel; for null, of the channels that no part names.</summary>
     public static IEnumerable<Part> EventsOf(IEnumerable<Part> parts, string? channel) =>
-        parts.Where(part => part.Kind == Part.Events && (channel is null ? part.Only is null : part.ToSpan().Channels.Has(channel)));
+        parts.Where(part => part.Kind is Part.Events or Part.Cold or Part.Expired
+            && (channel is null ? part.Only is null : part.ToSpan().Channels.Has(channel)));
 
     /// <summary>Returns a sentence for each channel that lacks events between the oldest in the backup and its state.</summary>
     public static IEnumerable<string> DescribeGaps(Manifest manifest)

@@ -59,6 +59,9 @@ internal sealed record Part(string Kind, long First = 0, long Last = 0)
     public const string State = "state", Chain = "chain", Leaves = "leaves", Bodies = "bodies", Seals = "seals", Events = "events";
     public const string Record = "record", Shares = "shares";
 
+    /// <summary>A list of cold objects, and the positions of those that have expired.</summary>
+    public const string Cold = "cold", Expired = "expired";
+
     /// <summary>The length at which a part is closed. Its last item may exceed it.</summary>
     public const int TargetBytes = 8 * 1024 * 1024;
 
@@ -76,6 +79,9 @@ internal sealed record Part(string Kind, long First = 0, long Last = 0)
 
     /// <summary>Gets the sum of the indexes of the bodies that it lacks, which tells two such sets apart.</summary>
     public long? Lacking { get; init; }
+
+    /// <summary>Gets the agreed time of the oldest cold object that it lists.</summary>
+    public DateTimeOffset? Oldest { get; init; }
 
     /// <summary>Gets the only channel of its events.</summary>
     public string? Only { get; init; }

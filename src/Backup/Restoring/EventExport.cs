@@ -13,9 +13,9 @@ internal static class EventExport
     /// <summary>Returns whether a directory is the backup of a domain.</summary>
     public static bool IsDomainBackup(string directory) => File.Exists(new PartFiles(directory).ManifestPath);
 
-    /// <summary>Writes the matching events as JSON, part by part. Returns the gaps of the backup.</summary>
+    /// <summary>Writes the matching events as JSON, part by part. Returns the gaps, and whether it refers to cold events.</summary>
     /// <exception cref="IOException">The backup is damaged, or the identity does not fit.</exception>
-    public static IReadOnlyList<string> Run(
+    public static (IReadOnlyList<string> Gaps, bool HasCold) Run(
         string directory, string? identityFile, SearchQuestion question, Action<byte[]> write, CancellationToken cancel)
     {
         var ((manifest, _, _), files) = OpenBackup.Read(directory, identityFile);
@@ -40,6 +40,6 @@ internal static class EventExport
             }
         }
 
-        return [.. Coverage.DescribeGaps(manifest)];
+        return ([.. Coverage.DescribeGaps(manifest)], manifest.Parts.Any(part => part.Kind is Part.Cold or Part.Expired));
     }
 }

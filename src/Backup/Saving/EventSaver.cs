@@ -27,6 +27,8 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
         // Retention can overtake a long run, so the plan is made again.
         for (var pass = 0; await WaitForArchivesAsync(cancel) is { } ranges; pass++)
         {
+            if (pass == 0 && domain.Has(Feature.ColdTier))
+                await new ColdSaver(run, new(client, domain)).SaveAsync(channel => Offered(ranges, channel), cancel);
             var (first, spans) = Plan(ranges);
             if (spans.Count == 0 || pass == Passes)
             {
@@ -68,10 +70,11 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
     /// <summary>Returns the first position that f + 1 cores have, and the spans that the backup lacks from there, newest first.</summary>
     private (long First, List<ArchiveSpan> Spans) Plan(IReadOnlyList<ArchiveResponse> ranges)
     {
-        var (first, last, spans) = (Offered(range => range.First), run.Point.Position, new List<ArchiveSpan>());
+        var (first, last, spans) = (Offered(ranges, null), run.Point.Position, new List<ArchiveSpan>());
         // A channel with a retention of its own begins at another position.
         var starts = new Votes(Faults).Items(ranges.Select(range => range.Channels?.Keys.Where(Person.IsChannel))).Take(MaxChannels)
-            .ToDictionary(name => name, name => Offered(range => range.Channels?.GetValueOrDefault(name, range.First) ?? range.First));
+            .Union(run.PartsOf(Part.Cold).SelectMany(part => part.Only is { } only ? [only] : part.Except ?? []))
+            .ToDictionary(name => name, name => Offered(ranges, name));
         // Where an earlier run has saved a channel alone, the shared parts leave it out.
         var shared = starts.ToDictionary(one => one.Key, one => run.Parts.Where(part => part.Only == one.Key)
             .Select(part => part.Last + 1).Append(one.Value).Max());
@@ -95,10 +98,10 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
         }
 
         return (first, spans);
-
-        long Offered(Func<ArchiveResponse, ulong> start) =>
-            Math.Max(1, long.CreateSaturating(new Votes(Faults).Lowest(ranges.Select(start))));
     }
+
+    private long Offered(IReadOnlyList<ArchiveResponse> ranges, string? channel) => Math.Max(1, long.CreateSaturating(
+        new Votes(Faults).Lowest(ranges.Select(range => range.Channels?.GetValueOrDefault(channel ?? "", range.First) ?? range.First))));
 
     private void Save(CopyFetcher fetcher, ArchiveSpan span, CancellationToken cancel)
     {

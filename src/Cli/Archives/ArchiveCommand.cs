@@ -15,7 +15,7 @@ using Massif.Mis.Core.Healing;
 
 namespace Massif.Cli;
 
-/// <summary><c>massif archive</c>: backs up the stored events, and reads a backup.</summary>
+/// <summary><c>massif archive</c>: backs up or offloads the stored events, and reads a backup.</summary>
 internal static class ArchiveCommand
 {
     private static readonly QueryAdvice Advice = new(
@@ -23,7 +23,40 @@ internal static class ArchiveCommand
 
     /// <summary>Creates the command.</summary>
     public static Command Create() =>
-        new Command("archive", "Back up the stored events, or read a backup.") { CreateBackup(), CreateExport() };
+        new("archive", "Back up or offload the stored events, or read a backup.") { CreateBackup(), CreateExport(), CreateOffload() };
+
+    private static Command CreateOffload()
+    {
+        var json = new Option<bool>("--json") { Description = "Print one JSON object per core." };
+        var command = new Command(
+            "offload",
+            "Close the open segments, move all stored events to the cold tier, and wait until the cores have read them back and " +
+            "dropped their local copies. The events stay searchable. It requires core.archive.cold and the role admin. It stops " +
+            "waiting for a core after 15 seconds of errors, 3 minutes without progress, or an hour.\n\n" +
+            "Exit status:\n0: Every core has finished.\n1: A core has not, or its cold tier has an error.\n" +
+            "2: Invalid arguments or configuration.")
+        {
+            json,
+        };
+        command.Bind((parse, session, cancel) => OffloadAsync(session, parse.GetValue(json), cancel));
+        return command.WithExamples("massif archive offload");
+    }
+
+    private static async Task OffloadAsync(DomainSession session, bool json, CancellationToken cancel)
+    {
+        if (!session.Domain.Has(Feature.ColdTier)) throw Failure.NotDone($"Nothing was offloaded: {ColdApi.NeedsUpgrade}");
+        using var client = session.Connect();
+        var cores = await new ColdOffload(client).RunAsync(cancel);
+        foreach (var core in cores)
+        {
+            if (json) session.Show(ApiJson.Write(core));
+            else if (core is not { Error: null, Cold: { } cold }) session.Say($"{core.Core}: {Output.Printable(core.Error!)}");
+            else session.Show($"{core.Core}: {cold.Describe()}.");
+        }
+
+        if (cores.Where(core => core.Error is not null).Select(core => core.Core).ToList() is [_, ..] failed)
+            throw Failure.NotDone($"The offload is incomplete on {string.Join(", ", failed)}. What is not safe in the store stays local.");
+    }
 
     private static Command CreateBackup()
     {
@@ -89,7 +122,8 @@ internal static class ArchiveCommand
         var command = new Command(
             "export",
             "Print the events of a backup as JSON, one per line, oldest first. It needs no domain, and checks only the checksums.\n\n" +
-            "Exit status:\n0: All matching events were printed.\n1: The backup is damaged or unreadable.\n2: Invalid arguments.")
+            "Exit status:\n0: All matching events were printed.\n1: The backup is damaged or unreadable, or refers to a cold tier.\n" +
+            "2: Invalid arguments.")
         {
             directory, where, since, until, identity,
         };
@@ -113,9 +147,12 @@ internal static class ArchiveCommand
             };
             if (EventExport.IsDomainBackup(path))
             {
-                foreach (var gap in EventExport.Run(path, parse.GetValue(identity), question, Write, cancel))
-                    parse.InvocationConfiguration.Error.WriteLine($"WARNING: The backup has a gap. {gap}");
-                return Task.FromResult(ExitCodes.Ok);
+                var (gaps, hasCold) = EventExport.Run(path, parse.GetValue(identity), question, Write, cancel);
+                foreach (var gap in gaps) parse.InvocationConfiguration.Error.WriteLine($"WARNING: The backup has a gap. {gap}");
+                if (!hasCold) return Task.FromResult(ExitCodes.Ok);
+                parse.InvocationConfiguration.Error.WriteLine(
+                    "The events in the cold tier were left out, because the backup only refers to them. Read them with: massif search");
+                return Task.FromResult(ExitCodes.Failed);
             }
 
             var (manifest, archive) = (BackupDirectory.Read(path), ArchiveView.Open(path));

@@ -71,6 +71,12 @@ internal static class StatusCommand
             Retention(status).Print(parse);
         }
 
+        if (status.Replicas.Any(replica => replica.Report?.Archive?.Cold is not null))
+        {
+            output.WriteLine();
+            ColdTiers(status).Print(parse);
+        }
+
         if (status.Outputs.Count > 0)
         {
             output.WriteLine();
@@ -172,6 +178,18 @@ internal static class StatusCommand
 
         static string Time(DateTimeOffset? time) => time?.UtcDateTime.ToString("yyyy-MM-dd HH:mmZ", CultureInfo.InvariantCulture) ?? "-";
         static string Span(long? seconds) => seconds is { } known ? RetentionWarning.FormatSpan(known) : "-";
+    }
+
+    private static TextTable ColdTiers(DomainStatus status)
+    {
+        var table = new TextTable("COLD TIER", "EVENTS", "OBJECTS", "SIZE", "ONLY LOCAL", "DAMAGED");
+        foreach (var replica in status.Replicas)
+        {
+            if (replica.Report?.Archive?.Cold is var (objects, bytes, events, pending, damaged, _))
+                table.Row(replica.Id, Number(events), Number(objects), Bytes(bytes), Bytes(pending), Number(damaged));
+        }
+
+        return table;
     }
 
     private static TextTable Members(DomainStatus status)

@@ -35,6 +35,8 @@ public sealed record RetentionWarning(IReadOnlyList<string> Cores, string Detail
 
     private static IEnumerable<(string Detail, string Remedy)> Of(ReplicaReport? report)
     {
+        if (report?.Archive?.Cold?.Error is { } error)
+            yield return ($"cold tier: {error}", "see docs/operate/cold-tier.md#faults");
         if (report?.Retention is not { } retention) yield break;
         if (retention.Archive is { LastEviction: { } evicted } archive && report.Time - evicted < TimeSpan.FromDays(1))
         {

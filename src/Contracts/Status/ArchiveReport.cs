@@ -26,6 +26,9 @@ public sealed record ArchiveReport
 
     /// <summary>Gets why the backup that the core should restore from cannot be used. Absent if it can.</summary>
     public string? RestoreError { get; init; }
+
+    /// <summary>Gets the state of its cold tier. Absent without one.</summary>
+    public ColdReport? Cold { get; init; }
 }
 
 /// <summary>Consecutive feed positions that are missing from an archive.</summary>
@@ -34,3 +37,18 @@ public sealed record ArchiveReport
 /// <param name="Events">The number of events. Absent if unknown.</param>
 /// <param name="Time">When the archive skipped them.</param>
 public sealed record ArchiveGap(ulong First, ulong Last, long? Events = null, DateTimeOffset Time = default);
+
+/// <summary>The state of a core's cold tier.</summary>
+/// <param name="Objects">The number of its objects.</param>
+/// <param name="Bytes">Their size.</param>
+/// <param name="Events">The number of their events.</param>
+/// <param name="PendingBytes">The size of the blocks that are not in the store yet.</param>
+/// <param name="Damaged">The number of objects that are known to be lost or altered.</param>
+/// <param name="Error">What does not work. Absent if nothing is known.</param>
+public sealed record ColdReport(
+    long Objects = 0, long Bytes = 0, long Events = 0, long PendingBytes = 0, int Damaged = 0, string? Error = null)
+{
+    /// <summary>Returns its contents as a phrase.</summary>
+    public string Describe() => FormattableString.Invariant(
+        $"the cold tier has {Events:N0} events in {Objects:N0} {(Objects == 1 ? "object" : "objects")} ({Bytes / 1048576.0:N1} MiB)");
+}

@@ -17,6 +17,9 @@ internal sealed class ArchiveHealer(EventArchive archive, CopyFetcher fetcher, A
     /// <summary>Gets the callback for each patch that has been stored.</summary>
     public Action<ArchivePatch> OnStored { get; init; } = static _ => { };
 
+    /// <summary>Gets the function that adopts cold objects for a channel, and returns the position up to which nothing is copied.</summary>
+    public Func<string?, ulong> Adopt { get; init; } = static _ => 0;
+
     /// <summary>Fetches all that the sources have. Returns false if another pass should follow soon.</summary>
     /// <exception cref="IOException">The archive cannot be read or written.</exception>
     /// <exception cref="Ledger.LedgerGapException">The ledger is not available.</exception>
@@ -44,9 +47,9 @@ internal sealed class ArchiveHealer(EventArchive archive, CopyFetcher fetcher, A
 
     private ArchivePatch? Begin(ChannelSelection channels)
     {
-        if (archive.Repair.BeginGap(channels, time.GetUtcNow()) is { } patch) return patch;
+        if (archive.Repair.BeginGap(channels, time.GetUtcNow(), Adopt(channels.Only)) is { } patch) return patch;
         tidy();
-        return archive.Repair.BeginGap(channels, time.GetUtcNow());
+        return archive.Repair.BeginGap(channels, time.GetUtcNow(), Adopt(channels.Only));
     }
 
     private bool TryStore(ArchivePatch patch, CancellationToken cancel)

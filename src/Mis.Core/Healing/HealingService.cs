@@ -2,6 +2,7 @@ using Massif.Archive;
 using Massif.Archive.Copies;
 using Massif.Domain;
 using Massif.Ledger;
+using Massif.Mis.Core.Cold;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
@@ -31,7 +32,8 @@ internal sealed partial class HealingService(
     private string? _lastFailure;
 
     /// <summary>Gets whether the archive may lack something that another core or the backup can still provide.</summary>
-    public bool IsBackfilling => !_isSettled || Environment.TickCount64 < Volatile.Read(ref _expectsUploadsUntil);
+    public bool IsBackfilling =>
+        !_isSettled || Cold is { AwaitsAdoption: true } || Environment.TickCount64 < Volatile.Read(ref _expectsUploadsUntil);
 
     /// <summary>Gets the events that a restore sends.</summary>
     public ArchiveUploads Uploads { get; } = new();
@@ -44,6 +46,9 @@ internal sealed partial class HealingService(
 
     /// <summary>Gets or sets the core's own journal, as a source for the next <see cref="Run"/>.</summary>
     public CopySource? Journal { get; set; }
+
+    /// <summary>Gets or sets the cold tier for the next <see cref="Run"/>.</summary>
+    public ColdService? Cold { get; set; }
 
     /// <summary>Gets the core's old instance, whose archive is asked before all other sources.</summary>
     public PreviousInstance? Previous { get; init; }
@@ -75,9 +80,16 @@ internal sealed partial class HealingService(
         {
             Previous = Previous is null ? null : new(Previous, seals),
         };
-        var healer = new ArchiveHealer(archive, fetcher, tidy, _time) { OnStored = patch => OnStored(patch, onProgress) };
+        var healer = new ArchiveHealer(archive, fetcher, tidy, _time)
+        {
+            OnStored = patch => OnStored(patch, onProgress),
+            Adopt = channel => Cold?.Adopt(archive, channel, cancel) ?? 0,
+        };
         var scrubber = new ArchiveScrubber(archive, seals, OnDamaged);
-        var suspectCheck = new SuspectCheck(archive, suspects, seals, new(peers, domain.Quorums.Faults, seals, OnRejected), OnDamaged);
+        var suspectCheck = new SuspectCheck(archive, suspects, seals, new(peers, domain.Quorums.Faults, seals, OnRejected), OnDamaged)
+        {
+            Cold = Cold,
+        };
         var (passEnded, passPause) = (_time.GetTimestamp(), TimeSpan.Zero);
         var (needs, pause, healed, knowsHistory) = (default((ulong, int)?), Tick, _time.GetTimestamp(), domain.Quorums.Faults == 0);
         var (scrubbed, credit, credited, changed) = (default(long?), ScrubBurst, healed, healed);
@@ -135,6 +147,7 @@ internal sealed partial class HealingService(
         void Heal()
         {
             if (Needs() is var current && current != needs) (needs, pause, _isSettled) = (current, TimeSpan.Zero, current == default);
+            if (current == default && archive.Cold is not null && archive.Range.Events > 0) Volatile.Write(ref _expectsUploadsUntil, 0);
             if (pause == TimeSpan.Zero) changed = _time.GetTimestamp();
             if (!knowsHistory)
             {

@@ -1,5 +1,6 @@
 using Massif.Archive;
 using Massif.Archive.Copies;
+using Massif.Mis.Core.Cold;
 
 namespace Massif.Mis.Core.Healing;
 
@@ -19,6 +20,9 @@ internal sealed class SuspectCheck(
     private Queue<StoredSpan> _waiting = [];
     private SuspectPositions.Listing? _listing; // Of the pass under way.
 
+    /// <summary>Gets the cold tier. An object that other cores list too passes without a download.</summary>
+    public ColdService? Cold { get; init; }
+
     /// <summary>Verifies the next block. Returns false at the end of a pass; the next one takes what is still suspect.</summary>
     /// <exception cref="Ledger.LedgerGapException">The ledger is not available.</exception>
     /// <exception cref="IOException">The list cannot be written.</exception>
@@ -28,8 +32,10 @@ internal sealed class SuspectCheck(
         if (!ReferenceEquals(listing, _listing))
         {
             _again.Clear();
-            _waiting = new(archive.Repair.ListStored()
-                .Where(stored => listing.Runs.Any(run => run.First <= stored.Span.Last && stored.Span.First <= run.Last))
+            var local = archive.Repair.ListStored(); // First, because blocks move to the cold tier meanwhile.
+            var cold = Cold?.FindUnconfirmed(archive, entry => IsSuspect(entry.First, entry.Last), cancel) ?? [];
+            _waiting = new(local.Concat(archive.Repair.ListStored(cold, cancel))
+                .Where(stored => IsSuspect(stored.Span.First, stored.Span.Last))
                 .OrderByDescending(stored => stored.Span.Last));
             _listing = listing;
         }
@@ -45,6 +51,8 @@ internal sealed class SuspectCheck(
         var narrowed = suspects.Narrow(listing, remaining);
         _listing = _waiting.Count > 0 ? narrowed : null;
         return _waiting.Count > 0;
+
+        bool IsSuspect(ulong first, ulong last) => listing.Runs.Any(run => run.First <= last && first <= run.Last);
     }
 
     private bool Passes(StoredSpan stored, CancellationToken cancel)

@@ -78,6 +78,9 @@ public sealed class CoreLedger : IDisposable
     /// <summary>Gets or sets the function that returns the agreed time of the oldest batch in the journal; null if it is unknown.</summary>
     internal Func<DateTimeOffset?> OldestInJournal { get; set; } = static () => null;
 
+    /// <summary>Gets the connections to the cores.</summary>
+    internal VotingClient Client => _client;
+
     /// <summary>Gets the result of <see cref="CreateHealing"/>.</summary>
     internal HealingService? Healing { get; private set; }
 

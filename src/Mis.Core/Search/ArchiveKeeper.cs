@@ -4,6 +4,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Healing;
 using Massif.Reb.Kernel;
 using Massif.Telemetry;
@@ -74,6 +75,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets what fills gaps and repairs damage; null at feature level 1.</summary>
     internal HealingService? Healing { get; init; }
 
+    /// <summary>Gets what runs the cold tier; null for none.</summary>
+    internal ColdService? Cold { get; init; }
+
     /// <summary>Gets the gaps, oldest first.</summary>
     public IReadOnlyList<ArchiveGap> Gaps => Open.Gaps?.All ?? [];
 
@@ -101,8 +105,14 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     }
 
     /// <summary>Adds to a report what the archive lacks.</summary>
-    internal ArchiveReport Complete(ArchiveReport report) =>
-        report with { Gaps = Gaps, Backfilling = Healing?.IsBackfilling, Damaged = Healing?.Damaged, RestoreError = Healing?.BackupError };
+    internal ArchiveReport Complete(ArchiveReport report) => report with
+    {
+        Gaps = Gaps,
+        Backfilling = Healing?.IsBackfilling,
+        Damaged = Healing?.Damaged,
+        RestoreError = Healing?.BackupError,
+        Cold = Cold?.Report(),
+    };
 
     /// <summary>Runs until it is cancelled.</summary>
     /// <exception cref="IOException">The disk does not take the events.</exception>
@@ -129,17 +139,19 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             IsColumnar = IsColumnar,
             HasSegments = HasSegments,
             Members = Members is null ? null : new ArchiveMembers(Members, time, logger),
+            Cold = Cold?.CreateOptions(),
             Time = time,
             Space = () => ArchiveSpace.Of(settings.Directory, StopAtFreePercent),
         });
         using var closing = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var (healing, staysOpen) = (default(Task), false);
+        var (healing, cold, staysOpen) = (default(Task), default(Task), false);
         try
         {
             var gaps = Open.Gaps = new(settings.Directory);
             if (Open.Archive is null) Rewind(archive, cancel);
             var suspects = _suspects = new(settings.Directory, archive.Next);
             Open.Archive = archive;
+            cold = Cold?.RunAsync(archive, () => Tidy(archive), closing.Token);
             Keep(archive, gaps, suspects, () => healing ??= HealAsync(archive, gaps, suspects, closing.Token), cancel);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
@@ -154,6 +166,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             if (!staysOpen) Open.Archive = null;
             closing.Cancel();
             healing?.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
+            cold?.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
             if (!staysOpen) archive.Dispose();
         }
     }
@@ -161,6 +174,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     private Task HealAsync(EventArchive archive, ArchiveGaps gaps, SuspectPositions suspects, CancellationToken cancel)
     {
         Healing?.Journal = JournalCopies.SourceOf(model.OpenJournal());
+        Healing?.Cold = Cold;
         return Healing is null
             ? Task.CompletedTask
             : LowPriority.RunAsync("archive-heal", () => Healing.Run(archive, suspects, () => Tidy(archive), CutFilled, cancel));
@@ -188,6 +202,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         yield return Metric.Of("massif_archive_gap_events", Gaps.Sum(gap => gap.Events ?? 0));
         yield return Metric.Of("massif_archive_skipped_positions_total", Interlocked.Read(ref _skipped));
         foreach (var metric in Healing?.Metrics() ?? []) yield return metric;
+        foreach (var metric in Cold?.Metrics() ?? []) yield return metric;
         if (Archive is not { Range: var range } archive) yield break;
         yield return Metric.Of("massif_archive_position", range.Last);
         yield return Metric.Of("massif_archive_events", range.Events);
@@ -232,6 +247,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             }
 
             var part = Wait(feed.ReadAsync(next, cancel));
+            while (Cold is { IsHeld: true }) Wait(Task.Delay(ReadPause, time, cancel));
             if (part.Generation is { } generation && generation != suspects.Current.Generation)
             {
                 archive.CommitBlocks(next);

@@ -3,6 +3,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Search;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
@@ -11,10 +12,12 @@ namespace Massif.Mis.Core;
 
 internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? shared) : CoreModule, IHostModule
 {
+    private ColdService? _cold;
+
     /// <summary>Gets or sets the function that returns the archive, or null while it is not open. Null for a core without one.</summary>
     public Func<EventArchive?>? Archive { get; set; }
 
-    public override IEnumerable<ApiEndpoint> Polls => [SearchApi.Archive];
+    public override IEnumerable<ApiEndpoint> Polls => [ColdApi.Objects, SearchApi.Archive];
 
     public override void Open(CoreContext core)
     {
@@ -24,6 +27,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         core.Memory.Add("cached search results", EventArchive.CacheBytesMax);
         core.Memory.Add("new blocks of the archive", 1, EventArchive.WriteBytesMax);
         core.Memory.Add("blocks that are being back-filled or verified", 1, ArchiveRepair.BytesMax);
+        if (core.Config.Options.Core!.Archive?.Cold is not null) core.Memory.Add("parts of cold objects", ColdTier.MaxBytes);
     }
 
     public void Connect(CoreContext core, CoreHost host, CoreReadModel model, NodeMembers members)
@@ -42,6 +46,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         if (options.Archive is not { } settings || host.Pacer is not { } pacer) return;
         if (options.JournalLimitBytes < pacer.Budget.SafeJournalBytes)
             LogSmallJournal(core.Logger, (long)Math.Ceiling(pacer.Budget.SafeJournalBytes / (1024.0 * 1024)));
+        _cold = new(settings.Cold, core.Domain, ledger.Ledger is { } own ? new(own.Client, core.Domain) : null, core.Logger);
         var keeper = new ArchiveKeeper(model, settings, TimeProvider.System, core.Logger)
         {
             Shared = shared,
@@ -49,6 +54,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             IsColumnar = isColumnar,
             HasSegments = core.Domain.Has(Feature.Segments),
             Members = members,
+            Cold = _cold,
             OnProgress = model.ReportArchivedAsync,
             IsLimiting = () => pacer.IsLimiting,
             OnOutOfSpace = isOut => pacer.IsOutOfSpace = isOut,
@@ -68,7 +74,11 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         ArchiveReport Report() => keeper.Complete(pacer.Report(TimeProvider.System.GetUtcNow()));
     }
 
-    public override void Map(ApiRouter api) => new SearchRoutes(api, Archive).Map();
+    public override void Map(ApiRouter api)
+    {
+        new SearchRoutes(api, Archive).Map();
+        new ColdRoutes(api, Archive, _cold).Map();
+    }
 
     private static IEnumerable<Metric> LagMetrics(ArchiveReport archive)
     {

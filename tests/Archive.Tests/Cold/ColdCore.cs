@@ -12,10 +12,10 @@ internal sealed class ColdCore : IDisposable
 
     public ColdCore(MemoryStore store, bool keepsApart = true)
     {
-        Archive = new(3, 2_000, keepsApart ? [new KeptChannel("payments", 90, null)] : []);
+        Archive = new(3, 1_200, keepsApart ? [new KeptChannel("payments", 90, null)] : []);
         Archive.Time.Wall = DateTimeOffset.UnixEpoch.AddTicks(TestArchive.Received / 100);
         Archive.ReopenWith(options =>
-            options with { HasSegments = true, PackedFileBytes = 9_000, Cold = new(store, () => [Key]) { ObjectBytes = 6_000 } });
+            options with { HasSegments = true, PackedFileBytes = 3_000, Cold = new(store, () => [Key]) { ObjectBytes = 2_000 } });
     }
 
     public TestArchive Archive { get; }

@@ -67,6 +67,26 @@ public sealed class ColdTierTests : IDisposable
     }
 
     [Fact]
+    public void An_absent_address_costs_a_segment_two_small_requests()
+    {
+        var random = new Random(1);
+        _peer.Archive.ReopenWith(options => options with { FileBytes = long.MaxValue, Channels = [] });
+        for (var batch = 0; batch < 64; batch++)
+        {
+            _peer.Archive.With([.. Enumerable.Range(0, 1_024).Select(_ => FormattableString.Invariant(
+                $"<38>1 - gate sshd {random.Next()} - - Failed password for u{random.Next()} from {Address()} port 22 ssh2"))]);
+        }
+
+        Assert.True(_peer.Open.HasFullFile);
+        var stored = _peer.Offload().Bytes;
+        Assert.Empty(_peer.Archive.Events(_peer.Archive.All("source.ip == 100.1.2.3")));
+        Assert.InRange(_peer.Tier.Status.Requests, 2, 3);
+        Assert.InRange(_peer.Tier.Status.FetchedBytes, 1, stored / 100);
+
+        System.Net.IPAddress Address() => new(random.Next());
+    }
+
+    [Fact]
     public void A_segment_ends_at_its_last_batch_wherever_the_commit_was()
     {
         _core.Archive.Add(Samples.Batch(TestArchive.Received, ["last"u8.ToArray()]));

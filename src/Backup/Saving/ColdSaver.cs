@@ -1,0 +1,60 @@
+using System.Text;
+using Massif.Archive;
+using Massif.Contracts;
+using Massif.Mis.Core.Cold;
+
+namespace Massif.Backup;
+
+/// <summary>Lists the cold objects that f + 1 cores have, so that their events need not be copied.</summary>
+/// <remarks>Each run replaces the lists, because objects expire and are repaired.</remarks>
+internal sealed class ColdSaver(BackupRun run, ColdPeers cores)
+{
+    /// <summary>Saves the lists.</summary>
+    /// <param name="firstOf">Returns the position from which the cores have a channel. Null stands for the shared ones.</param>
+    /// <param name="cancel">Ends it.</param>
+    public async Task SaveAsync(Func<string?, long> firstOf, CancellationToken cancel)
+    {
+        var earlier = run.Parts.Where(part => part.Kind is Part.Cold or Part.Expired).ToHashSet<Part>(ReferenceEqualityComparer.Instance);
+        var needs = await cores.ListChannelsAsync(cancel);
+        foreach (var channel in needs.Keys)
+        {
+            for (var last = (ulong)run.Point.Position; last > 0;)
+            {
+                (var objects, last) = await cores.ListAsync(channel, last, cancel);
+                Save(objects);
+            }
+        }
+
+        // A list stays if the cores have lost its objects from their catalogs, because a restore can bring them back.
+        var current = run.PartsOf(Part.Cold).Where(part => !earlier.Contains(part)).ToLookup(part => part.Only);
+        foreach (var parts in earlier.GroupBy(part => part.Only))
+        {
+            var (first, since) = (firstOf(parts.Key), needs.GetValueOrDefault(parts.Key ?? "", needs.GetValueOrDefault("")));
+            var expired = parts.Where(part => part.Kind == Part.Expired || (part.First < first && part.Oldest < since)).ToHashSet();
+            run.Remove(part => part.Only == parts.Key && earlier.Contains(part)
+                && (expired.Contains(part) || part.First >= first || Coverage.Holes(current[part.Only], part.First, part.Last) is []));
+            if (expired.MaxBy(part => part.Last) is not { } newest) continue;
+            var range = new Part(Part.Expired, expired.Min(part => part.First), Math.Min(newest.Last, first - 1));
+            run.Add(range with { Only = parts.Key, Except = newest.Except }, "\n"u8);
+        }
+    }
+
+    private void Save(List<ColdObject> objects)
+    {
+        for (int start = 0, end = 1; start < objects.Count; end++)
+        {
+            var (newest, oldest) = (objects[start], objects[end - 1]);
+            if (end < objects.Count && end - start < ColdApi.PageSize && objects[end].Last + 1 == oldest.First
+                && objects[end].Except == oldest.Except) continue;
+            var part = new Part(Part.Cold, (long)oldest.First, (long)newest.Last)
+            {
+                Count = objects[start..end].Sum(entry => entry.Events),
+                Oldest = DateTimeOffset.UnixEpoch.AddTicks(oldest.Ordered / TimeSpan.NanosecondsPerTick),
+                Only = newest.Channel.Length == 0 ? null : newest.Channel,
+                Except = newest.Except.Length == 0 ? null : newest.ListExcept(),
+            };
+            run.Add(part, Encoding.UTF8.GetBytes(string.Join('\n', objects[start..end].Select(entry => entry.ToLine()))));
+            start = end;
+        }
+    }
+}

@@ -1,0 +1,59 @@
+using System.ComponentModel.DataAnnotations;
+using Massif.Domain;
+
+namespace Massif.Contracts;
+
+/// <summary>The operations on the cold tier. A core without one returns 404.</summary>
+public static class ColdApi
+{
+    /// <summary>The number of objects in one response or upload.</summary>
+    public const int PageSize = 256;
+
+    /// <summary>Gets the error below the feature level of the cold tier.</summary>
+    public static string NeedsUpgrade => Feature.ColdTier.UpgradeMessage("the cold tier requires");
+
+    /// <summary>Gets <c>GET /v1/cold/objects</c>.</summary>
+    public static ApiEndpoint<ColdListRequest, ColdListResponse> Objects { get; } =
+        new("listColdObjects", "/v1/cold/objects", "List this core's cold objects") { Errors = [400, 404] };
+
+    /// <summary>Gets <c>POST /v1/cold/offload</c>.</summary>
+    public static ApiEndpoint<OffloadRequest, OffloadResponse> Offload { get; } =
+        new("offloadArchive", "/v1/cold/offload", "Move the archive to the cold tier")
+        {
+            Description = "Without `position`, the archive pauses for up to 5 s, so that all cores can be given a position that none has "
+                + "passed. Repeat the request with that position to follow the progress.",
+            Body = "Empty.",
+            Errors = [400, 404],
+            RequiresAdmin = true,
+        };
+
+    /// <summary>Gets <c>POST /v1/restore/cold</c>.</summary>
+    public static ApiEndpoint<Empty, Empty> Restore { get; } =
+        new("restoreColdObjects", "/v1/restore/cold", "Fill gaps of a restored archive with cold objects")
+        {
+            Body = "Entries of /v1/cold/objects, one per line.",
+            MediaType = null,
+            Errors = [404, 409, 413],
+            RequiresAdmin = true,
+        };
+}
+
+/// <summary>Selects cold objects.</summary>
+/// <param name="Last">Only those that end at or before this position.</param>
+/// <param name="Channel">A channel with its own files. Default: the other channels.</param>
+public sealed record ColdListRequest([Range(0, int.MaxValue)] long Last, [MaxLength(64)] string? Channel = null);
+
+/// <summary>A page of a core's cold catalog.</summary>
+/// <param name="Objects">Up to 256 entries, newest first (docs/internals/cold-tier.md).</param>
+/// <param name="Needs">The agreed time from which the core needs the objects of each channel. The empty name stands for the others.</param>
+public sealed record ColdListResponse(IReadOnlyList<string> Objects, IReadOnlyDictionary<string, DateTimeOffset> Needs);
+
+/// <summary>Prepares, starts or follows an offload.</summary>
+/// <param name="Position">The last position to move.</param>
+public sealed record OffloadRequest([Range(0, int.MaxValue)] long? Position = null);
+
+/// <summary>The progress of an offload.</summary>
+/// <param name="Ordered">The last position of the core's feed.</param>
+/// <param name="Cold">The state of its cold tier.</param>
+/// <param name="RemainingBytes">The size of the local files up to the position. Absent until the archive has reached it.</param>
+public sealed record OffloadResponse(long Ordered, ColdReport Cold, long? RemainingBytes = null);

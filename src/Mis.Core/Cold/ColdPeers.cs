@@ -1,0 +1,78 @@
+using System.Net;
+using Massif.Archive;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Mis.Core.Cold;
+
+/// <summary>Reads the cold catalogs of a domain's cores, and accepts what f + 1 of them list identically.</summary>
+/// <param name="client">The connections to the cores.</param>
+/// <param name="domain">The domain.</param>
+internal sealed class ColdPeers(VotingClient client, DomainDescription domain)
+{
+    private readonly Votes _votes = new(domain.Quorums.Faults);
+
+    /// <summary>Returns the next confirmed objects up to a position, newest first, and the position to continue at, or else 0.</summary>
+    /// <exception cref="IOException">More than f cores do not respond.</exception>
+    public async Task<(List<ColdObject> Objects, ulong Next)> ListAsync(string channel, ulong last, CancellationToken cancel)
+    {
+        var replies = await RequestAsync(new((long)last, channel.Length == 0 ? null : channel), cancel);
+        if (replies.Count(one => one.Error is not null) > _votes.Faults)
+            throw new IOException($"too few cores list their cold objects ({ErrorsIn(replies)})");
+        var lists = replies.Select(one => (one.Page?.Objects ?? []).Take(ColdApi.PageSize).Select(ColdObject.Parse).OfType<ColdObject>()
+            .Where(entry => entry.Channel == channel && entry.Last <= last).ToList()).ToList();
+        var objects = new List<ColdObject>();
+        foreach (var alike in _votes.GroupItems(lists, entry => entry.Unplaced()).OrderByDescending(alike => alike.Key.Last))
+        {
+            // With separate stores, no two cores have the same version.
+            if (objects is not [.., var newer] || alike.Key.Last < newer.First)
+                objects.Add(_votes.Identical(alike).FirstOrDefault() ?? alike.Key);
+        }
+
+        var next = _votes.Highest(lists.Select(list => list.Count < ColdApi.PageSize ? 0 : list.Min(entry => entry.First) - 1));
+        return (objects, objects is [.., var oldest] ? Math.Min(next, oldest.First - 1) : next);
+    }
+
+    /// <summary>Returns the channels that f + 1 cores store in separate objects, with the time from which they need each.</summary>
+    public async Task<Dictionary<string, DateTimeOffset>> ListChannelsAsync(CancellationToken cancel) =>
+        _votes.GroupItems((await RequestAsync(new(0), cancel)).Select(one => one.Page?.Needs), need => need.Key)
+            .ToDictionary(needs => needs.Key, needs => _votes.Highest(needs.Select(need => need.Value)));
+
+    /// <summary>Returns what each core with a cold tier needs.</summary>
+    /// <exception cref="IOException">One core does not respond, so it may need anything.</exception>
+    public async Task<List<IReadOnlyDictionary<string, DateTimeOffset>>> GetNeedsAsync(CancellationToken cancel)
+    {
+        var replies = await RequestAsync(new(0), cancel);
+        return ErrorsIn(replies) is { Length: > 0 } errors
+            ? throw new IOException($"a core may still need them ({errors})")
+            : [.. replies.Where(one => one.Page is not null).Select(one => one.Page!.Needs)];
+    }
+
+    /// <summary>Returns the objects of a core that fewer than f other cores list too.</summary>
+    /// <exception cref="IOException">More than f cores do not respond.</exception>
+    public IEnumerable<ColdObject> FindUnconfirmed(ColdTier own, Func<ColdObject, bool> isSuspect, CancellationToken cancel)
+    {
+        foreach (var channel in own.Needs(TimeProvider.System.GetUtcNow()).Keys)
+        {
+            foreach (var page in own.List(channel, long.MaxValue).Where(isSuspect).Chunk(ColdApi.PageSize / 2))
+            {
+                // This core's own response is one of the f + 1, and it is one of the f faulty cores if its state was wrong.
+                var confirmed = ListAsync(channel, page[0].Last, cancel).GetAwaiter().GetResult().Objects;
+                foreach (var entry in page.ExceptBy(confirmed.Select(one => one.Hash), one => one.Hash)) yield return entry;
+            }
+        }
+    }
+
+    private static string ErrorsIn((ColdListResponse? Page, string? Error)[] replies) =>
+        string.Join("; ", replies.Select(one => one.Error).OfType<string>());
+
+    private Task<(ColdListResponse? Page, string? Error)[]> RequestAsync(ColdListRequest request, CancellationToken cancel) =>
+        Task.WhenAll(domain.Replicas.Select(async core =>
+        {
+            var response = await new BackupClient(client).GetAsync(core.Id, ColdApi.Objects.PathFor(request), cancel);
+            var page = response.As<ColdListResponse>();
+            var hasFailed = page is null && response.Status != HttpStatusCode.NotFound;
+            return (page, hasFailed ? $"{core.Id}: {response.Error ?? "its response is malformed"}" : null);
+        }));
+}

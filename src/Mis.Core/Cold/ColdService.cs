@@ -1,0 +1,183 @@
+using Massif.Archive;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Telemetry;
+using Microsoft.Extensions.Logging;
+
+namespace Massif.Mis.Core.Cold;
+
+/// <summary>Runs the cold tier of a core, does the work that involves other cores, and reports on it.</summary>
+/// <param name="settings">The settings; null if there are none.</param>
+/// <param name="domain">The domain.</param>
+/// <param name="peers">The cores; null at feature level 1.</param>
+/// <param name="logger">The log of the node.</param>
+internal sealed partial class ColdService(ColdSettings? settings, DomainDescription domain, ColdPeers? peers, ILogger logger)
+{
+    private const int HoldMilliseconds = 5_000;
+
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), LogInterval = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan FirstSweep = TimeSpan.FromMinutes(10), SweepInterval = TimeSpan.FromHours(6);
+
+    private readonly TimeProvider _time = TimeProvider.System;
+    private volatile ColdTier? _tier;
+    private volatile string? _adoptionError;
+    private volatile bool _isOffloading;
+    private long _heldUntil, _adopted, _deleted;
+
+    /// <summary>Gets whether the archive must wait for the position of an offload.</summary>
+    public bool IsHeld => Environment.TickCount64 < Volatile.Read(ref _heldUntil);
+
+    /// <summary>Gets whether this core lacks the catalog of the others, so that none of them may be replaced yet.</summary>
+    public bool AwaitsAdoption => _adoptionError is not null;
+
+    /// <summary>Returns the options for a new archive; null without a cold tier.</summary>
+    public ColdOptions? CreateOptions()
+    {
+        if (settings is null) return null;
+        if (domain.Has(Feature.ColdTier))
+            return new(ColdStores.Open(settings), settings.ReadKeys) { Domain = domain.Name, ObjectLock = settings.ObjectLock };
+        LogUnused(logger, ColdApi.NeedsUpgrade);
+        return null;
+    }
+
+    /// <summary>Returns the state; null without a cold tier.</summary>
+    public ColdReport? Report() =>
+        _tier is { } tier ? Report(tier) : settings is null || domain.Has(Feature.ColdTier) ? null : new(Error: ColdApi.NeedsUpgrade);
+
+    public ColdReport Report(ColdTier tier)
+    {
+        var (objects, bytes, events, _, pending, damaged, error) = tier.Status;
+        return new(objects, bytes, events, pending, damaged, error ?? _adoptionError);
+    }
+
+    public IEnumerable<Metric> Metrics() => _tier?.Status is not { } status ? [] :
+    [
+        Metric.Of("massif_cold_objects", status.Objects),
+        Metric.Of("massif_cold_bytes", status.Bytes),
+        Metric.Of("massif_cold_pending_bytes", status.PendingBytes),
+        Metric.Of("massif_cold_damaged_objects", status.Damaged),
+        Metric.Of("massif_cold_failing", (status.Error ?? _adoptionError) is null ? 0 : 1),
+        Metric.Of("massif_cold_fetched_bytes_total", status.FetchedBytes),
+        Metric.Of("massif_cold_requests_total", status.Requests),
+        Metric.Of("massif_cold_verified_bytes_total", status.VerifiedBytes),
+        Metric.Of("massif_cold_adopted_objects_total", Interlocked.Read(ref _adopted)),
+        Metric.Of("massif_cold_deleted_objects_total", Interlocked.Read(ref _deleted)),
+    ];
+
+    /// <summary>Handles <see cref="ColdApi.Offload"/>, and returns the remaining bytes.</summary>
+    public long? Offload(ColdTier tier, long? position)
+    {
+        var remaining = position is null ? null : tier.Offload((ulong)position);
+        Interlocked.Exchange(ref _heldUntil, position is null ? Environment.TickCount64 + HoldMilliseconds : 0);
+        _isOffloading = true;
+        return remaining;
+    }
+
+    /// <summary>Adopts what other cores have of a gap, and returns the position up to which back-fill must wait for that.</summary>
+    public ulong Adopt(EventArchive archive, string? channel, CancellationToken cancel)
+    {
+        if (archive.Cold is not { } tier || settings is null) return 0;
+        while (archive.Repair.FindGaps().FirstOrDefault(gap => gap.Channels.Only == channel).Last is > 0 and var last)
+        {
+            List<ColdObject> objects = [];
+            try
+            {
+                objects = peers!.ListAsync(channel ?? "", last, cancel).GetAwaiter().GetResult().Objects;
+                var (adopted, _) = tier.AdoptAsync(objects, _time.GetUtcNow(), cancel).GetAwaiter().GetResult();
+                _adoptionError = null;
+                if (adopted == 0) break;
+                Interlocked.Add(ref _adopted, adopted);
+                LogAdopted(logger, adopted, last);
+            }
+            catch (IOException failure)
+            {
+                _adoptionError = $"the history of the other cores cannot be adopted: {failure.Message}";
+                return objects is [var newest, ..] ? newest.Last : last;
+            }
+        }
+
+        return 0;
+    }
+
+    /// <inheritdoc cref="ColdPeers.FindUnconfirmed"/>
+    public IEnumerable<ColdObject> FindUnconfirmed(EventArchive archive, Func<ColdObject, bool> isSuspect, CancellationToken cancel) =>
+        archive.Cold is { } tier ? peers!.FindUnconfirmed(tier, isSuspect, cancel) : [];
+
+    /// <summary>Runs until it is cancelled.</summary>
+    /// <param name="archive">The archive.</param>
+    /// <param name="tidy">Packs its full files.</param>
+    /// <param name="cancel">Ends it.</param>
+    public Task RunAsync(EventArchive archive, Action tidy, CancellationToken cancel) => (_tier = archive.Cold) is { } tier
+        ? Task.WhenAll(LowPriority.RunAsync("archive-cold", () => Run(archive, tidy, cancel)), SweepAsync(tier, cancel))
+        : Task.CompletedTask;
+
+    private void Run(EventArchive archive, Action tidy, CancellationToken cancel)
+    {
+        var (tier, logged) = (archive.Cold!, default(long?));
+        for (var hasWorked = true; !cancel.WaitHandle.WaitOne(hasWorked ? TimeSpan.Zero : Tick);)
+        {
+            PackForOffload(archive, tidy);
+            hasWorked = tier.Step(_time.GetUtcNow(), cancel);
+            if (_adoptionError is not null && archive.Repair.FindGaps().Count == 0) _adoptionError = null;
+            if (Report(tier).Error is not { } error)
+            {
+                if (logged is not null) LogRecovered(logger);
+                logged = null;
+            }
+            else if (logged is null || _time.GetElapsedTime(logged.Value) >= LogInterval)
+            {
+                LogFailure(logger, error);
+                logged = _time.GetTimestamp();
+            }
+        }
+    }
+
+    // The keeper may be waiting for the next event.
+    private void PackForOffload(EventArchive archive, Action tidy)
+    {
+        try
+        {
+            if (Interlocked.Exchange(ref _isOffloading, false) && archive.HasFullFile) tidy();
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // The keeper gets the same error, and reports it.
+        }
+    }
+
+    private async Task SweepAsync(ColdTier tier, CancellationToken cancel)
+    {
+        for (var interval = FirstSweep; ;)
+        {
+            await Task.Delay(interval, _time, cancel);
+            try
+            {
+                Interlocked.Add(ref _deleted, await tier.SweepAsync(await peers!.GetNeedsAsync(cancel), _time.GetUtcNow(), cancel));
+                interval = SweepInterval;
+            }
+            catch (IOException failure)
+            {
+                LogNotSwept(logger, failure.Message);
+                interval = SweepInterval / 6;
+            }
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "core.archive.cold is not used, so limit_gib still deletes events: {Reason}")]
+    private static partial void LogUnused(ILogger logger, string reason);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        EventName = "cold_failing",
+        Message = "cold tier: {Error}. Events that are not safe there stay on this core, also beyond limit_gib")]
+    private static partial void LogFailure(ILogger logger, string error);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "cold tier: it works again")]
+    private static partial void LogRecovered(ILogger logger);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "cold tier: adopted {Objects} objects up to position {Last}")]
+    private static partial void LogAdopted(ILogger logger, int objects, ulong last);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "cold tier: expired objects, if any, are not deleted yet: {Reason}")]
+    private static partial void LogNotSwept(ILogger logger, string reason);
+}
