@@ -21,6 +21,7 @@ internal sealed class BatchHold(int periodMilliseconds)
     private byte[]? _excludedBy; // The outline that excludes all events of the open batch.
     private int _events;
     private bool _isAwaited;
+    private bool _wasBusy; // After a very large batch, the tests of the next one are nearly always in vain.
     private long _watermark;
 
     /// <summary>Gets or sets what the cores say; null if the feature level allows no holding.</summary>
@@ -71,13 +72,14 @@ internal sealed class BatchHold(int periodMilliseconds)
         Announce(time, now);
         var saved = now.PlusMilliseconds(-(long)BurstBatches * periodMilliseconds);
         Until = (Until > now ? now : Until > saved ? Until.Value : saved).PlusMilliseconds(periodMilliseconds);
+        _wasBusy = _events > BatchBuilder.EventsMax / 4;
         (_events, _isAwaited, _watermark) = (0, false, time);
     }
 
     private bool CountAndNeedsTest()
     {
         if (_events++ == 0) _excludedBy = Cores?.Outline;
-        if (_events > 2 * EventsMax) _excludedBy = null; // A busy edge has no time for the tests.
+        if (_wasBusy || _events > 2 * EventsMax) _excludedBy = null; // A busy edge has no time for the tests.
         return _excludedBy is not null;
     }
 
