@@ -54,6 +54,7 @@ public static class Bench
         (GrowthBenchmark.Name, GrowthBenchmark.RunAsync),
         (QueriesBenchmark.Name, QueriesBenchmark.RunAsync),
         (SlicesBenchmark.Name, SlicesBenchmark.RunAsync),
+        (HistoryBenchmark.Name, HistoryBenchmark.RunAsync),
     ];
 
     /// <summary>Gets the names of the benchmarks, and <c>scale</c>, which selects all that start with it.</summary>
@@ -109,7 +110,7 @@ public static class Bench
         var group = name.StartsWith(Scale, StringComparison.Ordinal) ? Scale : name;
         return only.Count == 0
             ? group is not (Scale or Soak or AgedBenchmark.Name or GrowthBenchmark.Name or QueriesBenchmark.Name
-                or SlicesBenchmark.Name)
+                or SlicesBenchmark.Name or HistoryBenchmark.Name)
             : only.Contains(name) || only.Contains(group);
     }
 }

@@ -157,7 +157,8 @@ internal sealed class BenchArchive : IDisposable
         return Measurement.Median(times);
     }
 
-    private static IEnumerable<PublishedBatch> MakeBatches(IEnumerable<byte[]> lines)
+    /// <summary>Parses lines into the batches that an edge would publish.</summary>
+    public static IEnumerable<PublishedBatch> MakeBatches(IEnumerable<byte[]> lines)
     {
         var (random, draft, builder, time) = (new Random(1), new EventDraft(), new BatchBuilder(), StartNanoseconds);
         foreach (var line in lines)
@@ -174,7 +175,8 @@ internal sealed class BenchArchive : IDisposable
         yield return SyslogLines.Published(builder);
     }
 
-    private static IEnumerable<byte[]> Varied()
+    /// <summary>Returns an endless sequence of <see cref="VariedLines"/>.</summary>
+    public static IEnumerable<byte[]> Varied()
     {
         var (lines, buffer) = (new VariedLines(seed: 1), new byte[VariedLines.LineBytesMax]);
         // The step is the mean of that in MakeBatches, so that a line's time stays close to its time of arrival.

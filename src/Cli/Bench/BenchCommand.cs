@@ -35,7 +35,7 @@ internal static class BenchCommand
         {
             Description = "Duration of each measurement in seconds, after a warm-up. sustained sends 500,000 events for each second. " +
                 "soak runs for this time, or for 30 minutes without this option. aged writes 10 GiB of journal and 10 million " +
-                "ledger entries, and an eighth of that for each halving below the default.",
+                "ledger entries, and history a billion events; both an eighth of that for each halving below the default.",
             HelpName = "N",
             DefaultValueFactory = _ => BenchRequest.SecondsDefault,
         };

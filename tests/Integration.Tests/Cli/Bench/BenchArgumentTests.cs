@@ -12,7 +12,7 @@ public sealed class BenchArgumentTests
         "broadcast-7, whole-way, whole-way-3-paths, delivered, delivered-zstd, faults, relay-faults, paths, coder, urgent, " +
         "forwarding, broker, idle, archive, intel, dashboard, logs-mixed, logs-json, exposure, evidence, backfill, restore, ledger, " +
         "correlate, processes, members, members-edge, scale-edges, " +
-        "scale-cores, scale-connections, scale-keys, scale-archive, soak, aged, growth, queries, slices, scale.")]
+        "scale-cores, scale-connections, scale-keys, scale-archive, soak, aged, growth, queries, slices, history, scale.")]
     [InlineData("--peer rsyslog --peer syslogd", "--peer is syslogd; allowed: rsyslog, opensearch, victorialogs.")]
     [InlineData("--only parse --peer opensearch", "--only sustained")]
     [InlineData("--seconds 0", "--seconds is 0; allowed: 1 to 600.")]
@@ -32,6 +32,7 @@ public sealed class BenchArgumentTests
     [InlineData("", "growth", false)]
     [InlineData("", "queries", false)]
     [InlineData("", "slices", false)]
+    [InlineData("", "history", false)]
     [InlineData("", "logs-json", true)]
     [InlineData("aged", "aged", true)]
     [InlineData("", "soak", false)]

@@ -81,6 +81,15 @@ public sealed class BenchCommandTests
         Assert.Contains("aged: pause at a renewal, aged compared with empty", values);
     }
 
+    [Fact]
+    public async Task History_searches_cold_events_and_extrapolates_a_year()
+    {
+        var values = await MeasureAsync("history");
+        Assert.InRange(values["history: 2 million, a rare address as a field, fetched"], 0.001, 50);
+        var bytesPerEvent = values["history: 2 million, bucket"] / 1.953;
+        Assert.Equal(bytesPerEvent * 0.15768, values["history: a year at 5,000 events/s (extrapolated), bucket"], tolerance: 0.02);
+    }
+
     [ToolFact("mosquitto")]
     public async Task Broker_measures_both_classes_and_the_installed_peers()
     {
