@@ -145,14 +145,6 @@ public readonly ref struct EventView
     /// <summary>Gets the fields that have an entry in the table, with one bit for each.</summary>
     public ulong Mask => BinaryPrimitives.ReadUInt64LittleEndian(_header[EventFormat.MaskAt..]);
 
-    /// <summary>Returns a copy of the header in a buffer, without the length of the values, in which alone many headers differ.</summary>
-    public ReadOnlySpan<byte> HeaderWithoutLength(Span<byte> buffer)
-    {
-        _header.CopyTo(buffer);
-        BinaryPrimitives.WriteUInt16LittleEndian(buffer[EventFormat.ValuesLengthAt..], 0);
-        return buffer[.._header.Length];
-    }
-
     /// <summary>Returns whether the event has this field.</summary>
     public bool Has(EventField field) => field switch
     {

@@ -53,11 +53,10 @@ internal sealed class RuleIndex
     /// <summary>Returns the rules for a header; null if there are none.</summary>
     public HeaderRules? Of(in EventView header)
     {
-        var key = header.HeaderWithoutLength(stackalloc byte[header.HeaderBytes.Length]);
-        if (_knownHeaders.TryGetValue(key, out var known)) return known;
+        if (_knownHeaders.TryGetValue(header.HeaderBytes, out var known)) return known;
         if (_headers.Count == HeadersMax) _headers.Clear(); // Edges choose the headers.
         known = Find(header);
-        _headers.Add(key.ToArray(), known);
+        _headers.Add(header.HeaderBytes.ToArray(), known);
         return known;
     }
 
