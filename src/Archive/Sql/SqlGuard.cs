@@ -1,6 +1,5 @@
 using System.Text.Json;
 using DuckDB.NET.Data;
-using Massif.Archive.Search;
 using Massif.Cep.Results;
 
 namespace Massif.Archive.Sql;

@@ -2,7 +2,6 @@ using System.Collections;
 using System.Data.Common;
 using System.Globalization;
 using System.Text;
-using Massif.Archive.Search;
 using Massif.Cep.Results;
 
 namespace Massif.Archive.Sql;
