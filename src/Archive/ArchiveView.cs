@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Massif.Archive.Blocks;
 using Massif.Archive.Copies;
 using Massif.Archive.Search;
+using Massif.Cep.Results;
 
 namespace Massif.Archive;
 
