@@ -71,6 +71,16 @@ public sealed class SegmentTests(SegmentTests.Archives archives) : IClassFixture
         }
     }
 
+    [Theory]
+    [InlineData("source.ip")]
+    [InlineData("labels.id")]
+    [InlineData("labels.peer")]
+    public void Values_that_hardly_repeat_are_counted_as_in_rows(string name)
+    {
+        var question = archives.Rows.All() with { Result = SearchResult.Values, Field = SearchField.Find(name)! };
+        Assert.Equal(archives.Rows.Ask(question), archives.Segments.Ask(question));
+    }
+
     [Fact]
     public void Every_batch_is_restored_for_its_proof()
     {

@@ -20,6 +20,7 @@ internal ref struct CountList(ReadOnlySpan<byte> bytes)
     public static void Write(ArrayBufferWriter<byte> list, int number, int count) =>
         list.Advance(WriteEntry(list.GetSpan(EntryBytesMax), number, count));
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static void Write(ArrayBufferWriter<byte> list, ReadOnlySpan<byte> value, int count)
     {
         var entry = list.GetSpan(EntryBytesMax + value.Length);

@@ -19,6 +19,9 @@ internal delegate bool TakeKind(in EventKind kind);
 /// <param name="TakeAlike">Takes groups of equal events instead of single ones; null if their places matter.</param>
 internal readonly record struct Needs(FieldSet? Fields, TakeAlike? TakeAlike = null)
 {
+    /// <summary>Gets what can take the values of the only field in place of groups.</summary>
+    public TakeValue? TakeValue { get; init; }
+
     /// <summary>Gets the fields that <see cref="EventView.EventTime"/> reads.</summary>
     public static FieldSet Times { get; } = FieldSet.Of(EventField.Time, EventField.TimeObserved);
 }
@@ -122,7 +125,7 @@ internal sealed class BlockScan
         var hasRows = table.Select(places);
         if (needs is ({ } fields, { } takeAlike))
         {
-            if (!table.Group(fields, takeAlike)) return;
+            if (!table.Group(fields, takeAlike, needs.TakeValue)) return;
             hasRows = false;
         }
 
@@ -141,7 +144,8 @@ internal sealed class BlockScan
     {
         if (!table.Table.TryLoad(placed.Batch.Bytes.Span, placed.Batch.UnpackedLength)) return true;
         if (!table.Select(placed.Position >= _latest ? null : [(placed, 0)])) return true;
-        return needs is ({ } fields, { } alike) ? table.Group(fields, alike) : table.Read(placed, 0, needs.Fields, _isBackwards, take);
+        return needs is ({ } fields, { } alike) ? table.Group(fields, alike, needs.TakeValue)
+            : table.Read(placed, 0, needs.Fields, _isBackwards, take);
     }
 
     private void ReadOther(ArchiveBlock block, TableScan table, TakeEvent take, TakeKind? takeKind, Needs needs)

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Runtime.CompilerServices;
 using Massif.Archive.Blocks;
 using Massif.Events;
 
@@ -18,6 +19,14 @@ internal sealed class GroupTally(SearchField? field)
         (_interval, _events) = (interval, _events + count);
         if (field is not null && field.TryRead(view, _buffer, out var value)) CountList.Write(_values, value, count);
         return true;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void Add(ReadOnlySpan<byte> value, long interval)
+    {
+        if (interval != _interval) EndRow();
+        (_interval, _events) = (interval, _events + 1);
+        CountList.Write(_values, value, 1);
     }
 
     /// <summary>Returns the tally, with the rows of another one, and starts the next.</summary>

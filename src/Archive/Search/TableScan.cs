@@ -37,12 +37,13 @@ internal sealed class TableScan
     }
 
     /// <summary>Hands on the selected rows in groups, in any order. Returns whether the search goes on.</summary>
-    public bool Group(FieldSet fields, TakeAlike take)
+    public bool Group(FieldSet fields, TakeAlike take, TakeValue? takeValue)
     {
         var step = _question.Result == SearchResult.Times ? _question.Step : 0;
         for (var shape = 0; shape < _rows.Length; shape++)
         {
             Pace();
+            if (takeValue is not null && Table.Shapes[shape].TryList(_rows[shape], fields, step, takeValue)) continue;
             if (!Table.Shapes[shape].Group(_rows[shape], fields, step, take)) return false;
         }
 

@@ -1,4 +1,6 @@
+using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
+using System.Text;
 
 namespace Massif.Events.Typed;
 
@@ -9,11 +11,15 @@ public delegate bool EventTest(in EventView view);
 /// <returns>Whether to go on.</returns>
 public delegate bool TakeAlike(in EventView view, long interval, int count);
 
+/// <summary>Takes the value of one event: an IPv4 address in binary, or a short text in ASCII.</summary>
+public delegate void TakeValue(ReadOnlySpan<byte> value, long interval);
+
 /// <summary>The events of one shape in a <see cref="ColumnTable"/>. Not thread-safe.</summary>
 /// <remarks>Tests and aggregates see each distinct combination of their columns once, as an event that has only those fields.</remarks>
 public sealed class ShapeRows
 {
     private const int GroupedColumnsMax = 6; // More are hardly ever equal in two rows.
+    private const int Samples = 256, ShortBytes = 256;
 
     private readonly int _header;
     private (FieldSet? Fields, Projection? Projection) _last;
@@ -78,6 +84,26 @@ public sealed class ShapeRows
         return true;
     }
 
+    /// <summary>Hands on the values of one field straight from its column, if they hardly repeat. False if groups are better.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public bool TryList(RowSet rows, FieldSet field, long step, TakeValue take)
+    {
+        var interval = IntervalOf(Times.First, step);
+        if (interval != IntervalOf(Times.Last, step) || rows.Count() < Samples || ColumnOf(field) is not var (column, isAddress))
+            return false;
+        using var scope = Table.Temporary.Enter();
+        var list = rows.List(Table.Temporary);
+        if (Renumber(Classify(list[..Samples], Project(field), null, 0, out _)) < Samples - (Samples / 16)) return false;
+        var buffer = Table.Buffer;
+        foreach (var row in list)
+        {
+            if (isAddress) BinaryPrimitives.WriteUInt32BigEndian(buffer, (uint)column.NumberAt((int)row));
+            take(buffer.AsSpan(0, isAddress ? sizeof(uint) : column.Write((int)row, ref buffer[0])), interval);
+        }
+
+        return true;
+    }
+
     /// <summary>Returns a number that is equal for events of the table exactly if their headers are.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal long HeaderKey(int row, long valuesLength) =>
@@ -126,6 +152,23 @@ public sealed class ShapeRows
         }
 
         return pattern;
+    }
+
+    private (Column Column, bool IsAddress)? ColumnOf(FieldSet field)
+    {
+        var found = field switch
+        {
+            ([< EventField.Channel and var one], []) => Template.Find(one),
+            ([], [var label]) => Template.Find(label),
+            _ => null,
+        };
+        if (found is not { } span) return null;
+        if (FieldNames.KindOf(span.Field) == FieldKind.Address)
+            return Template.Slots[span.Start] is { Kind: SlotKind.Address } slot ? (Columns[slot.Column], true) : null;
+        if (PatternOf(span) is not { Text: [], Pieces: [{ Column: var column }] } || column.LengthMax() > ShortBytes) return null;
+        foreach (var stem in column.Stems)
+            if (!Ascii.IsValid(column.TextOf(stem))) return null;
+        return (column, false);
     }
 
     private static long IntervalOf(long time, long step) => step == 0 ? 0 : time - (((time % step) + step) % step);
