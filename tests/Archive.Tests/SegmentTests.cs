@@ -102,6 +102,22 @@ public sealed class SegmentTests(SegmentTests.Archives archives) : IClassFixture
         Assert.InRange(file.BytesRead, 100, file.Length * percentMax / 100);
     }
 
+    /// <summary>Cores share a cold object only if they build the same bytes, so an update of zstd must not change them.</summary>
+    [Fact]
+    public void The_bytes_of_a_segment_never_change()
+    {
+        var (packer, draft, builder, random) = (new SegmentPacker(), new EventDraft(), new BatchBuilder(), new Random(1));
+        while (builder.Count < 2_000)
+        {
+            var word = string.Concat(Enumerable.Range(0, 9).Select(_ => "xyz"[random.Next(3)]));
+            draft.Reset(Encoding.UTF8.GetBytes($"{word} 10.0.0.{random.Next(256)} {random.Next() >> random.Next(31)}"));
+            builder.TryAdd(draft);
+        }
+
+        packer.Add(new(1, 2, "edge1", 3, 4, new(builder.Build(), builder.Bytes)));
+        Assert.Equal(0u, BlockHead.Read(packer.Build(1, 1, 2))!.Check);
+    }
+
     [Fact]
     public void Damage_in_any_part_is_an_error_and_marks_the_block()
     {

@@ -149,6 +149,20 @@ public sealed class TypedEncodingTests
     }
 
     [Fact]
+    public void Columns_with_their_longest_values_in_different_batches_are_restored_in_little_memory()
+    {
+        var builder = new SegmentBuilder();
+        var batches = Enumerable.Range(0, 100).Select(wide => ColumnEncodingTests.Lines(Enumerable.Range(0, 4).Select(row =>
+            string.Join(' ', Enumerable.Range(0, 100).Select(i => new string('w', i == wide && row == 0 ? 60_000 : 1)))))).ToList();
+        batches.ForEach(batch => Assert.True(builder.TryAdd(Encode(batch), batch.Length)));
+        var table = Build(builder);
+        Assert.Single(table.Shapes).Read(0, null); // Loads the columns.
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        foreach (var (i, batch) in batches.Index()) Assert.True(table.ReadBatch(i).SequenceEqual(batch));
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 2_000_000);
+    }
+
+    [Fact]
     public void Two_shapes_with_one_template_keep_their_rows()
     {
         var batch = ColumnEncodingTests.Lines(Enumerable.Range(0, 60).Select(i => $"a{i}{(i % 2 == 0 ? "+-+" : "+=+")}b"));

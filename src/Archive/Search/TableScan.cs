@@ -9,7 +9,7 @@ namespace Massif.Archive.Search;
 /// <summary>Finds the events that match a question in the typed columns of one segment or batch after another. Not thread-safe.</summary>
 internal sealed class TableScan
 {
-    private const int CallsPerYield = 64;
+    private const int CallsPerYield = 64, SmallTableBytes = 2 * BlockBuilder.BytesMax;
 
     private readonly SearchQuestion _question;
     private readonly ColumnFilter? _filter;
@@ -83,5 +83,6 @@ internal sealed class TableScan
     {
         Cancel.ThrowIfCancellationRequested(); // A regular expression can take a second for each value.
         if (++_calls % CallsPerYield == 0) _question.Turn?.Yield();
+        if (Table.LoadedBytes > SmallTableBytes) _question.Turn?.ReserveMemory();
     }
 }

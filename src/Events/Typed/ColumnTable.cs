@@ -26,8 +26,11 @@ public sealed class ColumnTable
     /// <summary>Gets the number of events.</summary>
     public int Events { get; private set; }
 
-    /// <summary>Gets a callback that precedes each test of a value. It may block, or throw to end a search.</summary>
+    /// <summary>Gets a callback that precedes each test and each column read. It may block, or throw to end a search.</summary>
     public Action? Pace { get; init; }
+
+    /// <summary>Gets about the memory that the parts and columns of the open segment take so far, in bytes.</summary>
+    public long LoadedBytes { get; private set; }
 
     /// <summary>Gets the shape of each event, in the original order.</summary>
     public ReadOnlySpan<long> Order => LoadOrder()._order;
@@ -123,7 +126,7 @@ public sealed class ColumnTable
 
     private void Begin(int events, Func<int, ArraySegment<byte>>? readPart)
     {
-        (Events, _readPart, _rows, _filter) = (events, readPart, default, default);
+        (Events, LoadedBytes, _readPart, _rows, _filter) = (events, 0, readPart, default, default);
         _shapes.Clear();
         _parts.Clear();
         _headers.Clear();
@@ -131,7 +134,11 @@ public sealed class ColumnTable
         Encoded.Clear();
     }
 
-    private ArraySegment<byte> Part(int number) => _parts.TryGetValue(number, out var part) ? part : _parts[number] = _readPart!(number);
+    private ArraySegment<byte> Part(int number)
+    {
+        if (!_parts.TryGetValue(number, out var part)) LoadedBytes += (part = _parts[number] = _readPart!(number)).Count;
+        return part;
+    }
 
     private Column ReadColumn(ref ByteReader reader, int rows, Integers integers)
     {
@@ -148,8 +155,10 @@ public sealed class ColumnTable
 
     private Action<Column> RowsAt(int part, int at, Integers integers) => column =>
     {
+        Pace?.Invoke();
         var reader = new ByteReader(Part(part)[at..]);
         column.ReadRows(ref reader, integers, _kept);
+        LoadedBytes += sizeof(long) * (column.Codes.Length + column.Numbers.Length);
     };
 
     private ColumnTable LoadOrder()

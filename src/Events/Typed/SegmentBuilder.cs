@@ -29,9 +29,10 @@ public sealed class SegmentBuilder
 
     // What readers accept. A full segment exceeds its limits by at most one batch and one group of small batches.
     internal const int EventsLimit = 2 * EventsMax, CellsLimit = 2 * CellsMax,
-        ColumnsLimit = ColumnsMax + GroupBytes + (2 * BatchBuilder.BytesMax);
+        ColumnsLimit = ColumnsMax + GroupBytes;
 
     private const int CellsMax = 4 * 1024 * 1024, ColumnsMax = 100_000, EncodedBytesMax = 8 * 1024 * 1024;
+    private const int AddressesMax = 4 * EventsMax; // A segment with more has no filter.
     private const int GroupEvents = 8 * 1024, GroupBytes = 1024 * 1024;
     private const int PartBytes = 64 * 1024, SmallBytes = 256, InlineBytesMin = 48, InlineBytesMax = 1_024;
 
@@ -223,7 +224,7 @@ public sealed class SegmentBuilder
     {
         Span<long> kinds = _arena.Rent(_column.Stems.Count), numbers = _column.Numbers;
         for (var stem = 0; stem < kinds.Length; stem++) kinds[stem] = (long)new Notation(_column.Stems[stem][0]).Kind;
-        var codes = kinds.Contains((long)NotationKind.Address) ? _column.Codes : [];
+        var codes = _addresses.Count <= AddressesMax && kinds.Contains((long)NotationKind.Address) ? _column.Codes : [];
         for (var row = 0; row < codes.Length; row++)
             if (kinds[(int)codes[row]] == (long)NotationKind.Address) _addresses.Add(AddressFilter.KeyOf(numbers[row]));
     }
@@ -231,6 +232,7 @@ public sealed class SegmentBuilder
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private byte[][] BuildFilter()
     {
+        if (_addresses.Count > AddressesMax) return [];
         using var scope = _arena.Enter();
         var keys = new IntegerSet(_addresses.Count < EventsLimit ? _arena : new(), _addresses.Count);
         foreach (var key in _addresses) keys.Add(key);

@@ -10,7 +10,7 @@ namespace Massif.Events.Typed;
 /// <remarks>Each row has room for the longest value of every column and for padding, so the loops check no bounds.</remarks>
 internal sealed class RowBlock
 {
-    private const int CachedBytes = 24 * 1024, StrideMax = 128 * 1024 * 1024;
+    private const int CachedBytes = 24 * 1024, StrideMax = 256 * 1024;
 
     private byte[] _bytes = [];
     private int[] _ends = [];
@@ -29,7 +29,13 @@ internal sealed class RowBlock
     {
         var pieces = pattern.Pieces;
         var stride = free + pattern.Text.Length + PaddedBuffer.Padding;
-        foreach (var piece in pieces) ByteReader.Require((stride += piece.IsBinary ? sizeof(long) : piece.Column.LengthMax()) < StrideMax);
+        foreach (var piece in pieces)
+        {
+            if ((stride += piece.IsBinary ? sizeof(long) : piece.Column.LengthMax()) < StrideMax) continue;
+            WriteOne(pattern, first, free);
+            return;
+        }
+
         Count = Math.Clamp(CachedBytes / stride, 1, most);
         ref var bytes = ref PaddedBuffer.Resize(ref _bytes, Count * stride)[0];
         var starts = PaddedBuffer.Resize(ref _ends, (pieces.Length + 2) * Count)[..Count];
@@ -50,6 +56,15 @@ internal sealed class RowBlock
         }
 
         WriteGap(text, ref bytes, After(pieces.Length), After(pieces.Length + 1));
+    }
+
+    // Each column can have its longest value in another row.
+    private void WriteOne(TextPattern pattern, int row, int free)
+    {
+        var ends = PaddedBuffer.Resize(ref _ends, pattern.Pieces.Length + 2);
+        (Count, ends[0], ends[^1]) =
+            (1, 0, pattern.Write(row, PaddedBuffer.Resize(ref _bytes, free + TextPattern.Room)[free..], ends[1..]));
+        foreach (ref var end in ends) end += free;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
