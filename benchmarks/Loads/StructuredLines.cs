@@ -17,7 +17,7 @@ internal static class StructuredLines
 
     /// <summary>Returns the same objects on every call.</summary>
     /// <param name="events">The number of lines.</param>
-    /// <param name="isSyslog">Whether each has a syslog header. Otherwise the host is one more field.</param>
+    /// <param name="isSyslog">Whether each has a syslog header. Otherwise its time and host are fields.</param>
     public static IEnumerable<LineBlock> Generate(long events, bool isSyslog)
     {
         var (random, text, invariant) = (new Random(1), new StringBuilder(), CultureInfo.InvariantCulture);
@@ -25,7 +25,8 @@ internal static class StructuredLines
         {
             var (lines, now) = ((int)Math.Min(left, LinesPerBlock), TimeProvider.System.GetUtcNow());
             var header = string.Create(invariant, $"<134>{now:MMM} {now.Day,2} {now:HH:mm:ss} ");
-            var (before, after) = isSyslog ? (header, " api: {") : ("{\"host\":\"", "\",");
+            var second = now.ToString("s", invariant);
+            var (before, after) = isSyslog ? (header, " api: {") : ($"{{\"_time\":\"{second}Z\",\"host\":\"", "\",");
             for (var i = 0; i < lines; i++)
             {
                 text.Append(
