@@ -83,14 +83,13 @@ public sealed class ColdTier
     }
 
     /// <summary>Closes the segments at a position, and has everything up to it moved out. Repeat the call to follow the progress.</summary>
-    /// <returns>The size of the local files that are left; null until the archive has reached the position.</returns>
+    /// <returns>The size of the local files that are left; null until the archive has reached the position, or if it is busy.</returns>
     /// <exception cref="IOException">The disk cannot be written.</exception>
     public long? Offload(ulong position)
     {
         Interlocked.Increment(ref _offloads);
         if (position > _archive.CutPosition) _verified.Clear();
-        _archive.Change(() => _archive.CutAfter(position));
-        return position > _archive.CutPosition ? null : _archive.Locked(() => _files.All.Where(IsOffloaded).Sum(file => file.Length));
+        return _archive.CutAfter(position);
     }
 
     /// <summary>Returns the objects of a channel that end up to a position, newest first.</summary>
@@ -152,8 +151,6 @@ public sealed class ColdTier
         TimeSpan.FromSeconds(Math.Min(longest.TotalSeconds, Math.Pow(2, failures - 1)));
 
     private static T Wait<T>(Task<T> task) => task.GetAwaiter().GetResult();
-
-    private bool IsOffloaded(ArchiveFile file) => file.First <= _files.Cut;
 
     private bool CheckKeys(DateTimeOffset now, CancellationToken cancel)
     {
@@ -221,7 +218,7 @@ public sealed class ColdTier
             .Where(channel => _files.Packed.Where(file => file.Channel == channel.Name).Sum(file => file.Length) > channel.LimitBytes)
             .Select(channel => channel.Name).ToHashSet();
         return _files.Packed.FirstOrDefault(
-            file => (isOver || channels.Contains(file.Channel) || IsOffloaded(file) || file.IsDamaged) && IsSafe(file));
+            file => (isOver || channels.Contains(file.Channel) || file.First <= _files.Cut || file.IsDamaged) && IsSafe(file));
     }
 
     // What fails here is left to the repair of the archive, which asks the other cores.

@@ -48,7 +48,7 @@ public sealed class EventArchive : IDisposable
     private volatile ArchiveView _view;
     private volatile int _closed;
     private long? _unnoted; // The time of the newest block at the start. The archive may be older than the file of its clock.
-    private ulong? _pendingCut;
+    private ulong _requestedCut;
     private ulong _from; // The first position that the next block covers.
 
     /// <summary>Opens an archive, or makes a new one.</summary>
@@ -294,11 +294,21 @@ public sealed class EventArchive : IDisposable
         _options.Cold?.Store.Dispose();
     }
 
-    /// <summary>Has the segment end after a position, or at once if the archive is beyond it. The caller holds the lock.</summary>
-    internal void CutAfter(ulong position)
+    /// <summary>Has the segment end after a position, or at once if the archive is beyond it. For any thread.</summary>
+    /// <returns>The size of the files up to the cut; null before that, and while compaction holds the lock.</returns>
+    internal long? CutAfter(ulong position)
     {
-        if (position > CutPosition) _pendingCut = position;
-        CutIfBefore(Next);
+        if (position > CutPosition) Volatile.Write(ref _requestedCut, position);
+        if (!_gate.TryEnter(TimeSpan.FromMilliseconds(100))) return null;
+        try
+        {
+            Change(() => CutIfBefore(Next));
+            return position > CutPosition ? null : _files.All.Where(file => file.First <= _files.Cut).Sum(file => file.Length);
+        }
+        finally
+        {
+            _gate.Exit();
+        }
     }
 
     internal UploadPlan PlanUploads() => Locked(() => new UploadPlan(
@@ -352,9 +362,10 @@ public sealed class EventArchive : IDisposable
 
     private void CutIfBefore(ulong position)
     {
-        if (_pendingCut is not { } cut || cut >= position) return;
+        var cut = Volatile.Read(ref _requestedCut);
+        if (cut <= CutPosition || cut >= position) return;
         CloseSegment();
-        (CutPosition, _files.Cut, _pendingCut) = (cut, _from - 1, null);
+        (CutPosition, _files.Cut) = (cut, _from - 1);
     }
 
     private void WriteBlock(ulong last)

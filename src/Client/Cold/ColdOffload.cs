@@ -14,7 +14,7 @@ public sealed class ColdOffload(VotingClient client)
 {
     private const int MaxRounds = 4;
 
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250), HoldTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250), HoldTimeout = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan ErrorTimeout = TimeSpan.FromSeconds(15), StallTimeout = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
 

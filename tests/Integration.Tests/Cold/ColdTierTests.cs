@@ -57,7 +57,8 @@ public sealed class ColdTierTests
         await it.ReadyAsync(rig.Nodes);
         Assert.Equal(early.Concat(later).Concat(local), await rig.SearchAsync("early or later or unmoved"));
         await rig.RunAsync("ledger", "prove", RestoreRig.IdOf(early[0]), "--out", it.At("event.proof"));
-        await rig.RunAsync("ledger", "verify", it.At("event.proof"));
+        await rig.RunAsync("ledger", "policy", "--out", it.At("policy"));
+        Assert.Equal(0, (await Cli.CommandLineTests.Run("verify", it.At("event.proof"), "--policy", it.At("policy"))).Code);
 
         string[] LocalFiles(string core) => Directory.GetFiles(Path.Combine(it.DataOf(core), "archive"), "*.events");
     }
