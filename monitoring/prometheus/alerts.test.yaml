@@ -38,6 +38,7 @@ tests:
       - {series: 'massif_archive_lag_limit_bytes{domain="d", instance="core1"}', values: 5000000000x60}
       - {series: 'massif_archive_skipped_positions_total{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_archive_damaged_blocks{domain="d", instance="core1"}', values: 0x60}
+      - {series: 'massif_cold_failing{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_archive_needed_bytes{domain="d", instance="core1"}', values: 9x60}
       - {series: 'massif_archive_limit_bytes{domain="d", instance="core1"}', values: 10x60}
       - {series: 'massif_archive_last_eviction_timestamp_seconds{domain="d", instance="core1"}', values: 0x60}

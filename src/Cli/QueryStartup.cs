@@ -1,4 +1,5 @@
 using System.Runtime;
+using Massif.Storage;
 
 namespace Massif.Cli;
 
@@ -33,14 +34,15 @@ internal sealed class QueryStartup(string profile) : IDisposable
     {
         ProfileOptimization.StartProfile(null); // Writes the recording, unless the machine has one processor.
         if (!File.Exists(_own)) return;
-        Try(() => File.Move(_own, profile, overwrite: true));
+        Try(() => AtomicFile.Write(profile, file => file.Write(File.ReadAllBytes(_own)), temporary: $"{_own}.new", sync: false));
         File.Delete(_own);
     });
 
     private void Replay()
     {
         var directory = Directory.CreateDirectory(Path.GetDirectoryName(profile)!);
-        if (File.Exists(profile)) File.Move(profile, _own, overwrite: true);
+        if (File.Exists(profile)) File.Copy(profile, _own);
+        File.Delete(profile);
         ProfileOptimization.SetProfileRoot(directory.FullName);
         ProfileOptimization.StartProfile(Path.GetFileName(_own));
         File.Delete(_own);

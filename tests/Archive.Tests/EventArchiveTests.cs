@@ -59,7 +59,7 @@ public abstract class EventArchiveTests(int level)
         var fresh = archive.Files.Where(file => file.EndsWith(".new", StringComparison.Ordinal)).Order(StringComparer.Ordinal).ToArray();
         var bytes = fresh.Select(File.ReadAllBytes).ToArray();
         archive.Open.Tidy(Now, long.MaxValue);
-        Assert.Equal(2, archive.Files.Count());
+        Assert.Equal(level > 2 ? 1 : 2, archive.Files.Count()); // A full file of segments is closed at once.
         for (var i = 0; i < fresh.Length; i++) File.WriteAllBytes(fresh[i], bytes[i]);
         var packed = archive.Files.Order(StringComparer.Ordinal).First();
         using (var file = File.Open(packed, FileMode.Open, FileAccess.Write, FileShare.ReadWrite)) file.SetLength(file.Length - cut);
@@ -105,7 +105,10 @@ public abstract class EventArchiveTests(int level)
     public void The_oldest_events_are_deleted_when_it_is_too_large()
     {
         using var archive = new TestArchive(level, fileBytes: 1);
-        archive.With(["a", "b"], ["c", "d"], ["e", "f"], ["g", "h"]);
+        archive.With(["a", "b"], ["c", "d"], ["e", "f"]);
+        archive.Ordered += 4 * 86_400_000_000_000; // Too much later to share a file.
+        archive.With(["g", "h"]);
+        archive.Open.Tidy(Now, long.MaxValue);
         archive.Open.Tidy(Now, archive.Open.Range.Bytes - 1);
         Assert.InRange(archive.Open.Range.First, 2UL, 4UL);
         archive.Open.Tidy(Now, 0);
@@ -141,8 +144,8 @@ public abstract class EventArchiveTests(int level)
         archive.Open.Add(new(12, TestArchive.Received, "edge1", 7, 3, One));
         archive.Open.Commit(15);
         Assert.Equal((10UL, 14UL, 2L), (archive.Open.Range.First, archive.Open.Range.Last, archive.Open.Range.Events));
-        archive.Reopen();
-        Assert.Equal((10UL, 14UL, 2L), (archive.Open.Range.First, archive.Open.Range.Last, archive.Open.Range.Events));
+        archive.Reopen(); // A segment ends with its last batch.
+        Assert.Equal((10UL, level > 2 ? 12UL : 14UL, 2L), (archive.Open.Range.First, archive.Open.Range.Last, archive.Open.Range.Events));
     }
 
     [Theory]

@@ -19,7 +19,7 @@ internal sealed class LikePattern
     public required byte[] Needle { get; init; }
 
     /// <summary>Gets whether it is just its <see cref="Needle"/> between two <c>*</c>.</summary>
-    public bool IsNeedleAnywhere => _isOpenAtStart && _isOpenAtEnd && _parts is [var only] && only.Length == Needle.Length;
+    public bool IsNeedleAnywhere => _isOpenAtStart && _isOpenAtEnd && _parts is [var only] && only.Length == only.Longest().Length;
 
     /// <summary>Reads a pattern.</summary>
     public static LikePattern Parse(string text)

@@ -52,6 +52,7 @@ public sealed class DirectoryStoreTests : IDisposable
     }
 
     [ToolFact("mkfifo")]
+    [Trait(Tier.Name, Tier.System)]
     public async Task A_system_call_that_hangs_is_an_outage()
     {
         using var mkfifo = Process.Start("mkfifo", [At("a")]);

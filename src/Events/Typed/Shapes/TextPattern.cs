@@ -10,7 +10,7 @@ namespace Massif.Events.Typed;
 /// <param name="Column">The column.</param>
 /// <param name="Kind">How it is written.</param>
 /// <param name="LengthBefore">How far before it the u16 length of a label goes; 0 for none.</param>
-internal readonly record struct Piece(int Gap, Column Column, SlotKind Kind, int LengthBefore)
+internal readonly record struct PatternPiece(int Gap, Column Column, SlotKind Kind, int LengthBefore)
 {
     public bool IsBinary => Kind is SlotKind.Number or SlotKind.Address;
 }
@@ -22,13 +22,13 @@ internal sealed class TextPattern
     public const int Room = (3 * ushort.MaxValue) + 1_024;
 
     private readonly PaddedBuffer _text = new();
-    private readonly List<Piece> _pieces = [];
+    private readonly List<PatternPiece> _pieces = [];
     private int _gapAt;
 
     /// <summary>Gets all gaps, and the bytes after the last piece.</summary>
     public ReadOnlySpan<byte> Text => _text.Span;
 
-    public ReadOnlySpan<Piece> Pieces => CollectionsMarshal.AsSpan(_pieces);
+    public ReadOnlySpan<PatternPiece> Pieces => CollectionsMarshal.AsSpan(_pieces);
 
     /// <summary>Gets for each piece of the finished pattern an earlier one with the same text; -1 if there is none.</summary>
     public int[] Repeats => field ??= FindRepeats();
@@ -44,7 +44,7 @@ internal sealed class TextPattern
 
     public void Append(Column column, SlotKind kind, int lengthBefore = 0)
     {
-        var piece = new Piece(_text.Length - _gapAt, column, kind, lengthBefore);
+        var piece = new PatternPiece(_text.Length - _gapAt, column, kind, lengthBefore);
         if (column.IsConstant)
         {
             _text.Reserve(column.Stems[0].Length + PaddedBuffer.Padding);
@@ -88,7 +88,7 @@ internal sealed class TextPattern
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static int Write(in Piece piece, int row, ref byte destination)
+    private static int Write(in PatternPiece piece, int row, ref byte destination)
     {
         if (piece.IsBinary)
         {
