@@ -13,6 +13,10 @@ namespace Massif.Reb.Protocol;
 public static class StripeHashes
 {
     private const int Stripes = 8, BlockBytes = 64, Rounds = 64, Length = Stripes * Digest.Length;
+    private const int ShaExtensions = 1 << 29; // In EBX of CPUID leaf 7.
+
+    // The library uses the SHA extensions, with which the lanes can compete only if they have the rotations of AVX-512.
+    private static readonly bool UsesLanes = Avx2.IsSupported && (Avx512F.VL.IsSupported || (X86Base.CpuId(7, 0).Ebx & ShaExtensions) == 0);
 
     private static ReadOnlySpan<uint> Initial =>
         [0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a, 0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19];
@@ -32,7 +36,7 @@ public static class StripeHashes
     {
         Span<byte> hashes = stackalloc byte[Length];
         var length = bytes.Length / (Stripes * BlockBytes) * BlockBytes;
-        if (Avx2.IsSupported) HashInLanes(bytes, length, hashes);
+        if (UsesLanes) HashInLanes(bytes, length, hashes);
         else for (var i = 0; i < Stripes; i++) SHA256.HashData(bytes.Slice(i * length, length), hashes[(i * Digest.Length)..]);
         return [.. hashes, .. bytes[(Stripes * length)..]];
     }
