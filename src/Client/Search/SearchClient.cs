@@ -10,6 +10,8 @@ namespace Massif.Client;
 /// <summary>Searches the archives of the cores.</summary>
 public static class SearchClient
 {
+    private const string ListsChanged = "the indicator lists have changed; search again";
+
     /// <summary>Searches in the events that the replicas keep.</summary>
     public static async Task<SearchAnswer> SearchAsync(this VotingClient client, SearchRequest request, CancellationToken cancel)
     {
@@ -135,13 +137,12 @@ public static class SearchClient
             if (await intel.ListAsync(cancel) is not { } current) return Failed(IntelClient.Unavailable);
             if (IndicatorList.CheckKnown(lists, [.. current.Lists.Select(list => list.Name)]) is { } unknown) return Invalid(unknown);
             request = request with { Intel = current.Version };
-            if (request.Scope?.Intel is { } first && first != request.Intel)
-                return Failed("the indicator lists have changed; search again");
+            if (request.Scope?.Intel is { } first && first != request.Intel) return Failed(ListsChanged);
         }
 
         var answer = await new SearchVote(client.Options, client.Connections).AskAsync(request, cancel);
         return answer.Json is null && lists.Count > 0 && (await intel.ListAsync(cancel))?.Version > request.Intel
-            ? Failed(IntelClient.Unavailable)
+            ? Failed(ListsChanged)
             : answer with { Scope = answer.Scope with { Intel = request.Intel, Assets = request.Assets, Now = request.Now } };
 
         static SearchAnswer Failed(string error) => new(null, new(0, 0), [], error);

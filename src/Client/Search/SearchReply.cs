@@ -25,7 +25,7 @@ internal sealed record SearchReply(string? Text, string? Error)
     public static SearchReply Slow { get; } = new(null, "it was too slow, so other cores took over");
 
     /// <summary>Gets whether it counts toward agreement. If f + 1 cores reject the query alike, that is the response.</summary>
-    public bool IsVote => Text is not null || Is(InvalidQuery) || Is(TimedOut);
+    public bool IsVote => Text is not null || Is(InvalidQuery) || (Is(TimedOut) && !IsPreempted);
 
     public bool IsNotCovered => Error == NotCovered;
 
@@ -33,6 +33,20 @@ internal sealed record SearchReply(string? Text, string? Error)
 
     /// <summary>Gets whether the core was unreachable or busy.</summary>
     public bool IsTransient { get; private init; }
+
+    /// <summary>Gets whether the core ended a slice for other readers. That depends on its load, so other cores may complete it.</summary>
+    public bool IsPreempted { get; private init; }
+
+    /// <summary>Returns the reply for an error.</summary>
+    public static SearchReply Failure(HttpStatusCode? status, string? error, bool isSlice)
+    {
+        var failure = new SearchReply(null, error);
+        return failure.Is(UnknownResult) ? new(null, InvalidQuery + SearchApi.StagesNeedUpgrade) : failure with
+        {
+            IsTransient = status is null or HttpStatusCode.ServiceUnavailable && !failure.LacksMember,
+            IsPreempted = isSlice && failure.Is(TimedOut),
+        };
+    }
 
     public static async Task<SearchReply> AskAsync(
         ReplicaConnection replica, SearchRequest request, SearchParameters parameters, CancellationToken cancel)
@@ -44,15 +58,7 @@ internal sealed record SearchReply(string? Text, string? Error)
             using var document = answer.Document;
             if (answer.Absent) return new(null, NoArchive);
             if (answer.ErrorStatus == HttpStatusCode.Conflict) return new(null, NotCovered);
-            if (document is null)
-            {
-                var failure = new SearchReply(null, answer.Error);
-                var isUnavailable = answer.ErrorStatus is null or HttpStatusCode.ServiceUnavailable;
-                return failure.Is(UnknownResult)
-                    ? new(null, InvalidQuery + SearchApi.StagesNeedUpgrade)
-                    : failure with { IsTransient = isUnavailable && !failure.LacksMember };
-            }
-
+            if (document is null) return Failure(answer.ErrorStatus, answer.Error, parameters.Slice is not null);
             if (parameters.Slice is null && IgnoresParameter(request, document.RootElement)) return new(null, TooOld);
             var isWhole = parameters.Slice is null or SearchApi.WholeSlice;
             var text = isWhole ? SearchVote.KeyOf(request, document.RootElement) : PartIn(document.RootElement);
@@ -97,12 +103,15 @@ internal sealed record SearchReply(string? Text, string? Error)
         var error = results < options.OneCorrect
             ? $"too few cores completed the search (completed: {results}, required: {options.OneCorrect})"
             : $"no {options.OneCorrect} cores returned the same result{advice}";
-        var causes = judged.Where((_, i) => replies[i].LacksMember || replies[i].Is(Failed))
+        var causes = judged.Where((_, i) => replies[i].LacksMember || replies[i].IsPreempted || replies[i].Is(Failed))
             .Select(core => $"; {core.Id}: {core.Note![Failed.Length..]}"); // All statuses have three digits.
+        var isPreempted = replies.Count(reply => reply.IsPreempted) > options.Faults;
         return new(null, scope, judged, error + string.Concat(causes))
         {
             // Then f + 1 correct replicas differ, so the reason is the question. Or one has events that it cannot read.
-            IsFinal = results > 2 * options.Faults || (scope.Plan is not null && replies.Count(one => one.Is(Failed)) > options.Faults),
+            IsFinal = results > 2 * options.Faults || isPreempted
+                || (scope.Plan is not null && replies.Count(one => one.Is(Failed)) > options.Faults),
+            IsTimedOut = isPreempted,
         };
     }
 
