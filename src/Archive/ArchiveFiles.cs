@@ -103,7 +103,9 @@ internal sealed class ArchiveFiles : IDisposable
     public void Pack(Action<BlockHead> onDamaged)
     {
         var fresh = _fresh[0];
-        var damaged = fresh.Blocks.Where(block => _options.IsColumnar && !block.IsWhole()).Select(block => block.Head).ToList();
+        var damaged = fresh.Blocks
+            .Where(block => (_options.IsColumnar && !block.IsWhole()) || (_options.Cold is not null && block.IsDamaged))
+            .Select(block => block.Head).ToList();
         damaged.ForEach(onDamaged);
         AppendPacked(fresh, Compaction.Pack(fresh, _splitter, _packer, damaged));
         Remove([fresh]);

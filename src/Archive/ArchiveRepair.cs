@@ -118,7 +118,7 @@ public sealed class ArchiveRepair
         {
             var view = _current();
             var (blocks, end) = (view.Blocks, _files.Fresh is [var oldest, ..] ? oldest.First : view.Range.Last + 1);
-            List<StoredSpan> spans = [.. blocks.Select(block => new StoredSpan(block, view.Shared))];
+            List<StoredSpan> spans = [.. blocks.Select(block => new StoredSpan(block, view.Shared) { OnFailed = MarkUploadFalse })];
             foreach (var name in view.Apart.Keys)
             {
                 var next = Math.Max(_starts.FirstOf(name), _starts.ApartFrom(name));
@@ -139,7 +139,7 @@ public sealed class ArchiveRepair
     public IEnumerable<StoredSpan> ListStored(IEnumerable<ColdObject> entries, CancellationToken cancel) =>
         from file in ColdFile.Open(_files.ColdReader, entries, null, cancel)
         from block in file.Blocks
-        select new StoredSpan(block, new(null, file.Entry.ListExcept()));
+        select new StoredSpan(block, new(null, file.Entry.ListExcept())) { OnFailed = _ => file.MarkFalse() };
 
     /// <summary>Records durably that the events up to a position come from a single core. To be called before they are stored.</summary>
     /// <exception cref="IOException">The disk cannot be written.</exception>
@@ -219,8 +219,9 @@ public sealed class ArchiveRepair
             }
         }
 
+        // A false object goes first, because after a restart only its local block would reveal it.
         foreach (var (entry, damage) in _files.ColdReader.Damaged.Where(one => one.Value.Attempts > 0))
-            damaged.Add(ColdFile.Unreadable(_files.ColdReader, entry, new(damage.Cause)).Blocks);
+            damaged.Insert(damage.IsFalse ? 0 : damaged.Count, ColdFile.Unreadable(_files.ColdReader, entry, new(damage.Cause)).Blocks);
         return damaged;
     }
 
@@ -245,6 +246,26 @@ public sealed class ArchiveRepair
         if (channels.Only is null || patch.Events > 0)
             foreach (var blocks in patch.Files()) _files.Insert(channels.FileChannel, blocks);
         foreach (var (first, last) in runs) _starts.Complete(channels.Only!, first, last);
+    }
+
+    // An upload verifies only the checksum, so the object of a wrong block with a valid one may have the same bytes.
+    private void MarkUploadFalse(ArchiveBlock block)
+    {
+        try
+        {
+            if (_options.Cold is null || !block.IsWhole()) return;
+        }
+        catch (IOException)
+        {
+            return;
+        }
+
+        lock (_gate)
+        {
+            foreach (var entry in _files.Cold.Find(block.File.Channel, block.Head.First, block.Head.Last))
+                _files.ColdReader.MarkFalse(entry);
+            block.File.MarkDamaged(block.Offset); // Under the lock, so that an upload in progress is not recorded.
+        }
     }
 
     private void OnMissing(ArchiveSpan span)

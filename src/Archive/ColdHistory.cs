@@ -6,17 +6,18 @@ namespace Massif.Archive;
 /// <summary>Changes the cold catalog of an archive in step with its files and channels. The caller holds the archive's lock.</summary>
 internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Retention retention)
 {
-    /// <summary>Records an upload, unless its blocks have been replaced or deleted meanwhile.</summary>
+    /// <summary>Records an upload, unless its blocks have been replaced, deleted or found damaged meanwhile.</summary>
     public void Add(ColdObject entry, IReadOnlyList<ArchiveBlock> blocks)
     {
-        if (!blocks.Any(block => block.File.IsRemoved) && !files.Cold.Overlaps(entry.Channel, entry.First, entry.Last)
+        if (!blocks.Any(block => block.File.IsRemoved || block.IsDamaged) && !files.Cold.Overlaps(entry.Channel, entry.First, entry.Last)
             && LocalAt(entry.Channel, entry).Count() == blocks.Count)
             files.ChangeCold(entry.Channel, null, entry);
     }
 
-    /// <summary>Replaces a damaged object with another one for the same positions.</summary>
+    /// <summary>Replaces a damaged object with another one for the same positions, unless it has proved false meanwhile.</summary>
     public void Replace(ColdObject damaged, ColdObject entry)
     {
+        if (files.ColdReader.Damaged.GetValueOrDefault(damaged) is { IsFalse: true } && files.Cold.Contains(damaged)) return;
         if (entry != damaged && files.Cold.Contains(damaged)) files.ChangeCold(entry.Channel, new(entry.First, entry.Last), entry);
         files.ColdReader.Damaged.TryRemove(damaged, out _);
     }

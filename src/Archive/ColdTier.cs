@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Massif.Archive.Blocks;
+using Massif.Archive.Search;
 
 namespace Massif.Archive;
 
@@ -8,8 +9,9 @@ namespace Massif.Archive;
 /// <remarks>One thread calls <see cref="Step"/>, and any thread the rest. It never waits for the store under the archive's lock.</remarks>
 public sealed class ColdTier
 {
-    /// <summary>Memory for cached parts and for the block that is being uploaded or verified, in bytes.</summary>
-    public const long MaxBytes = ColdReader.CacheBytes + (3 * BlockBuilder.BytesMax);
+    /// <summary>Memory for cached parts, read-ahead and the block that is being uploaded or verified, in bytes.</summary>
+    public const long MaxBytes =
+        ColdReader.CacheBytes + (ColdThreads.Count * (ReadMeter.MaxBytes + ISearchTurn.SmallBytes)) + (3 * BlockBuilder.BytesMax);
 
     private const int Concurrency = 16, MaxGroupsPerStep = 8;
 
@@ -97,6 +99,10 @@ public sealed class ColdTier
     public IEnumerable<ColdObject> List(string channel, ulong last) =>
         _archive.View.Cold.Find(channel, 0, last).Where(entry => entry.Last <= last);
 
+    /// <summary>Like <see cref="List"/>, but sets <see cref="ColdObject.IsDamaged"/>.</summary>
+    public IEnumerable<ColdObject> ListWithDamage(string channel, ulong last) =>
+        List(channel, last).Select(entry => entry with { IsDamaged = Reader.Damaged.ContainsKey(entry) });
+
     /// <summary>Returns the agreed time from which this core needs each channel's objects. The empty name stands for the others.</summary>
     public IReadOnlyDictionary<string, DateTimeOffset> Needs(DateTimeOffset now)
     {
@@ -123,6 +129,7 @@ public sealed class ColdTier
     public async Task<(int Adopted, ColdObject? Missing)> AdoptAsync(
         IReadOnlyList<ColdObject> entries, DateTimeOffset now, CancellationToken cancel)
     {
+        entries = [.. entries.Select(entry => entry with { IsDamaged = false })];
         var (wanted, found) = (_archive.Locked(() => entries.Where(CanAdopt).ToList()), new List<(ColdObject Entry, bool IsThere)>());
         if (wanted.Zip(wanted.Skip(1)).Any(two => two.Second.Last >= two.First.First || two.Second.Channel != two.First.Channel))
             throw new InvalidDataException("the objects overlap, or have different channels");
@@ -163,7 +170,7 @@ public sealed class ColdTier
     {
         if (_options.Cold is null) return false;
         var (plan, unreadable) = (_archive.PlanUploads(), default(IOException));
-        foreach (var (first, blocks) in plan.Groups().Take(MaxGroupsPerStep))
+        foreach (var (first, blocks) in plan.Groups().Where(group => IsIntact(group.Blocks)).Take(MaxGroupsPerStep))
         {
             try
             {
@@ -179,6 +186,13 @@ public sealed class ColdTier
         }
 
         return unreadable is null ? false : throw unreadable;
+
+        bool IsIntact(List<ArchiveBlock> blocks)
+        {
+            if (blocks.Find(block => block.IsDamaged) is not { } damaged) return true;
+            unreadable ??= new($"{damaged.File.Path} is damaged, and is uploaded only after its repair");
+            return false;
+        }
     }
 
     // The upload may have been days ago, so the objects are read again before the last other copy goes.
@@ -193,7 +207,7 @@ public sealed class ColdTier
         {
             if (Wait(_writer.FindDamageAsync(entry, ColdDepth.Whole, now, cancel)) is { } damage)
             {
-                Reader.Damaged[entry] = new(damage);
+                Reader.Damaged.TryAdd(entry, new(damage));
                 return true;
             }
 
@@ -228,7 +242,7 @@ public sealed class ColdTier
             one.Value.Attempts == 0 || Time.GetElapsedTime(one.Value.Attempted) >= Backoff(one.Value.Attempts, 60 * Minute));
         if (entry is null) return false;
         _verified.TryRemove(entry, out _);
-        Reader.Damaged[entry] = damage with { Attempts = damage.Attempts + 1, Attempted = Time.GetTimestamp() };
+        Reader.Damaged.TryUpdate(entry, damage with { Attempts = damage.Attempts + 1, Attempted = Time.GetTimestamp() }, damage);
         var intact = !_archive.View.Cold.Contains(entry) ? entry
             : damage.IsFalse ? null
             : Wait(_writer.LocateAsync(entry, ColdDepth.Whole, now, cancel));

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
 
@@ -27,6 +28,8 @@ internal sealed class ColdFile : ArchiveFile
     public ColdObject Entry { get; }
 
     public override string Path => Entry.Describe();
+
+    public override bool IsCold => true;
 
     /// <summary>Fetches the tables of objects. If that fails, the error is raised by the first read that depends on it.</summary>
     public static IEnumerable<ColdFile> Open(
@@ -64,10 +67,12 @@ internal sealed class ColdFile : ArchiveFile
         return new(reader, entry, [new(head, default)], null, CancellationToken.None) { _failure = failure };
     }
 
+    public override void Charge(long bytes) => ReadMeter.Current?.Charge(bytes);
+
     public override bool IsPermanent(IOException failure) => false; // The reader has recorded a loss.
 
     /// <summary>Records that its events contradict the ledger or the other cores.</summary>
-    public void MarkFalse() => _reader.MarkDamaged(Entry, new("its events are not those that the cores ordered", IsFalse: true));
+    public void MarkFalse() => _reader.MarkFalse(Entry);
 
     public override void Read(long offset, Span<byte> bytes)
     {
@@ -88,7 +93,9 @@ internal sealed class ColdFile : ArchiveFile
         cancel.ThrowIfCancellationRequested();
         if (read.IsCompleted) return read.GetAwaiter().GetResult();
         question?.Turn?.Release();
+        var began = Stopwatch.GetTimestamp();
         var parts = read.WaitAsync(cancel).GetAwaiter().GetResult();
+        ReadMeter.Current?.AddWait(Stopwatch.GetElapsedTime(began));
         question?.Turn?.Yield();
         return parts;
     }

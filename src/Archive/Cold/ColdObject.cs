@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 
 namespace Massif.Archive;
@@ -43,6 +44,13 @@ public sealed partial record ColdObject(
     /// <summary>Gets whether it may still have events of those channels, from before they got their own files.</summary>
     public bool IsMixed { get; init; }
 
+    /// <summary>Gets whether it is known to be lost or altered. Set only in listings, never in a catalog.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsDamaged { get; init; }
+
+    /// <summary>Gets the prefix that the names of all its copies share.</summary>
+    internal string Stem => Name[..(Name.LastIndexOf('-') + 1)];
+
     internal string KeyId => Name[..ColdKey.IdDigits];
 
     /// <summary>Reads an untrusted line; null if it is malformed.</summary>
@@ -67,7 +75,7 @@ public sealed partial record ColdObject(
     public string[] ListExcept() => Except.Split(',', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Returns the entry without what depends on the store: its first copy, in any version.</summary>
-    public ColdObject Unplaced() => AsCopy(0);
+    public ColdObject Unplaced() => AsCopy(0) with { IsDamaged = false };
 
     internal static string TagOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 4);
 
@@ -83,8 +91,7 @@ public sealed partial record ColdObject(
 
     internal static DateTimeOffset TimeOf(long nanoseconds) => DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / TimeSpan.NanosecondsPerTick);
 
-    internal ColdObject AsCopy(int number) =>
-        this with { Name = FormattableString.Invariant($"{Name[..Name.LastIndexOf('-')]}-{number}"), Version = null };
+    internal ColdObject AsCopy(int number) => this with { Name = FormattableString.Invariant($"{Stem}{number}"), Version = null };
 
     internal string Describe() => Events == 0 ? $"the cold object {Name}"
         : FormattableString.Invariant($"the cold object {Name} ({Events} events from {TimeOf(FirstTime):s}Z to {TimeOf(LastTime):s}Z)");

@@ -42,6 +42,10 @@ internal sealed class ColdReader(ColdOptions? options)
         if (Damaged.Count < MaxDamaged) Damaged.TryAdd(entry, damage);
     }
 
+    /// <summary>Records that an object contradicts the ledger or the other cores. No limit applies, as no scrub finds that.</summary>
+    public void MarkFalse(ColdObject entry) =>
+        Damaged[entry] = new("its events are not those that the cores ordered", IsFalse: true, Attempts: 1);
+
     /// <summary>Reads one part through the cache. Readers share the request, so none of them can cancel it.</summary>
     public Task<byte[][]> ReadCachedAsync(ColdObject entry, ColdPart part)
     {

@@ -16,7 +16,7 @@ internal enum ColdDepth
 /// <param name="daysOf">Returns the retention of a channel.</param>
 internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
 {
-    private const int SharedCopies = 4, MaxVersions = 16;
+    private const int SharedCopies = 4;
 
     private static readonly TimeSpan LockMargin = TimeSpan.FromHours(1);
 
@@ -47,10 +47,13 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     /// <summary>Returns the first intact one among an object and its other copies; null if there is none.</summary>
     public async Task<ColdObject?> LocateAsync(ColdObject known, ColdDepth depth, DateTimeOffset now, CancellationToken cancel)
     {
-        foreach (var place in Enumerable.Range(0, SharedCopies).Select(known.AsCopy).Prepend(known).Distinct())
+        // A faulty core can take the shared names, and hide a locked version behind another one or a delete marker.
+        var usual = Enumerable.Range(0, SharedCopies).Select(known.AsCopy).Prepend(known).Distinct().Select(one => (one.Name, one.Version));
+        var listed = Store.ListVersionsAsync(known.Stem, cancel).Where(one => ColdObject.ParseName(one.Name) is not null);
+        await foreach (var (name, version) in usual.ToAsyncEnumerable().Concat(listed))
         {
-            if (await Store.FindAsync(place.Name, place.Version, cancel) is not { } stored) continue;
-            var entry = place with { Version = stored.Version };
+            if (await Store.FindAsync(name, version, cancel) is not { } stored) continue;
+            var entry = known with { Name = name, Version = stored.Version };
             if (await FindDamageAsync(entry, stored, depth, now, cancel) is null) return entry;
         }
 
@@ -76,15 +79,13 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
         var deleted = 0;
         foreach (var key in reader.Keys)
         {
-            await foreach (var name in Store.ListAsync(ColdObject.PrefixOf(key, reader.Options.Domain), cancel))
+            await foreach (var (name, version) in Store.ListVersionsAsync(ColdObject.PrefixOf(key, reader.Options.Domain), cancel))
             {
                 if (ColdObject.ParseName(name) is not var (tag, end)) continue;
                 if (floors.Exists(core => end > core.Tagged[tag].DefaultIfEmpty(core.Others).Min())) continue;
-                for (var i = 0; i < MaxVersions && await Store.FindAsync(name, null, cancel) is { } stored; i++, deleted++)
-                {
-                    if (stored.LockedUntil > now) break;
-                    await Store.DeleteAsync(name, stored.Version, cancel);
-                }
+                if (await Store.FindAsync(name, version, cancel) is not { } stored || stored.LockedUntil > now) continue;
+                await Store.DeleteAsync(name, stored.Version, cancel);
+                deleted++;
             }
         }
 

@@ -25,7 +25,10 @@ public sealed class StoredSpan
     public bool IsRemoved => _block?.File.IsRemoved is true;
 
     /// <summary>Gets whether it waits for its replacement.</summary>
-    public bool IsDamaged => _block?.File.DamagedBlocks.Contains(_block) is true;
+    public bool IsDamaged => _block?.IsDamaged is true;
+
+    /// <summary>Gets the callback for a block that has failed its verification. It runs before the block is marked.</summary>
+    internal Action<ArchiveBlock>? OnFailed { get; init; }
 
     /// <summary>Returns whether a failed read means that the data is lost, rather than out of reach.</summary>
     public bool IsPermanent(IOException failure) => _block?.File.IsPermanent(failure) is true;
@@ -37,8 +40,8 @@ public sealed class StoredSpan
     /// <summary>Records the result of a verification. The archive then tries to replace a span that has failed it.</summary>
     public void Report(bool isIntact)
     {
+        if (!isIntact && _block is not null) OnFailed?.Invoke(_block);
         _block?.File.MarkDamaged(_block.Offset, !isIntact);
-        if (!isIntact) (_block?.File as ColdFile)?.MarkFalse();
         if (!isIntact) _onMissing?.Invoke(Span);
     }
 

@@ -166,6 +166,7 @@ public sealed class SearchScheduler(SearchLimits limits)
 
         public void ReserveMemory()
         {
+            ReadMeter.Current?.Charge(ReadMeter.MaxBytes);
             if (!IsOwnThread || HasMemory) return;
             NeedsMemory = true;
             WaitForSlice();

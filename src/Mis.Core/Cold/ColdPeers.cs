@@ -13,6 +13,20 @@ internal sealed class ColdPeers(VotingClient client, DomainDescription domain)
 {
     private readonly Votes _votes = new(domain.Quorums.Faults);
 
+    /// <summary>Merges the entries of f + 1 or more cores for one object.</summary>
+    /// <remarks>Their names and versions can all differ. Whoever adopts the object then searches the store for it.</remarks>
+    public static ColdObject Merge(Votes votes, List<ColdObject> alike)
+    {
+        var intact = alike.FindAll(entry => !entry.IsDamaged);
+        var isDamaged = intact.Count <= votes.Faults || alike.Count - intact.Count > votes.Faults;
+        return (votes.Identical(intact).FirstOrDefault() ?? alike[0].Unplaced()) with { IsDamaged = isDamaged };
+    }
+
+    /// <summary>Returns whether another core needs objects that have expired for this one more than a day ago.</summary>
+    public static bool HoldsBack(IReadOnlyDictionary<string, DateTimeOffset> other, IReadOnlyDictionary<string, DateTimeOffset> own) =>
+        own.Keys.Union(other.Keys).Any(channel =>
+            own.GetValueOrDefault(channel, own[""]) - other.GetValueOrDefault(channel, other.GetValueOrDefault("")) > TimeSpan.FromDays(1));
+
     /// <summary>Returns the next confirmed objects up to a position, newest first, and the position to continue at, or else 0.</summary>
     /// <exception cref="IOException">More than f cores do not respond.</exception>
     public async Task<(List<ColdObject> Objects, ulong Next)> ListAsync(string channel, ulong last, CancellationToken cancel)
@@ -24,11 +38,7 @@ internal sealed class ColdPeers(VotingClient client, DomainDescription domain)
             .Where(entry => entry.Channel == channel && entry.Last <= last).ToList()).ToList();
         var objects = new List<ColdObject>();
         foreach (var alike in _votes.GroupItems(lists, entry => entry.Unplaced()).OrderByDescending(alike => alike.Key.Last))
-        {
-            // With separate stores, no two cores have the same version.
-            if (objects is not [.., var newer] || alike.Key.Last < newer.First)
-                objects.Add(_votes.Identical(alike).FirstOrDefault() ?? alike.Key);
-        }
+            if (objects is not [.., var newer] || alike.Key.Last < newer.First) objects.Add(Merge(_votes, [.. alike]));
 
         var next = _votes.Highest(lists.Select(list => list.Count < ColdApi.PageSize ? 0 : list.Min(entry => entry.First) - 1));
         return (objects, objects is [.., var oldest] ? Math.Min(next, oldest.First - 1) : next);
@@ -39,14 +49,15 @@ internal sealed class ColdPeers(VotingClient client, DomainDescription domain)
         _votes.GroupItems((await RequestAsync(new(0), cancel)).Select(one => one.Page?.Needs), need => need.Key)
             .ToDictionary(needs => needs.Key, needs => _votes.Highest(needs.Select(need => need.Value)));
 
-    /// <summary>Returns what each core with a cold tier needs.</summary>
+    /// <summary>Returns what each core with a cold tier needs, by its ID.</summary>
     /// <exception cref="IOException">One core does not respond, so it may need anything.</exception>
-    public async Task<List<IReadOnlyDictionary<string, DateTimeOffset>>> GetNeedsAsync(CancellationToken cancel)
+    public async Task<Dictionary<string, IReadOnlyDictionary<string, DateTimeOffset>>> GetNeedsAsync(CancellationToken cancel)
     {
         var replies = await RequestAsync(new(0), cancel);
         return ErrorsIn(replies) is { Length: > 0 } errors
             ? throw new IOException($"a core may still need them ({errors})")
-            : [.. replies.Where(one => one.Page is not null).Select(one => one.Page!.Needs)];
+            : domain.Replicas.Zip(replies, (core, reply) => (core.Id, reply.Page)).Where(one => one.Page is not null)
+                .ToDictionary(one => one.Id, one => one.Page!.Needs);
     }
 
     /// <summary>Returns the objects of a core that fewer than f other cores list too.</summary>

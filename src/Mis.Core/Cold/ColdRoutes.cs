@@ -19,7 +19,7 @@ internal sealed class ColdRoutes(ApiRouter api, Func<EventArchive?>? find, ColdS
     {
         Map(ColdApi.Objects, (call, archive) =>
         {
-            var page = archive.Cold!.List(call.Request.Channel ?? "", (ulong)call.Request.Last).Take(ColdApi.PageSize);
+            var page = archive.Cold!.ListWithDamage(call.Request.Channel ?? "", (ulong)call.Request.Last).Take(ColdApi.PageSize);
             var response = new ColdListResponse([.. page.Select(entry => entry.ToLine())], archive.Cold.Needs(Now));
             return api.SendJsonAsync(call.Context, response, call.Cancel);
         });

@@ -152,7 +152,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
             await Task.Delay(interval, _time, cancel);
             try
             {
-                Interlocked.Add(ref _deleted, await tier.SweepAsync(await peers!.GetNeedsAsync(cancel), _time.GetUtcNow(), cancel));
+                var (needs, now) = (await peers!.GetNeedsAsync(cancel), _time.GetUtcNow());
+                foreach (var (core, _) in needs.Where(one => ColdPeers.HoldsBack(one.Value, tier.Needs(now)))) LogHeldBack(logger, core);
+                Interlocked.Add(ref _deleted, await tier.SweepAsync(needs.Values, now, cancel));
                 interval = SweepInterval;
             }
             catch (IOException failure)
@@ -180,4 +182,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "cold tier: expired objects, if any, are not deleted yet: {Reason}")]
     private static partial void LogNotSwept(ILogger logger, string reason);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "cold tier: {Core} holds back the deletion of objects that expire here. Check its days, channels and clock, or renew it")]
+    private static partial void LogHeldBack(ILogger logger, string core);
 }

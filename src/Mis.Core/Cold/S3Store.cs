@@ -10,6 +10,7 @@ using Massif.Archive;
 namespace Massif.Mis.Core.Cold;
 
 /// <summary>A cold store in a bucket of Amazon S3 or a compatible server.</summary>
+[SuppressMessage("Security", "CA5351:Do not use broken cryptographic algorithms", Justification = "A checksum that S3 specifies.")]
 internal sealed class S3Store(S3Connection connection) : IColdStore
 {
     private const string LockTests = "lock-test/";
@@ -21,6 +22,9 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
     private readonly string _prefix = $"{connection.Url}/".Split('/', 4)[3];
 
     public string Url => connection.Url;
+
+    /// <summary>Gets the size of a page, at which even the longest names stay within the limit of a response.</summary>
+    public int VersionsPerPage { get; init; } = 500;
 
     public async Task<StoredObject> CreateAsync(string name, Stream seekableContent, DateTimeOffset? lockUntil, CancellationToken cancel)
     {
@@ -49,8 +53,12 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
                 await response.ResponseStream.ReadExactlyAsync(bytes, limit);
                 return true;
             }
+            catch (AmazonS3Exception error) when (error.ErrorCode == "InvalidObjectState")
+            {
+                throw Lost(name, "is in an archival storage class; restore it");
+            }
             catch (Exception failure) when (failure is EndOfStreamException
-                or AmazonS3Exception { StatusCode: HttpStatusCode.NotFound or HttpStatusCode.RequestedRangeNotSatisfiable })
+                || (failure is AmazonS3Exception error && (int)error.StatusCode is 400 or 404 or 416))
             {
                 var found = await HeadAsync(s3, name, version, limit) ?? throw Lost(name, "is missing");
                 if (found.Length < end) throw Lost(name, "is too short");
@@ -94,6 +102,44 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
         }
     }
 
+    public async IAsyncEnumerable<(string Name, string? Version)> ListVersionsAsync(
+        string prefix, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var request = new ListVersionsRequest { BucketName = _bucket, Prefix = _prefix + prefix, MaxKeys = VersionsPerPage };
+        for (var pages = 1; await connection.RunAsync(0, TryListAsync, cancel) is { } page; pages++)
+        {
+            foreach (var one in page.Versions ?? [])
+            {
+                if (one is { IsDeleteMarker: not true, Key: [.., not '/'] key } && key.StartsWith(request.Prefix, StringComparison.Ordinal))
+                    yield return (key[_prefix.Length..], one is { VersionId: "null" or "", IsLatest: true } ? null : one.VersionId);
+            }
+
+            if (page.IsTruncated != true) yield break;
+            var next = (page.NextKeyMarker, page.NextVersionIdMarker);
+            if (string.IsNullOrEmpty(page.NextKeyMarker) || next == (request.KeyMarker, request.VersionIdMarker) || pages == MaxPages)
+                throw connection.Error("returned a listing that does not end");
+            (request.KeyMarker, request.VersionIdMarker) = next;
+        }
+
+        await foreach (var name in ListAsync(prefix, cancel)) yield return (name, null);
+
+        async Task<ListVersionsResponse?> TryListAsync(AmazonS3Client s3, CancellationToken limit)
+        {
+            try
+            {
+                return await s3.ListVersionsAsync(request, limit);
+            }
+            catch (AmazonS3Exception error) when (error.StatusCode == HttpStatusCode.NotImplemented)
+            {
+                return null; // The store has no versions.
+            }
+            catch (AmazonS3Exception error) when (error.ErrorCode == "AccessDenied")
+            {
+                throw connection.Error("denies the listing of versions; allow s3:ListBucketVersions");
+            }
+        }
+    }
+
     public async Task<string?> TestLockAsync(CancellationToken cancel)
     {
         await foreach (var old in ListAsync(LockTests, cancel).Take(MaxOldLockTests))
@@ -132,7 +178,6 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
     }
 
     /// <summary>Returns the new version; null without versions, or if the name is taken.</summary>
-    [SuppressMessage("Security", "CA5351:Do not use broken cryptographic algorithms", Justification = "A checksum that S3 specifies.")]
     private async Task<string?> PutAsync(AmazonS3Client s3, string name, Stream content, DateTimeOffset? until, CancellationToken cancel)
     {
         content.Position = 0;
@@ -172,6 +217,7 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
             // The response to HEAD names no cause. A listing fails with one if the bucket is missing or the credentials are wrong.
             await s3.ListObjectsV2Async(new() { BucketName = _bucket, Prefix = _prefix + name, MaxKeys = 1 }, cancel);
             if (error.StatusCode == HttpStatusCode.NotFound) return null;
+            if (error.StatusCode == HttpStatusCode.BadRequest && version is not null) return null; // The ID is from another store.
             throw;
         }
     }

@@ -146,6 +146,91 @@ public sealed class ColdTierTests : IDisposable
     }
 
     [Fact]
+    public async Task Garbage_and_delete_markers_hide_an_object_neither_from_a_new_core_nor_from_deletion()
+    {
+        _core.Offload();
+        foreach (var entry in _core.Objects)
+        {
+            _store.Objects[entry.AsCopy(99).Name] = _store.Objects[entry.Name + "x"] = _store.Objects[entry.Name];
+            _store.Hidden.Add(entry.AsCopy(99).Name);
+            for (var copy = 0; copy < 30; copy++) _store.Objects[entry.AsCopy(copy).Name] = new byte[entry.Length];
+        }
+
+        await _peer.AdoptFromAsync(_core);
+        Assert.Equal(_core.Archive.Expected(), _peer.Events());
+        Assert.All(_peer.Objects, entry => Assert.Contains(entry.Name, _store.Hidden));
+        _core.Archive.Time.Pass(TimeSpan.FromDays(91));
+        _core.Settle();
+        await _core.Tier.SweepAsync([], _core.Now, default);
+        Assert.All(_store.Objects.Keys, name => Assert.Equal('x', name[^1]));
+    }
+
+    [Theory]
+    [InlineData("fresh")]
+    [InlineData("packed")]
+    [InlineData("uploading")]
+    [InlineData("uploaded")]
+    public void A_block_that_contradicts_its_seal_stays_reported_until_another_core_replaces_it(string state)
+    {
+        _peer.Add(Batches);
+        if (state != "fresh") _core.Open.Tidy(_core.Now, long.MaxValue);
+        if (state == "uploaded") _core.Settle();
+        var wrong = _core.Open.Repair.ListStored().First(stored => stored.Span.Channels.Only is null);
+        if (state == "uploading") _store.BeforeRead = ReportAsync;
+        else wrong.Report(isIntact: false);
+        Assert.True(_core.Offload() is { LocalBytes: > 0, Error: not null });
+        Assert.DoesNotContain(_core.Tier.ListWithDamage("", Batches), entry => entry is { First: 1, IsDamaged: false });
+
+        _store.BeforeRead = () => Task.CompletedTask;
+        Assert.NotEqual(0, _core.HealFrom(_peer));
+        Assert.True(_core.Offload() is { LocalBytes: 0, Error: null }, _core.Tier.Status.Error);
+        _core.AssertComplete();
+
+        Task ReportAsync()
+        {
+            if (_store.Objects.Keys.Any(name => ColdObject.ParseName(name)?.Tag == ColdObject.TagOf(""))) wrong.Report(isIntact: false);
+            return Task.CompletedTask;
+        }
+    }
+
+    [Fact]
+    public void A_store_with_latency_gives_the_same_events()
+    {
+        _core.Offload();
+        _store.BeforeRead = () => Task.Delay(4);
+        _core.AssertComplete();
+    }
+
+    [Fact]
+    public async Task Small_cold_reads_overlap_beside_another_search_and_a_large_one_is_repeated_in_its_turn()
+    {
+        _core.Offload();
+        var cold = _core.Open.View.BlocksFor(_core.Archive.All(), default).First(block => block.IsSegment);
+        var (scheduler, offsets) = (new Search.SearchScheduler(new(2, 2, 2)), Enumerable.Range(0, 60).ToList());
+        using var together = new CountdownEvent(8);
+        await scheduler.RunAsync("one", null, RunBeside, default);
+
+        bool RunBeside(Search.ISearchTurn first) => scheduler.RunAsync("other", null, Run, default).GetAwaiter().GetResult();
+
+        bool Run(Search.ISearchTurn turn)
+        {
+            var thread = Environment.CurrentManagedThreadId;
+            Assert.Equal(offsets, Search.ReadAhead.Each(offsets.Select(at => cold with { Offset = at }), Read, turn, default).ToList());
+            return true;
+
+            int Read(Blocks.ArchiveBlock block, CancellationToken cancel)
+            {
+                Search.ReadMeter.Current!.AddWait(TimeSpan.FromSeconds(1));
+                if (block.Offset is >= 20 and < 28) Assert.True(together.Signal() || together.Wait(Wait.Hang, cancel));
+                if (block.Offset == 40) block.File.Charge(Search.ReadMeter.MaxBytes);
+                if (block.Offset == 59) turn.ReserveMemory();
+                if (block.Offset is 40 or 59) Assert.Equal(thread, Environment.CurrentManagedThreadId);
+                return (int)block.Offset;
+            }
+        }
+    }
+
+    [Fact]
     public void An_object_that_is_lost_after_its_upload_is_replaced_before_the_local_copy_goes()
     {
         Assert.NotEqual(0, _core.Settle().Objects);
@@ -179,6 +264,7 @@ public sealed class ColdTierTests : IDisposable
         }
 
         Assert.Equal(2, _core.Tier.Status.Damaged);
+        Assert.Equal(_core.Objects[1].Name, Assert.Single(_core.Tier.ListWithDamage("", Batches), entry => entry.IsDamaged).Name);
         _core.HealFrom(_peer);
         Assert.True(_core.Offload() is { LocalBytes: 0, Error: null });
         _core.AssertComplete();

@@ -9,6 +9,11 @@ internal sealed class MemoryStore : IColdStore
 
     public ConcurrentDictionary<string, DateTimeOffset?> Locks { get; } = [];
 
+    /// <summary>Gets the names whose version is behind a delete marker.</summary>
+    public HashSet<string> Hidden { get; } = [];
+
+    public Func<Task> BeforeRead { get; set; } = () => Task.CompletedTask;
+
     public bool IsDown { get; set; }
 
     public bool AltersUploads { get; set; }
@@ -29,13 +34,14 @@ internal sealed class MemoryStore : IColdStore
         return Find(name)!;
     }
 
-    public Task<StoredObject?> FindAsync(string name, string? version, CancellationToken cancel) => Task.FromResult(Find(name));
+    public Task<StoredObject?> FindAsync(string name, string? version, CancellationToken cancel) =>
+        Task.FromResult(version is null && Hidden.Contains(name) ? null : Find(name));
 
-    public Task ReadAsync(string name, string? version, long offset, Memory<byte> bytes, CancellationToken cancel)
+    public async Task ReadAsync(string name, string? version, long offset, Memory<byte> bytes, CancellationToken cancel)
     {
+        await BeforeRead().ConfigureAwait(false);
         if ((Find(name)?.Length ?? 0) < offset + bytes.Length) throw new ColdStoreException("it is missing") { IsLost = true };
         Objects[name].AsMemory((int)offset, bytes.Length).CopyTo(bytes);
-        return Task.CompletedTask;
     }
 
     public Task<StoredObject> LockAsync(string name, string? version, DateTimeOffset until, CancellationToken cancel)
@@ -47,7 +53,11 @@ internal sealed class MemoryStore : IColdStore
     public Task DeleteAsync(string name, string? version, CancellationToken cancel) => Task.FromResult(Objects.TryRemove(name, out _));
 
     public IAsyncEnumerable<string> ListAsync(string prefix, CancellationToken cancel) =>
-        Objects.Keys.Where(name => name.StartsWith(prefix, StringComparison.Ordinal)).ToAsyncEnumerable();
+        ListVersionsAsync(prefix, cancel).Select(one => one.Name).Where(name => !Hidden.Contains(name));
+
+    public IAsyncEnumerable<(string Name, string? Version)> ListVersionsAsync(string prefix, CancellationToken cancel) =>
+        Objects.Keys.Where(name => name.StartsWith(prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal)
+            .Select(name => (name, (string?)"1")).ToAsyncEnumerable();
 
     public Task<string?> TestLockAsync(CancellationToken cancel) => Task.FromResult(LockError);
 

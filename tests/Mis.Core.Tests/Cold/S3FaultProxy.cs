@@ -10,6 +10,10 @@ internal enum S3Fault
     None,
     Down,
     SlowDown,
+    InvalidArgument,
+    AccessDenied,
+    InvalidObjectState,
+    NotImplemented,
     AlterBytes,
     DropLock,
     IgnoreRange,
@@ -62,10 +66,18 @@ internal sealed class S3FaultProxy : IAsyncDisposable
     private async Task ForwardAsync(HttpContext context)
     {
         var fault = Fault(context.Request);
-        if (fault == S3Fault.SlowDown)
+        var status = fault switch
         {
-            context.Response.StatusCode = 503;
-            await context.Response.WriteAsync("<Error><Code>SlowDown</Code><Message>Too many requests.</Message></Error>");
+            S3Fault.InvalidArgument => 400,
+            S3Fault.AccessDenied or S3Fault.InvalidObjectState => 403,
+            S3Fault.NotImplemented => 501,
+            S3Fault.SlowDown => 503,
+            _ => 0,
+        };
+        if (status > 0)
+        {
+            context.Response.StatusCode = status;
+            await context.Response.WriteAsync($"<Error><Code>{fault}</Code><Message>Rejected.</Message></Error>");
             return;
         }
 

@@ -1,3 +1,4 @@
+using Massif.Archive;
 using Massif.Domain;
 using Massif.Mis.Core.Cold;
 
@@ -48,6 +49,9 @@ public sealed class S3StoreTests(SeaweedFs server) : IClassFixture<SeaweedFs>, I
         await server.Client.DeleteObjectAsync("locked", $"{_prefix}/a");
         Assert.Null(await store.FindAsync("a", null, default));
         Assert.Equal([1, 2], await store.GetAsync("a", 0, 2, stored.Version));
+        var versions = await store.ListVersionsAsync("a", default).ToListAsync();
+        Assert.Equal(2, versions.Count);
+        Assert.Contains(("a", stored.Version), versions);
 
         var extended = stored with { LockedUntil = stored.LockedUntil.Value.AddDays(1) };
         Assert.Equal(extended, await store.LockAsync("a", stored.Version, _tomorrow.AddDays(1), default));
@@ -64,6 +68,47 @@ public sealed class S3StoreTests(SeaweedFs server) : IClassFixture<SeaweedFs>, I
         Assert.Null((await store.PutAsync("lock-test/expired", [1], _tomorrow)).LockedUntil);
         Assert.Contains("ignores Object Lock", await store.TestLockAsync(default), StringComparison.Ordinal);
         Assert.Empty(await store.ListAsync("", default).ToListAsync());
+    }
+
+    [ToolFact(SeaweedFs.Tool)]
+    public async Task Versions_are_listed_by_part_of_a_name_and_also_where_the_store_has_none()
+    {
+        using S3Store plain = Open("plain"), locked = Open("locked");
+        foreach (var store in new[] { plain, locked })
+        {
+            var stored = await store.PutAsync("day/a-7", [1]);
+            await store.PutAsync("day/b-0", [1]);
+            Assert.Equal([("day/a-7", stored.Version)], await store.ListVersionsAsync("day/a-", default).ToListAsync());
+            Assert.Empty(await store.ListVersionsAsync("other/a-", default).ToListAsync());
+        }
+
+        _proxy.Fault = request => request.Query.ContainsKey("versions") ? S3Fault.NotImplemented : S3Fault.None;
+        Assert.Equal(2, await plain.ListVersionsAsync("day/", default).CountAsync());
+        _proxy.Fault = _ => S3Fault.AccessDenied;
+        await plain.ListVersionsAsync("", default).ToListAsync().AsTask().FailsAsync("s3:ListBucketVersions");
+    }
+
+    [ToolFact(SeaweedFs.Tool)]
+    public async Task Versions_are_listed_across_pages()
+    {
+        using var store = new S3Store(new(new($"s3://locked/{_prefix}", ""), _variables.GetValueOrDefault)) { VersionsPerPage = 2 };
+        foreach (var name in "aaabbbc")
+            await server.Client.PutObjectAsync(new() { BucketName = "locked", Key = $"{_prefix}/day/{name}", ContentBody = "garbage" });
+        Assert.Equal(7, await store.ListVersionsAsync("", default).Distinct().CountAsync());
+    }
+
+    [ToolFact(SeaweedFs.Tool)]
+    public async Task A_foreign_version_and_an_archived_object_are_not_outages()
+    {
+        using var store = Open("plain");
+        await store.PutAsync("a", [1]);
+        _proxy.Fault = request => request.Query.ContainsKey("versionId") ? S3Fault.InvalidArgument : S3Fault.None;
+        Assert.Null(await store.FindAsync("a", "foreign", default));
+        Assert.True((await Assert.ThrowsAsync<ColdStoreException>(() => store.GetAsync("a", 0, 1, "foreign"))).IsLost);
+        _proxy.Fault = _ => S3Fault.InvalidObjectState;
+        Assert.True((await Assert.ThrowsAsync<ColdStoreException>(() => store.GetAsync("a", 0, 1))).IsLost);
+        _proxy.Fault = _ => S3Fault.InvalidArgument;
+        await store.GetAsync("a", 0, 1, "foreign").FailsAsync("400");
     }
 
     [ToolFact(SeaweedFs.Tool)]

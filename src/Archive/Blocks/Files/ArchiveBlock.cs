@@ -19,6 +19,9 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
     /// <summary>Gets whether it is a <see cref="Segment"/>.</summary>
     public bool IsSegment => Head.Version == BlockHead.SegmentVersion;
 
+    /// <summary>Gets whether it has been found damaged.</summary>
+    public bool IsDamaged => File.DamagedBlocks.Contains(this);
+
     /// <inheritdoc cref="Segment(BlockHead, ISegmentSource)"/>
     public Segment OpenSegment() => new(Head, this);
 

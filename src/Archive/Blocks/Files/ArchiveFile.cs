@@ -41,6 +41,9 @@ internal abstract class ArchiveFile(string channel)
     /// <summary>Gets the blocks that have been found damaged.</summary>
     public IEnumerable<ArchiveBlock> DamagedBlocks => IsDamaged ? Blocks.Where(block => _damaged.Contains(block.Offset)) : [];
 
+    /// <summary>Gets whether it is read from a cold store.</summary>
+    public virtual bool IsCold => false;
+
     /// <summary>Gets or sets whether it has been removed from the archive.</summary>
     public bool IsRemoved { get; set; }
 

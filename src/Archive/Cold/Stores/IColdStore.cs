@@ -28,6 +28,10 @@ public interface IColdStore : IDisposable
     /// <summary>Lists the names that begin with a prefix.</summary>
     IAsyncEnumerable<string> ListAsync(string prefix, CancellationToken cancel);
 
+    /// <summary>Lists all versions of those names, also replaced and hidden ones. Null stands for the current version.</summary>
+    IAsyncEnumerable<(string Name, string? Version)> ListVersionsAsync(string prefix, CancellationToken cancel) =>
+        ListAsync(prefix, cancel).Select(name => (name, default(string)));
+
     /// <summary>Locks a small test object and tries to delete it. Returns null if the store refuses, and otherwise what is wrong.</summary>
     Task<string?> TestLockAsync(CancellationToken cancel);
 }
@@ -41,6 +45,6 @@ public sealed record StoredObject(long Length, string? Version, DateTimeOffset? 
 /// <summary>A cold store did not do what was requested. The message names the store and the cause.</summary>
 public sealed class ColdStoreException(string message) : IOException(message)
 {
-    /// <summary>Gets whether the store works, but the object is missing or too short.</summary>
+    /// <summary>Gets whether the store works, but the object is missing, too short or archived.</summary>
     public bool IsLost { get; init; }
 }
