@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Archive;
+using Massif.Archive.Copies;
 using Massif.Contracts;
 using Massif.Mis.Core.Cold;
 
@@ -7,7 +8,10 @@ namespace Massif.Backup;
 
 /// <summary>Lists the cold objects that f + 1 cores have, so that their events need not be copied.</summary>
 /// <remarks>Each run replaces the lists, because objects expire and are repaired.</remarks>
-internal sealed class ColdSaver(BackupRun run, ColdPeers cores)
+/// <param name="run">The backup.</param>
+/// <param name="cores">The cores.</param>
+/// <param name="copy">Copies as much of the end of a span as the cores can deliver.</param>
+internal sealed class ColdSaver(BackupRun run, ColdPeers cores, Action<ArchiveSpan> copy)
 {
     /// <summary>Saves the lists.</summary>
     /// <param name="firstOf">Returns the position from which the cores have a channel. Null stands for the shared ones.</param>
@@ -16,13 +20,22 @@ internal sealed class ColdSaver(BackupRun run, ColdPeers cores)
     {
         var earlier = run.Parts.Where(part => part.Kind is Part.Cold or Part.Expired).ToHashSet<Part>(ReferenceEqualityComparer.Instance);
         var needs = await cores.ListChannelsAsync(cancel);
+        var lost = new List<ColdObject>();
         foreach (var channel in needs.Keys)
         {
             for (var last = (ulong)run.Point.Position; last > 0;)
             {
                 (var objects, last) = await cores.ListAsync(channel, last, cancel);
-                Save(objects);
+                await Task.Run(() => objects.RemoveAll(entry => entry.IsDamaged && TryCopy(entry)), cancel);
+                lost.AddRange(objects.Where(entry => entry.IsDamaged));
+                Save(objects); // With the lost ones, because after a restore a gap would hide all history before it.
             }
+        }
+
+        if (lost.Count > 0)
+        {
+            run.AddShortfall(FormattableString.Invariant(
+                $"Cold objects with {lost.Sum(entry => entry.Events):N0} events are lost or altered, such as {lost[0].Name}."));
         }
 
         // A list stays if the cores have lost its objects from their catalogs, because a restore can bring them back.
@@ -39,6 +52,16 @@ internal sealed class ColdSaver(BackupRun run, ColdPeers cores)
         }
     }
 
+    private bool TryCopy(ColdObject entry)
+    {
+        var only = entry.Channel.Length == 0 ? null : entry.Channel;
+        foreach (var (first, last) in Holes()) copy(new(new(only, entry.ListExcept()), (ulong)first, (ulong)last));
+        return Holes() is [];
+
+        List<(long First, long Last)> Holes() =>
+            Coverage.Holes(Coverage.EventsOf(run.PartsOf(Part.Events), only), (long)entry.First, (long)entry.Last);
+    }
+
     private void Save(List<ColdObject> objects)
     {
         for (int start = 0, end = 1; start < objects.Count; end++)
@@ -48,7 +71,7 @@ internal sealed class ColdSaver(BackupRun run, ColdPeers cores)
                 && objects[end].Except == oldest.Except) continue;
             var part = new Part(Part.Cold, (long)oldest.First, (long)newest.Last)
             {
-                Count = objects[start..end].Sum(entry => entry.Events),
+                Count = objects[start..end].Sum(entry => entry.IsDamaged ? 0 : entry.Events),
                 Oldest = DateTimeOffset.UnixEpoch.AddTicks(oldest.Ordered / TimeSpan.NanosecondsPerTick),
                 Only = newest.Channel.Length == 0 ? null : newest.Channel,
                 Except = newest.Except.Length == 0 ? null : newest.ListExcept(),

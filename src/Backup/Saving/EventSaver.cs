@@ -24,11 +24,12 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
         var fetcher = new CopyFetcher(
             [.. CopySource.OfCores(client, domain)], Faults, new(() => ledger),
             (core, reason) => warn($"WARNING: rejected a copy from {core}: {reason}."));
+        var needsHistory = Faults > 0;
         // Retention can overtake a long run, so the plan is made again.
         for (var pass = 0; await WaitForArchivesAsync(cancel) is { } ranges; pass++)
         {
             if (pass == 0 && domain.Has(Feature.ColdTier))
-                await new ColdSaver(run, new(client, domain)).SaveAsync(channel => Offered(ranges, channel), cancel);
+                await new ColdSaver(run, new(client, domain), Copy).SaveAsync(channel => Offered(ranges, channel), cancel);
             var (first, spans) = Plan(ranges);
             if (spans.Count == 0 || pass == Passes)
             {
@@ -40,12 +41,18 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
                 return;
             }
 
-            if (Faults > 0 && pass == 0) await Task.Run(() => fetcher.ReadHistory(cancel), cancel);
-            foreach (var span in spans) await Task.Run(() => Save(fetcher, span, cancel), cancel);
+            foreach (var span in spans) await Task.Run(() => Copy(span), cancel);
         }
 
         run.StartsAtGap = false;
         warn("WARNING: the cores have no archive, so the backup has no events.");
+
+        void Copy(ArchiveSpan span)
+        {
+            if (needsHistory) fetcher.ReadHistory(cancel);
+            needsHistory = false;
+            Save(fetcher, span, cancel);
+        }
     }
 
     // An archive begins after its newest gap, just as it would after expiry. Only the status tells the two apart.
