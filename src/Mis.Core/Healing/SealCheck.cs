@@ -135,7 +135,7 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     private bool Matches(SealedBatch item, PlacedBatch[] parts, ChannelSelection channels, bool allowsOthers)
     {
         var contents = ContentsOf(parts);
-        if (parts is [var part, ..] && ItemOf(part).Item != (item with { Channels = [] }).Item) return false;
+        if (parts is [var part, ..] && ItemOf(part).Item != (item with { Channels = [], IsStriped = false }).Item) return false;
         return contents.All(content => (allowsOthers || channels.Has(content.Channel)) && item.Matches(content))
             && item.Channels.All(one => contents.Any(content => content.Channel == one.Channel)
                 || (!channels.Has(one.Channel) && one.Channel != ContentSplitter.AllChannels));

@@ -127,6 +127,7 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
             batch.Position, batch.Time, new(batch.Edge, batch.Incarnation, batch.Seq, 0), batch.DeadlineMilliseconds, [])
         {
             Salt = Enumerable.Repeat((byte)batch.Position, Body.SaltLength).ToArray(),
+            IsStriped = batch.Position % 2 == 0,
         };
         var contents = new ContentSplitter().Split(new BatchPart(batch.Batch.Unpack().Bytes, default));
         return item with { Channels = [.. contents.Select(item.Commit)] };
