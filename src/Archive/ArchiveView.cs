@@ -68,7 +68,7 @@ public sealed class ArchiveView
     /// <summary>Gets about when the oldest searchable batch of the shared channels was ordered; null unless it is only cold.</summary>
     internal DateTimeOffset? OldestCold => Oldest?.Head.First <= Range.First ? null
         : TimeOf(Cold.Pages[ChannelSplitter.Others].Where(page => page.Last >= Range.First)
-            .Min(page => (long?)(page.First >= Range.First ? page.Oldest : page.Newest)));
+            .Min(page => (long?)(page.First >= Range.First ? page.Began : page.Newest)));
 
     /// <summary>Gets its cold objects.</summary>
     internal ColdCatalog Cold { get; }

@@ -34,6 +34,9 @@ internal sealed record CatalogPage(
 
     internal ulong First => Runs[0].First;
 
+    /// <summary>Gets about when its first batch was ordered. An object spans at most a quarter of an hour.</summary>
+    internal long Began => Math.Clamp(FirstTime, Oldest - Math.Max(0, Oldest % 900_000_000_000), Oldest);
+
     internal ulong Last => Runs[^1].Last;
 
     public static string HashOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));

@@ -38,7 +38,7 @@ internal sealed record BackupSummary(
     public string Contents() => Invariant($"the state of {Time:u} (epoch {Epoch}), {Count(Events, "event", "events")}, ")
         + $"{Count(LedgerEntries, "ledger entry", "ledger entries")} and {Count(Records, "kept record", "kept records")}"
         + Invariant($" in {Bytes / 1048576.0:N1} MiB{(Encrypted ? ", encrypted" : "")}")
-        + (ColdEvents is { } cold ? $", and refers to {Count(cold, "event", "events")} in the cold tier" : "");
+        + (ColdEvents is { } cold ? $", and refers to {Count(cold, "event", "events")} in the cold tier, which was not read" : "");
 
     /// <summary>Returns a number with its noun.</summary>
     public static string Count(long number, string one, string several) => Invariant($"{number:N0} {(number == 1 ? one : several)}");

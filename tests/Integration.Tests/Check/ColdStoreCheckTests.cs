@@ -16,6 +16,13 @@ public sealed class ColdStoreCheckTests
     }
 
     [Fact]
+    public void A_lost_object_is_a_problem()
+    {
+        var finding = Assert.Single(ColdStoreCheck.CheckObjects([("core1", new(Damaged: 1)), ("core2", new()), ("core3", null)]));
+        Assert.Equal((Outcome.Problem, "core1: cold objects are lost or altered"), (finding.Outcome, finding.Detail));
+    }
+
+    [Fact]
     public void Only_an_unusable_key_is_a_problem()
     {
         Assert.Matches("^Problem core2: no file", Assert.Single(Issues(Locked with { KeyId = null, KeyError = "no file" })));

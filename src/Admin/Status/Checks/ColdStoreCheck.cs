@@ -20,9 +20,15 @@ internal sealed class ColdStoreCheck : StateCheck
         foreach (var finding in stores.SelectMany(store => CheckStore(store.Key, [.. store]))) yield return finding;
     }
 
+    internal static IEnumerable<Finding> CheckObjects(IEnumerable<(string Id, ColdReport? Cold)> cores) =>
+        string.Join(", ", cores.Where(core => core.Cold?.Damaged > 0).Select(core => core.Id)) is { Length: > 0 } names
+            ? [Finding.Problem($"{names}: cold objects are lost or altered", "see docs/operate/cold-tier.md#faults")]
+            : [];
+
     /// <inheritdoc />
     protected override IEnumerable<Finding> Look(CheckedDomain domain) => Check(
-        [.. domain.Answers.Select(core => (core.Id, core.Report.Retention?.ColdStore))], domain.Description.Has(Feature.ColdTier));
+        [.. domain.Answers.Select(core => (core.Id, core.Report.Retention?.ColdStore))], domain.Description.Has(Feature.ColdTier))
+        .Concat(CheckObjects(domain.Answers.Select(core => (core.Id, core.Report.Archive?.Cold))));
 
     private static IEnumerable<Finding> CheckStore(string store, List<(string Id, ColdStoreReport? Cold)> cores)
     {
