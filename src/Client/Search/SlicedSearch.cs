@@ -208,7 +208,8 @@ internal sealed class SlicedSearch(
         if (slice.Agreed is not null) return answer;
         return answer with
         {
-            Error = Invariant($"positions {_slices[_merged].First} to {_slices[_merged].Last} were not searched: {answer.Error}"),
+            Error = Invariant($"positions {_slices[_merged].First} to {_slices[_merged].Last} were not searched: {answer.Error}")
+                + (_merged + 1 < _slices.Count ? ". The search stopped there, so the rest of its range was not searched either" : ""),
             Replicas = States(),
             IsFinal = answer.IsFinal || _hasShownRows, // Another scope could have other first rows.
         };
