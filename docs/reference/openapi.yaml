@@ -707,6 +707,34 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/cold/seals:
+    get:
+      operationId: listColdSeals
+      summary: List this core's cold objects with seals
+      parameters:
+      - name: first
+        in: query
+        required: true
+        description: The first bundle.
+        schema:
+          type: integer
+          minimum: 0
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ColdSealsResponse'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/ledger/proof:
     get:
       operationId: getProof
@@ -2866,6 +2894,20 @@ components:
         error:
           type: string
           description: What does not work. Absent if nothing is known.
+    ColdSealsResponse:
+      type: object
+      description: The cold seals of a core.
+      required: [objects, needs]
+      properties:
+        objects:
+          type: array
+          items:
+            type: string
+          description: An entry for each of the bundles whose seals are cold (docs/internals/cold-tier.md).
+        needs:
+          type: string
+          format: date-time
+          description: The agreed time from which the core needs seals.
     ColdStoreReport:
       type: object
       description: The cold store with which a core is configured.

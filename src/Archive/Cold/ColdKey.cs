@@ -27,7 +27,8 @@ internal sealed class ColdKey(byte[] secret)
     }
 
     /// <summary>Returns the plaintext if it has a SHA-256. The tag alone proves nothing, because a faulty core has the key.</summary>
-    public byte[]? Decrypt(ReadOnlySpan<byte> stored, string hash)
+    /// <remarks>Without a hash, the caller must verify the plaintext.</remarks>
+    public byte[]? Decrypt(ReadOnlySpan<byte> stored, string? hash)
     {
         using var aes = new AesGcm(_cipher, TagBytes);
         var plain = GC.AllocateUninitializedArray<byte>(stored.Length - Overhead);
@@ -40,7 +41,7 @@ internal sealed class ColdKey(byte[] secret)
             return null;
         }
 
-        return Convert.ToHexStringLower(SHA256.HashData(plain)) == hash ? plain : null;
+        return hash is null || Convert.ToHexStringLower(SHA256.HashData(plain)) == hash ? plain : null;
     }
 
     private static byte[] Derive(byte[] secret, string purpose) =>

@@ -165,6 +165,10 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
 
         var reason = client.Options.Votes.Identical(responses.Where(one => one.Response.IsAbsent).Select(one => one.Response.Error))
             .FirstOrDefault();
+        var outages = responses.Select(one => one.Response.Error)
+            .Where(error => error?.Contains(MovedSeals.CannotRead, StringComparison.Ordinal) == true).ToList();
+        if (outages.Count > client.Options.Faults)
+            reason = client.Options.Votes.Identical(outages).FirstOrDefault() ?? $"the cores {MovedSeals.CannotRead}";
         throw new LedgerGapException(reason?.Split(": ", 2)[^1] ?? "no core returned a valid proof; see: massif ledger status");
     }
 

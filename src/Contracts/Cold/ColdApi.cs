@@ -9,12 +9,19 @@ public static class ColdApi
     /// <summary>The number of objects in one response or upload.</summary>
     public const int PageSize = 256;
 
+    /// <summary>The number of the ledger's bundles that one response covers.</summary>
+    public const int SealsPageSize = 64;
+
     /// <summary>Gets the error below the feature level of the cold tier.</summary>
     public static string NeedsUpgrade => Feature.ColdTier.UpgradeMessage("the cold tier requires");
 
     /// <summary>Gets <c>GET /v1/cold/objects</c>.</summary>
     public static ApiEndpoint<ColdListRequest, ColdListResponse> Objects { get; } =
         new("listColdObjects", "/v1/cold/objects", "List this core's cold objects") { Errors = [400, 404] };
+
+    /// <summary>Gets <c>GET /v1/cold/seals</c>.</summary>
+    public static ApiEndpoint<ColdSealsRequest, ColdSealsResponse> Seals { get; } =
+        new("listColdSeals", "/v1/cold/seals", "List this core's cold objects with seals") { Errors = [400, 404] };
 
     /// <summary>Gets <c>POST /v1/cold/offload</c>.</summary>
     public static ApiEndpoint<OffloadRequest, OffloadResponse> Offload { get; } =
@@ -47,6 +54,15 @@ public sealed record ColdListRequest([Range(0, int.MaxValue)] long Last, [MaxLen
 /// <param name="Objects">Up to 256 entries, newest first (docs/internals/cold-tier.md).</param>
 /// <param name="Needs">The agreed time from which the core needs the objects of each channel. The empty name stands for the others.</param>
 public sealed record ColdListResponse(IReadOnlyList<string> Objects, IReadOnlyDictionary<string, DateTimeOffset> Needs);
+
+/// <summary>Selects 64 bundles of the ledger.</summary>
+/// <param name="First">The first bundle.</param>
+public sealed record ColdSealsRequest([Range(0, int.MaxValue)] long First);
+
+/// <summary>The cold seals of a core.</summary>
+/// <param name="Objects">An entry for each of the bundles whose seals are cold (docs/internals/cold-tier.md).</param>
+/// <param name="Needs">The agreed time from which the core needs seals.</param>
+public sealed record ColdSealsResponse(IReadOnlyList<string> Objects, DateTimeOffset Needs);
 
 /// <summary>Prepares, starts or follows an offload.</summary>
 /// <param name="Position">The last position to move.</param>

@@ -38,9 +38,12 @@ internal static class BodyFile
     /// <summary>Reads the bodies of all intact frames. A missing file has none.</summary>
     /// <param name="path">The file.</param>
     /// <param name="onCorrupt">Called for a frame that is corrupt or incomplete.</param>
-    public static IEnumerable<Body> Read(string path, Action? onCorrupt = null)
+    public static IEnumerable<Body> Read(string path, Action? onCorrupt = null) => Read(() => TryOpen(path), onCorrupt);
+
+    /// <summary>Reads the bodies of all intact frames of a stream.</summary>
+    public static IEnumerable<Body> Read(Func<Stream?> open, Action? onCorrupt = null)
     {
-        using var file = TryOpen(path);
+        using var file = open();
         if (file is null) yield break;
         using var decompressor = new ZstdSharp.Decompressor();
         var head = new byte[HeadLength];

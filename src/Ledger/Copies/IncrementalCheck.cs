@@ -147,7 +147,8 @@ public sealed class IncrementalCheck(LedgerFiles files, LedgerRepair repair, str
 
     private long PermanentBytesOf(long bundle) =>
         LengthOf(LedgerFiles.NameOf(new Tile(Tile.Entries, bundle))) + LengthOf(LedgerFiles.NameOf(new Tile(0, bundle)))
-        + LengthOf(LedgerFiles.NameOf(bundle, ofSeals: false)) + LengthOf(LedgerFiles.SubjectsOf(bundle));
+        + LengthOf(LedgerFiles.NameOf(bundle, ofSeals: false)) + LengthOf(LedgerFiles.SubjectsOf(bundle))
+        + LengthOf(MovedSeals.NameOf(bundle));
 
     private long LengthOf(string name) => new FileInfo(files.PathOf(name)) is { Exists: true } file ? file.Length : 0;
 }

@@ -27,6 +27,10 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     /// <inheritdoc />
     public string Name => directory;
 
+    /// <summary>Gets or sets the function that returns a verified cold file, or null if it is lost. It throws during an outage.</summary>
+    public Func<MovedSeals, CancellationToken, Task<byte[]?>> FetchMoved { get; set; } =
+        static (_, _) => throw new IOException("core.archive.cold is not set");
+
     /// <summary>Returns the name of a tile's file, relative to the directory.</summary>
     public static string NameOf(Tile tile) => $"log/{tile.Path}";
 
@@ -116,6 +120,35 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     /// <param name="onCorrupt">Called for each part that cannot be read.</param>
     public IEnumerable<Body> ReadBodies(long bundle, bool ofSeals, Action? onCorrupt = null) =>
         BodyFile.Read(PathOf(NameOf(bundle, ofSeals)), onCorrupt);
+
+    /// <summary>Reads the bodies of a bundle's seals, including cold ones unless those are lost.</summary>
+    /// <exception cref="LedgerGapException">The cold store does not work.</exception>
+    public async Task<IEnumerable<Body>> ReadSealsAsync(long bundle, Action? onCorrupt, CancellationToken cancel)
+    {
+        var local = ReadBodies(bundle, ofSeals: true, onCorrupt);
+        if (MovedSeals.Read(this, bundle) is null) return local.Concat(MovedMeanwhile());
+        return local.Concat(await ReadMovedAsync(bundle, cancel) ?? []);
+
+        IEnumerable<Body> MovedMeanwhile()
+        {
+            foreach (var body in ReadMovedAsync(bundle, cancel).GetAwaiter().GetResult() ?? []) yield return body;
+        }
+    }
+
+    /// <summary>Reads the cold bodies of a bundle's seals, if any; null if they are lost.</summary>
+    /// <exception cref="LedgerGapException">The cold store does not work.</exception>
+    internal async Task<IEnumerable<Body>?> ReadMovedAsync(long bundle, CancellationToken cancel)
+    {
+        if (MovedSeals.Read(this, bundle) is not { } moved) return [];
+        try
+        {
+            return await FetchMoved(moved, cancel) is { } file ? BundleSeals.Unpack(file) : null;
+        }
+        catch (IOException failure)
+        {
+            throw moved.Unreadable(failure.Message);
+        }
+    }
 
     /// <summary>Appends bodies to those of their bundle.</summary>
     public void AppendBodies(long bundle, bool ofSeals, IEnumerable<Body> bodies)
@@ -207,8 +240,8 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
         Read(NameOf(tile)) ?? (Read(NameOf(tile with { Width = Tile.FullWidth })) is { } full ? tile.Narrow(full) : null));
 
     /// <inheritdoc />
-    public Task<IReadOnlyList<Body>> GetBodiesAsync(long first, bool ofSeals, CancellationToken cancel) =>
-        Task.FromResult(FirstOf(ReadBodies(first / Tile.FullWidth, ofSeals), first));
+    public async Task<IReadOnlyList<Body>> GetBodiesAsync(long first, bool ofSeals, CancellationToken cancel) =>
+        FirstOf(ofSeals ? await ReadSealsAsync(first / Tile.FullWidth, null, cancel) : ReadBodies(first / Tile.FullWidth, ofSeals), first);
 
     /// <summary>Returns whether a file of any kind has a readable body of one of some leaves.</summary>
     internal bool HasAnyBody(string name, IReadOnlySet<long> indexes) =>

@@ -10,6 +10,15 @@ public enum RepairStep
     Restored,
 }
 
+/// <summary>Checks the seals of a bundle whose lists may be in a cold store.</summary>
+/// <param name="tree">The tree.</param>
+/// <param name="bundle">The bundle.</param>
+/// <param name="lacks">Verifies the local file, and returns whether it lacks a list that is needed.</param>
+/// <param name="fetch">Fetches those lists from the sources, and returns 0 if it got all.</param>
+/// <param name="cancel">Ends the check.</param>
+/// <exception cref="LedgerGapException">The check must be repeated.</exception>
+public delegate Task SealsCheck(TileTree tree, long bundle, Func<bool> lacks, Func<Task<int>> fetch, CancellationToken cancel);
+
 /// <summary>Verifies a copy against a trusted tree, fetches what it lacks, and applies erasures.</summary>
 /// <param name="files">The copy.</param>
 /// <param name="sources">Where to fetch from.</param>
@@ -35,6 +44,9 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
 
     /// <summary>Gets the function that says whether the missing body of a seal that is kept is worth a request.</summary>
     public Func<Leaf, bool> FetchesSeal { get; init; } = static _ => true;
+
+    /// <summary>Gets the check of seals for a copy with a cold tier.</summary>
+    public SealsCheck? CheckSeals { get; init; }
 
     /// <summary>Returns whether a body is known to be erased. The caller must hold the lock of the files.</summary>
     internal bool IsErased(long index) => _erased.Contains(index);
@@ -147,6 +159,7 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
         {
             cancel.ThrowIfCancellationRequested();
             files.Delete(LedgerFiles.NameOf(bundle, ofSeals: true));
+            files.Delete(MovedSeals.NameOf(bundle));
             files.Delete(LedgerFiles.SubjectsOf(bundle));
         }
 
@@ -211,8 +224,14 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
         var leaves = await ReadLeavesAsync(tree, bundle, cancel);
         var incomplete = await CheckBodiesAsync(bundle, ofSeals: false, leaves, tree.Head.Size, cancel);
         // Other cores may keep the batches of seals for a shorter time, so nothing waits for those.
-        await CheckBodiesAsync(bundle, ofSeals: true, leaves, tree.Head.Size, cancel);
+        if (CheckSeals is not null) await CheckSeals(tree, bundle, Lacks, FetchSealsAsync, cancel);
+        else if (MovedSeals.Read(files, bundle) is null) await FetchSealsAsync();
+        if (MovedSeals.Read(files, bundle) is not null) await TryExpireAsync(tree, bundle, cancel);
         return incomplete;
+
+        bool Lacks() => RemoveInvalid(bundle, ofSeals: true, leaves, tree.Head.Size, cancel).Values.Any(FetchesSeal);
+
+        Task<int> FetchSealsAsync() => CheckBodiesAsync(bundle, ofSeals: true, leaves, tree.Head.Size, cancel);
     }
 
     private async Task<int> CheckBodiesAsync(long bundle, bool ofSeals, Dictionary<long, Leaf> leaves, long size, CancellationToken cancel)

@@ -17,16 +17,35 @@ public sealed class SubjectIndex(LedgerFiles files)
     /// <param name="id">The ID of the alarm or event.</param>
     /// <param name="size">The size of the tree.</param>
     /// <param name="cancel">Ends the lookup.</param>
+    /// <exception cref="LedgerGapException">After the last result: cold seals that may have more cannot be read.</exception>
     public IEnumerable<long> Find(string id, long size, CancellationToken cancel)
     {
-        var wanted = KeyOf(id);
+        var (wanted, outage) = (KeyOf(id), default(LedgerGapException));
         for (var bundle = (size - 1) / Tile.FullWidth; bundle >= 0; bundle--)
         {
             cancel.ThrowIfCancellationRequested();
             if ((bundle + 1) * Tile.FullWidth <= size && !Covers(Summarize(bundle), wanted)) continue;
-            var found = KeysOf(bundle).Where(one => one.Key == wanted && one.Index < size).Select(one => one.Index);
+            var found = IndexesIn(KeysOf(bundle)).ToList();
+            try
+            {
+                if (MovedSeals.Read(files, bundle) is { } moved && Covers(moved.Subjects, wanted))
+                {
+                    var seals = files.ReadMovedAsync(bundle, cancel).GetAwaiter().GetResult();
+                    found.AddRange(IndexesIn(KeysOf(seals ?? throw moved.Unreadable("they are lost or altered"))));
+                }
+            }
+            catch (LedgerGapException failure)
+            {
+                outage = failure; // An event with its own entry needs no seal.
+            }
+
             foreach (var index in found.Distinct().OrderDescending()) yield return index;
         }
+
+        if (outage is not null) throw outage;
+
+        IEnumerable<long> IndexesIn(IEnumerable<(long Index, Key Key)> keys) =>
+            keys.Where(one => one.Key == wanted && one.Index < size).Select(one => one.Index);
     }
 
     /// <summary>Returns the bundles that may have batches of an event's edge and incarnation, with their lowest and highest seq.</summary>
@@ -54,14 +73,23 @@ public sealed class SubjectIndex(LedgerFiles files)
 
         lock (files.Gate)
         {
-            var summary = string.Concat(KeysOf(bundle).GroupBy(one => one.Key.Name, one => one.Key.Seq)
-                .Select(seqs => FormattableString.Invariant($"\n{seqs.Key} {seqs.Min()} {seqs.Max()}")));
+            var summary = SummaryOf(KeysOf(bundle).Select(one => one.Key).Concat(BoundsIn(MovedSeals.Read(files, bundle)?.Subjects ?? "")));
             var bytes = Encoding.UTF8.GetBytes(summary);
             byte[] file = [.. Tile.Write([ChecksumOf(name, bytes)]), .. bytes];
             files.Write(name, file);
             return summary;
         }
     }
+
+    /// <summary>Returns the summary of some seals, which does not depend on their order.</summary>
+    public static string SummarizeSeals(IEnumerable<Body> seals) =>
+        string.Join('\n', SummaryOf(KeysOf(seals).Select(one => one.Key)).Split('\n').Order(StringComparer.Ordinal));
+
+    private static string SummaryOf(IEnumerable<Key> keys) => string.Concat(keys.GroupBy(key => key.Name, key => key.Seq)
+        .Select(seqs => FormattableString.Invariant($"\n{seqs.Key} {seqs.Min()} {seqs.Max()}")));
+
+    private static IEnumerable<Key> BoundsIn(string summary) => summary.Split('\n').Select(line => line.Split(' '))
+        .SelectMany(words => words.Skip(1).Select(seq => new Key(words[0], ulong.Parse(seq, CultureInfo.InvariantCulture))));
 
     private static Digest ChecksumOf(string name, ReadOnlySpan<byte> summary) => Digest.Of([.. Encoding.UTF8.GetBytes(name), .. summary]);
 
@@ -82,7 +110,12 @@ public sealed class SubjectIndex(LedgerFiles files)
     {
         foreach (var body in files.ReadBodies(bundle, ofSeals: false))
             if (Subject.Of(body.Data.Span) is { } id) yield return (body.Index, KeyOf(id));
-        foreach (var body in files.ReadBodies(bundle, ofSeals: true))
+        foreach (var one in KeysOf(files.ReadBodies(bundle, ofSeals: true))) yield return one;
+    }
+
+    private static IEnumerable<(long Index, Key Key)> KeysOf(IEnumerable<Body> seals)
+    {
+        foreach (var body in seals)
         {
             foreach (var line in Encoding.ASCII.GetString(body.Data.Span).Split('\n'))
                 if (line.Split(' ', 5) is [_, _, _, var batch, _]) yield return (body.Index, KeyOf(batch + "/0"));

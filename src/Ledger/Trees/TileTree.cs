@@ -99,4 +99,7 @@ public sealed class LedgerGapException(string message) : IOException(message)
 {
     /// <summary>Gets whether the data exists, and only this copy cannot provide it until it is checked or repaired.</summary>
     public bool IsDamage { get; init; }
+
+    /// <summary>Gets whether the data is in a cold store that does not provide it.</summary>
+    public bool IsOutage { get; init; }
 }

@@ -129,6 +129,10 @@ internal sealed class ApiRouter(
             await ApiAnswers.ErrorAsync(
                 context, StatusCodes.Status400BadRequest, $"this regular expression took more than 2 s on one event; simplify it: {start}");
         }
+        catch (Ledger.LedgerGapException gap) when (gap.IsOutage && !context.Response.HasStarted)
+        {
+            await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, gap.Message);
+        }
         catch (StateMissingException missing) when (!context.Response.HasStarted)
         {
             refused("no_state_yet");

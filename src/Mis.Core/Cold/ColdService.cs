@@ -30,6 +30,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     /// <summary>Gets whether this core lacks the catalog of the others, so that none of them may be replaced yet.</summary>
     public bool AwaitsAdoption => _adoptionError is not null;
 
+    /// <summary>Gets or sets the function that returns what is wrong with the ledger's cold seals.</summary>
+    public Func<string?> SealError { get; set; } = static () => null;
+
     /// <summary>Returns the options for a new archive; null without a cold tier.</summary>
     public ColdOptions? CreateOptions()
     {
@@ -47,7 +50,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     public ColdReport Report(ColdTier tier)
     {
         var (objects, bytes, events, _, pending, damaged, error) = tier.Status;
-        return new(objects, bytes, events, pending, damaged, error ?? _adoptionError);
+        return new(objects, bytes, events, pending, damaged, error ?? _adoptionError ?? SealError());
     }
 
     public IEnumerable<Metric> Metrics() => _tier?.Status is not { } status ? [] :
@@ -56,7 +59,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
         Metric.Of("massif_cold_bytes", status.Bytes),
         Metric.Of("massif_cold_pending_bytes", status.PendingBytes),
         Metric.Of("massif_cold_damaged_objects", status.Damaged),
-        Metric.Of("massif_cold_failing", (status.Error ?? _adoptionError) is null ? 0 : 1),
+        Metric.Of("massif_cold_failing", (status.Error ?? _adoptionError ?? SealError()) is null ? 0 : 1),
         Metric.Of("massif_cold_fetched_bytes_total", status.FetchedBytes),
         Metric.Of("massif_cold_requests_total", status.Requests),
         Metric.Of("massif_cold_verified_bytes_total", status.VerifiedBytes),

@@ -52,9 +52,10 @@ internal sealed class ArchivedBatches(CoreLedger ledger)
         foreach (var (bundle, low, high) in _bundles)
         {
             if (batch.Seq < low || batch.Seq > high || bundle == _loaded || _sealed.ContainsKey(batch.Seq)) continue;
+            var seals = files.ReadSealsAsync(bundle, null, cancel).GetAwaiter().GetResult();
             _sealed.Clear();
             _loaded = bundle;
-            foreach (var item in files.ReadBodies(bundle, ofSeals: true).SelectMany(body => Seal.BatchesOf(body.Data.Span)))
+            foreach (var item in seals.SelectMany(body => Seal.BatchesOf(body.Data.Span)))
                 if (item.Batch with { Seq = 0 } == _stream) _sealed[item.Batch.Seq] = item;
         }
 

@@ -23,7 +23,9 @@ internal sealed class FeedModule(LedgerModule ledger) : CoreModule
         api.MapJson(FeedApi.Event, async call =>
         {
             var id = new EventId(call.Request.Edge, call.Request.Incarnation, call.Request.Seq, call.Request.Index);
-            var parts = await new EventLookup(api.Model, ledger.Ledger).FindBatchAsync(id, call.Cancel);
+            var lookup = new EventLookup(api.Model, ledger.Ledger);
+            var parts = await lookup.FindBatchAsync(id, call.Cancel);
+            if (lookup.Outage is { } outage) throw outage;
             return EventLookup.Locate(parts, id, call.Scope) is { } place
                 ? ApiAnswers.Raw<EventRecord>(json => EventLookup.Write(json, place, id))
                 : null;

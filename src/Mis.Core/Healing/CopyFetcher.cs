@@ -108,7 +108,8 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
             var items = confirmed <= span.Last ? [] : seals.Describe(span, copy);
             return (seals.WithoutEventless(copy), confirmed, items);
         }
-        catch (Exception rejected) when (rejected is InvalidDataException or IOException && !Throws)
+        catch (Exception rejected) when (
+            rejected is InvalidDataException or (IOException and not Ledger.LedgerGapException { IsOutage: true }) && !Throws)
         {
             _failed[source] = TimeProvider.System.GetTimestamp();
             onRejected(source.Name, rejected.Message);

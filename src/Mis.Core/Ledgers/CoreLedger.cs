@@ -1,8 +1,10 @@
+using Massif.Archive;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Ledger;
+using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Healing;
 using Massif.Storage;
 using Massif.Telemetry;
@@ -19,6 +21,7 @@ public sealed class CoreLedger : IDisposable
     private readonly LedgerKeeper _keeper;
     private readonly ExpiryClockFile _expiry;
     private readonly PreviousInstance _previous;
+    private readonly IColdStore? _coldStore;
 
     internal CoreLedger(NodeConfig config, LedgerStaging staging, ILogger logger)
     {
@@ -36,6 +39,13 @@ public sealed class CoreLedger : IDisposable
         };
         _keeper = new(staging, Scrubber);
         Holders = new(config.Domain, Scrubber.Files);
+        if (!config.Domain.Has(Feature.ColdTier) || config.Options.Core!.Archive is not { Cold: { } cold } archive) return;
+        _coldStore = ColdStores.Open(cold);
+        var shelf = new ColdShelf(
+            new(_coldStore, cold.ReadKeys) { Domain = $"{config.Domain.Name}/seals", ObjectLock = cold.ObjectLock },
+            archive.Channels.Select(channel => channel.Days).Append(archive.Days).Max());
+        Cold = new(Scrubber, shelf, ColdSealPeers.Of(_client, config.Domain, config.Self.Id), archive.LimitBytes / ColdSeals.LimitShares);
+        Cold.Attach();
     }
 
     /// <summary>Gets the services to run. While the keeper fails, the staging log grows, so it counts for the node's health.</summary>
@@ -45,6 +55,9 @@ public sealed class CoreLedger : IDisposable
     /// <summary>Gets what verifies and repairs the copy.</summary>
     internal LedgerScrubber Scrubber { get; }
 
+    /// <summary>Gets what moves the seals' lists to the cold tier; null without one.</summary>
+    internal ColdSeals? Cold { get; }
+
     /// <summary>Gets the reports of the holders.</summary>
     internal HolderBoard Holders { get; }
 
@@ -53,7 +66,11 @@ public sealed class CoreLedger : IDisposable
     internal PublishedLedger Current => _keeper.Published ?? throw new LedgerGapException("the ledger is still empty on this core");
 
     /// <inheritdoc />
-    public void Dispose() => _client.Dispose();
+    public void Dispose()
+    {
+        _client.Dispose();
+        _coldStore?.Dispose();
+    }
 
     /// <summary>Returns the status of the copy.</summary>
     internal LedgerReport Report(long coveringSize) => new(
@@ -73,7 +90,7 @@ public sealed class CoreLedger : IDisposable
     }
 
     /// <summary>Gets or sets the function that returns the core's archive, which has the events under older seals.</summary>
-    internal Func<Archive.EventArchive?> Archive { get; set; } = static () => null;
+    internal Func<EventArchive?> Archive { get; set; } = static () => null;
 
     /// <summary>Gets or sets the function that returns the agreed time of the oldest batch in the journal; null if it is unknown.</summary>
     internal Func<DateTimeOffset?> OldestInJournal { get; set; } = static () => null;

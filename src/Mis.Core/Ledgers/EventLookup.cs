@@ -18,6 +18,9 @@ internal sealed class EventLookup(ICoreReadModel model, CoreLedger? ledger)
     private IReadOnlyList<SealedBatch> _sealed = [];
     private long? _lastSeal;
 
+    /// <summary>Gets why a batch that was not found may exist: its seal is cold, and cannot be read.</summary>
+    public LedgerGapException? Outage { get; private set; }
+
     /// <summary>Returns where an event is among the parts of its batch; null if it is missing or outside the scope.</summary>
     public static (BatchPart Part, int Index)? Locate(IEnumerable<BatchPart> parts, EventId id, ReadScope scope)
     {
@@ -51,8 +54,9 @@ internal sealed class EventLookup(ICoreReadModel model, CoreLedger? ledger)
         {
             return await FindSealedAsync(ledger, id with { Index = 0 }, cancel) is { } batch ? ReadArchived(ledger, batch.Position) : [];
         }
-        catch (IOException)
+        catch (IOException failure)
         {
+            if (failure is LedgerGapException { IsOutage: true } outage) Outage = outage;
             return []; // This core is still copying, or its copy is damaged. The others answer.
         }
     }

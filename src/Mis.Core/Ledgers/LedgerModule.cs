@@ -10,13 +10,14 @@ internal sealed class LedgerModule : CoreModule
     public CoreLedger? Ledger { get; private set; }
 
     public override IEnumerable<ApiEndpoint> Polls =>
-        [LedgerApi.Status, LedgerApi.Checkpoint, LedgerApi.Tile, LedgerApi.Holders, LedgerApi.Quotas];
+        [LedgerApi.Status, LedgerApi.Checkpoint, LedgerApi.Tile, LedgerApi.Holders, LedgerApi.Quotas, ColdApi.Seals];
 
     public override void Open(CoreContext core)
     {
         if (core.LedgerStore is not LedgerStaging staging) return;
         core.Resources.Push(Ledger = new(core.Config, staging, core.Logger));
         core.Services.AddRange(Ledger.Services);
+        if (Ledger.Cold is { } cold) core.Services.Add(new("ledger-cold", cold.RunAsync) { ShowsInHealth = false });
         core.Metrics.Add(Ledger.Metrics);
     }
 

@@ -26,6 +26,7 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
                 ? bytes
                 : throw new LedgerGapException("no such tile"));
         Map(LedgerApi.Bodies, ReadBodiesAsync);
+        api.MapJson(ColdApi.Seals, async call => ledger?.Cold is { } cold ? await cold.ListAsync(call.Request.First, call.Cancel) : null);
         Map(LedgerApi.Proof, ProveAsync);
         api.MapJson(LedgerApi.Holders, _ => Task.FromResult(ledger is null ? null : new HolderReports(ledger.Holders.ReadAll())));
         api.MapJson(LedgerApi.Quotas, call => api.Model.QueryAsync(state => state.Find<LedgerQuotas>()?.Report, call.Cancel));
@@ -91,8 +92,10 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
         var (bundle, ofSeals) = (call.Request.First / Tile.FullWidth, call.Request.What == "seals");
         var leaves = await Ledger.Current.Reader.Tree.ReadBundleAsync(bundle, call.Cancel);
         var bytes = new ArrayBufferWriter<byte>();
-        var bodies = Ledger.Scrubber.Files.ReadBodies(bundle, ofSeals, () => Ledger.Scrubber.RequestCheck(bundle)).Where(IsServed);
-        foreach (var body in LedgerFiles.FirstOf(bodies, call.Request.First))
+        var bodies = ofSeals
+            ? await Ledger.Scrubber.Files.ReadSealsAsync(bundle, () => Ledger.Scrubber.RequestCheck(bundle), call.Cancel)
+            : Ledger.Scrubber.Files.ReadBodies(bundle, ofSeals, () => Ledger.Scrubber.RequestCheck(bundle));
+        foreach (var body in LedgerFiles.FirstOf(bodies.Where(IsServed), call.Request.First))
         {
             if (Leaf.Parse(leaves[(int)(body.Index % Tile.FullWidth)]).Kind == LeafKind.Event) ReadAudit.OnEventData(call.Context);
             body.Write(bytes);

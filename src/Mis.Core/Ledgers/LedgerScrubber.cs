@@ -39,6 +39,18 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
     /// <summary>Gets the callback for the time of the tree's last leaf.</summary>
     public Action<DateTimeOffset> OnNewest { get; init; } = static _ => { };
 
+    /// <summary>Gets or sets the check of seals with a cold tier, before the first <see cref="Reset"/>.</summary>
+    public SealsCheck? CheckSeals { get; set; }
+
+    /// <summary>Gets the current tree, if any.</summary>
+    public TileTree? Tree => Volatile.Read(ref _tree);
+
+    /// <summary>Gets the last result of <see cref="Retention"/>.</summary>
+    public SealRetention Needed => _retention;
+
+    /// <summary>Gets the sources to repair from.</summary>
+    public IReadOnlyList<ILedgerSource> Peers => peers;
+
     /// <summary>Gets the size of the copy, which lags by about half a minute.</summary>
     public LedgerBytes Bytes => _bytes;
 
@@ -76,6 +88,7 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
             {
                 Keeps = leaf => _retention.Keeps(leaf),
                 FetchesSeal = seal => _retention.Needs(seal),
+                CheckSeals = CheckSeals,
             };
             _check = new(files, _repair, keyFile) { OnChecked = bundle => new SubjectIndex(files).Summarize(bundle) };
             _rewritten = Math.Min(_rewritten, rewritten);

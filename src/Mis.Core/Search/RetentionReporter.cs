@@ -33,8 +33,6 @@ internal sealed class RetentionReporter(NodeOptions options, Journal journal, Fu
         var seals = Ledger?.Bytes.Seals ?? 0;
         if (archive is not null && !hasMembers())
             stores.Add((_core.Archive!.Directory, _core.Archive.LimitBytes - archive.Range.Bytes - seals));
-        if (archive?.Cold is not null)
-            stores.Add((options.DataDirectory, ExcessOfSeals(_core.Archive!, seals, now - archive.Usage.Oldest)));
         stores.Add((options.DataDirectory, (Ledger?.BytesPerDay ?? 0) * LedgerForecastDays));
         return new()
         {
@@ -84,13 +82,6 @@ internal sealed class RetentionReporter(NodeOptions options, Journal journal, Fu
             LastEviction = usage.LastEviction,
             Forecasts = ArchiveForecast.Of(AllowsColdTier ? settings : settings with { Cold = null }, rates),
         };
-    }
-
-    // The seals of cold events stay local, and the archive yields only half of its limit to them.
-    private static long ExcessOfSeals(ArchiveSettings settings, long seals, TimeSpan? span)
-    {
-        var (days, longest) = (Math.Max(1, span?.TotalDays ?? 0), settings.Channels.Select(one => one.Days).Append(settings.Days).Max());
-        return (long)(seals / days * Math.Min(longest, days + LedgerForecastDays)) - Math.Max(seals, settings.LimitBytes / 2);
     }
 
     private static long? SecondsOf(TimeSpan? span) => span is { } known ? Math.Max(0, (long)known.TotalSeconds) : null;

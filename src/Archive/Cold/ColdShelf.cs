@@ -1,0 +1,129 @@
+using System.Security.Cryptography;
+
+namespace Massif.Archive;
+
+/// <summary>A file on a <see cref="ColdShelf"/>.</summary>
+/// <param name="Name">The name of its object.</param>
+/// <param name="Version">Its version ID; null for the current version.</param>
+/// <param name="Length">The length of the object.</param>
+/// <param name="Hash">The SHA-256 of the plaintext in hex.</param>
+public sealed record ShelvedFile(string Name, string? Version, long Length, string Hash);
+
+/// <summary>Stores whole files in a cold store, named, encrypted, locked and deleted like the objects of events. Thread-safe.</summary>
+/// <remarks>All methods throw <see cref="IOException"/> if the store does not work or a key is missing.</remarks>
+/// <param name="options">The settings. Their domain must differ from the archive's, so that each deletes only its own objects.</param>
+/// <param name="days">For how long a file is locked.</param>
+public sealed class ColdShelf(ColdOptions options, int days)
+{
+    /// <summary>The largest file in bytes.</summary>
+    public const int MaxBytes = 32 * 1024 * 1024;
+
+    private const int SharedCopies = 4;
+
+    private static readonly TimeSpan LockMargin = TimeSpan.FromHours(1);
+
+    private readonly ColdReader _reader = new(options);
+    private readonly int _ownCopy = RandomNumberGenerator.GetInt32(SharedCopies, int.MaxValue / 2);
+    private volatile bool _enforcesLocks;
+
+    private IColdStore Store => options.Store;
+
+    /// <summary>Returns a locked object that has been read back. Another core may have uploaded it.</summary>
+    /// <param name="id">A hash in hex and an agreed time, from which all cores derive the same name.</param>
+    /// <param name="content">The file.</param>
+    /// <param name="isValid">Verifies what the store has.</param>
+    /// <param name="now">The time.</param>
+    /// <param name="cancel">Ends it.</param>
+    public async Task<ShelvedFile> PutAsync(
+        (string Hash, long Time) id, ReadOnlyMemory<byte> content, Func<byte[], bool> isValid, DateTimeOffset now, CancellationToken cancel)
+    {
+        var (key, bytes) = (_reader.Keys[0], new byte[content.Length + ColdKey.Overhead]);
+        key.Encrypt(content.Span, bytes);
+        if (options.ObjectLock && !_enforcesLocks && await Store.TestLockAsync(cancel) is { } error)
+            throw new ColdStoreException($"Object Lock does not work: {error}");
+        _enforcesLocks = true;
+        foreach (var copy in Enumerable.Range(0, SharedCopies).Append(_ownCopy + (int)(now.Ticks / TimeSpan.TicksPerHour)))
+        {
+            using var stream = new MemoryStream(bytes);
+            var name = NameOf(key, id, copy);
+            var stored = await Store.CreateAsync(name, stream, LockOf(name, now), cancel);
+            if (await VerifyAsync(name, stored, isValid, now, cancel) is { } file) return file;
+        }
+
+        throw new ColdStoreException($"{NameOf(key, id, 0)} could not be read back from {Store.Url} after its upload");
+    }
+
+    /// <summary>Downloads the objects that <see cref="PutAsync"/> may have created, and returns the first valid one, if any.</summary>
+    public async Task<ShelvedFile?> FindAsync(
+        (string Hash, long Time) id, Func<byte[], bool> isValid, DateTimeOffset now, CancellationToken cancel)
+    {
+        foreach (var key in _reader.Keys)
+        {
+            await foreach (var name in Store.ListAsync(NameOf(key, id, 0)[..^1], cancel))
+            {
+                if (ColdObject.ParseName(name) is null || await Store.FindAsync(name, null, cancel) is not { } stored) continue;
+                if (await VerifyAsync(name, stored, isValid, now, cancel) is { } file) return file;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns whether an object exists with its length, and extends its lock if that is too short.</summary>
+    public async Task<bool> HasAsync(ShelvedFile file, DateTimeOffset now, CancellationToken cancel)
+    {
+        _reader.KeyOf(file.Name[..ColdKey.IdDigits]);
+        if (await LocateAsync(file, cancel) is not { } stored) return false;
+        if (LockOf(file.Name, now) is not { } until || IsLocked(stored)) return true;
+        return IsLocked(await Store.LockAsync(file.Name, stored.Version, until, cancel)) ? true
+            : throw new ColdStoreException($"{Store.Url} has ignored the lock on {file.Name}");
+
+        bool IsLocked(StoredObject found) => found.Version is not null && found.LockedUntil >= until - LockMargin;
+    }
+
+    /// <summary>Returns a file; null if the store works, but has lost or altered it.</summary>
+    public async Task<byte[]?> ReadAsync(ShelvedFile file, CancellationToken cancel) =>
+        await LocateAsync(file, cancel) is { } stored ? await DownloadAsync(file.Name, stored, file.Hash, cancel) : null;
+
+    /// <summary>Deletes the unlocked files from before an agreed time, and returns their number.</summary>
+    public Task<int> SweepAsync(DateTimeOffset needed, DateTimeOffset now, CancellationToken cancel) =>
+        new ColdWriter(_reader, _ => days).SweepAsync([new Dictionary<string, DateTimeOffset> { [""] = needed }], now, cancel);
+
+    private string NameOf(ColdKey key, (string Hash, long Time) id, int copy) =>
+        FormattableString.Invariant($"{ColdObject.NameOf(key, options.Domain, "", id.Time, id.Hash)[..^1]}{copy}");
+
+    // A store that has been moved has other version IDs.
+    private async Task<StoredObject?> LocateAsync(ShelvedFile file, CancellationToken cancel) =>
+        (await Store.FindAsync(file.Name, file.Version, cancel) ?? await Store.FindAsync(file.Name, null, cancel)) is { } stored
+        && stored.Length == file.Length ? stored : null;
+
+    private async Task<ShelvedFile?> VerifyAsync(
+        string name, StoredObject stored, Func<byte[], bool> isValid, DateTimeOffset now, CancellationToken cancel)
+    {
+        if (await DownloadAsync(name, stored, null, cancel) is not { } plain || !isValid(plain)) return null;
+        var file = new ShelvedFile(name, stored.Version, stored.Length, Convert.ToHexStringLower(SHA256.HashData(plain)));
+        return await HasAsync(file, now, cancel) ? file : null;
+    }
+
+    private async Task<byte[]?> DownloadAsync(string name, StoredObject stored, string? hash, CancellationToken cancel)
+    {
+        if (stored.Length is < ColdKey.Overhead or > MaxBytes + ColdKey.Overhead) return null;
+        var (key, bytes) = (_reader.KeyOf(name[..ColdKey.IdDigits]), new byte[stored.Length]);
+        try
+        {
+            await Store.ReadAsync(name, stored.Version, 0, bytes, cancel);
+            return key.Decrypt(bytes, hash);
+        }
+        catch (ColdStoreException lost) when (lost.IsLost && hash is null)
+        {
+            return null; // Unreadable garbage must not block the other names.
+        }
+    }
+
+    // Nobody can shorten a lock, so neither a wrong agreed time nor a wrong clock alone may lengthen it.
+    private DateTimeOffset? LockOf(string name, DateTimeOffset now)
+    {
+        var end = (ColdObject.ParseName(name)?.End is { } time && time < now ? time : now).AddDays(days);
+        return options.ObjectLock && end > now ? end + LockMargin : null;
+    }
+}

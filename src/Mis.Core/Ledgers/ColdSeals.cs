@@ -1,0 +1,221 @@
+using System.Security.Cryptography;
+using Massif.Archive;
+using Massif.Contracts;
+using Massif.Ledger;
+
+namespace Massif.Mis.Core.Ledgers;
+
+/// <summary>Moves the seals' lists of full bundles to the cold store, and maintains them there (docs/internals/cold-tier.md).</summary>
+/// <param name="scrubber">Has the copy, its tree and its retention.</param>
+/// <param name="shelf">The store.</param>
+/// <param name="peers">The other cores.</param>
+/// <param name="localBytes">The size of the newest lists that stay local.</param>
+internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSealPeers peers, long localBytes)
+{
+    /// <summary>The archive's size limit, divided by that of the local lists.</summary>
+    public const int LimitShares = 16;
+
+    private const int OutageMilliseconds = 30_000, MaxSkipped = 4_096;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15), SweepInterval = TimeSpan.FromHours(6);
+
+    private readonly Dictionary<long, long> _partial = []; // The lengths of local files that lack a list.
+    private volatile string? _error;
+    private long _scrubbed = RandomNumberGenerator.GetInt32(int.MaxValue), _downUntil;
+
+    public ColdSealReader Reader { get; } = new(shelf);
+
+    /// <summary>Gets what does not work; null if nothing is known.</summary>
+    public string? Error => _error ?? Reader.Lost.Values.Select(name => $"the cold seals {name} are lost or altered").FirstOrDefault();
+
+    private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
+
+    private LedgerFiles Files => scrubber.Files;
+
+    /// <summary>Connects it to the readers and the repair of the copy.</summary>
+    public void Attach() => (Files.FetchMoved, scrubber.CheckSeals) = (Reader.ReadAsync, CheckAsync);
+
+    /// <summary>Handles <see cref="ColdApi.Seals"/>.</summary>
+    public async Task<ColdSealsResponse> ListAsync(long first, CancellationToken cancel) => new(
+        [.. Enumerable.Range(0, ColdApi.SealsPageSize).Select(step => MovedSeals.Read(Files, first + step)?.ToLine()).OfType<string>()],
+        await FindNeedsAsync(cancel));
+
+    /// <summary>Runs until it is cancelled.</summary>
+    public async Task RunAsync(CancellationToken cancel)
+    {
+        using var timer = new PeriodicTimer(Interval);
+        var stepsPerSweep = (long)(SweepInterval / Interval);
+        for (var step = stepsPerSweep - 40; await timer.WaitForNextTickAsync(cancel); step++)
+            await StepAsync(step % stepsPerSweep == 0, cancel);
+    }
+
+    /// <summary>Moves what exceeds the local share, checks one object and repairs lost ones.</summary>
+    public async Task StepAsync(bool sweeps, CancellationToken cancel)
+    {
+        if (scrubber.Tree is not { Bundles: > 0 } tree) return;
+        try
+        {
+            var tooLarge = await MoveOldestAsync(tree, cancel);
+            await ScrubAsync(tree, cancel);
+            if (sweeps) await shelf.SweepAsync(await peers.GetNeedsAsync(await FindNeedsAsync(cancel), cancel), Now, cancel);
+            _error = tooLarge is null ? null : $"{tooLarge} exceeds 32 MiB, so it stays on this core";
+        }
+        catch (LedgerGapException gap) when (!gap.IsOutage)
+        {
+            // The tile is repaired first.
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            _error = $"the ledger's seals: {failure.Message}";
+        }
+    }
+
+    /// <inheritdoc cref="SealsCheck"/>
+    private async Task CheckAsync(TileTree tree, long bundle, Func<bool> lacks, Func<Task<int>> fetch, CancellationToken cancel)
+    {
+        var seals = await BundleSeals.ReadAsync(tree, bundle, cancel);
+        if (MovedSeals.Read(Files, bundle) is { } own && own.Id != seals.Id.Hash && IsCurrent(tree, bundle))
+            Recall(seals, await Files.ReadSealsAsync(bundle, null, cancel)); // A disaster recovery has dropped some of its leaves.
+        if (!lacks() || MovedSeals.Read(Files, bundle) is not null) return;
+        if (bundle >= tree.Head.Size / Tile.FullWidth)
+        {
+            await fetch();
+            return;
+        }
+
+        var listed = await peers.FindAsync(seals, cancel);
+        try
+        {
+            if (Environment.TickCount64 >= _downUntil)
+            {
+                if (await TryAdoptAsync(seals, listed, cancel) || await fetch() == 0 || listed is null) return;
+                listed.Write(Files); // So that it counts as lost, and not as expired.
+                Reader.MarkLost(listed);
+                return;
+            }
+        }
+        catch (IOException failure)
+        {
+            (_downUntil, _error) = (Environment.TickCount64 + OutageMilliseconds, $"the ledger's seals: {failure.Message}");
+        }
+
+        if (listed is not null || await fetch() > 0) throw new LedgerGapException("the cold store is unavailable");
+    }
+
+    // The last bundle of a long check can become full, and move, meanwhile.
+    private bool IsCurrent(TileTree tree, long bundle) =>
+        bundle < tree.Head.Size / Tile.FullWidth || bundle >= scrubber.Tree?.Head.Size / Tile.FullWidth;
+
+    private async Task<bool> TryAdoptAsync(BundleSeals seals, MovedSeals? listed, CancellationToken cancel)
+    {
+        var moved = listed is not null && await shelf.HasAsync(ColdSealReader.FileOf(listed), Now, cancel)
+            ? listed
+            : await ShelveAsync(seals, null, cancel);
+        moved?.Write(Files);
+        return moved is not null;
+    }
+
+    /// <summary>Returns an object that has been verified against the leaves. Without content, it only looks for one.</summary>
+    private async Task<MovedSeals?> ShelveAsync(BundleSeals seals, byte[]? content, CancellationToken cancel)
+    {
+        var subjects = "";
+        var file = content is null
+            ? await shelf.FindAsync(seals.Id, IsValid, Now, cancel)
+            : await shelf.PutAsync(seals.Id, content, IsValid, Now, cancel);
+        return file is null ? null : new(seals.Bundle, seals.Id.Hash, subjects, file.Name, file.Version, file.Length, file.Hash);
+
+        bool IsValid(byte[] bytes)
+        {
+            if (!seals.Matches(bytes)) return false;
+            subjects = SubjectIndex.SummarizeSeals(BundleSeals.Unpack(bytes));
+            return true;
+        }
+    }
+
+    /// <summary>Returns the path of a file that is too large, if any.</summary>
+    private async Task<string?> MoveOldestAsync(TileTree tree, CancellationToken cancel)
+    {
+        var local = Files.NamesIn("seals").Select(name => Tile.Parse($"tile/0{name["seals".Length..]}")?.Index).OfType<long>()
+            .ToDictionary(bundle => bundle, LengthOf);
+        foreach (var gone in _partial.Keys.Except(local.Keys).ToList()) _partial.Remove(gone);
+        var (excess, tooLarge) = (local.Values.Sum() - localBytes, default(string));
+        foreach (var (bundle, length) in local.Where(one => one.Key < tree.Head.Size / Tile.FullWidth).OrderBy(one => one.Key))
+        {
+            if (excess <= 0) break;
+            if (length > ColdShelf.MaxBytes) tooLarge = Files.PathOf(LedgerFiles.NameOf(bundle, ofSeals: true));
+            else if (_partial.GetValueOrDefault(bundle) != length && await TryMoveAsync(tree, bundle, cancel)) excess -= length;
+            else _partial[bundle] = length;
+        }
+
+        return tooLarge;
+    }
+
+    private long LengthOf(long bundle) =>
+        new FileInfo(Files.PathOf(LedgerFiles.NameOf(bundle, ofSeals: true))) is { Exists: true } file ? file.Length : 0;
+
+    private async Task<bool> TryMoveAsync(TileTree tree, long bundle, CancellationToken cancel)
+    {
+        var seals = await BundleSeals.ReadAsync(tree, bundle, cancel);
+        if (seals.Pack(await Files.ReadSealsAsync(bundle, null, cancel)) is not { Length: > 0 and <= ColdShelf.MaxBytes } content)
+            return false;
+        (await ShelveAsync(seals, content, cancel))!.Write(Files);
+        Files.Sync();
+        lock (Files.Gate)
+        {
+            // The keeper may have rewritten the bundle under a new origin meanwhile.
+            if (MovedSeals.Read(Files, bundle) is not null) Files.KeepBodies(bundle, ofSeals: true, body => !seals.ValidOf([body]).Any());
+        }
+
+        Reader.Lost.TryRemove(bundle, out _);
+        scrubber.RequestCheck(bundle - (bundle % Tile.FullWidth)); // It measures the files of that group again.
+        return true;
+    }
+
+    private async Task ScrubAsync(TileTree tree, CancellationToken cancel)
+    {
+        var next = default(MovedSeals);
+        for (var i = 0; next is null && i < Math.Min(MaxSkipped, tree.Bundles); i++)
+            next = MovedSeals.Read(Files, _scrubbed = (_scrubbed + 1) % tree.Bundles);
+        if (next is not null && !await shelf.HasAsync(ColdSealReader.FileOf(next), Now, cancel)) Reader.MarkLost(next);
+        foreach (var bundle in Reader.Lost.Keys.Shuffle())
+        {
+            if (!await TryRepairAsync(tree, bundle, cancel)) return;
+            Reader.Lost.TryRemove(bundle, out _);
+        }
+    }
+
+    private async Task<bool> TryRepairAsync(TileTree tree, long bundle, CancellationToken cancel)
+    {
+        if (MovedSeals.Read(Files, bundle) is not { } moved || await shelf.ReadAsync(ColdSealReader.FileOf(moved), cancel) is not null)
+            return true;
+        var seals = await BundleSeals.ReadAsync(tree, bundle, cancel);
+        var bodies = await new LedgerSources(scrubber.Peers).FetchBodiesAsync(seals.Leaves, cancel);
+        if (bodies.Count < seals.Leaves.Count) return await TryAdoptAsync(seals, null, cancel);
+        Recall(seals, bodies.Values);
+        return true;
+    }
+
+    private void Recall(BundleSeals seals, IEnumerable<Body> bodies)
+    {
+        Files.AppendBodies(seals.Bundle, ofSeals: true, [.. seals.ValidOf(bodies)]);
+        Files.Sync();
+        Files.Delete(MovedSeals.NameOf(seals.Bundle));
+    }
+
+    private async Task<DateTimeOffset> FindNeedsAsync(CancellationToken cancel)
+    {
+        if (scrubber is not { Tree: { } tree, Needed: { FirstArchived: { } first, OldestInJournal: { } oldest, Cutoffs: var cutoffs } })
+            return DateTimeOffset.MinValue;
+        try
+        {
+            var reader = new LedgerReader(tree, new([]));
+            var index = await reader.FindFirstAsync(leaf => leaf.Position >= first, cancel);
+            var archived = index < tree.Head.Size ? (await reader.ReadLeafAsync(index, cancel)).When : oldest;
+            return cutoffs.Select(cutoff => cutoff.Time).Append(oldest).Append(archived).Min();
+        }
+        catch (LedgerGapException)
+        {
+            return DateTimeOffset.MinValue;
+        }
+    }
+}
