@@ -104,8 +104,7 @@ internal sealed record SearchReply(string? Text, string? Error)
             ? $"too few cores completed the search (completed: {results}, required: {options.OneCorrect})"
             : $"no {options.OneCorrect} cores returned the same result{advice}";
         var causes = judged.Where((_, i) => replies[i].LacksMember || replies[i].IsPreempted || replies[i].Is(Failed))
-            .GroupBy(core => core.Note![Failed.Length..], core => core.Id) // All statuses have three digits.
-            .Select(same => $"; {string.Join(", ", same)}: {same.Key}");
+            .DistinctBy(core => core.Note).Select(core => $"; {core.Id}: {core.Note![Failed.Length..]}"); // All statuses have three digits.
         var isPreempted = replies.Count(reply => reply.IsPreempted) > options.Faults;
         return new(null, scope, judged, error + string.Concat(causes))
         {

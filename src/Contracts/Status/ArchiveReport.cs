@@ -50,5 +50,5 @@ public sealed record ColdReport(
 {
     /// <summary>Returns its contents as a phrase.</summary>
     public string Describe() => FormattableString.Invariant(
-        $"the cold tier has {Events:N0} events in {Objects:N0} {(Objects == 1 ? "object" : "objects")} ({Bytes / 1048576.0:N1} MiB)");
+        $"the cold catalog lists {Events:N0} events in {Objects:N0} {(Objects == 1 ? "object" : "objects")} ({Bytes / 1048576.0:N1} MiB)");
 }
