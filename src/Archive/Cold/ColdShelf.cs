@@ -59,9 +59,9 @@ public sealed class ColdShelf(ColdOptions options, int days)
     {
         foreach (var key in _reader.Keys)
         {
-            await foreach (var name in Store.ListAsync(NameOf(key, id, 0)[..^1], cancel))
+            await foreach (var (name, version) in Store.ListVersionsAsync(NameOf(key, id, 0)[..^1], cancel))
             {
-                if (ColdObject.ParseName(name) is null || await Store.FindAsync(name, null, cancel) is not { } stored) continue;
+                if (ColdObject.ParseName(name) is null || await Store.FindAsync(name, version, cancel) is not { } stored) continue;
                 if (await VerifyAsync(name, stored, isValid, now, cancel) is { } file) return file;
             }
         }

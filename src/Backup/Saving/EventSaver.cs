@@ -29,7 +29,13 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
         for (var pass = 0; await WaitForArchivesAsync(cancel) is { } ranges; pass++)
         {
             if (pass == 0 && domain.Has(Feature.ColdTier))
+            {
                 await new ColdSaver(run, new(client, domain), Copy).SaveAsync(channel => Offered(ranges, channel), cancel);
+                var cores = run.PartsOf(Part.Cold).Any() ? (await client.GetStatusAsync(cancel)).Replicas : [];
+                if (cores.Count(core => core.Report?.Archive?.Cold?.Damaged > 0) > Faults)
+                    run.AddShortfall("The cores report lost or altered objects of events or seals in the cold tier. See: massif status");
+            }
+
             var (first, spans) = Plan(ranges);
             if (spans.Count == 0 || pass == Passes)
             {

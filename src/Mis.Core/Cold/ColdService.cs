@@ -33,6 +33,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     /// <summary>Gets or sets the function that returns what is wrong with the ledger's cold seals.</summary>
     public Func<string?> SealError { get; set; } = static () => null;
 
+    /// <summary>Gets or sets the function that counts their lost and altered objects.</summary>
+    public Func<int> LostSeals { get; set; } = static () => 0;
+
     /// <summary>Returns the options for a new archive; null without a cold tier.</summary>
     public ColdOptions? CreateOptions()
     {
@@ -50,7 +53,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     public ColdReport Report(ColdTier tier)
     {
         var (objects, bytes, events, _, pending, damaged, error) = tier.Status;
-        return new(objects, bytes, events, pending, damaged, error ?? _adoptionError ?? SealError());
+        return new(objects, bytes, events, pending, damaged + LostSeals(), error ?? _adoptionError ?? SealError());
     }
 
     public IEnumerable<Metric> Metrics() => _tier?.Status is not { } status ? [] :

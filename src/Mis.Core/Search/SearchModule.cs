@@ -47,7 +47,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         if (options.JournalLimitBytes < pacer.Budget.SafeJournalBytes)
             LogSmallJournal(core.Logger, (long)Math.Ceiling(pacer.Budget.SafeJournalBytes / (1024.0 * 1024)));
         _cold = new(settings.Cold, core.Domain, ledger.Ledger is { } own ? new(own.Client, core.Domain) : null, core.Logger);
-        if (ledger.Ledger?.Cold is { } seals) _cold.SealError = () => seals.Error;
+        if (ledger.Ledger?.Cold is { } seals) (_cold.SealError, _cold.LostSeals) = (() => seals.Error, () => seals.Reader.Lost.Count);
         var keeper = new ArchiveKeeper(model, settings, TimeProvider.System, core.Logger)
         {
             Shared = shared,

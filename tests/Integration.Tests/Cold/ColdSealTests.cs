@@ -49,7 +49,8 @@ public sealed class ColdSealTests
         await Wait.UntilAsync(() => Task.FromResult(it.Cores.All(core => File.Exists(FileOf(core, "cold/000")))), () => "no cold seals");
         await it.ReadyAsync(rig.Nodes);
         await rig.RunAsync(prove);
-        Assert.Contains("early", await rig.RunAsync("ledger", "verify", it.At("event.proof")), StringComparison.Ordinal);
+        await rig.RunAsync("ledger", "policy", "--out", it.At("policy"));
+        Assert.Equal(0, (await Cli.CommandLineTests.Run("verify", it.At("event.proof"), "--policy", it.At("policy"))).Code);
 
         string FileOf(string core, string name) => Path.Combine(it.DataOf(core), "ledger", name);
     }
