@@ -185,6 +185,7 @@ public sealed class SegmentTests(SegmentTests.Archives archives) : IClassFixture
                 {
                     (draft.TimeObserved, draft.ErrorMicros) = (draft.TimeObserved + (events++ * 1_000_000L), (uint)(events / 500));
                     if (events % 50 == 0) draft.Flags |= EventFlags.Replayed;
+                    if (events % 3 == 0 && draft.Raw.Length > 30) draft.SetText(EventField.Reason, draft.Raw[^(5 + (events % 2 * 2))..]);
                 }));
             }
 

@@ -146,7 +146,7 @@ public sealed class ColumnTable
         var column = new Column(rows, stems) { Bounds = (min, min + reader.Varint()) };
         var (length, part) = (reader.Count(), reader.Count());
         if (part == SegmentBuilder.OrderPart) column.StemBytes = reader.Take(length);
-        else column.FetchStems = StemsAt(part, reader.Count(), length);
+        else (column.FetchStems, column.DotsMax) = (StemsAt(part, reader.Count(), length), reader.Count());
         if (!column.IsConstant) column.FetchRows = RowsAt(reader.Count(), reader.Count(), integers);
         return column;
     }

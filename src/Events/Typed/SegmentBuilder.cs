@@ -14,7 +14,7 @@ public readonly record struct SegmentPart(ReadOnlyMemory<byte> Bytes, bool IsTex
 /// <remarks>
 /// <code>
 /// directory  events; for each shape: rows, the template, its columns; the first part of the address filter, and its pages
-/// a column   stems, least number, range, length of the stems; 0 and the stems, or their part and offset;
+/// a column   stems, least number, range, length of the stems; 0 and the stems, or their part, offset and most dots;
 ///            unless it is constant, the part and offset of its rows
 /// part 0     the count and the array of where batches begin and end; the array of each event's shape
 /// </code>
@@ -190,6 +190,7 @@ public sealed class SegmentBuilder
         if (stems.All.Length > Math.Clamp(rows / 2, InlineBytesMin, InlineBytesMax))
         {
             Place(stems.All, role, isText: true);
+            _directory.AppendVarint(Enumerable.Range(0, stems.Count).Max(stem => Stem.DotsIn(stems[stem])));
         }
         else
         {

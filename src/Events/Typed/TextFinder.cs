@@ -5,7 +5,7 @@ using Massif.Events.Columns;
 namespace Massif.Events.Typed;
 
 /// <summary>Finds the rows of a shape in which a field contains a text, without putting the field together. Immutable.</summary>
-/// <remarks>Columns begin and end between words, so each word of the text must be in a constant or in one column.</remarks>
+/// <remarks>Columns nearly always begin and end between words. Each word of the text must then be in a constant or in one column.</remarks>
 internal sealed class TextFinder
 {
     private const int WordsMax = 4;
@@ -33,26 +33,42 @@ internal sealed class TextFinder
             return true;
         }
 
-        if (!IsBetweenWords(pattern)) return false;
         var columns = Array.ConvertAll(pattern.Pieces.ToArray(), piece => piece.Column);
+        var isExact = false;
         foreach (var word in _words)
-            if (!IsInConstant(pattern, word, table.Buffer)) rows.KeepAny(columns, (column, some) => Narrow(table, column, word, some));
-        return _words is [var single] && single.Length == _text.Length;
-    }
-
-    private static bool IsBetweenWords(TextPattern pattern)
-    {
-        var (at, isFirst) = (0, true);
-        foreach (var piece in pattern.Pieces)
         {
-            at += piece.Gap;
-            if (piece.Gap == 0 ? !isFirst : Words.Has(pattern.Text[at - 1])) return false;
-            if (at < pattern.Text.Length && Words.Has(pattern.Text[at])) return false;
-            isFirst = false;
+            if (IsInConstant(pattern, word, table.Buffer) || MaySpan(pattern, word)) continue;
+            rows.KeepAny(columns, (column, some) => Narrow(table, column, word, some));
+            isExact = word.Length == _text.Length;
         }
 
-        return true;
+        return isExact;
     }
+
+    /// <summary>Returns whether a word can lie partly in a column and partly next to it.</summary>
+    private static bool MaySpan(TextPattern pattern, byte[] word)
+    {
+        var pieces = pattern.Pieces;
+        for (var (i, at) = (0, 0); i < pieces.Length; i++)
+        {
+            var (gap, column, _, _) = pieces[i];
+            at += gap;
+            if (gap > 0 ? Has(word, pattern.Text[at - 1]) : i > 0 && MayBeginIn(column, word)) return true;
+            var precedesText = i + 1 < pieces.Length ? pieces[i + 1].Gap > 0 : at < pattern.Text.Length;
+            if (precedesText && Has(word, pattern.Text[at])) return true;
+        }
+
+        return false;
+    }
+
+    private static bool MayBeginIn(Column column, byte[] word)
+    {
+        foreach (var stem in column.Stems)
+            if (stem.PrefixLength == 0 || Has(word, column.TextOf(stem)[0])) return true;
+        return false;
+    }
+
+    private static bool Has(byte[] word, byte one) => Words.Has(one) && word.AsSpan().ContainsAny(one, (byte)(one | 0x20));
 
     /// <summary>Returns whether a text can overlap the number of a stem.</summary>
     private static bool MayTouch(
@@ -86,6 +102,8 @@ internal sealed class TextFinder
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Narrow(ColumnTable table, Column column, byte[] text, RowSet rows)
     {
+        if (text.AsSpan().Count((byte)'.') > column.DotsMax) rows.Clear();
+        if (rows.IsEmpty) return;
         table.Pace?.Invoke();
         using var scope = table.Temporary.Enter();
         Span<long> verdicts = table.Temporary.Rent(column.StemCount);

@@ -50,9 +50,19 @@ internal readonly record struct Stem(int At, ushort PrefixLength, byte SuffixLen
             && (suffix == 0 || text.EndsWith(stem[^suffix..])) && new Notation(stem[0]).TryParse(text[prefix..^suffix], out number);
     }
 
+    /// <summary>Returns the number of dots in the texts of a stored stem.</summary>
+    public static int DotsIn(ReadOnlySpan<byte> stem) => stem[HeadBytes..].Count((byte)'.')
+        + (new Notation(stem[0]).Kind switch { NotationKind.Address => 3, NotationKind.Decimal => 1, _ => 0 });
+
+    // The zone of a time hardly varies, unlike its seconds.
+    private static ReadOnlySpan<byte> WithoutZone(ReadOnlySpan<byte> text) =>
+        text is [.., (byte)' ', (byte)'+' or (byte)'-', _, _, _, _] or [.., (byte)'+' or (byte)'-', _, _, (byte)':', _, _]
+            ? text[..^6]
+            : text;
+
     private static (Notation Notation, int Start, int End) FindNumber(ReadOnlySpan<byte> text)
     {
-        var end = text.Length > SplitBytesMax ? 0 : text.LastIndexOfAnyInRange((byte)'0', (byte)'9') + 1;
+        var end = text.Length > SplitBytesMax ? 0 : WithoutZone(text).LastIndexOfAnyInRange((byte)'0', (byte)'9') + 1;
         if (end == 0) return (default, text.Length, text.Length);
         var start = StartOfDigits(text, end);
         var (from, to) = (start, end);
