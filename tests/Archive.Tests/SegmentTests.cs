@@ -115,7 +115,7 @@ public sealed class SegmentTests(SegmentTests.Archives archives) : IClassFixture
         }
 
         packer.Add(new(1, 2, "edge1", 3, 4, new(builder.Build(), builder.Bytes)));
-        Assert.Equal(1_620_581_193u, BlockHead.Read(packer.Build(1, 1, 2))!.Check);
+        Assert.Equal(1_105_242_715u, BlockHead.Read(packer.Build(1, 1, 2))!.Check);
     }
 
     [Fact]

@@ -43,7 +43,7 @@ public sealed class SearchField
     /// <summary>Gets the name for members and caches, which also tells how it was resolved.</summary>
     internal string Key => Places is null ? Name : TypedMark + Name;
 
-    /// <summary>Gets what must be read of an event for its value.</summary>
+    /// <summary>Gets the stored fields that its value depends on.</summary>
     internal FieldSet Reads =>
         Places is not null ? FieldSet.Union(Places.Select(place => place.Reads)) : _label is null ? FieldSet.Of(Id) : new([], [_label]);
 

@@ -19,7 +19,7 @@ internal delegate bool TakeKind(in EventKind kind);
 /// <param name="TakeAlike">Takes groups of equal events instead of single ones; null if their places matter.</param>
 internal readonly record struct Needs(FieldSet? Fields, TakeAlike? TakeAlike = null)
 {
-    /// <summary>Gets what can take the values of the only field in place of groups.</summary>
+    /// <summary>Gets a callback for the values of the only field in place of groups.</summary>
     public TakeValue? TakeValue { get; init; }
 
     /// <summary>Gets the fields that <see cref="EventView.EventTime"/> reads.</summary>

@@ -36,7 +36,7 @@ internal sealed class TableScan
         return Array.Exists(_rows, rows => !rows.IsEmpty);
     }
 
-    /// <summary>Hands on the selected rows in groups, in any order. Returns whether the search goes on.</summary>
+    /// <summary>Emits the selected rows in groups, in any order. Returns whether to continue.</summary>
     public bool Group(FieldSet fields, TakeAlike take, TakeValue? takeValue)
     {
         var step = _question.Result == SearchResult.Times ? _question.Step : 0;
@@ -50,7 +50,7 @@ internal sealed class TableScan
         return true;
     }
 
-    /// <summary>Hands on the selected events of one batch in order. Returns whether the search goes on.</summary>
+    /// <summary>Emits the selected events of one batch in order. Returns whether to continue.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public bool Read(in PlacedBatch placed, int number, FieldSet? fields, bool isBackwards, TakeEvent take)
     {

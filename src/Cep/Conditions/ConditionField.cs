@@ -26,7 +26,7 @@ internal readonly record struct ConditionField(EventField Field, string Label)
     /// <summary>Gets whether it is in the header, which many events have in common.</summary>
     public bool IsInHeader => !IsLabel && (FieldNames.IsInHeader(Field) || Kind == FieldKind.Word);
 
-    /// <summary>Gets what must be read of an event for its value.</summary>
+    /// <summary>Gets the stored fields that its value depends on.</summary>
     public FieldSet Reads => Sources?.Reads ?? (IsLabel ? new([], [Encoding.UTF8.GetBytes(Label)]) : FieldSet.Of(Field));
 
     /// <summary>Finds a field by its name. The late mark is none: edges and rules see events without it.</summary>

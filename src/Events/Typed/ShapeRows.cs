@@ -8,7 +8,7 @@ namespace Massif.Events.Typed;
 public delegate bool EventTest(in EventView view);
 
 /// <summary>Takes events that are equal in the requested fields: one of them, the start of their interval, and their number.</summary>
-/// <returns>Whether to go on.</returns>
+/// <returns>Whether to continue.</returns>
 public delegate bool TakeAlike(in EventView view, long interval, int count);
 
 /// <summary>Takes the value of one event: an IPv4 address in binary, or a short text in ASCII.</summary>
@@ -55,7 +55,7 @@ public sealed class ShapeRows
         return rows;
     }
 
-    /// <summary>Hands on some rows in groups. Equal events can be in several. Returns whether it got to the end.</summary>
+    /// <summary>Emits some rows in groups. Equal events can be in several. Returns whether it got to the end.</summary>
     /// <param name="rows">The rows.</param>
     /// <param name="fields">The fields in which the events of a group are equal.</param>
     /// <param name="step">The length of the intervals of event time that also divide groups; 0 for none.</param>
@@ -84,7 +84,7 @@ public sealed class ShapeRows
         return true;
     }
 
-    /// <summary>Hands on the values of one field straight from its column, if they hardly repeat. False if groups are better.</summary>
+    /// <summary>Emits the values of one field straight from its column, if they hardly repeat. False if groups are better.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public bool TryList(RowSet rows, FieldSet field, long step, TakeValue take)
     {

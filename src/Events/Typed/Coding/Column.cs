@@ -25,13 +25,13 @@ internal sealed class Column(int rows, int stemCount)
     /// <summary>Gets or sets the stored stems.</summary>
     public ArraySegment<byte> StemBytes { get; set; }
 
-    /// <summary>Gets or sets what reads the stems from another part of a segment; null if they are here.</summary>
+    /// <summary>Gets or sets the loader of the stems from another part of a segment; null if they are here.</summary>
     public Func<ArraySegment<byte>>? FetchStems { get; set; }
 
     /// <summary>Gets or sets the most dots in a value, so that a search for an address need not fetch the stems.</summary>
     public int DotsMax { get; set; } = int.MaxValue;
 
-    /// <summary>Gets or sets what reads the rows from there.</summary>
+    /// <summary>Gets or sets the loader of the rows from there.</summary>
     public Action<Column>? FetchRows { get; set; }
 
     public Stem[] Stems => _stems ??= ReadStems();

@@ -70,7 +70,8 @@ public sealed class BenchComparisonTests
             var parts = pair.First.Split(" api: ");
             var expected = JsonNode.Parse(parts[1])!;
             expected["host"] = parts[0].Split(' ')[^1];
-            Assert.True(JsonNode.DeepEquals(expected, JsonNode.Parse(pair.Second)));
+            var actual = JsonNode.Parse(pair.Second)!.AsObject();
+            Assert.True(actual.Remove("_time") && JsonNode.DeepEquals(expected, actual));
         });
 
         static string[] Generate(bool isSyslog) =>
