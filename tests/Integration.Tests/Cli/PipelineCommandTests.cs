@@ -32,7 +32,8 @@ public sealed class PipelineCommandTests : IDisposable
         var (before, after) = (lines[^1].GetProperty("before"), lines[^1].GetProperty("after"));
         Assert.Equal(File.ReadLines(Sample).Count(), before.GetProperty("events").GetInt32());
         Assert.Equal(lines.Count(IsGoingOn), after.GetProperty("events").GetInt32());
-        Assert.InRange(after.GetProperty("packed_bytes").GetInt64(), 1, before.GetProperty("packed_bytes").GetInt64() - 1);
+        Assert.InRange(after.GetProperty("bytes").GetInt64(), 1, before.GetProperty("bytes").GetInt64() - 1);
+        Assert.InRange(after.GetProperty("packed_bytes").GetInt64(), 1, after.GetProperty("bytes").GetInt64() / 2);
         Assert.Contains("user.name: \"root\" -> \"", (await Preview()).Output, StringComparison.Ordinal);
 
         var name = lines.Where(IsGoingOn).Select(line => line.GetProperty("after")).First(one => one.TryGetProperty("user.name", out _));
