@@ -63,6 +63,8 @@ public static class DecisionKinds
         new(Kind.Signing, Feature.Signing, Administrator, Console: false, Approvals: ["domain"]),
         // A token reads what a viewer reads.
         new(Kind.Tokens, Feature.Tokens, Administrator, Console: false, Approvals: ["users"]),
+        // A parser or a pipeline decides which events the rules see, and in which channel users can read them.
+        new(Kind.Fleet, Feature.Fleet, Administrator, Console: true, Approvals: ["fleet", "rules", "users", "contexts", "commands"]),
     ];
 
     /// <summary>Returns the row of a wire name; null if there is no such kind.</summary>

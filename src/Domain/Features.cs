@@ -171,6 +171,9 @@ public enum Feature
     /// <summary>Read-only tokens for the query route of the consoles.</summary>
     Tokens,
 
+    /// <summary>Agents enroll by token, and the cores sign central configurations of edges and agents.</summary>
+    Fleet,
+
     /// <summary>Seals hash a batch as eight stripes, which a processor can do at once.</summary>
     StripedSeals,
 

@@ -28,6 +28,7 @@ internal static class CoreModules
             new RuleModule(),
             new UserModule(),
             new TokenModule(),
+            new FleetModule(),
             new AttestationModule(),
             new RenewalModule(),
             new DiversityModule(),

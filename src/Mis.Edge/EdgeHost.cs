@@ -6,12 +6,14 @@ using Massif.Get.Framing.Relp;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Fleet;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Pairs;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Pipeline;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Kernel;
+using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
 using Massif.Storage;
@@ -40,6 +42,7 @@ public sealed class EdgeHost : IInputHost
     private readonly SenderConnections _connections;
     private readonly Counters.Counter _holding;
     private Instant? _lookForRoom;
+    private FleetFollower? _fleet;
 
     /// <summary>Opens the spool and continues where the last run ended.</summary>
     /// <exception cref="StorageFormatException">The spool has another format version.</exception>
@@ -80,6 +83,7 @@ public sealed class EdgeHost : IInputHost
         _reports = new(_path, _streams, _sources, _commands, _pair);
         _durability = new(_path, _streams, _connections, _pair);
         _holding = parts.Counters.Of("massif_edge_holding_back");
+        FollowFleet(parts);
         _path.Read(now);
         _reports.Report(EventActions.Started, "edge started", now);
         foreach (var damage in _streams.All.Select(stream => stream.Source.SpoolDamage).OfType<string>().ToList())
@@ -147,6 +151,9 @@ public sealed class EdgeHost : IInputHost
     /// <summary>Gets the agents that this edge expects to hear from, which may be read between turns.</summary>
     public AgentWatch Agents { get; }
 
+    /// <summary>Gets the link to the fleet's state at the cores, which other threads may use.</summary>
+    public FleetLink Fleet { get; } = new();
+
     /// <summary>Gets or sets the source of the members' states, which the edge reports to the cores; null if it has no members.</summary>
     public Func<IReadOnlyList<MemberReport>>? MemberReports { get; set; }
 
@@ -163,7 +170,7 @@ public sealed class EdgeHost : IInputHost
     public Instant? NextDeadline => Instant.Earlier(
         Instant.Earlier(Instant.Earlier(_lookForRoom, _sources.NextCheck), _path.NextDeadline),
         Instant.Earlier(
-            _streams.NextDeadline,
+            Instant.Earlier(_streams.NextDeadline, _fleet?.NextDeadline),
             Instant.Earlier(
                 Instant.Earlier(_pair?.NextDeadline, _commands.NextDeadline),
                 Instant.Earlier(Agents.NextCheck, _reports.Status.NextCheck))));
@@ -241,6 +248,7 @@ public sealed class EdgeHost : IInputHost
         _commands.EndTurn(now);
         _reports.ReportCommands(now);
         _reports.ReportClock(now);
+        if (_fleet?.EndTurn(now.Now) is [_, ..] requests) _reports.PassOn(requests, now);
         _path.Accepts = true;
         foreach (var stream in _streams.All)
         {
@@ -273,6 +281,7 @@ public sealed class EdgeHost : IInputHost
         _path.Parts = parts;
         _commands.ChangeDomain(parts.Domain, now.Now);
         _pair?.ChangeDomain(parts);
+        FollowFleet(parts);
     }
 
     /// <summary>Reads the next messages with other parsers, and reports it as an event.</summary>
@@ -314,6 +323,14 @@ public sealed class EdgeHost : IInputHost
     }
 
     private IEnumerable<SourceHost> Copies => _pair?.Publishers ?? [];
+
+    private void FollowFleet(SourceParts parts)
+    {
+        if (!parts.Domain.Has(Feature.Fleet)) return;
+        _fleet = new(parts.Domain, parts.Self, parts.Machine ?? 0, Fleet, parts.Counters, request =>
+            Source.SendToReplicas(EnvelopeContent.FleetRequest, Encoding.UTF8.GetBytes(ApiJson.Write(request))));
+        Source.OnFleet = (from, body, in _) => _fleet.OnResponse(from, body);
+    }
 
     private void OnBus(in HostInput input, in ClockReading now)
     {

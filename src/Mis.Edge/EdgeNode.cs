@@ -4,7 +4,9 @@ using Massif.Domain;
 using Massif.Hosting;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
+using Massif.Mis.Edge.Central;
 using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Fleet;
 using Massif.Mis.Edge.GeoIp;
 using Massif.Mis.Edge.Members;
 using Massif.Mis.Edge.Pairs;
@@ -23,6 +25,7 @@ public sealed partial class EdgeNode : INode
     private readonly NodeRuntime<EdgeInput> _runtime;
     private readonly EdgeHost _host;
     private readonly ILogger _logger;
+    private readonly CentralSlot _central = new();
     private readonly IDisk _disk;
     private PairwiseKeys _keys;
     private int _changes;
@@ -32,6 +35,7 @@ public sealed partial class EdgeNode : INode
     private readonly GeoIpWatch _geoIp;
     private readonly CommandServices _commands;
     private readonly NodeMembers _members;
+    private readonly Service _fleetFile;
     private readonly PairLink? _pair; // Null if the edge has one machine.
 
     private EdgeNode(NodeConfig config, PairOptions? pair, X509Certificate2? certificate, NodeSupervisor actors, ILogger logger)
@@ -70,6 +74,7 @@ public sealed partial class EdgeNode : INode
         _commands = new(
             options.Commands, config.Options.DataDirectory, _runtime.Counters, () => _runtime.Config.Domain, PostAsync, logger, reader);
         _host = new(options, PartsOf(config, _runtime.Links), parts, _runtime.Clock.Read(), _commands.Enforcement, accessPoints, _members);
+        _fleetFile = FleetFile.Open(_host.Fleet, config.Options.DataDirectory);
         _host.MemberReports = () => _members.Reports;
         _sources = new(_runtime, config.Options.DataDirectory, logger);
         _sources.Restore(_host);
@@ -109,6 +114,7 @@ public sealed partial class EdgeNode : INode
         try
         {
             await node._runtime.StartAsync(node._inputs);
+            node._runtime.Start(node._fleetFile);
             await node._commands.OpenAsync(default);
             foreach (var service in node._commands.Services) node._runtime.Start(service);
             if (node._pair is { } pairLink) node._runtime.Start(pairLink.Service);

@@ -121,6 +121,17 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
         SendReport(draft, Machine.ToString(CultureInfo.InvariantCulture), CommandReport.Addresses, addresses, now);
     }
 
+    /// <summary>Gives the cores the requests of agents to enroll. Agents repeat them, so a full spool takes none.</summary>
+    public void PassOn(IReadOnlyList<Enrollment> requests, in ClockReading now)
+    {
+        if ((streams.Urgent ?? streams.Bulk).Source.IsFull) return;
+        foreach (var request in requests)
+        {
+            var draft = path.BeginInternal(EventActions.Command, $"the agent {request.Name} asks to enroll", now);
+            SendReport(draft, "0", Enrollment.ReportState, ApiJson.Write(request), now);
+        }
+    }
+
     private void SendReport(EventDraft draft, string command, string state, string detail, in ClockReading now)
     {
         detail = CommandReport.DetailOf(detail);

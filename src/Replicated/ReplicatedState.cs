@@ -11,6 +11,7 @@ using Massif.Replicated.Diversity;
 using Massif.Replicated.Epochs;
 using Massif.Replicated.Evidence;
 using Massif.Replicated.Feeds;
+using Massif.Replicated.Fleet;
 using Massif.Replicated.Intel;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Level1;
@@ -55,6 +56,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedFeeds.Create(this, feed));
         Add(ReplicatedAlarms.Create(this));
         Add(ReplicatedCommands.Create(this, authorizer));
+        Add(ReplicatedFleet.Create(this));
         Add(ReplicatedCustody.Create(this));
         Add(ReplicatedEvidence.Create(this));
         Add(ReplicatedAssets.Create(this, assets => Policy.CheckAssets(assets)));

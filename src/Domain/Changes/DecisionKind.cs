@@ -51,6 +51,9 @@ public static class DecisionKind
     /// <summary>The creation or revocation of a query token.</summary>
     public const string Tokens = "tokens";
 
+    /// <summary>A central configuration, a token for agents, or the retirement of agents.</summary>
+    public const string Fleet = "fleet";
+
     /// <summary>An action on alarms.</summary>
     public const string Alarms = "alarms";
 

@@ -42,6 +42,9 @@ public interface ICoreReadModel
     /// <summary>Returns what the edges have reported about their paths.</summary>
     Task<PathsResponse> GetPathsAsync(CancellationToken cancel);
 
+    /// <summary>Returns the edges' reports on their agents.</summary>
+    Task<FleetReports> GetFleetReportsAsync(CancellationToken cancel);
+
     /// <summary>Returns a page of alarms (<see cref="AlarmStore.After"/>).</summary>
     Task<AlarmPage> GetAlarmsAsync(long after, int limit, long? known, CancellationToken cancel);
 

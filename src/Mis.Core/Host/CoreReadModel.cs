@@ -57,6 +57,10 @@ public sealed class CoreReadModel(
         AskAnyTimeAsync(host => PathListing.Of(_epoch.Domain, host.Replica.Paths, host.Now), cancel);
 
     /// <inheritdoc />
+    public Task<FleetReports> GetFleetReportsAsync(CancellationToken cancel) =>
+        AskAnyTimeAsync(host => host.Replica.Fleet?.Reports(host.Now) ?? new([]), cancel);
+
+    /// <inheritdoc />
     public IFeedReader OpenFeed(OutputContent content) => new Reader(this, content, readsFetched: true);
 
     /// <inheritdoc />

@@ -1,6 +1,7 @@
 using Massif.Domain;
 using Massif.Mis.Core.Commands;
 using Massif.Mis.Core.Feeds;
+using Massif.Mis.Core.Fleet;
 using Massif.Mis.Core.Renewals;
 using Massif.Mis.Core.Topics;
 using Massif.Reb.Kernel;
@@ -15,6 +16,7 @@ using Massif.Reb.Protocols.Transfer;
 using Massif.Reb.Protocols.Voters;
 using Massif.Reb.Registers;
 using Massif.Replicated;
+using Massif.Replicated.Fleet;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Time;
 
@@ -52,6 +54,8 @@ public sealed class Replica
         Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
         if (parts.Domain.Has(Feature.QuietEdges))
             Kernel.Add(new QuietProtocol(Kernel, Order.Core, () => Order.LacksStart ? default : state.Correlation.Outline));
+        if (parts.Domain.Has(Feature.Fleet))
+            Fleet = Kernel.Add(new FleetProtocol(Kernel, () => Order.LacksStart ? null : state.Get<AgreedFleet>().Current));
         if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));
         if (state.Find<DivergenceAlarms>() is { } alarms && parts.Domain.Replicas.Count > 1)
             Divergence = Kernel.Add(new DivergenceProtocol(Kernel, Order, alarms.LastAlarmOf) { Withdraw = feed.Withdraw });
@@ -108,6 +112,9 @@ public sealed class Replica
 
     /// <summary>Gets what compares agreed time with the clock.</summary>
     internal TimeWatch Time { get; }
+
+    /// <summary>Gets the protocol of the fleet; null below feature level 3.</summary>
+    internal FleetProtocol? Fleet { get; }
 
     /// <summary>Gets whether votes may be sent (R13).</summary>
     public bool IsSettled => Start.IsSettled;

@@ -1,4 +1,5 @@
 using Massif.Hosting;
+using Massif.Mis.Edge.Central;
 using Massif.Mis.Edge.Commands;
 using Massif.Reb.Kernel;
 using Massif.Storage;
@@ -16,6 +17,7 @@ public sealed partial class AgentNode : INode
     private readonly AgentOptions _options;
     private readonly NodeSupervisor _actors;
     private readonly ILogger _logger;
+    private readonly CentralSlot _central = new();
     private readonly HostHandle<EdgeInput> _handle = new();
     private readonly Counters _counters = new();
     private readonly MemoryBound _memory = new();

@@ -58,6 +58,12 @@ public enum EnvelopeContent : byte
 
     /// <summary>A <see cref="Wire.QuietNotice"/>.</summary>
     QuietNotice = 20,
+
+    /// <summary>An edge asks for the state of the fleet, or reports on its agents.</summary>
+    FleetRequest = 21,
+
+    /// <summary>A replica's signature of that state, or a part of it.</summary>
+    FleetResponse = 22,
 }
 
 /// <summary>A source-routed overlay envelope (docs/internals/protocols/paths.md), read from bytes that a neighbour sent.</summary>

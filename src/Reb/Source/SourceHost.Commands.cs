@@ -16,6 +16,9 @@ public sealed partial class SourceHost
     /// <summary>Gets or sets who takes the commands that replicas send to this edge; null for nobody.</summary>
     public CommandReceiver? OnCommands { get; set; }
 
+    /// <summary>Gets or sets the receiver of responses about the fleet.</summary>
+    public CommandReceiver? OnFleet { get; set; }
+
     /// <summary>Sends a body to all replicas over one path, if any of them can be reached. Each call takes another path.</summary>
     public void SendToReplicas(EnvelopeContent content, ReadOnlySpan<byte> body)
     {

@@ -255,9 +255,9 @@ public sealed partial class SourceHost
             return;
         }
 
-        if (envelope.Content == EnvelopeContent.Commands)
+        if (envelope.Content is EnvelopeContent.Commands or EnvelopeContent.FleetResponse)
         {
-            OnCommands?.Invoke(replica, envelope.Body, now);
+            (envelope.Content == EnvelopeContent.Commands ? OnCommands : OnFleet)?.Invoke(replica, envelope.Body, now);
             return;
         }
 
@@ -348,6 +348,7 @@ public sealed partial class SourceHost
         EnvelopeContent.Probe => Feature.AdaptivePaths.IsAt(FeatureLevel) && envelope.Body.Length == sizeof(ulong),
         EnvelopeContent.Receipt => Feature.AdaptivePaths.IsAt(FeatureLevel),
         EnvelopeContent.QuietNotice => Feature.QuietEdges.IsAt(FeatureLevel),
+        EnvelopeContent.FleetResponse => Feature.Fleet.IsAt(FeatureLevel),
         _ => false,
     };
 

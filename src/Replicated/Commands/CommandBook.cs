@@ -127,9 +127,17 @@ public sealed class CommandBook : StoredState, IOrderedApplication
         if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
         var batch = _unpacker.Unpack(payload.Span, header.UnpackedLength);
         if (batch.IndexOf("command_state"u8) < 0 || !BatchReader.TryOpen(batch, out var events, out _)) return;
+        var (source, enrollments) = (header.Instance.Stream.Source, 0);
         foreach (var one in events)
-            if (CommandReport.TryRead(one, out var report)) _reports.Take(header.Instance.Stream.Source, report.Value);
+        {
+            if (!CommandReport.TryRead(one, out var report)) continue;
+            if (OnEnrollment is null || report.Value.State != Enrollment.ReportState) _reports.Take(source, report.Value);
+            else OnEnrollment(_domain.Nodes[source].Id, report.Value.Detail, enrollments++, _table.Now);
+        }
     }
+
+    /// <summary>Takes an edge's ID, an agent's request, its position among those of the batch, and agreed time.</summary>
+    internal Action<string, string, int, DateTimeOffset>? OnEnrollment { get; set; }
 
     internal string? Validate(CommandRequest request, SignedText decision) => _checks.Validate(request, decision);
 

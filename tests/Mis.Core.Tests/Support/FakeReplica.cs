@@ -208,6 +208,10 @@ internal sealed class FakeReplica(string id, int alarmsKept = AlarmStore.Capacit
         lock (_store) return Lie(Status());
     }
 
+    public FleetReports FleetReports { get; set; } = new([]);
+
+    public Task<FleetReports> GetFleetReportsAsync(CancellationToken cancel) => Task.FromResult(FleetReports);
+
     public Task<PathsResponse> GetPathsAsync(CancellationToken cancel) => Task.FromResult(new PathsResponse(
         2, ["edge1"], [new("edge1", 0, "bulk", 1, 5, [new("core1", "relay1", false, true, true, false, 900, 0, 0, 1)])]));
 

@@ -1,0 +1,105 @@
+using System.Text;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Reb.Protocol;
+using Massif.Telemetry;
+
+namespace Massif.Mis.Edge.Fleet;
+
+/// <summary>Follows the fleet's state in one epoch: it waits for f + 1 signatures of a manifest, and fetches the texts (A2, A3).</summary>
+internal sealed class FleetFollower(
+    DomainDescription domain, NodeIndex self, int machine, FleetLink link, Counters counters, Action<FleetRequest> send)
+{
+    private const int TickMs = 250, TicksPerPoll = 4, OffersMax = 4;
+
+    private readonly List<(string Statement, ManifestSignature Signature)> _offers = [];
+    private Dictionary<string, string> _texts = [];
+    private FleetCertificate? _fetching;
+    private Instant? _next;
+    private int _ticks, _core;
+
+    public Instant? NextDeadline => link.IsActive ? _next : null;
+
+    private FleetManifest? Newest => (_fetching ?? link.View?.Certificate)?.Manifest;
+
+    private string? Missing => _fetching is null ? null : DigestsOf(_fetching.Manifest).FirstOrDefault(one => !_texts.ContainsKey(one));
+
+    /// <summary>Polls the cores when that is due, and returns the requests of agents to pass on.</summary>
+    public IReadOnlyList<Enrollment> EndTurn(Instant now)
+    {
+        if (!link.IsActive || now < _next) return [];
+        _next = now.PlusMilliseconds(TickMs);
+        if (_ticks++ % TicksPerPoll == 0)
+        {
+            // Requests rotate over the paths. A plain rotation of the cores could pair each correct core with a faulty path forever.
+            _core = (int)(((uint)_ticks * 0x9E3779B9u) / ((uint.MaxValue / (long)domain.Replicas.Count) + 1));
+            send(new(Newest?.Epoch == domain.Epoch ? Newest.Version : -1, Missing, _core, link.TakeReport(), machine));
+        }
+
+        return link.TakeEnrollments();
+    }
+
+    public void OnResponse(ReplicaId from, ReadOnlySpan<byte> body)
+    {
+        switch (ApiJson.TryRead<FleetResponse>(body))
+        {
+            case { Offer: { Signatures: [var signature] } offer } when signature.Core == domain[domain.NodeOf(from)].Id:
+                OnOffer(offer, signature);
+                break;
+            case { Text: { } bytes }:
+                // Another digest is no fault: responses can be late, and both machines of a pair get them.
+                var text = Encoding.UTF8.GetString(bytes.Span);
+                if (Missing is not { } wanted || FleetManifest.HashOf(text) != wanted) return;
+                _texts[wanted] = text;
+                Continue();
+                break;
+            default: CountInvalid(); break;
+        }
+    }
+
+    private void CountInvalid() => counters.Of("massif_frames_refused_total{reason=\"invalid_fleet_response\"}").Add();
+
+    private void OnOffer(FleetCertificate offer, ManifestSignature signature)
+    {
+        if (!offer.Manifest.IsAfter(Newest)) return;
+        if (!offer.Signers(domain).Any())
+        {
+            CountInvalid();
+            return;
+        }
+
+        var statement = Convert.ToHexString(offer.Manifest.Statement());
+        _offers.RemoveAll(one => (one.Statement, one.Signature.Core) == (statement, signature.Core));
+        if (_offers.Count(IsOfSender) == OffersMax) _offers.RemoveAt(_offers.FindIndex(IsOfSender));
+        _offers.Add((statement, signature));
+        var matching = _offers.Where(one => one.Statement == statement).Select(one => one.Signature).ToList();
+        if (matching.Count < domain.Quorums.OneCorrect) return;
+        _fetching = offer with { Signatures = matching };
+        _texts = DigestsOf(offer.Manifest).Distinct().Where(_texts.ContainsKey).ToDictionary(one => one, one => _texts[one]);
+        foreach (var (digest, text) in link.View?.Texts.AsEnumerable() ?? []) _texts[digest] = text;
+        Continue();
+
+        bool IsOfSender((string, ManifestSignature Signature) one) => one.Signature.Core == signature.Core;
+    }
+
+    private void Continue()
+    {
+        if (Missing is { } wanted)
+        {
+            send(new(Wanted: wanted, Core: _core));
+            return;
+        }
+
+        var manifest = _fetching!.Manifest;
+        var roster = ApiJson.TryRead<FleetRoster>(Encoding.UTF8.GetBytes(string.Concat(manifest.Roster.Select(one => _texts[one]))));
+        if (roster is null) CountInvalid();
+        else link.View = new(_fetching, ConfigurationsOf(manifest).Distinct().ToDictionary(one => one, one => _texts[one]), roster);
+        _fetching = null;
+    }
+
+    private IEnumerable<string> DigestsOf(FleetManifest manifest) => manifest.Roster.Concat(ConfigurationsOf(manifest));
+
+    private IEnumerable<string> ConfigurationsOf(FleetManifest manifest) => manifest.Configurations
+        .Where(one => one.Target == FleetApi.EdgePrefix + domain[self].Id || one.Target.StartsWith(FleetApi.GroupPrefix, StringComparison.Ordinal))
+        .Select(one => one.Sha256);
+}

@@ -1,0 +1,46 @@
+using System.Collections.Concurrent;
+using Massif.Contracts;
+
+namespace Massif.Mis.Edge.Fleet;
+
+/// <summary>A version of the fleet's state that f + 1 cores have signed.</summary>
+/// <param name="Certificate">The manifest and its signatures.</param>
+/// <param name="Texts">The configurations of this edge and of all groups, by their digests.</param>
+/// <param name="Roster">The agents of all edges.</param>
+public sealed record FleetView(FleetCertificate Certificate, IReadOnlyDictionary<string, string> Texts, FleetRoster Roster);
+
+/// <summary>Connects an edge's host, which talks to the cores about the fleet, with its other threads.</summary>
+public sealed class FleetLink
+{
+    private const int WaitingMax = 2_000;
+
+    private readonly ConcurrentDictionary<Enrollment, long> _enrollments = [];
+    private volatile FleetView? _view;
+    private string? _report;
+    private long _requests;
+
+    /// <summary>Gets or sets whether the edge asks the cores. One without agents or a central configuration need not.</summary>
+    public bool IsActive { get; set; }
+
+    /// <summary>Gets or sets the newest version; null before the first.</summary>
+    public FleetView? View { get => _view; set => _view = value; }
+
+    /// <summary>Passes a request to the cores; false if too many wait. It can be lost, so repeat it until the view has the agent.</summary>
+    public bool Enroll(Enrollment request) =>
+        _enrollments.Count < WaitingMax && _enrollments.GetOrAdd(request, Interlocked.Increment(ref _requests)) > 0;
+
+    /// <summary>Sends a report to the cores, in place of one that is still waiting. It is compressed on the caller's thread.</summary>
+    public void Report(FleetInventory inventory)
+    {
+        ArgumentNullException.ThrowIfNull(inventory);
+        Volatile.Write(ref _report, inventory.Pack());
+    }
+
+    internal string? TakeReport() => Interlocked.Exchange(ref _report, null);
+
+    internal List<Enrollment> TakeEnrollments() =>
+    [
+        .. _enrollments.ToArray().OrderBy(one => one.Value).Take(Enrollment.PerBatchMax / 2).Where(_enrollments.TryRemove)
+            .Select(one => one.Key),
+    ];
+}

@@ -1,0 +1,95 @@
+using System.Text;
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Replicated.Decisions;
+
+namespace Massif.Replicated.Fleet;
+
+/// <summary>Applies decisions about the fleet. Configurations are opaque here, because their syntax depends on a node's release.</summary>
+internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) : DecisionHandler<FleetEdit>(DecisionKind.Fleet, fleet.Name)
+{
+    private const int RevisionsMax = 1_000;
+
+    private FleetRoster Roster => fleet.Current.Roster;
+
+    protected override FleetEdit? Parse(string text, ConfigErrors errors) => FleetEdit.Parse(text, errors);
+
+    protected override Rejection? Validate(FleetEdit request, DecisionContext context) => request switch
+    {
+        { Set: { } set } => Validate(set),
+        { Invite: { } token } => Validate(token, TimeOf(context)),
+        { Revoke: { } id } when !Roster.Invitations.Any(one => one.Id() == id) => Rejection.Invalid($"there is no agent token {id}"),
+        _ => null,
+    };
+
+    protected override IReadOnlyList<Change> Describe(FleetEdit request) => [request.Describe()];
+
+    protected override void Apply(FleetEdit request, DecisionContext context, PastDecision entry)
+    {
+        var (version, configurations, roster) = fleet.Current;
+        var now = TimeOf(context);
+        if (request.Set is { } set) configurations = Trim([.. configurations, new(set.Target, set.Replaces + 1, set.Text, entry.Operator, now)]);
+        if (request.Revoke is { } id) roster = roster with { Invitations = roster.Invitations.RemoveAll(one => one.Id() == id) };
+        if (request.Invite is { } token)
+        {
+            // A spent token stays until its place is needed, so that its next user learns the reason.
+            var kept = roster.Invitations.Length < FleetApi.InvitationsMax ? roster.Invitations : roster.Invitations.Remove(Spent(now)!);
+            roster = roster with { Invitations = kept.Add(token) };
+        }
+
+        if (request.Retire is { } names)
+        {
+            var leaving = names.ToHashSet();
+            var retired = roster.Retired.AddRange(names.Distinct().Select(name => new RetiredAgent(name, now, Roster.Find(name)?.Key)));
+            roster = new(roster.Invitations, roster.Agents.RemoveAll(one => leaving.Contains(one.Name)), [.. retired.TakeLast(FleetApi.RetiredMax)]);
+        }
+
+        fleet.Current = new(version + 1, configurations, roster);
+    }
+
+    private static DateTimeOffset TimeOf(DecisionContext context) => DateTimeOffset.FromUnixTimeSeconds(context.Time / 1_000_000_000);
+
+    /// <summary>Drops the oldest revisions that are not in force. The ledger keeps their decisions.</summary>
+    private static List<FleetConfiguration> Trim(List<FleetConfiguration> all)
+    {
+        var inForce = all.GroupBy(one => one.Target).Select(one => one.Last()).Where(one => one.Text.Length > 0).ToHashSet();
+        var bytes = all.Sum(one => Encoding.UTF8.GetByteCount(one.Text));
+        while (all.Count > RevisionsMax || bytes > 2 * FleetApi.TotalBytesMax)
+        {
+            // The revision that this decision replaces goes last, so that a rollback is possible.
+            var previous = all.Count > 1 ? all.FindLastIndex(all.Count - 2, one => one.Target == all[^1].Target) : -1;
+            var oldest = Enumerable.Range(0, all.Count).First(i => i != previous && !inForce.Contains(all[i]));
+            bytes -= Encoding.UTF8.GetByteCount(all[oldest].Text);
+            all.RemoveAt(oldest);
+        }
+
+        return all;
+    }
+
+    private AgentInvitation? Spent(DateTimeOffset now) => Roster.Invitations.FirstOrDefault(one => one.Uses == 0 || one.Expires <= now);
+
+    private Rejection? CheckEdge(string id) =>
+        domain.Find(id) is { Role: NodeRole.Edge } ? null : Rejection.Invalid($"the domain has no edge {id}");
+
+    private Rejection? Validate(AgentInvitation token, DateTimeOffset now)
+    {
+        if (token.Expires <= now) return Rejection.Invalid("the token has expired");
+        if (Roster.Invitations.Any(one => one.Id() == token.Id())) return new(RejectionCodes.Conflict, "the token exists");
+        return Roster.Invitations.Length >= FleetApi.InvitationsMax && Spent(now) is null
+            ? Rejection.Invalid("a domain has at most 1000 usable agent tokens; revoke one")
+            : CheckEdge(token.Edge);
+    }
+
+    private Rejection? Validate(ConfigurationEdit set)
+    {
+        var newest = fleet.Current.Newest(set.Target);
+        if (set.Replaces != (newest?.Revision ?? 0))
+            return new(RejectionCodes.Conflict, $"the configuration of {set.Target} was changed in the meantime; review it and try again");
+        if (set.Text.Length == 0) return newest is { Text.Length: > 0 } ? null : Rejection.Invalid($"{set.Target} has no configuration");
+        var texts = fleet.Current.InForce().Where(one => one.Target != set.Target).Select(one => one.Text).Append(set.Text).ToList();
+        if (texts.Count > FleetApi.TargetsMax || texts.Sum(Encoding.UTF8.GetByteCount) > FleetApi.TotalBytesMax)
+            return Rejection.Invalid("central configurations are limited to 200 targets and 1 MiB in total; remove some");
+        return set.Target.StartsWith(FleetApi.EdgePrefix, StringComparison.Ordinal) ? CheckEdge(set.Target[FleetApi.EdgePrefix.Length..]) : null;
+    }
+}

@@ -1,0 +1,26 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Replicated.Commands;
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.Fleet;
+
+internal static class ReplicatedFleet
+{
+    private const long MaxBytes = (32L * FleetApi.TotalBytesMax) + (2_048L * (FleetApi.AgentsMax + FleetApi.RetiredMax));
+
+    public static StateModule Create(ModuleSet state)
+    {
+        var fleet = new AgreedFleet(state.Domain);
+        if (state.Domain.Has(Feature.Fleet))
+        {
+            state.Get<CommandBook>().OnEnrollment = (edge, request, position, now) =>
+            {
+                var outcome = position < Enrollment.PerBatchMax ? fleet.Enroll(edge, request, now) : "over_limit";
+                state.Counters.Of($"massif_agent_enrollments_total{{outcome=\"{outcome}\"}}").Add();
+            };
+        }
+
+        return new(Feature.Fleet, [fleet], [new FleetHandler(state.Domain, fleet)], [new("the fleet, with its copies", MaxBytes)]);
+    }
+}
