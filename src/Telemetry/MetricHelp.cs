@@ -249,6 +249,8 @@ public static class MetricHelp
             new("massif_policy_contexts_started_total", Core, [], "Contexts started by alarms, hours or users."),
             new("massif_policy_contexts_dropped_total", Core, [], "Alarm revisions that started no context because of a limit."),
             new("massif_command_states_sent_total", Core, [], "Signed command states sent to edges."),
+            new("massif_fleet_responses_sent_total", Core, [], "Signed manifests and texts of the fleet sent to edges."),
+            new("massif_agent_enrollments_total", Core, ["outcome"], "Requests of agents to enroll that edges have passed on."),
             new("massif_edge_addresses_dropped_total", Core, [],
                 "Addresses that edges reported as their own, ignored because an edge reported too many in a day."),
             new("massif_collection_dropped_bytes_total", Edge | Agent, ["listener"], "Output of a collection beyond the limits of a run."),

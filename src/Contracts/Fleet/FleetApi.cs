@@ -8,7 +8,7 @@ public static class FleetApi
     /// <summary>The limits for the whole domain.</summary>
     public const int AgentsMax = 10_000, RetiredMax = 2_000, InvitationsMax = 1_000, TargetsMax = 200;
 
-    /// <summary>The limits in UTF-8 for one configuration, and for all current ones.</summary>
+    /// <summary>The limits for one configuration in UTF-8, and for all current ones as JSON strings.</summary>
     public const int TextBytesMax = 128 * 1024, TotalBytesMax = 1024 * 1024;
 
     /// <summary>Begins the target of a configuration, before the edge's ID or the group's name.</summary>

@@ -17,6 +17,8 @@ public sealed record FleetEdit(
     {
         ArgumentNullException.ThrowIfNull(errors);
         var edit = DecisionJson.TryRead<FleetEdit>(text, errors) ?? new();
+        // A time without an offset would be read in each core's own time zone.
+        if (edit.Invite is not null && edit.ToString() != text) edit = new();
         if (edit.Check() is not { } error) return edit;
         errors.Add(DecisionKind.Fleet, 0, "", error);
         return null;
@@ -26,7 +28,7 @@ public sealed record FleetEdit(
     public string? Check() => this switch
     {
         _ when new object?[] { Set, Invite, Revoke, Retire }.Count(one => one is not null) != 1 =>
-            "must be JSON with one of set, invite, revoke and retire",
+            "must be canonical JSON with one of set, invite, revoke and retire",
         { Set: { } set } when set.Target.Split('/') is not ["edge" or "group", var name] || !DomainNames.IsValid(name) =>
             $"the target must be edge/ID or group/NAME, with {DomainNames.Format}",
         { Set: { } set } when Encoding.UTF8.GetByteCount(set.Text) > FleetApi.TextBytesMax => "a configuration must not exceed 128 KiB",

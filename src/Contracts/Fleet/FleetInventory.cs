@@ -18,7 +18,8 @@ public sealed record FleetInventory(IReadOnlyList<AgentStatus> Agents, Configura
     public static FleetInventory? Unpack(string packed)
     {
         var (bytes, json) = (new byte[PackedMax], GC.AllocateUninitializedArray<byte>(UnpackedMax));
-        return Convert.TryFromBase64String(packed, bytes, out var read) && BrotliDecoder.TryDecompress(bytes.AsSpan(0, read), json, out read)
+        if (!Convert.TryFromBase64String(packed, bytes, out var read)) return null;
+        return BrotliDecoder.TryDecompress(bytes.AsSpan(0, read), json, out read)
             ? ApiJson.TryRead<FleetInventory>(json.AsSpan(0, read))
             : null;
     }

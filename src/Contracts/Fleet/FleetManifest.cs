@@ -16,6 +16,10 @@ public sealed record FleetManifest(uint Epoch, long Version, IReadOnlyList<Manif
     /// <summary>Returns the SHA-256 of a configuration or a part of the roster, in hex.</summary>
     public static string HashOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
+    /// <summary>Returns whether an edge gets the text of a target: all but those of other edges.</summary>
+    public static bool IsFor(DomainNode edge, string target) =>
+        target?.Split('/') is not ["edge", var id] || id == edge?.Id;
+
     /// <summary>Returns the bytes that a core signs.</summary>
     public byte[] Statement() => [StatementKind, .. SHA256.HashData(Encoding.UTF8.GetBytes(ApiJson.Write(this)))];
 

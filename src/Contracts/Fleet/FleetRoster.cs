@@ -9,7 +9,8 @@ namespace Massif.Contracts;
 public sealed record FleetRoster(
     ImmutableArray<AgentInvitation> Invitations, ImmutableArray<EnrolledAgent> Agents, ImmutableArray<RetiredAgent> Retired)
 {
-    private static readonly Comparer<EnrolledAgent> ByName = Comparer<EnrolledAgent>.Create((a, b) => string.CompareOrdinal(a.Name, b.Name));
+    private static readonly Comparer<EnrolledAgent> ByName =
+        Comparer<EnrolledAgent>.Create((a, b) => string.CompareOrdinal(a.Name, b.Name));
 
     /// <summary>Returns an enrolled agent; null if there is none with this name.</summary>
     public EnrolledAgent? Find(string name) => IndexOf(name) is >= 0 and var index ? Agents[index] : null;

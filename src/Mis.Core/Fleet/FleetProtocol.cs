@@ -60,8 +60,8 @@ internal sealed class FleetProtocol(IKernel kernel, Func<FleetState?> state) : I
         return Verdict.Accepted;
     }
 
-    private string? TextFor(DomainNode edge, string digest) => _offers.SelectMany(offer => offer.Texts).FirstOrDefault(one => one.Sha256 == digest
-        && (one.Target == FleetApi.EdgePrefix + edge.Id || !one.Target.StartsWith(FleetApi.EdgePrefix, StringComparison.Ordinal))).Text;
+    private string? TextFor(DomainNode edge, string digest) => _offers.SelectMany(offer => offer.Texts)
+        .FirstOrDefault(one => one.Sha256 == digest && FleetManifest.IsFor(edge, one.Target)).Text;
 
     private Offer OfferOf(FleetState current)
     {
@@ -86,11 +86,13 @@ internal sealed class FleetProtocol(IKernel kernel, Func<FleetState?> state) : I
         var body = Encoding.UTF8.GetBytes(ApiJson.Write(response));
         Spend(edge, body.Length, now);
         kernel.SendToEdge(edge.Index, EnvelopeContent.FleetResponse, body, path);
+        kernel.Parts.Counters.Of("massif_fleet_responses_sent_total").Add();
     }
 
     private bool Spend(DomainNode edge, int bytes, Instant now)
     {
-        if (!_budgets.TryGetValue(edge.Index, out var budget) || now >= budget.Until) budget = (now.PlusMilliseconds(1_000), BytesPerSecond);
+        if (!_budgets.TryGetValue(edge.Index, out var budget) || now >= budget.Until)
+            budget = (now.PlusMilliseconds(1_000), BytesPerSecond);
         _budgets[edge.Index] = budget with { Bytes = budget.Bytes - bytes };
         return budget.Bytes > 0;
     }

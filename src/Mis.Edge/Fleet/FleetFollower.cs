@@ -99,7 +99,6 @@ internal sealed class FleetFollower(
 
     private IEnumerable<string> DigestsOf(FleetManifest manifest) => manifest.Roster.Concat(ConfigurationsOf(manifest));
 
-    private IEnumerable<string> ConfigurationsOf(FleetManifest manifest) => manifest.Configurations
-        .Where(one => one.Target == FleetApi.EdgePrefix + domain[self].Id || one.Target.StartsWith(FleetApi.GroupPrefix, StringComparison.Ordinal))
-        .Select(one => one.Sha256);
+    private IEnumerable<string> ConfigurationsOf(FleetManifest manifest) =>
+        manifest.Configurations.Where(one => FleetManifest.IsFor(domain[self], one.Target)).Select(one => one.Sha256);
 }

@@ -1,4 +1,3 @@
-using System.Text;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -29,7 +28,8 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
     {
         var (version, configurations, roster) = fleet.Current;
         var now = TimeOf(context);
-        if (request.Set is { } set) configurations = Trim([.. configurations, new(set.Target, set.Replaces + 1, set.Text, entry.Operator, now)]);
+        if (request.Set is { } set)
+            configurations = Trim([.. configurations, new(set.Target, set.Replaces + 1, set.Text, entry.Operator, now)]);
         if (request.Revoke is { } id) roster = roster with { Invitations = roster.Invitations.RemoveAll(one => one.Id() == id) };
         if (request.Invite is { } token)
         {
@@ -42,7 +42,8 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
         {
             var leaving = names.ToHashSet();
             var retired = roster.Retired.AddRange(names.Distinct().Select(name => new RetiredAgent(name, now, Roster.Find(name)?.Key)));
-            roster = new(roster.Invitations, roster.Agents.RemoveAll(one => leaving.Contains(one.Name)), [.. retired.TakeLast(FleetApi.RetiredMax)]);
+            var staying = roster.Agents.RemoveAll(one => leaving.Contains(one.Name));
+            roster = new(roster.Invitations, staying, [.. retired.TakeLast(FleetApi.RetiredMax)]);
         }
 
         fleet.Current = new(version + 1, configurations, roster);
@@ -50,17 +51,20 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
 
     private static DateTimeOffset TimeOf(DecisionContext context) => DateTimeOffset.FromUnixTimeSeconds(context.Time / 1_000_000_000);
 
+    // An upper bound for the text in JSON, so that the whole state always fits in a response.
+    private static int SizeOf(string text) => text.Sum(c => c is '"' or '\\' or '\n' ? 2 : c is < ' ' or > '~' ? 6 : 1);
+
     /// <summary>Drops the oldest revisions that are not in force. The ledger keeps their decisions.</summary>
     private static List<FleetConfiguration> Trim(List<FleetConfiguration> all)
     {
         var inForce = all.GroupBy(one => one.Target).Select(one => one.Last()).Where(one => one.Text.Length > 0).ToHashSet();
-        var bytes = all.Sum(one => Encoding.UTF8.GetByteCount(one.Text));
+        var bytes = all.Sum(one => SizeOf(one.Text));
         while (all.Count > RevisionsMax || bytes > 2 * FleetApi.TotalBytesMax)
         {
             // The revision that this decision replaces goes last, so that a rollback is possible.
             var previous = all.Count > 1 ? all.FindLastIndex(all.Count - 2, one => one.Target == all[^1].Target) : -1;
             var oldest = Enumerable.Range(0, all.Count).First(i => i != previous && !inForce.Contains(all[i]));
-            bytes -= Encoding.UTF8.GetByteCount(all[oldest].Text);
+            bytes -= SizeOf(all[oldest].Text);
             all.RemoveAt(oldest);
         }
 
@@ -88,8 +92,8 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
             return new(RejectionCodes.Conflict, $"the configuration of {set.Target} was changed in the meantime; review it and try again");
         if (set.Text.Length == 0) return newest is { Text.Length: > 0 } ? null : Rejection.Invalid($"{set.Target} has no configuration");
         var texts = fleet.Current.InForce().Where(one => one.Target != set.Target).Select(one => one.Text).Append(set.Text).ToList();
-        if (texts.Count > FleetApi.TargetsMax || texts.Sum(Encoding.UTF8.GetByteCount) > FleetApi.TotalBytesMax)
+        if (texts.Count > FleetApi.TargetsMax || texts.Sum(SizeOf) > FleetApi.TotalBytesMax)
             return Rejection.Invalid("central configurations are limited to 200 targets and 1 MiB in total; remove some");
-        return set.Target.StartsWith(FleetApi.EdgePrefix, StringComparison.Ordinal) ? CheckEdge(set.Target[FleetApi.EdgePrefix.Length..]) : null;
+        return set.Target.Split('/') is ["edge", var id] ? CheckEdge(id) : null;
     }
 }

@@ -57,6 +57,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (Plan.HasCommands) Orders = new(this, Prng.Fork());
         if (Plan.Recovery is not null) Recovery = new(this, Prng.Fork());
         if (_settings.Scenario == Scenario.Divergence) Divergence = new(this);
+        if (_settings.Scenario == Scenario.Fleet) Fleet = new(this, Prng.Fork());
         if (Plan.HasOutages) Outages = new(this, Prng.Fork());
         if (Plan.IsTimely) Timeliness = new(this, Prng.Fork());
         if (Plan.HasOverload) Overload = new(this, Prng.Fork());
@@ -95,6 +96,8 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     internal OutageDriver? Outages { get; }
 
     internal DivergenceDriver? Divergence { get; }
+
+    internal FleetDriver? Fleet { get; }
 
     /// <summary>Gets the checker of time order and latency; null in other scenarios.</summary>
     internal TimelinessChecker? Timeliness { get; }
@@ -370,7 +373,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
                 $"{edge.Name} is not drained: takes more {edge.CanTake}, released {source?.Released} of {source?.NextSeq - 1}");
         }
 
-        return Recovery?.Missing() ?? Divergence?.Missing()
+        return Recovery?.Missing() ?? Divergence?.Missing() ?? Fleet?.Missing()
             ?? Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing() ?? Overload?.Missing()
             ?? Paths?.Checker.Missing() ?? Brokers?.Missing() ?? Retention?.Missing() ?? Clocks?.Missing;
     }

@@ -147,6 +147,7 @@ internal sealed record RunPlan
         if (settings.Scenario == Scenario.Recovery) return RecoveryPlan.Draw(settings, prng);
         if (settings.Scenario == Scenario.Custody)
             return Draw(settings with { Scenario = Scenario.Chains }, prng).WithEpochs(prng) with { HasCustody = true };
+        if (settings.Scenario == Scenario.Fleet) return DrawAtNewestLevel(settings with { Scenario = Scenario.CommandsInEpochs }, prng);
         if (settings.Scenario == Scenario.Paths) return DrawPaths(settings, prng);
         if (settings.Scenario == Scenario.Broker) return DrawBroker(settings, prng);
         if (settings.Scenario == Scenario.Handover)

@@ -102,6 +102,9 @@ public enum Scenario
 
     /// <summary>As <see cref="Broker"/>, and the epoch ends while one correct core lags and another has skipped messages.</summary>
     Handover,
+
+    /// <summary>As <see cref="CommandsInEpochs"/>, with central configurations and agents that enroll.</summary>
+    Fleet,
 }
 
 /// <summary>One run of the simulated domain.</summary>

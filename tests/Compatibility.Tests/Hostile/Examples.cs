@@ -10,5 +10,8 @@ internal static class Examples
         (DecisionKind.Commands, "do: deny\naddresses: [203.0.113.200]\nedges: [edge1]\nreason: Scanned the network\n"),
         ("tokens", $"create: grafana\nsha256: {new string('a', 64)}\nchannels: [events]\nexpires: \"2200-01-01T00:00:00Z\"\n"),
         ("tokens", "revoke: grafana\n"),
+        ("fleet", """{"set":{"target":"group/web","replaces":0,"text":"pipeline: []"}}""" + "\n"),
+        ("fleet", new Contracts.FleetEdit(Invite: new(new('a', 64), "edge1", "web", 2, DateTimeOffset.MaxValue)).ToString()),
+        ("fleet", """{"retire":["web-1"]}""" + "\n"),
     ];
 }

@@ -8,7 +8,7 @@ public sealed class MutantListTests
         .. MutantList.Cores, .. HostMutantList.Hosts, .. EpochMutantList.Epoch, .. OutputMutantList.Outputs, .. PairMutantList.Pairs,
         .. CommandMutantList.Commands, .. OverloadMutantTests.Mutants, ChainMutants.OfSimulation,
         ProcessMutants.OfSimulation, .. PathMutants.OfSimulation, .. RetentionMutantTests.Mutants, .. TimeMutantTests.Mutants,
-        .. RefillMutants.Mutants,
+        .. RefillMutants.Mutants, .. FleetMutants.OfSimulation,
     ];
 
     [Fact]
@@ -22,7 +22,7 @@ public sealed class MutantListTests
             .. OfSimulation, .. CommandMutants.OfCores, .. CommandMutants.OfEdges, .. ForwardingMutants.Mutants, .. HostTestMutants.Mutants,
             .. DiversityMutants.Mutants,
             .. ApprovalMutants.Mutants, .. ClockMutants.Mutants, .. PathMutants.OfChoice, .. PathMutants.OfCoding,
-            .. AssetMutants.Mutants, .. RightsMutants.Mutants, .. TokenMutants.Mutants,
+            .. AssetMutants.Mutants, .. RightsMutants.Mutants, .. TokenMutants.Mutants, .. FleetMutants.Mutants,
             .. PolicyMutants.Mutants, .. EvidenceMutants.Mutants,
             .. CustodyMutants.Mutants,
             .. IntelMutants.Mutants, .. ScanMutants.Mutants, .. QuietMutants.Mutants,

@@ -36,6 +36,8 @@ internal sealed class CommandChecker(DomainWorld world)
             !order.LacksStart || core.Host.Replica.Kernel.Parts.Counters.Of("massif_command_states_sent_total").Value == 0,
             "NoEmptyBook",
             $"{core.Name} signs a state before it has the book with which the epoch began");
+        var offers = core.Host.Replica.Kernel.Parts.Counters.Of("massif_fleet_responses_sent_total").Value;
+        Demand.That(!order.LacksStart || offers == 0, "NoEmptyFleet", $"{core.Name} signs a manifest before it has the epoch's state");
         if (order.LacksStart || order.Core.Applied is not { } agreed) return;
         var (height, change) = _seen.GetValueOrDefault(core);
         if (height == agreed.Height) return;

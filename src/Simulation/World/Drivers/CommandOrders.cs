@@ -46,6 +46,7 @@ internal sealed class CommandOrders(DomainWorld world, Prng prng)
     public void Next()
     {
         PlanNext();
+        if (world.Fleet?.Next() is { } edit) Submit(edit);
         if (world.HasHealed)
         {
             // An order holds only in its epoch. The operator is told so, and orders again what no core has.

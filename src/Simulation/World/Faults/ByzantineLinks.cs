@@ -163,10 +163,12 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
 
     private bool SendLie(CommandLies lies, ReadOnlySpan<byte> frame)
     {
-        if (!Envelope.TryOpen(frame, out var envelope) || envelope.Content != EnvelopeContent.Commands) return false;
+        if (!Envelope.TryOpen(frame, out var envelope)) return false;
+        if (envelope.Content is not (EnvelopeContent.Commands or EnvelopeContent.FleetResponse)) return false;
         var edge = envelope.Destination(0);
-        if (lies.InsteadOf(envelope.Body, edge) is { } body)
-            _sender.Send(EnvelopeContent.Commands, Digest.Of(body), body, [edge], _prng.Below(_sender.Paths.Count), this);
+        var isCommand = envelope.Content == EnvelopeContent.Commands;
+        if ((isCommand ? lies.InsteadOf(envelope.Body, edge) : _world.Fleet!.Lie(_node, envelope.Body)) is { } body)
+            _sender.Send(envelope.Content, Digest.Of(body), body, [edge], _prng.Below(_sender.Paths.Count), this);
         return true;
     }
 

@@ -4,6 +4,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Fleet;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
@@ -183,6 +184,8 @@ internal sealed class LineEdge : EdgeProcess
     /// <summary>Gets whether the edge is running and has the time of the cores.</summary>
     public bool HasAgreedTime => _host?.HasAgreedTime == true;
 
+    public FleetLink? Fleet => _host?.Fleet;
+
     public override SourceHost? Source => _host?.Source;
 
     public override bool IsDrained => _host is { } host && _feed.IsDone && _inMemory.Count == 0 && Collectors.Count == 0
@@ -274,6 +277,7 @@ internal sealed class LineEdge : EdgeProcess
         Closed(before, now);
         TurnEnded();
         World.Commands?.TurnEnded(this, LastTicket);
+        World.Fleet?.Observe(this, _host.Fleet);
     }
 
     private void Closed(ulong before, in ClockReading now)
