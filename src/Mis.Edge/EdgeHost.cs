@@ -5,8 +5,10 @@ using Massif.Events;
 using Massif.Get.Framing.Relp;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
+using Massif.Mis.Edge.Central;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Fleet;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Pairs;
 using Massif.Mis.Edge.Parsers;
@@ -27,7 +29,7 @@ namespace Massif.Mis.Edge;
 /// <see cref="SourceParts"/>. A batch is closed at its size limits, or when its <see cref="BatchTimer"/> is due.
 /// While <see cref="Accepts"/> is false, TCP senders must wait, except as <see cref="AcceptsUrgent"/> allows.
 /// </remarks>
-public sealed class EdgeHost : IInputHost
+public sealed class EdgeHost : IInputHost, ICentralHost
 {
     private const int LookForRoomMilliseconds = 250;
 
@@ -41,6 +43,8 @@ public sealed class EdgeHost : IInputHost
     private readonly DurabilityRequests _durability;
     private readonly SenderConnections _connections;
     private readonly Counters.Counter _holding;
+    private volatile ParserSet _localParsers;
+    private IReadOnlyList<ParserOfFile> _centralParsers = [];
     private Instant? _lookForRoom;
     private FleetFollower? _fleet;
 
@@ -71,7 +75,7 @@ public sealed class EdgeHost : IInputHost
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(parts);
-        _options = options;
+        (_options, _localParsers) = (options, options.Parsers);
         parts = parts with { Machine = pair?.Machine };
         _streams = new(options, parts, now);
         if (pair is not null) _pair = new(pair, parts, () => _streams.All.Select(stream => stream.Source), now);
@@ -289,9 +293,29 @@ public sealed class EdgeHost : IInputHost
     {
         ArgumentNullException.ThrowIfNull(change);
         _path.Read(now);
-        _sources.ChangeParsers(change);
-        _path.Routed?.ChangeParsers(change.Parsers);
+        UseParsers(change.Parsers, _centralParsers);
         _reports.Report(EventActions.ConfigurationChanged, change.Text, now);
+    }
+
+    bool ICentralHost.IsEdge => true;
+
+    ParserSet ICentralHost.LocalParsers => _localParsers;
+
+    void ICentralHost.Configure(CentralDocument document, IReadOnlyList<InputOptions> inputs, ClockReading now)
+    {
+        _path.Configure(inputs, document.Steps, now);
+        _sources.SetInputs(inputs, [.. _options.Inputs, .. document.Inputs.Values], _path.Parts.Counters);
+        if (_centralParsers.Count + document.Parsers.Count > 0) UseParsers(_localParsers, document.Parsers);
+    }
+
+    void ICentralHost.Report(string text, bool isError, ClockReading now) =>
+        _reports.Report(isError ? EventActions.Refused : EventActions.ConfigurationChanged, text, now);
+
+    private void UseParsers(ParserSet local, IReadOnlyList<ParserOfFile> central)
+    {
+        (_localParsers, _centralParsers) = (local, central);
+        _sources.ChangeParsers(ParserChange.Of(_sources.Parsers, local.With(central)));
+        _path.Routed?.ChangeParsers(_sources.Parsers);
     }
 
     /// <summary>Reports that new parsers were refused, so that the ones before go on.</summary>

@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Hosting.Members;
@@ -32,6 +33,7 @@ public sealed partial class EdgeNode : INode
     private readonly HostWithInputs _inputs;
     private readonly EdgeSources _sources;
     private readonly EdgeParsers _parsers;
+    private readonly CentralService? _applier; // Null unless the edge has opted in.
     private readonly GeoIpWatch _geoIp;
     private readonly CommandServices _commands;
     private readonly NodeMembers _members;
@@ -49,8 +51,9 @@ public sealed partial class EdgeNode : INode
         _disk = _runtime.OpenDisk(options.StopAtFreePercent);
         if (pair is not null)
         {
-            var once = options.Inputs.Where(input => input.IsOnce).Select(input => input.Name).ToList();
-            var files = new PairedFiles(InputsOf(config), once, () => _host?.HoldsTurn == true, logger);
+            IEnumerable<string> Once() =>
+                options.Inputs.Concat(_applier?.Current.Inputs.Values ?? []).Where(input => input.IsOnce).Select(input => input.Name);
+            var files = new PairedFiles(InputsOf(config), Once, () => _host?.HoldsTurn == true, logger);
             var inbox = _runtime.Host.AddInbox("partner", PairLink.MessagesMax);
             _pair = new(
                 pair,
@@ -76,8 +79,7 @@ public sealed partial class EdgeNode : INode
         _host = new(options, PartsOf(config, _runtime.Links), parts, _runtime.Clock.Read(), _commands.Enforcement, accessPoints, _members);
         _fleetFile = FleetFile.Open(_host.Fleet, config.Options.DataDirectory);
         _host.MemberReports = () => _members.Reports;
-        _sources = new(_runtime, config.Options.DataDirectory, logger);
-        _sources.Restore(_host);
+        _sources = new(_runtime, config.Options.DataDirectory, logger) { CentralSteps = () => _applier?.Current.Steps ?? [] };
         var hold = new HoldLog(logger);
         _inputs = new(_host, _runtime.Host, _runtime.Clock, new(logger, () => Error() ?? ""))
         {
@@ -88,9 +90,17 @@ public sealed partial class EdgeNode : INode
         };
         _inputs.Commands.Collected = _commands.Post;
         if (_host.CommandHost.Relay is { } relay) _inputs.Commands.Relay = poll => relay.Respond(poll.Span, config.Options.Descriptions);
+        if (options.Fleet is { } limits)
+        {
+            _applier = new(_central, limits, _host, _inputs, config.Options.DataDirectory, config.Options.KeyFile, logger) { Poll = Offer };
+            _applier.Restore(_runtime.Clock.Read());
+            _host.Fleet.IsActive = true;
+        }
+
+        _sources.Restore(_host); // After the central inputs are known.
         InputGate.AddTo(_runtime.Memory);
         _host.AddTo(_runtime.Memory);
-        _parsers = new(_runtime, options.Parsers, options.Probes, logger);
+        _parsers = new(_runtime, options.Parsers, options.Probes, logger) { Central = () => _applier?.Current.Parsers ?? [] };
         _geoIp = new(options.GeoIpFiles, logger);
         _geoIp.Refresh();
         _host.GeoIpError = () => _geoIp.Error;
@@ -127,6 +137,7 @@ public sealed partial class EdgeNode : INode
             if (node._geoIp.Service is { } reload) node._runtime.Start(reload);
             var pages = node._sources.Pages.Concat(node._parsers.Pages).ToDictionary();
             await node._runtime.ServeMetricsAsync(node.Metrics, node.Error, pages, node.Warning);
+            if (node._applier is { } applier) node._runtime.Start(applier.Service);
             return node;
         }
         catch
@@ -151,6 +162,13 @@ public sealed partial class EdgeNode : INode
 
     private async Task PostAsync(object message, CancellationToken cancel) =>
         await _runtime.AskAsync(HostInput.OfRequest(new ForCommands(message)), cancel);
+
+    private void Offer()
+    {
+        if (_host.Fleet.View is not { } view) return;
+        var entry = view.Certificate.Manifest.Find(FleetApi.EdgePrefix + _runtime.Config.Options.Id);
+        _central.Offer(entry?.Revision ?? 0, entry is null ? "" : view.Texts[entry.Sha256]);
+    }
 
     private static string InputsOf(NodeConfig config) => Path.Combine(config.Options.DataDirectory, "inputs");
 
@@ -220,7 +238,10 @@ public sealed partial class EdgeNode : INode
     private static partial void LogUnknownChannel(ILogger logger, string channel);
 
     private IEnumerable<Metric> Metrics() =>
-        [.. _inputs.Metrics(), .. _sources.Metrics(), .. _members.Metrics(), .. _geoIp.Metrics(), .. _pair?.Metrics() ?? []];
+    [
+        .. _inputs.Metrics(), .. _sources.Metrics(), .. _members.Metrics(), .. _geoIp.Metrics(), .. _pair?.Metrics() ?? [],
+        .. _applier?.Metrics() ?? [],
+    ];
 
     private string? Warning()
     {

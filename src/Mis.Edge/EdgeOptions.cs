@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Mis.Edge.Central;
 using Massif.Mis.Edge.Collections;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.GeoIp;
@@ -54,6 +55,9 @@ public sealed record EdgeOptions(
     /// <summary>Gets the limits for commands of the cores, and where they take effect.</summary>
     public CommandOptions Commands { get; init; } = CommandOptions.Default;
 
+    /// <summary>Gets what a central configuration may do; null if the edge takes none.</summary>
+    internal CentralLimits? Fleet { get; init; }
+
     /// <inheritdoc />
     public IEnumerable<ListenAddress> Listens =>
         Inputs.Select(input => input.Listens).Concat(Commands.Enforcers.Select(enforcer => enforcer.Listens)).OfType<ListenAddress>();
@@ -95,6 +99,7 @@ public sealed record EdgeOptions(
             Pipeline = PipelineSteps.Read(section),
             Commands = CommandOptions.Read(section.Map("commands", required: false), EnforcerKinds.All),
         };
+        options = options with { Fleet = CentralLimits.Read(section, options.Inputs, options.Pipeline) };
         section.End();
         return options;
     }

@@ -26,7 +26,9 @@ internal sealed partial class EdgeParsers(
     private volatile string? _warning;
     private bool _isStarted;
 
-    /// <summary>Gets the parsers in use.</summary>
+    public required Func<IReadOnlyList<ParserOfFile>> Central { get; init; }
+
+    /// <summary>Gets the local parsers in use.</summary>
     public ParserSet Current => _state.Parsers;
 
     /// <summary>Gets which probes do not work with the parsers in use; null if all do.</summary>
@@ -42,7 +44,7 @@ internal sealed partial class EdgeParsers(
     private byte[] ReadPage()
     {
         var state = _state;
-        return ParserPage.Of(state.Parsers, state.Refused).ToJson();
+        return ParserPage.Of(state.Parsers.With(Central()), state.Refused).ToJson();
     }
 
     private async Task WatchAsync(string directory, CancellationToken cancel)

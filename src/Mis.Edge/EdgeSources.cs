@@ -41,12 +41,12 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
         get
         {
             // A step cannot anonymize a line without fields, and the readers of a channel are not known here.
-            SamplesWithheld? hidden = Anonymizes || _steps.Any(step => step.Channel is not null) ? SamplesWithheld.Pipeline : null;
+            SamplesWithheld? Hidden() => Anonymizes || _steps.Any(step => step.Channel is not null) ? SamplesWithheld.Pipeline : null;
             var pages = new Dictionary<string, Func<CancellationToken, Task<byte[]>>>
             {
-                [SourcePage.Path] = cancel => ReadPageAsync(hidden ?? SamplesWithheld.NoAccess, cancel),
+                [SourcePage.Path] = cancel => ReadPageAsync(Hidden() ?? SamplesWithheld.NoAccess, cancel),
             };
-            if (_samplePath is not null) pages[_samplePath] = cancel => ReadPageAsync(hidden, cancel);
+            if (_samplePath is not null) pages[_samplePath] = cancel => ReadPageAsync(Hidden(), cancel);
             return pages;
         }
     }
@@ -54,7 +54,9 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
     /// <summary>Gets the service that writes the file.</summary>
     public Service Service => new("sources", SaveAsync);
 
-    private bool Anonymizes => _steps.Any(step => step.Kind == AnonymiseStep.Kind);
+    public required Func<IEnumerable<StepOptions>> CentralSteps { get; init; }
+
+    private bool Anonymizes => _steps.Concat(CentralSteps()).Any(step => step.Kind == AnonymiseStep.Kind);
 
     /// <summary>Returns the metrics that name sources; none if the pipeline anonymizes, because metrics leave the machine.</summary>
     public IEnumerable<Metric> Metrics() => _watch is null || Anonymizes ? [] : [_watch.UnparsedShares];

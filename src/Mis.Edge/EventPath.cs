@@ -8,6 +8,7 @@ using Massif.Get.Records;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Members;
 using Massif.Mis.Edge.Pipeline;
 using Massif.Mis.Edge.Probes;
@@ -30,8 +31,6 @@ internal sealed class EventPath
     private readonly EdgeStreams _streams;
     private readonly SourceWatch _sources;
     private readonly CommandHost _commands;
-    private readonly InputState[] _inputs;
-    private readonly EventPipeline? _pipeline; // Null if it has no steps.
     private readonly EdgeProbes? _probes; // Null if there are none.
     private readonly TrustedClock _clock;
     private readonly InternalEvents _internal;
@@ -42,6 +41,8 @@ internal sealed class EventPath
     private readonly WaitingMessages? _waiting; // Null without access points.
     private readonly RoutedMessages? _routed; // Null if the edge cannot have members. At most one of the two has messages.
     private readonly Counters.Counter _events, _internalEvents, _parsedAhead;
+    private InputState[] _inputs;
+    private EventPipeline? _pipeline; // Null if it has no steps.
     private TrustedTime _trusted;
     private ClockReading _now; // The latest reading.
 
@@ -60,7 +61,7 @@ internal sealed class EventPath
         _commands = commands;
         Parts = parts;
         _clock = new(streams.Bulk.Source.LastWallNanoseconds); // The edge's own events go there, so the last one before a stop too.
-        _inputs = [.. options.Inputs.Select((input, number) => new InputState(input, number, parts.Counters))];
+        _inputs = InputState.Of(options.Inputs, [], parts.Counters);
         if (options.Pipeline.Count > 0) _pipeline = new(options.Pipeline, parts.Counters) { IsDetailOn = _commands.Demands.IsOn };
         var name = parts.Domain[parts.Self].Id;
         if (options.Probes.Count > 0) _probes = new(options.Probes, options.Pipeline, name, parts.Counters);
@@ -92,6 +93,16 @@ internal sealed class EventPath
 
     // The pipeline and the probes wait for the messages that members are parsing.
     public Instant? NextDeadline => _routed?.NextDeadline ?? Instant.Earlier(_pipeline?.NextRelease, _probes?.NextDeadline);
+
+    public void Configure(IReadOnlyList<InputOptions> inputs, IReadOnlyList<StepOptions> central, in ClockReading now)
+    {
+        Read(now);
+        Release(now, KeptEvents.All);
+        _inputs = InputState.Of(inputs, _inputs, Parts.Counters);
+        if (_options.Pipeline.Count == 0) _pipeline = central.Count == 0 ? null : new([], Parts.Counters);
+        _pipeline?.SetCentral(central, Parts.Counters);
+        _probes?.SetPipeline(_options.Pipeline.Concat(central));
+    }
 
     public void AddTo(MemoryBound bound)
     {

@@ -32,6 +32,8 @@ public static class MetricHelp
             new("massif_listener_file_errors_total", Edge | Agent, ["listener"], "Files and directories that could not be opened or read."),
             new("massif_listener_files_refused_total", Edge | Agent, ["listener", "reason"],
                 "Files that match the pattern of a file input but are not read."),
+            new("massif_central_revision", Edge | Agent, [], "Revision of the central configuration that is active; 0 for none."),
+            new("massif_central_rejected_revision", Edge | Agent, [], "Central revision that is invalid or fails here; 0 for none."),
             new("massif_listener_log_errors_total", Edge | Agent, ["listener"], "Container logs that could not be read."),
             new("massif_syslog_connections", Edge | Agent, [], "Open connections from senders."),
         ]),

@@ -9,7 +9,7 @@ internal sealed class InputActivity(string name, bool isLive)
 
     public string Name => name;
 
-    public bool IsLive => isLive;
+    public bool IsLive { get; set; } = isLive;
 
     /// <summary>
     /// Gets the clock by which the silence of a source is judged: it runs while other sources speak. Of a pause of the whole input it

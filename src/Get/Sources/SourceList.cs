@@ -26,7 +26,7 @@ public sealed class SourceList
     private const long Second = 1_000_000_000;
 
     private readonly int _limit;
-    private readonly InputActivity[] _inputs;
+    private InputActivity[] _inputs;
     private readonly Dictionary<ulong, Source> _byHash = [];
     private readonly SourceGroup _new = new();
     private readonly SourceGroup _known = new(); // Those with a rhythm.
@@ -53,6 +53,13 @@ public sealed class SourceList
 
     /// <summary>Gets all sources.</summary>
     public IEnumerable<Source> All => _known.All.Concat(_new.All);
+
+    /// <summary>Adds the input with the next number, or sets whether an existing one is expected to send.</summary>
+    public void SetInput(int number, string name, bool isLive)
+    {
+        if (number == _inputs.Length) _inputs = [.. _inputs, new(name, isLive)];
+        _inputs[number].IsLive = isLive;
+    }
 
     /// <summary>Adds a line to its source, and returns the source.</summary>
     /// <param name="key">The name of the source.</param>

@@ -37,6 +37,9 @@ public abstract record InputOptions(string Name)
     /// <summary>Creates the framing of a new connection; called only for inputs with connections.</summary>
     public virtual IMessageFraming NewFraming() => throw new InvariantViolationException($"The input {Name} has no connections.");
 
+    /// <summary>Returns whether it reads a file, or has read it before its rotation.</summary>
+    internal virtual bool ReadsFile(string path) => false;
+
     /// <summary>Creates the input without opening anything.</summary>
     public abstract IInput Create(InputContext context);
 }

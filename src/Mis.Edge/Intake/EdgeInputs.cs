@@ -1,4 +1,3 @@
-using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Positions;
@@ -20,59 +19,38 @@ internal sealed partial class EdgeInputs : IDisposable
     private readonly InputLosses[] _losses;
     private readonly CancellationTokenSource _end = new();
     private readonly Func<bool> _holdsTurn;
-    private readonly HashSet<string> _once;
     private readonly IReadOnlyList<InputOptions> _options;
     private readonly InputCommands _commands;
     private readonly string _directory;
-    private bool _isRestored;
+    private bool _isRestored, _isOpen;
     private int _turns; // How many inputs run now that must run once.
 
-    private EdgeInputs(
-        IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, InputCommands commands, ILogger logger,
-        Func<ContainerRecord, SignedRecord>? sign, Func<NodeConfig>? config)
+    /// <summary>Creates the inputs without opening them.</summary>
+    /// <param name="options">Their settings.</param>
+    /// <param name="gate">Receives their losses.</param>
+    /// <param name="shared">The context, with the number of the first input and the parent of their state directories.</param>
+    /// <param name="holdsTurn">Returns whether inputs that must run once run on this machine.</param>
+    public EdgeInputs(IReadOnlyList<InputOptions> options, InputGate gate, InputContext shared, Func<bool> holdsTurn)
     {
-        (_logger, _holdsTurn, _options, _commands, _directory) = (logger, holdsTurn, options, commands, directory);
-        _losses = [.. options.Select((one, i) => new InputLosses(i, one.Name, gate, directory, logger))];
-        _once = [.. options.Where(one => one.IsOnce).Select(one => one.Name)];
-        _make = i => options[i].Create(new(i, gate, TimeProvider.System)
+        (_logger, _commands, _directory) = (shared.Logger, shared.Commands, shared.StateDirectory);
+        (_holdsTurn, _options) = (holdsTurn, options);
+        _losses = [.. options.Select((one, i) => new InputLosses(shared.Number + i, one.Name, gate, _directory, _logger))];
+        _make = i => options[i].Create(shared with
         {
-            Logger = logger,
-            Commands = commands,
-            Sign = sign,
-            Config = config,
+            Number = shared.Number + i,
             Gaps = _losses[i].Gaps,
-            StateDirectory = Path.Combine(directory, options[i].Name),
+            StateDirectory = Path.Combine(_directory, options[i].Name),
         });
         _inputs = [.. options.Select((one, i) => (one.Name, _make(i)))];
     }
 
-    /// <summary>Opens all inputs, or none.</summary>
-    /// <param name="options">Their settings.</param>
-    /// <param name="gate">Receives the data.</param>
-    /// <param name="directory">Here each input has a directory for its state.</param>
-    /// <param name="holdsTurn">Returns whether inputs that must run once run on this machine.</param>
-    /// <param name="commands">What commands require of them.</param>
-    /// <param name="logger">The log of the node.</param>
-    /// <param name="sign">Signs a record with the key of the edge; null in an agent.</param>
-    /// <param name="config">Returns the configuration in the current epoch; null in an agent.</param>
+    /// <summary>Opens the inputs before their services start.</summary>
     /// <exception cref="IOException">An address or a file is not available.</exception>
-    public static EdgeInputs Open(
-        IReadOnlyList<InputOptions> options, InputGate gate, string directory, Func<bool> holdsTurn, InputCommands commands, ILogger logger,
-        Func<ContainerRecord, SignedRecord>? sign = null, Func<NodeConfig>? config = null)
+    public void Open()
     {
-        var inputs = new EdgeInputs(options, gate, directory, holdsTurn, commands, logger, sign, config);
-        try
-        {
-            for (var i = 0; i < options.Count; i++)
-                if (!inputs.RunsInTurns(i)) inputs._inputs[i].Input.Open();
-        }
-        catch
-        {
-            foreach (var (_, input) in inputs._inputs) input.Dispose();
-            throw;
-        }
-
-        return inputs;
+        for (var i = 0; i < _inputs.Length; i++)
+            if (!RunsInTurns(i)) _inputs[i].Input.Open();
+        _isOpen = true;
     }
 
     /// <summary>Returns the services that run the inputs; called once.</summary>
@@ -83,10 +61,11 @@ internal sealed partial class EdgeInputs : IDisposable
     ];
 
     /// <summary>Returns the counters.</summary>
-    public IEnumerable<Metric> Metrics() =>
-        _once.Count == 0 ? Counters() : Counters().Append(Metric.Of("massif_pair_turn", Volatile.Read(ref _turns)));
+    public static IEnumerable<Metric> Metrics(IReadOnlyList<EdgeInputs> all) => all.Any(one => one._options.Any(input => input.IsOnce))
+        ? Counters(all).Append(Metric.Of("massif_pair_turn", all.Sum(one => Volatile.Read(ref one._turns))))
+        : Counters(all);
 
-    private IEnumerable<Metric> Counters() => _inputs
+    private static IEnumerable<Metric> Counters(IEnumerable<EdgeInputs> all) => all.SelectMany(one => one._inputs)
         .SelectMany(one => one.Input.Counters.Select(counter => (Counter: counter, one.Name)))
         .GroupBy(one => one.Counter.Name)
         .Select(group => new Metric(
@@ -105,12 +84,17 @@ internal sealed partial class EdgeInputs : IDisposable
     public void End() => _end.Cancel();
 
     /// <inheritdoc />
-    public void Dispose() => _end.Dispose();
+    public void Dispose()
+    {
+        for (var i = 0; i < _inputs.Length; i++)
+            if (!RunsInTurns(i)) _inputs[i].Input.Dispose();
+        _end.Dispose();
+    }
 
     /// <summary>The first run uses the input as opened at the start; later runs open it again.</summary>
     private Service ServiceOf(string name, IInput input, int number)
     {
-        var isOpen = !RunsInTurns(number);
+        var isOpen = _isOpen;
         return new($"listener-{name}", async cancel =>
         {
             using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, _end.Token);

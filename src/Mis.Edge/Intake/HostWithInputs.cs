@@ -1,6 +1,11 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Net.Sockets;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Sockets;
+using Massif.Reb.Kernel;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
@@ -15,7 +20,12 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     : ISynchronousHost<EdgeInput>, IDisposable
 {
     private readonly InputGate _gate = new(handle);
-    private EdgeInputs? _inputs;
+    private readonly CancellationTokenSource _shutdown = new();
+    private ImmutableList<EdgeInputs> _inputs = [];
+    private (InputContext Context, Func<bool> HoldsTurn) _shared;
+
+    /// <summary>Gets a task that completes when the host accepts input.</summary>
+    public Task Accepting => _gate.Accepting;
 
     /// <summary>Gets what runs on the host's thread after each turn.</summary>
     public Action? AfterTurn { get; init; }
@@ -44,7 +54,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     /// <inheritdoc />
     public bool WasUrgent => host.WasUrgent;
 
-    /// <summary>Opens all inputs, or none, and returns the services that run them.</summary>
+    /// <summary>Opens the local inputs, and returns the services that run them.</summary>
     /// <param name="options">Their settings.</param>
     /// <param name="directory">Here each input has a directory for its state.</param>
     /// <param name="holdsTurn">Returns whether inputs that must run once run on this machine.</param>
@@ -53,12 +63,57 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     public IEnumerable<Service> Open(
         IReadOnlyList<InputOptions> options, string directory, Func<bool> holdsTurn, ILogger logger)
     {
-        _inputs = EdgeInputs.Open(options, _gate, directory, holdsTurn, Commands, logger, Sign, Config);
-        return _inputs.Services();
+        var context = new InputContext(0, _gate, TimeProvider.System) { Logger = logger, Commands = Commands, StateDirectory = directory };
+        (_shared, _inputs) = ((context, holdsTurn), [new(options, _gate, context with { Sign = Sign, Config = Config }, holdsTurn)]);
+        _inputs[0].Open();
+        return _inputs[0].Services();
     }
 
+    /// <summary>Throws if an input could not be opened. It accepts no connection, and skips a port that another input will free.</summary>
+    public void Probe(InputOptions options, bool ownsPort)
+    {
+        if (options.Listens is not { Address: var address, IsUdp: var isUdp })
+        {
+            var directory = Path.Combine(_shared.Context.StateDirectory, options.Name);
+            using var input = options.Create(_shared.Context with { StateDirectory = directory });
+            input.Open();
+            return;
+        }
+
+        try
+        {
+            var (type, protocol) = isUdp ? (SocketType.Dgram, ProtocolType.Udp) : (SocketType.Stream, ProtocolType.Tcp);
+            using var socket = new Socket(address.AddressFamily, type, protocol);
+            if (address.Address.Equals(IPAddress.IPv6Any)) socket.DualMode = true;
+            socket.Bind(ownsPort ? new(address.Address, 0) : address);
+        }
+        catch (SocketException cause)
+        {
+            throw ListenerException.Of(isUdp ? "UDP" : "TCP", address, cause);
+        }
+    }
+
+    /// <summary>Starts another input. The host must know its number.</summary>
+    public AddedInput Add(InputOptions options, int number, Func<string, string?> guard)
+    {
+        var context = _shared.Context with { Number = number, FileGuard = guard, Shutdown = _shutdown.Token };
+        var input = new EdgeInputs([options], _gate, context, _shared.HoldsTurn);
+        ImmutableInterlocked.Update(ref _inputs, all => all.Add(input));
+        return new(options.Name, input);
+    }
+
+    public async Task RemoveAsync(AddedInput added)
+    {
+        await added.DisposeAsync();
+        await _gate.DrainAsync(_shutdown.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        ImmutableInterlocked.Update(ref _inputs, all => all.Remove(added.Input));
+    }
+
+    /// <summary>Runs an action on the host's thread.</summary>
+    public Task CallAsync(Action<ClockReading> action, CancellationToken cancel) => _gate.CallAsync(() => action(clock.Read()), cancel);
+
     /// <summary>Returns the counters of the inputs.</summary>
-    public IEnumerable<Metric> Metrics() => _inputs?.Metrics() ?? [];
+    public IEnumerable<Metric> Metrics() => EdgeInputs.Metrics(_inputs);
 
     /// <inheritdoc />
     public void Step(in EdgeInput input)
@@ -92,7 +147,8 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         host.EndTurn(now);
         // The host discards the later bytes of a dropped connection, but still answers its questions with yes. So the connection is closed
         // before the answers go out. Otherwise RELP would acknowledge messages that became no events.
-        while (host.TryTakeDropped(out var connection)) _inputs?.Close(connection);
+        while (host.TryTakeDropped(out var connection))
+            foreach (var inputs in _inputs) inputs.Close(connection);
         while (host.TryTakeDurable(out var question)) _gate.Answer(question);
         _gate.Set(host.Accepts, host.AcceptsUrgent);
         room.Take(host.Accepts, now.Now);
@@ -106,13 +162,15 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     public void EndInputs()
     {
         _gate.Release();
-        _inputs?.End();
+        _shutdown.Cancel();
+        _inputs.FirstOrDefault()?.End();
     }
 
     /// <summary>Ends what still waits for an answer. Call it after the host has stopped.</summary>
     public void Dispose()
     {
         _gate.End();
-        _inputs?.Dispose();
+        _inputs.FirstOrDefault()?.Dispose();
+        _shutdown.Dispose();
     }
 }

@@ -6,6 +6,7 @@ using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Gateways;
 using Massif.Mis.Edge.Inputs.Sockets;
+using Massif.Reb.Kernel;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Edge;
@@ -70,6 +71,14 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
         bound.Add("queued datagrams", DatagramBytesMax);
         bound.Add("queued complete messages", MessageBytesMax);
     }
+
+    public Task Accepting => _open.Task;
+
+    public Task CallAsync(Action action, CancellationToken cancel) => new Call(action).SendAsync(_messages, cancel);
+
+    /// <summary>Completes when the host has processed the data that is queued now.</summary>
+    public Task DrainAsync(CancellationToken cancel) =>
+        Task.WhenAll(_streams.Concat([_datagrams, _messages]).Select(inbox => new Call(null).SendAsync(inbox, cancel)));
 
     /// <summary>Opens or closes the gate; called by the host after each turn.</summary>
     /// <param name="open">Whether it is open for all senders.</param>
@@ -286,4 +295,19 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     }
 
     private static int InboxOf(long connection) => (int)(connection % StreamInboxes);
+
+    private sealed class Call(Action? action) : TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), IHostRequest
+    {
+        public async Task SendAsync(Inbox<EdgeInput> inbox, CancellationToken cancel)
+        {
+            if (!await inbox.PostAsync(new(EdgeInputKind.Bus, HostInput.OfRequest(this)), cancel)) SetCanceled(cancel);
+            await Task.WaitAsync(cancel);
+        }
+
+        public void Answer(object host)
+        {
+            action?.Invoke();
+            SetResult();
+        }
+    }
 }

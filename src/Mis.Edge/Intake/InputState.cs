@@ -31,6 +31,10 @@ internal sealed class InputState(InputOptions options, int number, Counters coun
 
     private Counters.Counter Gaps { get; } = counters.Of($"massif_listener_gaps_total{{listener=\"{options.Name}\"}}");
 
+    /// <summary>Returns the states for a list of inputs. Unchanged inputs keep theirs, to which their connections refer.</summary>
+    public static InputState[] Of(IEnumerable<InputOptions> inputs, InputState[] old, Counters counters) =>
+        [.. inputs.Select((one, i) => i < old.Length && ReferenceEquals(old[i].Options, one) ? old[i] : new(one, i, counters))];
+
     /// <summary>Counts a gap, and returns the text of its event.</summary>
     public string TakeGap(in EdgeInput gap)
     {

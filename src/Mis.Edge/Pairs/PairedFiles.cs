@@ -9,10 +9,10 @@ namespace Massif.Mis.Edge.Pairs;
 /// on from there.
 /// </summary>
 /// <param name="directory">The directory with one directory for each input.</param>
-/// <param name="inputs">The names of the inputs.</param>
+/// <param name="inputs">Returns the names of the inputs.</param>
 /// <param name="holdsTurn">Returns whether this machine runs them.</param>
 /// <param name="logger">The log of the node.</param>
-internal sealed partial class PairedFiles(string directory, IReadOnlyCollection<string> inputs, Func<bool> holdsTurn, ILogger logger)
+internal sealed partial class PairedFiles(string directory, Func<IEnumerable<string>> inputs, Func<bool> holdsTurn, ILogger logger)
 {
     private const int BytesMax = 4 * 1024 * 1024;
     private readonly Dictionary<string, DateTime> _sent = [];
@@ -23,7 +23,7 @@ internal sealed partial class PairedFiles(string directory, IReadOnlyCollection<
     {
         if (!holdsTurn()) return;
         if (++_ticks % 10 == 0) _sent.Clear();
-        foreach (var input in inputs)
+        foreach (var input in inputs())
         {
             var home = Path.Combine(directory, input);
             if (!Directory.Exists(home)) continue;
@@ -76,7 +76,7 @@ internal sealed partial class PairedFiles(string directory, IReadOnlyCollection<
         var end = message.IndexOf((byte)'\n');
         if (end is < 0 or > 512) return false;
         var parts = Encoding.UTF8.GetString(message[..end]).Split('/');
-        if (parts.Length != 2 || !inputs.Contains(parts[0]) || parts[1].Length == 0 || parts[1][0] == '.') return false;
+        if (parts.Length != 2 || !inputs().Contains(parts[0]) || parts[1].Length == 0 || parts[1][0] == '.') return false;
         (input, name) = (parts[0], parts[1]);
         body = message[(end + 1)..];
         return true;

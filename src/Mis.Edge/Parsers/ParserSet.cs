@@ -125,6 +125,15 @@ public sealed record ParserSet(IReadOnlyList<ParserOfFile> Files, EventTranslato
         return new(ordered, new(ParserList.Standard with { Messages = [.. MessagesOf(ordered)] }));
     }
 
+    /// <summary>Adds central parsers between the local and the built-in ones. A local parser with the same name hides one.</summary>
+    internal ParserSet With(IReadOnlyList<ParserOfFile> central)
+    {
+        if (central.Count == 0) return this;
+        var isOwn = Files.ToLookup(one => one is { Text: not null, Plugin: null });
+        var added = central.ExceptBy(Names, one => one.Parser.Name!.Text);
+        return Of([.. isOwn[true], .. added, .. isOwn[false]]) with { Directory = Directory };
+    }
+
     private static IEnumerable<Versioned<IMessageParser>> MessagesOf(IEnumerable<ParserOfFile> files) =>
         InCode.Select(one => one.Parser).Concat(files.Select(file => file.Parser));
 

@@ -30,14 +30,16 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
 
     private readonly Replacements _replacements = new() { Named = named, Excepted = excepted };
 
-    public static Func<PipelineStep> Read(YamlMap entry)
+    public static Func<PipelineStep> Read(YamlMap entry) => Read(entry, ReadKey);
+
+    public static Func<PipelineStep> Read(YamlMap entry, Func<YamlMap, Pseudonyms?> key)
     {
         if (entry.Map(Kind) is not { } map) return () => new AnonymiseStep(FieldSet.None, FieldSet.None, AnonymousForm.Drop, null);
         var names = map.Values("fields", NameOf, AllowedNames, 1, FieldsMax);
         var others = map.Values("except", NameOf, AllowedNames, 0, FieldsMax);
         if (others.Intersect(names).Any()) map.Error("except", "has a field that is also in fields");
         var form = map.EnumOrNull<AnonymousForm>("how");
-        var pseudonyms = form == AnonymousForm.Pseudonym ? ReadKey(map) : null;
+        var pseudonyms = form == AnonymousForm.Pseudonym ? key(map) : null;
         if (form is AnonymousForm.Drop or AnonymousForm.Mask) map.Refuse("key_file", "requires how: pseudonym");
         map.Know(one => one.Text("key_file"));
         map.End();
@@ -90,7 +92,7 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         [.. names.Select(name => name.Field).OfType<EventField>()],
         [.. names.Select(name => name.Label).OfType<string>().Select(Encoding.UTF8.GetBytes)]);
 
-    private static Pseudonyms? ReadKey(YamlMap map)
+    public static Pseudonyms? ReadKey(YamlMap map)
     {
         var name = map.Text("key_file");
         if (name.Length == 0) return null;

@@ -30,8 +30,9 @@ public sealed class PipelineMark(int input)
 /// <summary>The steps between translation and spool, in order. Deterministic: time is an argument. Not thread-safe.</summary>
 public sealed class EventPipeline
 {
-    private readonly Stage[] _stages;
+    private readonly int _local;
     private readonly EncodedEvent _seen = new();
+    private Stage[] _stages;
 
     /// <summary>Creates the steps with empty states.</summary>
     public EventPipeline(IReadOnlyList<StepOptions> steps, Counters counters)
@@ -39,7 +40,12 @@ public sealed class EventPipeline
         ArgumentNullException.ThrowIfNull(steps);
         ArgumentNullException.ThrowIfNull(counters);
         _stages = [.. steps.Select((step, index) => Stage.Of(index + 1, step, counters))];
+        _local = steps.Count;
     }
+
+    /// <summary>Replaces the steps that follow the local ones. Release their events first.</summary>
+    internal void SetCentral(IEnumerable<StepOptions> steps, Counters counters) =>
+        _stages = [.. _stages[.._local], .. steps.Select(step => Stage.Of(0, step, counters))];
 
     /// <summary>Gets the number, kind and reason of each step, and its counter of dropped, changed or merged events.</summary>
     public IEnumerable<(int Number, string Kind, string? DropReason, long Events)> Steps =>
@@ -133,6 +139,8 @@ public sealed class EventPipeline
             isSeen = true;
             var view = _seen.View;
             if (options.If is { } condition && condition.Holds(view) == step.IsForOthers) continue;
+            // Agents report commands and configurations as ordinary messages, which the center must not suppress.
+            if (i >= _local && step is not AnonymiseStep && view.Text(EventField.App).SequenceEqual("massif-agent"u8)) continue;
             var result = step.Take(draft, view, arrival);
             if (result is StepResult.Changed or StepResult.Dropped or StepResult.Merged) events.Add();
             if (result is not (StepResult.Passed or StepResult.Changed)) return new(result, i + 1);

@@ -39,6 +39,8 @@ internal sealed partial class LabelStep(IReadOnlyList<(byte[] Name, byte[] Value
         return () => new LabelStep(labels);
     }
 
+    public bool Overwrites(LabelStep other) => labels.Any(one => other.Labels.Any(its => its.Name.AsSpan().SequenceEqual(one.Name)));
+
     /// <summary>Returns the room that the labels of these steps need in one event, in bytes.</summary>
     public static int BytesOf(IEnumerable<LabelStep> steps) => steps
         .SelectMany(step => step.Labels)

@@ -12,7 +12,7 @@ public static class PipelineSteps
     /// <summary>The kind of the step that replaces values.</summary>
     public const string Anonymise = AnonymiseStep.Kind;
 
-    private const int StepsMax = 64;
+    internal const int StepsMax = 64;
 
     /// <summary>Gets the kinds that drop events and change none, which an agent can apply too.</summary>
     public static IReadOnlyList<string> Filters { get; } = ["drop", "keep", "sample", "limit"];
@@ -33,14 +33,20 @@ public static class PipelineSteps
     ];
 
     /// <summary>Reads the list <c>pipeline</c> of a section; empty if there is none.</summary>
-    public static IReadOnlyList<StepOptions> Read(YamlMap section)
+    public static IReadOnlyList<StepOptions> Read(YamlMap section) => Read(section, [], AnonymiseStep.ReadKey);
+
+    /// <summary>Reads steps that follow the local ones, and share the room for labels and tags with them.</summary>
+    internal static IReadOnlyList<StepOptions> Read(YamlMap section, IReadOnlyList<StepOptions> local, Func<YamlMap, Pseudonyms?> key)
     {
         ArgumentNullException.ThrowIfNull(section);
         var (steps, tags) = (new List<StepOptions>(), new HashSet<string>(StringComparer.Ordinal));
-        var hasGeoIp = false;
+        var before = local.Select(step => step.Create()).ToList();
+        var hasGeoIp = before.Exists(step => step is GeoIpStep);
         foreach (var entry in section.Maps("pipeline", 0, StepsMax))
         {
-            if (ReadStep(entry) is not { } step) continue;
+            if (ReadStep(entry, key) is not { } step) continue;
+            if (step.Kind == LabelStep.Key && before.OfType<LabelStep>().Any(((LabelStep)step.Create()).Overwrites))
+                entry.Error(step.Kind, "cannot change a label that a local step sets");
             // Only steps add words. With a misspelt one, "keep" would drop every event.
             foreach (var word in step.If?.Tags.Except(tags) ?? []) entry.Error("if", $"no earlier step adds the tag '{word}'");
             if (step.Kind == TagStep.Key) tags.UnionWith(((TagStep)step.Create()).Words);
@@ -53,7 +59,8 @@ public static class PipelineSteps
             steps.Add(keepsLabels ? step with { Create = () => ((AnonymiseStep)step.Create()).Except(GeoIpStep.Labels) } : step);
         }
 
-        var bytes = LabelStep.BytesOf(steps.Where(step => step.Kind == LabelStep.Key).Select(step => (LabelStep)step.Create()));
+        tags.UnionWith(before.OfType<TagStep>().SelectMany(step => step.Words));
+        var bytes = LabelStep.BytesOf(local.Concat(steps).Where(step => step.Kind == LabelStep.Key).Select(one => (LabelStep)one.Create()));
         if (hasGeoIp) bytes += GeoIpStep.LabelBytes;
         if (bytes > EventDraft.PipelineLabelBytesMax)
             section.Error("pipeline", $"its labels take up {bytes} bytes per event", $"at most {EventDraft.PipelineLabelBytesMax}");
@@ -65,7 +72,7 @@ public static class PipelineSteps
     public static IReadOnlyList<GeoIpFile> GeoIpFilesOf(IEnumerable<StepOptions> steps) =>
         steps.FirstOrDefault(step => step.Kind == GeoIpStep.Key)?.Create() is GeoIpStep found ? found.Files : [];
 
-    private static StepOptions? ReadStep(YamlMap entry)
+    private static StepOptions? ReadStep(YamlMap entry, Func<YamlMap, Pseudonyms?> key)
     {
         var kinds = All.Where(kind => entry.Has(kind.Key)).ToList();
         if (kinds is not [var kind])
@@ -76,7 +83,7 @@ public static class PipelineSteps
         }
 
         var condition = entry.Has("if") ? ReadCondition(entry) : null;
-        var create = kind.Read(entry);
+        var create = kind.Key == Anonymise ? AnonymiseStep.Read(entry, key) : kind.Read(entry);
         entry.Know(map => map.Text("if", ""));
         var detail = entry.Has("on_demand") ? entry.Name("on_demand") : null;
         // No command may switch off what protects data, such as anonymise and channel.

@@ -20,7 +20,7 @@ public sealed class EdgeProbes
 
     private readonly RunningProbe[] _probes;
     private readonly Dictionary<Header, (RunningProbe, PossibleEvents)[]> _byHeader = []; // Most events do not matter to most probes.
-    private readonly EventPipeline? _changes; // The steps that change what alerts show; null if there are none.
+    private EventPipeline? _changes; // The steps that change what alerts show; null if there are none.
     private readonly EncodedEvent _encoded = new();
     private readonly EncodedEvent _changed = new();
     private readonly EventDraft _shown = new();
@@ -40,12 +40,17 @@ public sealed class EdgeProbes
         ArgumentNullException.ThrowIfNull(probes);
         ArgumentNullException.ThrowIfNull(counters);
         _probes = [.. probes.Select(one => new RunningProbe(one.Probe, counters))];
+        _alert = new(edge);
+        _show = Show;
+        SetPipeline(pipeline);
+    }
+
+    internal void SetPipeline(IEnumerable<StepOptions> pipeline)
+    {
         // Alerts do not show labels, but the conditions of later steps can depend on them.
         var changes = pipeline.Where(step => step.Kind is AnonymiseStep.Kind or ChannelStep.Key or LabelStep.Key or GeoIpStep.Key)
             .ToArray();
-        if (changes.Any(step => step.Kind is AnonymiseStep.Kind or ChannelStep.Key)) _changes = new(changes, new());
-        _alert = new(edge);
-        _show = Show;
+        _changes = changes.Any(step => step.Kind is AnonymiseStep.Kind or ChannelStep.Key) ? new(changes, new()) : null;
     }
 
     /// <summary>Gets the memory that the probes can use, in bytes.</summary>

@@ -24,7 +24,7 @@ public sealed class SourceWatch
     private readonly Counters.Counter _known;
     private readonly Counters.Counter _silent;
     private readonly Counters.Counter _replaced;
-    private readonly Counters.Counter[] _unparsed; // By the number of the input.
+    private Counters.Counter[] _unparsed = []; // By the number of the input.
     private readonly UnparsedJumps _jumps = new();
     private volatile MetricSample[] _shares = [];
     private Instant? _full; // Since when the edge accepts nothing.
@@ -33,10 +33,17 @@ public sealed class SourceWatch
     {
         Parsers = parsers;
         Failures = new(parser => counters.Of($"massif_parser_failures_total{{parser=\"{parser}\"}}").Add());
-        _list = new(inputs.Select(input => (input.Name, input.Messages.Mode == InputMode.Live && !input.IsOccasional)));
+        _list = new([]);
         _known = counters.Of("massif_sources");
         _silent = counters.Of("massif_sources_silent");
         _replaced = counters.Of("massif_sources_replaced_total");
+        SetInputs(inputs, inputs, counters);
+    }
+
+    internal void SetInputs(IReadOnlyList<InputOptions> inputs, IReadOnlyList<InputOptions> active, Counters counters)
+    {
+        foreach (var (number, input) in inputs.Index())
+            _list.SetInput(number, input.Name, input.Messages.Mode == InputMode.Live && !input.IsOccasional && active.Contains(input));
         _unparsed = [.. inputs.Select(input => counters.Of($"massif_listener_unparsed_events_total{{listener=\"{input.Name}\"}}"))];
     }
 

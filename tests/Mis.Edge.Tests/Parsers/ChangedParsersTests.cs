@@ -131,7 +131,7 @@ public sealed class ChangedParsersTests : IDisposable
 
     public void Dispose() => _made.Dispose();
 
-    private static string Parser(int version) => $$"""
+    internal static string Parser(int version) => $$"""
         parser: door
         version: {{version}}
         dataset: door
@@ -142,7 +142,7 @@ public sealed class ChangedParsersTests : IDisposable
           - {line: '<13>Dec  1 10:00:00 gate doord: u', fields: {user.name: u} }
         """;
 
-    private static List<Seen> ReadSpool(string directory)
+    internal static List<Seen> ReadSpool(string directory)
     {
         var events = new List<Seen>();
         using var disk = FileDisk.Open(directory, new(), _ => { });
@@ -166,5 +166,5 @@ public sealed class ChangedParsersTests : IDisposable
         return events;
     }
 
-    private sealed record Seen(string Message, string Dataset, string Action, string Version);
+    internal sealed record Seen(string Message, string Dataset, string Action, string Version);
 }

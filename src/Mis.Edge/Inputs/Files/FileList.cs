@@ -121,7 +121,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
         if (_files.TryGetValue(identity, out var file) && file is { Error: null, Missing: null } && file.Path == path) return true;
         try
         {
-            using var opened = FileOpener.Open(path);
+            using var opened = FileOpener.Open(path, context.FileGuard);
             return opened is not null && FileStatus.Of(opened)?.Identity == identity;
         }
         catch (RefusedLinkException refusal)
@@ -337,7 +337,7 @@ internal sealed partial class FileList(FilesOptions options, InputContext contex
     {
         try
         {
-            if (file.TryOpen(path) && file.Position.Fits(file.Handle!)) return true;
+            if (file.TryOpen(path, context.FileGuard) && file.Position.Fits(file.Handle!)) return true;
         }
         catch (RefusedLinkException refusal)
         {

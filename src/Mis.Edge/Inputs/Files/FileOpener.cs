@@ -4,8 +4,11 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Massif.Mis.Edge.Inputs.Files;
 
-/// <summary>A path leads through a symbolic link that is not followed.</summary>
-internal sealed class RefusedLinkException(string message) : IOException(message);
+/// <summary>A path leads through a symbolic link that is not followed, or to a file that a guard denies.</summary>
+internal sealed class RefusedLinkException(string message, bool isGuarded = false) : IOException(message)
+{
+    public bool IsGuarded => isGuarded;
+}
 
 /// <summary>Opens files in directories to which other users can write. It never waits for them, and takes no locks.</summary>
 /// <remarks>
@@ -30,7 +33,7 @@ internal static class FileOpener
     /// <summary>Opens a file for reading. Null if something else is there, such as a pipe.</summary>
     /// <exception cref="RefusedLinkException">A link on the way is not followed.</exception>
     /// <exception cref="IOException">It cannot be opened.</exception>
-    public static SafeFileHandle? Open(string path)
+    public static SafeFileHandle? Open(string path, Func<string, string?>? guard = null)
     {
         // The kernel follows links to bytes, which need not be UTF-8. So here each character of a name is one byte.
         var names = new Stack<string>();
@@ -59,7 +62,7 @@ internal static class FileOpener
                     }
                 }
 
-                if (names.Count == 0) return OpenFile(directory, name, flags, owners);
+                if (names.Count == 0) return OpenFile(directory, name, flags, owners, guard);
                 var next = OpenAt(directory, name, OnlyPath | flags); // If it is a link by now, the next name is not found in it.
                 directory?.Dispose();
                 directory = next;
@@ -76,12 +79,15 @@ internal static class FileOpener
     /// <summary>Returns the path of an open file without links; null if the system does not tell it.</summary>
     public static string? PathOf(SafeFileHandle file) => new FileInfo($"/proc/self/fd/{file.DangerousGetHandle()}").LinkTarget;
 
-    private static SafeFileHandle? OpenFile(SafeFileHandle? directory, string name, int flags, List<uint> owners)
+    private static SafeFileHandle? OpenFile(
+        SafeFileHandle? directory, string name, int flags, List<uint> owners, Func<string, string?>? guard)
     {
         // First without opening it, because that alone has effects on some devices.
         using var entry = OpenAt(directory, name, OnlyPath | flags);
         var status = EntryStatus.Of(entry);
         if (status.File is null) return null;
+        if (guard is not null && (PathOf(entry) is { } real ? guard(real) : "its real path is unknown") is { } reason)
+            throw new RefusedLinkException(reason, isGuarded: true);
         foreach (var owner in owners)
         {
             if (owner != 0 && owner != Native.User() && owner != status.Owner)

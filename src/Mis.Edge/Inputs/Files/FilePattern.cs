@@ -37,6 +37,11 @@ internal readonly record struct FilePattern(string Text)
     public bool Matches(string path) =>
         FileSystemName.MatchesSimpleExpression(Text, Text.Contains('/') ? path : Path.GetFileName(path), ignoreCase: false);
 
+    /// <summary>Returns whether the pattern names a path, perhaps with a suffix of rotation.</summary>
+    public bool Covers(string path) => (Text.Contains(AnyDirectories, StringComparison.Ordinal) || Text.Count('/') == path.Count('/'))
+        && Text.Replace("**/", "*", StringComparison.Ordinal) is var text
+        && Array.Exists(["", ".*", "-2*"], suffix => new FilePattern(text + suffix).Matches(path));
+
     /// <summary>Returns whether a name in a directory is not UTF-8. .NET changes such a name, so that the path leads nowhere.</summary>
     public static bool IsNotUtf8(string path) => path.Contains('\uFFFD') && !Path.Exists(path);
 
@@ -58,6 +63,7 @@ internal readonly record struct FilePattern(string Text)
 
     private static IEnumerable<string> Find(string directory, ReadOnlyMemory<string> names, ISet<string>? denied)
     {
+        if (names.IsEmpty) names = new(["*"]); // After a final **.
         var name = names.Span[0];
         var rest = names[1..];
         if (name == AnyDirectories)

@@ -140,7 +140,7 @@ internal sealed partial class FilesInput : IInput
             : FileEnd.Open;
         if (file.Form.IsArchive && !IsReady(file)) return false;
         if (file.Exhausted == (file.Length, end) && file.ReadStamp == file.Stamp && end != FileEnd.Overdue) return false;
-        if (file.Handle is not null || file.TryOpen(file.Path)) return true;
+        if (file.Handle is not null || file.TryOpen(file.Path, _context.FileGuard)) return true;
         return false; // It was renamed. The next look finds it.
     }
 

@@ -55,6 +55,8 @@ public sealed record FilesOptions(string Name) : InputOptions(Name)
     /// <inheritdoc />
     public override IInput Create(InputContext context) => new FilesInput(this, context);
 
+    internal override bool ReadsFile(string path) => Paths.Any(one => one.Covers(path)) && !Excluded.Any(one => one.Matches(path));
+
     /// <summary>Returns what is known of the messages of a file.</summary>
     internal MessageFacts FactsOf(string path) => new()
     {

@@ -112,10 +112,10 @@ internal sealed class FollowedFile(string path, FileIdentity identity) : IDispos
     /// <summary>Opens it under a path.</summary>
     /// <returns>False if another file is there now.</returns>
     /// <exception cref="IOException">It cannot be opened, or a link on the way is not followed.</exception>
-    public bool TryOpen(string at)
+    public bool TryOpen(string at, Func<string, string?>? guard)
     {
         if (Handle is not null) return true;
-        if (FileOpener.Open(at) is not { } handle) return false;
+        if (FileOpener.Open(at, guard) is not { } handle) return false;
         if (FileStatus.Of(handle)?.Identity == Identity)
         {
             Handle = handle;

@@ -12,7 +12,7 @@ internal sealed partial class RefusedFiles(string input, ILogger logger)
     private readonly Dictionary<int, bool> _isSeen = []; // By the hash of the path, because a path can be long.
     private bool _isFull;
     private long _denied;
-    private long _links;
+    private long _links, _guarded;
     private long _names;
     private long _owners;
     private long _surplus;
@@ -27,10 +27,12 @@ internal sealed partial class RefusedFiles(string input, ILogger logger)
         Counter(ref _names, "name_not_utf8"),
         Counter(ref _owners, "foreign_owner"),
         Counter(ref _surplus, "too_many_files"),
+        Counter(ref _guarded, "not_allowed"),
     ];
 
     /// <summary>Notes a path with a link that is not followed.</summary>
-    public void AddLink(string path, RefusedLinkException refusal) => Add(path, refusal.Message, ref _links);
+    public void AddLink(string path, RefusedLinkException refusal) =>
+        Add(path, refusal.Message, ref refusal.IsGuarded ? ref _guarded : ref _links);
 
     /// <summary>Notes a path that is not UTF-8.</summary>
     public void AddName(string path) => Add(path, "its name is not UTF-8", ref _names);

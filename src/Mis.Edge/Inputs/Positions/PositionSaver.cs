@@ -35,6 +35,8 @@ internal sealed partial class PositionSaver(InputContext context)
     public async Task EndAsync(byte[] position)
     {
         Begin(position, context.Sink.MessagesDurable(context.Number)); // This also ends the wait of the position before.
+        // A successor would repeat what came after the old position.
+        if (context.Shutdown is { } shutdown) await _saving.WaitAsync(shutdown).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await _saving.WaitAsync(LongestEnd, context.Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 

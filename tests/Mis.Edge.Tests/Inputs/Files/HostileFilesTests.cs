@@ -15,7 +15,7 @@ public sealed class HostileFilesTests : IDisposable
         Run("echo one > a.log");
         using var file = new FollowedFile(At("a.log"), FileStatus.Of(At("a.log"))!.Value.Identity);
         Run("rm a.log; mkfifo a.log");
-        Assert.False(await Task.Run(() => file.TryOpen(file.Path)).WaitAsync(Wait.Hang));
+        Assert.False(await Task.Run(() => file.TryOpen(file.Path, guard: null)).WaitAsync(Wait.Hang));
     }
 
     [Fact]
@@ -24,7 +24,7 @@ public sealed class HostileFilesTests : IDisposable
         var lines = Enumerable.Repeat(new string('a', 9_999), 40).ToList();
         await File.WriteAllLinesAsync(At("a.log"), lines);
         using var file = new FollowedFile(At("a.log"), FileStatus.Of(At("a.log"))!.Value.Identity);
-        Assert.True(file.TryOpen(file.Path));
+        Assert.True(file.TryOpen(file.Path, guard: null));
         var reader = new FileReader(new("logs") { Paths = [] }, new(0, _sink, TimeProvider.System));
         Assert.Equal(ReadResult.More, await reader.ReadAsync(file, FileEnd.Final, CancellationToken.None));
         Assert.Equal(ReadResult.AtEnd, await reader.ReadAsync(file, FileEnd.Final, CancellationToken.None));

@@ -1,0 +1,178 @@
+using System.Net.Sockets;
+using System.Runtime.CompilerServices;
+using System.Text;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Domain.Tests;
+using Massif.Hosting;
+using Massif.Mis.Edge.Central;
+using Massif.Mis.Edge.Tests.Parsers;
+using Massif.Provisioning;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Massif.Mis.Edge.Tests.Central;
+
+/// <summary>Running nodes take revisions while no core is reachable.</summary>
+public sealed class CentralNodeTests : IDisposable
+{
+    private const string Mask = "{anonymise: {fields: [user.name], how: mask}}";
+
+    private readonly FreePorts _ports = new();
+    private readonly MadeDomain _made;
+    private readonly string _local, _logs;
+    private readonly int _port;
+    private NodeConfig? _config;
+    private EdgeNode _edge = null!;
+
+    public CentralNodeTests()
+    {
+        _made = new(options => options with { Address = OwnAddress.Value.ToString(), PickPort = _ports.Next });
+        _port = OwnPort.Next();
+        _ports.Dispose();
+        (_local, _logs) = (File.ReadAllText(_made.Node("edge1")), Directory.CreateDirectory(_made.At("logs")).FullName);
+    }
+
+    private string Limits => $"fleet: {{paths: [{_logs}], ports: [{_port}]}}";
+
+    private string Listener => $"syslog: [{{name: net, protocol: tcp, address: '{OwnAddress.Value}:{_port}'}}]";
+
+    [Fact]
+    public async Task Revisions_keep_connections_and_positions_and_release_held_events()
+    {
+        const string Aggregate = "pipeline: [{aggregate: {seconds: 3600, key: [host.name]}, if: user.name == held}]";
+        await using (await StartAsync(Limits))
+        {
+            using var sender = new TcpClient();
+            for (var i = 1; i <= 4; i++)
+            {
+                var files = Files(i < 3 ? "a.log" : $"*.log, {_logs}/{i}");
+                Assert.Equal(new(i), await SetAsync(i, $"{CentralReaderTests.Door}inputs: {{{Listener}, {files}}}\n{Aggregate}"));
+                if (i == 1) await sender.ConnectAsync(OwnAddress.Value, _port);
+                await sender.GetStream().WriteAsync(Encoding.ASCII.GetBytes(Line("held") + Line("held")));
+                await CountAsync("events_total{listener=\"net\"}", 2 * i);
+                Append("a.log", [.. Enumerable.Range((i - 1) * 2000, 2000).Select(number => $"u{number}")]);
+            }
+
+            await CountAsync("events_total{listener=\"shop\"}", 8000);
+            Assert.Equal(new(0), await SetAsync(0, ""));
+            using var free = new TcpListener(OwnAddress.Value, _port);
+            free.Start();
+        }
+
+        var lines = Messages(one => one.Dataset == "door");
+        Assert.Equal(8, lines.RemoveAll(line => line == "held"));
+        Assert.Equal(Enumerable.Range(0, 8000).Select(number => $"u{number}"), lines);
+        Assert.Equal(5, Messages(one => one.Action == "configuration_changed").Count);
+    }
+
+    [Fact]
+    public async Task The_last_working_revision_outlives_a_rejection_and_a_restart_but_not_narrower_limits()
+    {
+        using var taken = new TcpListener(OwnAddress.Value, _port);
+        taken.Start();
+        await using (await StartAsync(Limits))
+        {
+            await SetAsync(1, $"{CentralReaderTests.Door}inputs: {{{Files("**")}}}\npipeline: [{{keep: a, if: user.name == eve}}, {Mask}]");
+            Assert.Contains("Another program", (await SetAsync(2, $"inputs: {{{Listener}}}")).Error, StringComparison.Ordinal);
+            Append("a.log", "eve");
+            await CountAsync("events_total{listener=\"shop\"}", 1);
+            await CountAsync("massif_central_rejected_revision", 2);
+        }
+
+        Append("a.log", "eve", "bob");
+        File.Delete(Path.Combine(_config!.Options.DataDirectory, "fleet.json"));
+        await using (await StartAsync(Limits)) await CountAsync("events_total{listener=\"shop\"}", 2);
+        await using (await StartAsync("fleet: {}")) await Wait.UntilAsync(() => SlotOf(_edge).Status is { Revision: 0, Rejected: 1 });
+        Assert.Equal(["***", "***"], Messages(one => one.Dataset != "massif"));
+        Assert.Equal(2, Messages(one => one.Action == "refused").Count);
+    }
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
+    public async Task A_port_in_use_is_retried_for_a_new_and_for_a_stored_revision()
+    {
+        foreach (var running in new[] { 0, 1 })
+        {
+            using var taken = new TcpListener(OwnAddress.Value, _port);
+            taken.Start();
+            await using var node = await StartAsync(Limits);
+            await SetAsync(1, $"inputs: {{{Listener}}}");
+            await Wait.UntilAsync(() => SlotOf(_edge).Status is { Rejected: 1 } status && status.Revision == running);
+            taken.Stop();
+            await Wait.UntilAsync(() => SlotOf(_edge).Status == new ConfigurationStatus(1));
+        }
+    }
+
+    [Fact]
+    public async Task No_link_or_pattern_reads_other_files_and_local_steps_come_first()
+    {
+        var home = Path.GetDirectoryName(_made.Node("edge1"))!;
+        foreach (var name in new[] { "../outside", "token", "own.log.1", "a.log" }) Append(name, "alice");
+        await using (await StartAsync(
+            $"fleet: {{paths: [{_logs}, {home}], parsing: true}}",
+            $"files: [{{name: own, paths: [{_logs}/own.log]}}]",
+            $"http: [{{name: web, address: '{OwnAddress.Value}:{_port}', token_file: {_logs}/token}}]",
+            $"pipeline: [{Mask}]"))
+        {
+            File.CreateSymbolicLink($"{_logs}/link", _made.At("outside"));
+            File.CreateSymbolicLink($"{_logs}/key", _config!.Options.KeyFile);
+            Directory.CreateSymbolicLink($"{_logs}/data", _config.Options.DataDirectory);
+            var files = Files($"*, {_logs}/data/central.json");
+            await SetAsync(1, $"{CentralReaderTests.Door}inputs: {{{files}}}\npipeline: [{{drop: a, if: user.name == alice}}]");
+            await CountAsync("{listener=\"shop\",reason=\"not_allowed\"}", 5);
+            await CountAsync("events_total{listener=\"shop\"}", 1);
+        }
+
+        Assert.Equal(["***"], Messages(one => one.Dataset != "massif"));
+    }
+
+    public void Dispose()
+    {
+        _config?.Dispose();
+        _made.Dispose();
+    }
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_central")]
+    private static extern ref CentralSlot SlotOf(EdgeNode node);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_host")]
+    private static extern ref EdgeHost HostOf(EdgeNode node);
+
+    private static string Line(string user) => $"<13>Dec  1 10:00:00 gate doord: {user}\n";
+
+    private string Files(string pattern) => $"files: [{{name: shop, paths: [{_logs}/{pattern}]}}]";
+
+    private void Append(string file, params string[] users) => File.AppendAllText($"{_logs}/{file}", string.Concat(users.Select(Line)));
+
+    private List<string> Messages(Func<ChangedParsersTests.Seen, bool> filter) =>
+        [.. ChangedParsersTests.ReadSpool(_config!.Options.DataDirectory).Where(filter).Select(one => one.Message)];
+
+    private async Task<IAsyncDisposable> StartAsync(params string[] settings)
+    {
+        _config?.Dispose();
+        await File.WriteAllTextAsync(_made.Node("edge1"), _local + string.Concat(settings.Select(line => $"  {line}\n")));
+        (_config, var errors) = NodeConfig.Load(_made.Node("edge1"), EdgeOptions.Read);
+        Assert.Empty(errors);
+        var log = NullLogger.Instance;
+        return await NodeHost.StartAsync(
+            "edge1", async (actors, _) => _edge = (EdgeNode)await EdgeNode.StartAsync(_config!, actors, log), log);
+    }
+
+    private async Task<ConfigurationStatus> SetAsync(long revision, string text)
+    {
+        var manifest = new FleetManifest(1, revision, revision == 0 ? [] : [new("edge/edge1", revision, "digest")], []);
+        HostOf(_edge).Fleet.View = new(new(manifest, []), new Dictionary<string, string> { ["digest"] = text }, new([], [], []));
+        await Wait.UntilAsync(() => SlotOf(_edge).Status is { } status && (status.Rejected ?? status.Revision) == revision);
+        return SlotOf(_edge).Status!;
+    }
+
+    private async Task CountAsync(string series, int value)
+    {
+        using var http = HttpClients.Create(Wait.Hang);
+        var (page, url) = ("", new Uri($"http://{_config!.Options.HttpListen}/metrics"));
+        series = series.StartsWith("events", StringComparison.Ordinal) ? $"massif_listener_{series}" : series;
+        await Wait.UntilAsync(
+            async () => (page = await http.GetStringAsync(url)).Contains($"{series} {value}\n", StringComparison.Ordinal),
+            () => $"{SlotOf(_edge).Status} {page.Split('\n').LastOrDefault(line => line.Contains(series, StringComparison.Ordinal))}");
+    }
+}
