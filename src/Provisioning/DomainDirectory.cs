@@ -18,6 +18,12 @@ public sealed class DomainDirectory(string path)
     /// <summary>The folder with the settings of nodes that generated their own keys, and that cannot be started from here.</summary>
     public const string Joined = "joined";
 
+    /// <summary>The folder that only a domain that was founded by tokens has.</summary>
+    public const string Founding = "founding";
+
+    /// <summary>The file with the address of a joined machine, which the description lacks for edges and gateways.</summary>
+    internal const string HostFile = "host";
+
     private const string DescriptionFile = "domain.yaml";
     private const string StateFile = "restart.state";
     private const string SeenFile = "restart.seen";
@@ -90,9 +96,14 @@ public sealed class DomainDirectory(string path)
         .Prepend(Path.Combine(path, NewWarden.FolderName, id, NewWarden.Template, "node.yaml"))
         .Where(File.Exists).Select(File.ReadAllText).FirstOrDefault();
 
+    /// <summary>Returns the address with which a node was invited; null if it is unknown.</summary>
+    public string? HostOf(string id) =>
+        Path.Combine(path, Joined, id, HostFile) is var file && File.Exists(file) ? File.ReadAllText(file).Trim() : null;
+
     /// <summary>Returns the rules of the cores here, for a new core; null if there are none.</summary>
     public string? Rules()
     {
+        if (Path.Combine(path, Founding, "rules.yaml") is var first && File.Exists(first)) return File.ReadAllText(first);
         var home = Path.Combine(path, "nodes");
         var inNodes = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 1 }; // Skips hidden ones.
         return Directory.Exists(home)
@@ -143,6 +154,7 @@ public sealed class DomainDirectory(string path)
                 CertificateAuthority.DefaultDays);
             DomainFiles.WriteIdentity(home, certificate, member.ExportKeys());
             DomainFiles.WriteShared(home, decision.ToString(), authorityPem);
+            if (member.Host is { } host) File.WriteAllText(Path.Combine(home, HostFile), host);
             if (member.Settings is var (name, text))
             {
                 DomainFiles.MakeDirectory(Path.Combine(home, "data"));

@@ -24,7 +24,7 @@ namespace Massif.Provisioning;
 public static class DomainMaker
 {
     private const int DaysMax = 3650;
-    private const string OperatorId = "operator";
+    internal const string OperatorId = "operator";
 
     /// <summary>Creates the directory of a new domain. If the options have errors, nothing is written.</summary>
     /// <param name="directory">A path that does not exist, or an empty directory.</param>
@@ -49,7 +49,8 @@ public static class DomainMaker
             // The text is checked with the reader that every node uses, so nodes can start with the created files.
             var domainFile = Path.Combine(directory, "domain.yaml");
             DomainOperator[] operators = [new(OperatorId, OperatorRole.Admin, operatorKeys.Signature.PublicKey)];
-            var text = DomainText.Of(plan.Describe(keys, operators, wardens));
+            (byte[], NodePublicKeys) PublicKeys(string id) => (keys[id].Tls.ExportSubjectPublicKeyInfo(), keys[id].Public);
+            var text = DomainText.Of(plan.Describe(PublicKeys, operators, wardens));
             var (_, errors) = DomainDescription.Parse(text, domainFile);
             if (errors.Count > 0) return errors;
 
@@ -58,7 +59,7 @@ public static class DomainMaker
                 DomainFiles.MakeDirectory(directory);
                 var homes = wardens.Select(warden => Path.Combine(directory, warden.Folder, warden.Id));
                 var (releases, _) = ReleaseSigner.AllowRunningProgram(Path.Combine(directory, ReleaseKey.FileName), homes);
-                text = DomainText.Of(plan.Describe(keys, operators, wardens, releases));
+                text = DomainText.Of(plan.Describe(PublicKeys, operators, wardens, releases));
             }
 
             Write(directory, options, plan, keys, operatorKeys, wardens, text);
@@ -115,7 +116,7 @@ public static class DomainMaker
         }
     }
 
-    private static List<ConfigError> CheckCounts(string directory, DomainMakerOptions options)
+    internal static List<ConfigError> CheckCounts(string directory, DomainMakerOptions options)
     {
         var errors = new List<ConfigError>();
         void Range(string name, int value, int min, int max)
@@ -163,7 +164,7 @@ public static class DomainMaker
         return errors;
     }
 
-    private static bool IsHost(string host) =>
+    internal static bool IsHost(string host) =>
         HostPort.TryParse(new HostPort(host, 1).ToString(), out var address) && address.Host == host && !address.IsAny;
 
     private static void Write(

@@ -42,6 +42,9 @@ public sealed record DomainMakerOptions
     /// <summary>Gets the hosts and sites of the nodes.</summary>
     public Placement Placement { get; init; } = Placement.None;
 
+    /// <summary>Gets whether ports count up only among the nodes that have the same address.</summary>
+    public bool PortsPerMachine { get; init; }
+
     /// <summary>Gets the first port of the bus; each relay and core takes the next.</summary>
     public int BusPort { get; init; } = 7400;
 

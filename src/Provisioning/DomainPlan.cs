@@ -28,14 +28,22 @@ internal sealed record PlannedNode(
         (BrokerPort, Role == NodeRole.Edge ? $"the gateway listener of {Id}" : $"MQTT on {Id}"),
     }.Where(listener => listener.Port > 0);
 
+    /// <summary>Gets its address, and the ports that other machines must reach, for people.</summary>
+    public string Summary => new (int Port, string What)[]
+    {
+        (BusPort, "bus"), (ApiPort, "API"), (SyslogPort, "syslog, also UDP"), (Role == NodeRole.Edge ? BrokerPort : 0, "gateways"),
+    }.Where(one => one.Port > 0).Select(one => FormattableString.Invariant($"{one.Port} ({one.What})")).ToList() is [_, ..] ports
+        ? $"{Id} on {Host}, ports {string.Join(", ", ports)}"
+        : $"{Id} on {Host}, no inbound ports";
+
     /// <summary>Returns its entry in the description.</summary>
-    public DomainNode Describe(NodeIndex index, NodeKeys keys) => new(
+    public DomainNode Describe(NodeIndex index, (byte[] Tls, NodePublicKeys Public) keys) => new(
         index,
         Id,
         Role,
         BusPort > 0 ? [new(Host, BusPort)] : [],
         ApiPort > 0 ? new HostPort(Host, ApiPort) : null,
-        keys.Tls.ExportSubjectPublicKeyInfo(),
+        keys.Tls,
         keys.Public);
 }
 
@@ -55,17 +63,18 @@ internal sealed class DomainPlan
     {
         var nodes = new List<PlannedNode>();
         int Port(int first, int step) => options.PickPort?.Invoke() ?? first + step;
-        foreach (var (id, role, place) in Slots(options))
+        foreach (var (id, role) in Slots(options))
         {
-            // Cores get the first bus ports, then relays, so that the first core has the first port.
-            var bus = role == NodeRole.Core ? place : options.Replicas + place;
+            var host = options.Addresses.GetValueOrDefault(id, options.Address);
+            var before = nodes.FindAll(node => !options.PortsPerMachine || host.Equals(node.Host, StringComparison.OrdinalIgnoreCase));
+            var (place, bus) = (before.Count(node => node.Role == role), before.Count(node => node.BusPort > 0));
             nodes.Add(new(
                 id,
                 role,
-                options.Addresses.GetValueOrDefault(id, options.Address),
+                host,
                 role is NodeRole.Edge or NodeRole.Gateway ? 0 : Port(options.BusPort, bus),
                 role == NodeRole.Core ? Port(options.ApiPort, place) : 0,
-                Port(options.HttpPort, nodes.Count),
+                Port(options.HttpPort, before.Count),
                 role == NodeRole.Edge ? Port(options.SyslogPort, 2 * place) : 0,
                 role == NodeRole.Edge ? Port(options.ReplayPort, 2 * place) : 0,
                 role == NodeRole.Edge ? Port(options.DecisionsPort, place) : 0)
@@ -100,10 +109,10 @@ internal sealed class DomainPlan
     /// <summary>Returns the description of the new domain.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The numbers of nodes do not allow f.</exception>
     public DomainDescription Describe(
-        IReadOnlyDictionary<string, NodeKeys> keys, IReadOnlyList<DomainOperator> operators, IReadOnlyList<NewWarden> wardens,
+        Func<string, (byte[], NodePublicKeys)> keys, IReadOnlyList<DomainOperator> operators, IReadOnlyList<NewWarden> wardens,
         ReleasePolicy? releases = null)
     {
-        var nodes = Nodes.Select((node, index) => node.Describe(new((ushort)index), keys[node.Id]) with
+        var nodes = Nodes.Select((node, index) => node.Describe(new((ushort)index), keys(node.Id)) with
         {
             Warden = wardens.FirstOrDefault(warden => warden.Id == node.Id)?.Keys,
         }).Select(_options.Placement.Place).ToList();
@@ -158,15 +167,16 @@ internal sealed class DomainPlan
     // The edges continue the series of bus ports, so domains that share a machine need no further option to stay apart.
     private static List<PlannedNode> ConnectGateways(List<PlannedNode> nodes, DomainMakerOptions options)
     {
-        var used = nodes.SelectMany(node => node.Listeners).Select(listener => listener.Port).ToHashSet();
-        nodes = nodes.ConvertAll(node => node.Role == NodeRole.Edge ? node with { BrokerPort = FreePort() } : node);
+        string MachineOf(PlannedNode node) => options.PortsPerMachine ? node.Host : "";
+        var used = nodes.SelectMany(node => node.Listeners.Select(listener => (MachineOf(node), listener.Port))).ToHashSet();
+        nodes = nodes.ConvertAll(node => node.Role == NodeRole.Edge ? node with { BrokerPort = FreePort(MachineOf(node)) } : node);
         var edges = nodes.Where(node => node.Role == NodeRole.Edge).Select(edge => new HostPort(edge.Host, edge.BrokerPort)).ToList();
         return nodes.ConvertAll(node => node.Role == NodeRole.Gateway ? node with { Edges = edges } : node);
 
-        int FreePort()
+        int FreePort(string machine)
         {
             var port = options.PickPort?.Invoke() ?? options.BusPort;
-            while (!used.Add(port)) port = options.PickPort?.Invoke() ?? port + 1;
+            while (!used.Add((machine, port))) port = options.PickPort?.Invoke() ?? port + 1;
             return port;
         }
     }
@@ -179,7 +189,7 @@ internal sealed class DomainPlan
         text.Add($"  edges: [{string.Join(", ", node.Edges.Select(edge => $"\"{edge}\""))}]   # in failover order");
     }
 
-    private static IEnumerable<(string Id, NodeRole Role, int Place)> Slots(DomainMakerOptions options)
+    private static IEnumerable<(string Id, NodeRole Role)> Slots(DomainMakerOptions options)
     {
         var groups = new[]
         {
@@ -191,7 +201,7 @@ internal sealed class DomainPlan
         foreach (var (role, count) in groups)
         {
             for (var i = 0; i < count; i++)
-                yield return (string.Create(CultureInfo.InvariantCulture, $"{YamlMap.Word(role)}{i + 1}"), role, i);
+                yield return (string.Create(CultureInfo.InvariantCulture, $"{YamlMap.Word(role)}{i + 1}"), role);
         }
     }
 

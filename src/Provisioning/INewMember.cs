@@ -18,6 +18,9 @@ public interface INewMember : IDisposable
     /// <summary>Gets the name and text of the file with its settings; null if it has none, and no data either.</summary>
     (string Name, string Text)? Settings { get; }
 
+    /// <summary>Gets the address of its machine, if that is to be recorded.</summary>
+    string? Host => null;
+
     /// <summary>Returns its private keys as PEM; null if they were generated on its own machine.</summary>
     string? ExportKeys();
 }

@@ -12,6 +12,9 @@ public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : 
     /// <summary>Gets its new warden; null if it has none.</summary>
     public NewWarden? Warden { get; private init; }
 
+    /// <summary>Gets its address and inbound ports, for people; null if it keeps those of another node.</summary>
+    public string? Summary { get; private init; }
+
     /// <inheritdoc />
     public string Id => Node.Id;
 
@@ -77,7 +80,8 @@ public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : 
             Edges = brokerEdges ?? [],
         };
         var keys = NodeKeys.Create();
-        var made = new NewNode(planned.Describe(new(0), keys), keys, DomainPlan.For(defaults).NodeText(planned));
+        var node = planned.Describe(new(0), (keys.Tls.ExportSubjectPublicKeyInfo(), keys.Public));
+        var made = new NewNode(node, keys, DomainPlan.For(defaults).NodeText(planned)) { Summary = planned.Summary };
         return role == NodeRole.Core && domain.Replicas.Any(core => core.Warden is not null) ? made.WithWarden() : made;
     }
 

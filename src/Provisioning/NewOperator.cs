@@ -13,6 +13,9 @@ public sealed record NewOperator(string Id, string Domain, OperatorRole Role, Op
     /// <summary>The port of a console unless another one is chosen.</summary>
     public const int DefaultConsolePort = 7700;
 
+    /// <summary>The file in a console's data directory with the secret of the link that the domain's founder was shown.</summary>
+    public const string LinkFile = "first-link.key";
+
     /// <summary>Gets the loopback port of a console.</summary>
     public int ConsolePort { get; init; } = DefaultConsolePort;
 
@@ -39,13 +42,17 @@ public sealed record NewOperator(string Id, string Domain, OperatorRole Role, Op
     public byte[] CertificateKey => Keys.Tls.ExportSubjectPublicKeyInfo();
 
     /// <inheritdoc />
-    public (string Name, string Text)? Settings => Role != OperatorRole.Console ? null : ("console.yaml", $"""
-        # Settings of console "{Id}" in domain "{Domain}". Paths are relative to this file.
-        id: {Id}
-        listen: "{new HostPort("127.0.0.1", ConsolePort)}"   # address that browsers connect to
-        data: data                 # accounts and sessions
+    public (string Name, string Text)? Settings =>
+        Role != OperatorRole.Console ? null : ("console.yaml", ConsoleText(Id, Domain, new("127.0.0.1", ConsolePort)));
 
-        """);
+    /// <summary>Returns the <c>console.yaml</c> of a console that browsers reach at an address.</summary>
+    public static string ConsoleText(string id, string domain, HostPort address) => $"""
+        # Settings of console "{id}" in domain "{domain}". Paths are relative to this file.
+        id: {id}
+        listen: "{(address.Address is null ? new("0.0.0.0", address.Port) : address)}"   # address that browsers connect to
+        data: data                 # accounts and sessions
+        {(address.Address is null ? $"host_name: {address.Host}\n" : "")}
+        """;
 
     /// <inheritdoc />
     public string ExportKeys() => Keys.ExportPem();

@@ -134,6 +134,7 @@ public sealed class ConsoleServer : IAsyncDisposable
         app.Use(next => context => app.Services.GetRequiredService<OpenPages>().AdmitAsync(context, next));
         app.UseAntiforgery();
         app.MapGet("/healthz", () => "ok\n");
+        app.MapGet("/readyz", () => Results.StatusCode(app.Services.GetService<TeamParts>() is { People.Now: null } ? 503 : 200));
         app.MapGet("/session", () => "signed in\n"); // The gate answers 401 to others. A page asks it after a lost connection.
         AssetFiles.Map(app);
         app.MapGet("/export", EventExport.SendAsync);

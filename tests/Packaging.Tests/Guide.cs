@@ -8,23 +8,29 @@ namespace Massif.Packaging.Tests;
 /// </summary>
 internal sealed partial class Guide(string page, DebianMachine machine)
 {
-    private readonly string _text = File.ReadAllText(Path.Combine(Checkout.Root, "docs", page));
+    /// <summary>Returns the first block of a section, for a command that a test must run in its own way.</summary>
+    public static string CodeOf(string page, string section) => BlocksOf(page, section)[0].Groups["code"].Value;
 
     /// <summary>Runs the blocks of these sections.</summary>
     public async Task FollowAsync(params string[] sections)
     {
         foreach (var section in sections)
         {
-            var text = Assert.Single(_text.Split("\n## "), part => part.StartsWith($"{section}\n", StringComparison.Ordinal));
-            var blocks = Block().Matches(text);
-            Assert.NotEmpty(blocks);
-            foreach (Match block in blocks)
+            foreach (Match block in BlocksOf(page, section))
             {
                 var code = block.Groups["code"].Value;
                 if (block.Groups["kind"].Value == "console") await ExpectAsync(code);
                 else await machine.RunAsync($"{code}\nexport -p >/root/.profile"); // The reader keeps one shell open.
             }
         }
+    }
+
+    private static MatchCollection BlocksOf(string page, string section)
+    {
+        var parts = File.ReadAllText(Path.Combine(Checkout.Root, "docs", page)).Split("\n## ");
+        var blocks = Block().Matches(Assert.Single(parts, part => part.StartsWith($"{section}\n", StringComparison.Ordinal)));
+        Assert.NotEmpty(blocks);
+        return blocks;
     }
 
     private async Task ExpectAsync(string session)

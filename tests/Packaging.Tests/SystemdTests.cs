@@ -30,8 +30,9 @@ public sealed class SystemdTests(Packages packages)
         await using var machine = await DebianMachine.BootAsync(await packages.DirectoryAsync());
         var guide = new Guide("operate/install.md", machine);
         await machine.RunAsync("test ! -e /usr/share/dotnet && ! command -v dotnet");
-        await guide.FollowAsync(
-            "Install the package", "Create a domain", "Start the nodes", "Add an output", "Send logs", "Add optional services");
+        await guide.FollowAsync("Install the package", "Rehearse on one machine", "Add an output");
+        await machine.RunAsync(Guide.CodeOf("operate/install.md", "Send logs").Replace("10.0.0.10", "127.0.0.1", StringComparison.Ordinal));
+        await guide.FollowAsync("See the alarm", "Read the output", "Add optional services");
         await machine.RunAsync("""
             # There is no mail server, so the timer must not elapse during the test.
             mkdir /etc/systemd/system/timer.d

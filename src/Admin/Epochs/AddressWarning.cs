@@ -47,7 +47,7 @@ internal static class AddressWarning
             "the addresses there, and massif domain apply new.yaml";
     }
 
-    private static bool IsLoopback(string host) =>
+    public static bool IsLoopback(string host) =>
         IPAddress.TryParse(host, out var address) ? IPAddress.IsLoopback(address) : host == "localhost";
 
     private static string List(IEnumerable<string> ids)

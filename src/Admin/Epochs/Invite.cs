@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using System.Security.Cryptography;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge;
@@ -47,10 +46,12 @@ internal sealed record InviteOptions(string Id, NodeRole? Role, HostPort Listen,
 /// <summary>Adds or replaces a node or operator whose private keys are generated on its own machine.</summary>
 internal sealed class Invite(DomainSession session, InviteOptions options)
 {
+    private string? _summary;
+
     private string Id => options.Id;
 
     private string Role =>
-        options.IsWarden ? DomainTrust.WardenRole : options.Role is { } role ? YamlMap.Word(role) : DomainTrust.OperatorRole;
+        options.IsWarden ? DomainTrust.WardenRole : options.Role is { } role ? YamlMap.Word(role) : DomainTrust.RoleOf(options.Rights);
 
     /// <summary>Prints a token, waits for the machine, and changes the domain.</summary>
     public async Task<ChangeResult> RunAsync(CancellationToken cancel)
@@ -82,7 +83,10 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         await using (invitation)
         {
             session.Say(Invariant($"Run this on {Id}'s machine. The token is secret, and valid once until {invitation.Token.Expires:u}:"));
-            var home = Role == DomainTrust.WardenRole ? $"/etc/massif/{NewWarden.FolderName}/{Id}" : Id;
+            var home = options.IsWarden ? $"/etc/massif/{NewWarden.FolderName}/{Id}"
+                : Role == DomainTrust.OperatorRole ? Id
+                : options.Replace ? "--install --replace" : "--install";
+            if (_summary is not null) session.Say($"# {_summary}");
             session.Show($"massif join {invitation.Token} {home}");
             session.Say($"Waiting on {invitation.Token.Address} ...");
             return await invitation.WaitAsync(cancel) is { } keys
@@ -91,32 +95,12 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         }
     }
 
-    private static bool IsTlsKey(byte[] bytes)
-    {
-        try
-        {
-            using var key = ECDsa.Create();
-            key.ImportSubjectPublicKeyInfo(bytes, out var length);
-            return length == bytes.Length && key.KeySize == 256;
-        }
-        catch (Exception e) when (e is CryptographicException or PlatformNotSupportedException)
-        {
-            return false;
-        }
-    }
-
-    private static PublicKey? Import(Algorithm algorithm, byte[] bytes) =>
-        PublicKey.TryImport(algorithm, bytes, KeyBlobFormat.PkixPublicKey, out var key) ? key : null;
-
     private async Task<ChangeResult> AdmitAsync(
         Invitation invitation, CertificateAuthority authority, JoinKeys keys, CancellationToken cancel)
     {
         await session.CatchUpAsync(cancel);
-        var agreement = Import(KeyAgreementAlgorithm.X25519, keys.Agreement);
-        var signature = Import(SignatureAlgorithm.Ed25519, keys.Signature);
         var error = "The public keys are malformed.";
-        if (!IsTlsKey(keys.Tls) || signature is null || (agreement is null && Role != DomainTrust.OperatorRole)
-            || Plan(keys.Tls, new(agreement!, signature), out error) is not var (next, settings))
+        if (keys.Import(Role) is not { } imported || Plan(keys.Tls, imported, out error) is not var (next, settings))
         {
             await invitation.RejectAsync(error);
             throw Failure.NotDone(error);
@@ -134,7 +118,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             : options.Role is null ? KeyFingerprint.Of(next.Operators.First(one => one.Id == Id))
             : KeyFingerprint.Of(next.Find(Id)!);
         session.Say($"{Id} used the token. Key fingerprint: {fingerprint}");
-        using var member = new JoinedMember(Id, Role, keys.Tls, settings);
+        using var member = new JoinedMember(Id, Role, keys.Tls, settings) { Host = options.Host ?? session.Directory.HostOf(Id) };
         var note = options is { Replace: true, Role: not null } ? $"Stop the old {Id} permanently." : "";
         if (options.IsWarden) note = $"Stop {Id}, and start its warden instead.";
         if (session.Domain.Find(Id)?.Warden is not null || (options.Role == NodeRole.Core && next.Recovery is not null))
@@ -192,7 +176,15 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         if (options.Channels.Except(domain.Channels.Select(known => known.Name)).FirstOrDefault() is { } unknown)
             error = $"The domain has no channel {unknown}.";
         var added = new DomainOperator(Id, options.Rights, key) { Channels = options.Channels, Organization = options.Organization };
-        return error.Length > 0 ? null : (DomainEdit.Next(domain, [.. domain.Operators, added]), null);
+        string? settings = null;
+        if (options.Rights == OperatorRole.Console)
+        {
+            if (!HostPort.TryParse(new HostPort(options.Host ?? "", NewOperator.DefaultConsolePort).ToString(), out var place))
+                error = $"{Id} needs a host name or IP address: --address HOST";
+            else (settings, _summary) = (NewOperator.ConsoleText(Id, domain.Name, place), $"{Id} on {place}");
+        }
+
+        return error.Length > 0 ? null : (DomainEdit.Next(domain, [.. domain.Operators, added]), settings);
     }
 
     private (DomainDescription, string?)? PlanNode(NodeRole role, DomainNode? old, byte[] tls, NodePublicKeys keys, ref string error)
@@ -205,7 +197,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             var others = session.Directory.Nodes(EdgeOptions.Read);
             var edges = BrokerPlan.EdgesFor(session, role, Id, others, ports);
             using var made = NewNode.Make(domain, others, role, Id, host, kind => ports.Take(kind, host, Id), edges);
-            (node, settings) = (made.Node, made.NodeText);
+            (node, settings, _summary) = (made.Node, made.NodeText, made.Summary);
             error = Membership.AddressError(domain, Id, host) ?? BrokerPlan.Error(domain, ports) ?? ports.Error ?? "";
         }
 

@@ -55,10 +55,10 @@ internal sealed class PortPlan
     public IEnumerable<HostPort> Used(PortKind kind) => _used.Where(used => used.Kind == kind).Select(used => used.Place);
 
     /// <summary>Returns whether an automatically assigned port must be skipped.</summary>
-    /// <remarks>The ports of nodes are unique in the whole domain, because the files do not reveal which nodes share a machine.</remarks>
+    /// <remarks>Ports are unique in the whole domain where the files do not reveal which nodes share a machine.</remarks>
     public bool IsTaken(PortKind kind, HostPort place) => kind is PortKind.Member or PortKind.Core or PortKind.Pair
         ? _used.Exists(used => used.Conflicts(place))
-        : _used.Exists(used => used.Place.Port == place.Port);
+        : _used.Exists(used => used.IsPerMachine ? used.Conflicts(place) : used.Place.Port == place.Port);
 
     private static int StepOf(PortKind kind) => kind is PortKind.Syslog or PortKind.Replay ? 2 : 1;
 

@@ -14,8 +14,20 @@ namespace Massif.Admin;
 /// <param name="Owner">The ID of the node, member, or console.</param>
 internal sealed record UsedPort(PortKind? Kind, HostPort Place, string Owner)
 {
+    /// <summary>Gets whether nodes at other addresses get the same port, as in a domain that was founded by tokens.</summary>
+    public bool IsPerMachine { get; private init; }
+
     /// <summary>Returns the ports in the domain description and in the configuration files of a domain directory.</summary>
     public static IEnumerable<UsedPort> In(string home, DomainDescription domain)
+    {
+        var isFounded = Directory.Exists(Path.Combine(home, DomainDirectory.Founding));
+        return Listed(home, domain).Select(port => port with
+        {
+            IsPerMachine = isFounded && !port.Place.IsAny && MachineOf(port.Place) != "127.0.0.1", // These could be on any machine.
+        });
+    }
+
+    private static IEnumerable<UsedPort> Listed(string home, DomainDescription domain)
     {
         foreach (var node in domain.Members)
         {
@@ -26,7 +38,7 @@ internal sealed record UsedPort(PortKind? Kind, HostPort Place, string Owner)
         foreach (var file in Files(home, "node.yaml", "nodes", "partners", DomainDirectory.Joined))
         {
             if (NodeOptions.Load(file, EdgeOptions.Read).Options is not { } node) continue;
-            foreach (var port in OfNode(node, domain.Find(node.Id))) yield return port;
+            foreach (var port in OfNode(node, domain.Find(node.Id), new DomainDirectory(home).HostOf(node.Id))) yield return port;
         }
 
         foreach (var file in Files(home, MemberList.FileName, "nodes"))
@@ -57,12 +69,12 @@ internal sealed record UsedPort(PortKind? Kind, HostPort Place, string Owner)
     private static string MachineOf(HostPort place) =>
         place.Host.ToLowerInvariant() is var host && host == "localhost" ? "127.0.0.1" : host;
 
-    private static IEnumerable<UsedPort> OfNode(NodeOptions node, DomainNode? described)
+    private static IEnumerable<UsedPort> OfNode(NodeOptions node, DomainNode? described, string? invited)
     {
         // An edge has no address in the description, so its listeners identify its machine.
         var listeners = node.Edge?.Listens.ToList() ?? [];
         var outside = listeners.Select(listener => listener.Address.Address).FirstOrDefault(address => !IPAddress.IsLoopback(address));
-        var host = described?.Addresses is [var first, ..] ? first.Host : (outside ?? node.HttpListen.Address).ToString();
+        var host = described?.Addresses is [var first, ..] ? first.Host : invited ?? (outside ?? node.HttpListen.Address).ToString();
         yield return new(PortKind.Http, new(host, node.HttpListen.Port), node.Id);
         foreach (var listener in listeners)
             yield return new(KindOf(listener, EdgeOptions.Of(node)), new(host, listener.Address.Port), node.Id);

@@ -27,6 +27,9 @@ internal sealed record CheckedDomain(
     /// <summary>Gets the operator's <c>ca.pem</c>, which counts while the description names no CA.</summary>
     public string AuthorityFile { get; init; } = "ca.pem";
 
+    /// <summary>Gets the domain directory, which has the addresses of edges that joined by token.</summary>
+    public string Home { get; init; } = ".";
+
     /// <summary>Gets the events that were sent through edges, and that f+1 replicas have shown.</summary>
     public List<EventId> Arrived { get; } = [];
 

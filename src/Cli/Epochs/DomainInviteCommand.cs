@@ -9,8 +9,6 @@ namespace Massif.Cli;
 /// <summary><c>massif domain invite</c>: adds a node or operator that generates its own keys.</summary>
 internal static class DomainInviteCommand
 {
-    private const int DefaultPort = 7990;
-
     /// <summary>Creates the option <c>--organization</c>.</summary>
     public static Option<string?> OrganizationOption()
     {
@@ -31,7 +29,7 @@ internal static class DomainInviteCommand
     public static Command Create()
     {
         var role = new Argument<string>("ROLE") { Description = "What to invite." };
-        role.AcceptOnlyFromAmong("edge", "relay", "gateway", "core", "operator", "warden");
+        role.AcceptOnlyFromAmong("edge", "relay", "gateway", "core", "operator", "warden", "console");
         var id = new Argument<string>("ID") { Description = "ID of the node or operator." };
         var address = new Option<string?>("--address") { Description = "Host name or IP address of the node.", HelpName = "HOST" };
         var rights = new Option<string?>("--role") { Description = "Role of an operator." };
@@ -46,18 +44,8 @@ internal static class DomainInviteCommand
             Description = "Replace the existing node with this ID. Without --address, it keeps its addresses and settings.",
         };
         var force = new Option<bool>("--force") { Description = "Replace a core even if events may be lost as a result." };
-        var listen = new Option<string?>("--listen")
-        {
-            Description = "An address of this machine that the new one can reach. The default port is 7990, and 0 picks a free one. " +
-                "Required unless the cores are on loopback addresses.",
-            HelpName = "HOST[:PORT]",
-        };
-        var valid = new Option<string>("--valid")
-        {
-            Description = "How long the token is valid, from 1s to 24h.",
-            HelpName = "DURATION",
-            DefaultValueFactory = _ => "15m",
-        };
+        var token = new TokenOptions("15m");
+        var (listen, valid) = (token.Listen, token.Valid);
         var (domain, organization, ports) = (OperatorAccess.DomainOption(), OrganizationOption(), new PortOptions());
         var command = new Command(
             "invite",
@@ -73,6 +61,7 @@ internal static class DomainInviteCommand
         {
             if (result.GetResult(role)?.Tokens is not [{ Value: var word }]) return;
             Option[] others = word == "warden" ? [.. command.Options.Except([listen, valid, domain])]
+                : word == "console" ? [rights, channels, replace, force]
                 : word == "operator" ? [address, replace, force] : [rights, channels];
             foreach (var option in others.Where(option => result.GetResult(option) is { Implicit: false }))
                 result.AddError($"{option.Name} does not apply to {word}.");
@@ -80,15 +69,14 @@ internal static class DomainInviteCommand
         });
         command.Bind(async (parse, session, cancel) =>
         {
-            if (TypedTime.ParseDuration(parse.GetValue(valid)!) is not { TotalSeconds: >= 1, TotalHours: <= 24 } validity)
-                throw Failure.Invalid($"--valid is {parse.GetValue(valid)}; allowed: a duration from 1s to 24h, such as 15m.");
-            if (ListenAddress(parse.GetValue(listen), session.Domain) is not { } place)
-                throw Failure.Invalid("--listen must be an address of this machine that the new one can reach, such as 10.0.0.5:7990.");
+            var (place, validity) = token.Read(
+                parse, session.Domain.Replicas.All(core => core.ApiAddress?.Address is { } own && IPAddress.IsLoopback(own)));
             NodeRole? nodeRole = Enum.TryParse<NodeRole>(parse.GetValue(role), ignoreCase: true, out var known) ? known : null;
             var options = new InviteOptions(parse.GetValue(id)!, nodeRole, place, validity)
             {
                 IsWarden = parse.GetValue(role) == "warden",
-                Rights = Enum.Parse<OperatorRole>(parse.GetValue(rights) ?? "analyst", ignoreCase: true),
+                Rights = parse.GetValue(role) == "console" ? OperatorRole.Console
+                    : Enum.Parse<OperatorRole>(parse.GetValue(rights) ?? "analyst", ignoreCase: true),
                 Channels = [.. (parse.GetValue(channels) ?? []).Distinct()],
                 Organization = parse.GetValue(organization),
                 Host = parse.GetValue(address),
@@ -104,15 +92,5 @@ internal static class DomainInviteCommand
             "massif domain invite edge edge2 --address 10.0.0.11 --listen 10.0.0.5",
             "massif domain invite operator bob --role admin --organization globex --listen 10.0.0.5",
             "massif domain invite core core2 --replace --address 10.1.0.2 --organization globex --listen 10.0.0.5");
-    }
-
-    private static HostPort? ListenAddress(string? text, DomainDescription domain)
-    {
-        if (domain.Replicas.All(core => core.ApiAddress?.Address is { } address && IPAddress.IsLoopback(address))) text ??= "127.0.0.1";
-        if (text is null) return null;
-        var isFree = text.EndsWith(":0", StringComparison.Ordinal); // HostPort has no port 0.
-        var isValid = HostPort.TryParse(isFree ? text[..^1] + "1" : text, out var place)
-            || HostPort.TryParse(new HostPort(text, DefaultPort).ToString(), out place);
-        return !isValid || place.IsAny ? null : isFree ? place with { Port = 0 } : place;
     }
 }

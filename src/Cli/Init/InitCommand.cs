@@ -70,6 +70,12 @@ internal static class InitCommand
         var days = Number("--days", "Certificate validity in days.", "DAYS", defaults.CertificateDays);
         var level = Number("--feature-level", "Feature level; choose 2 to keep the option of running 0.2.0.", "N", defaults.FeatureLevel);
         level.AcceptOnlyFromAmong([.. FeatureLevels.Stated.Select(one => $"{one}")]);
+        var tokens = new Option<bool>("--tokens")
+        {
+            Description = "Let each machine generate its own keys. Prints a \"massif join\" line for each node and for console1, waits " +
+                "until they run, and tests the domain. Nodes at different addresses get the same ports. Run it again to continue.",
+        };
+        var token = new TokenOptions("1h");
         var command = new Command(
             "init",
             "Create a new domain with a private certificate authority. Writes the domain description and, for each node and the " +
@@ -78,10 +84,10 @@ internal static class InitCommand
             "keys.")
         {
             directory, name, replicas, edges, relays, gateways, faults, recovering, pathFaults, address,
-            bus, api, http, syslog, replay, decisions, mqtt, days, level,
+            bus, api, http, syslog, replay, decisions, mqtt, days, level, tokens, token.Listen, token.Valid,
         };
         var placement = new PlacementOptions(command);
-        command.SetAction(parse =>
+        command.SetAction(async (parse, cancel) =>
         {
             var (everyone, single) = Addresses(parse.GetValue(address)!);
             var path = parse.GetValue(directory)!;
@@ -111,11 +117,21 @@ internal static class InitCommand
                 FeatureLevel = parse.GetValue(level),
                 RulesText = ShippedRules.Text,
             };
+            if (parse.GetValue(tokens))
+            {
+                await using var founding = new Founding(path, options, TimeProvider.System, new CommandTerminal(parse).Say);
+                return Report.Errors([.. founding.Errors.Select(AsOption)], parse)
+                    ?? await new FoundingRun(parse, path, founding).RunAsync(token, cancel);
+            }
+
+            if ((parse.GetResult(token.Listen) ?? parse.GetResult(token.Valid)) is { Implicit: false })
+                throw Failure.Invalid("--listen and --valid need --tokens.");
             return Report.Errors([.. DomainMaker.Create(path, options).Select(AsOption)], parse)
                 ?? Explain(path, options, parse.InvocationConfiguration);
         });
         return command.WithExamples(
             "massif init dom  # four replicas, two relays, and one edge on this machine",
+            "massif init dom --tokens  # print a \"massif join\" line for each node",
             "massif init dom --gateways 1 --mqtt-port 1883  # with an MQTT broker",
             "massif init dom --recovering 1  # six cores that wardens renew in turn",
             "massif init dom --replicas 7 --edges 20 --relays 4  # tolerate two faulty replicas and two faulty paths",

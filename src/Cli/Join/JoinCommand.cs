@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Massif.Admin;
 using Massif.Domain;
 using Massif.Provisioning;
 
@@ -10,25 +11,49 @@ internal static class JoinCommand
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        var token = new Argument<string>("TOKEN") { Description = "The token from \"massif domain invite\", or - for standard input." };
-        var directory = new Argument<string>("DIR") { Description = "A new or empty directory for the keys and configuration." };
+        var token = new Argument<string>("TOKEN") { Description = "The token, or - for standard input." };
+        var directory = new Argument<string?>("DIR")
+        {
+            Description = "A new or empty directory for the keys and configuration. Required without --install.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var install = new Option<bool>("--install") { Description = "Use /etc/massif, and enable and start the systemd unit. Needs root." };
+        var replace = new Option<bool>("--replace") { Description = "With --install, move the old node to /etc/massif/replaced." };
+        var wait = new Option<bool>("--wait") { Description = "With --install, wait for a new domain's other machines in the foreground." };
         var command = new Command(
             "join",
             "Join a domain with a single-use token. The command generates private keys, which never leave this machine, and receives " +
-            "a certificate, the domain description, and a node's node.yaml.\n\n" +
-            "Exit status:\n0: This machine is a member.\n1: Joining failed or is unconfirmed.\n2: Invalid arguments.\n" +
+            "a certificate, the domain description, and a node's node.yaml. \"massif init --tokens\" and \"massif domain invite\" " +
+            "print tokens. A second run with the same token continues the first, or changes nothing.\n\n" +
+            "Exit status:\n0: This machine has joined, or --install continues in the background.\n" +
+            "1: Joining failed or is unconfirmed, or the unit does not run.\n2: Invalid arguments.\n" +
             "6: The directory is complete, and the change is a proposal that needs more signatures.")
         {
-            token, directory,
+            token, directory, install, replace, wait,
         };
         command.SetAction(async (parse, cancel) =>
         {
-            var (text, home) = (parse.GetValue(token)!, parse.GetValue(directory)!);
+            var (text, home, terminal) = (parse.GetValue(token)!, parse.GetValue(directory), new CommandTerminal(parse));
+            if (parse.GetValue(install) != string.IsNullOrEmpty(home)) throw Failure.Invalid("Give either DIR or --install.");
+            if (parse.GetValue(replace) && !parse.GetValue(install)) throw Failure.Invalid("--replace needs --install.");
             JoinToken? read = null;
             try
             {
                 read = JoinToken.Parse(text == "-" ? await Console.In.ReadLineAsync(cancel) ?? "" : text);
-                return Print(parse, read, home, await Joiner.JoinAsync(read, home, TimeProvider.System, cancel));
+                var installer = parse.GetValue(install) ? new JoinInstaller(read, terminal) : null;
+                home = installer is null ? home! : await installer.PrepareAsync(parse.GetValue(replace));
+                var waits = installer is null || parse.GetValue(wait);
+                var result = await Joiner.JoinAsync(read, home, TimeProvider.System, KeepsWaiting, cancel);
+                var code = result.Outcome == JoinOutcome.Waiting ? ExitCodes.Ok : Print(parse, read, home, result, installer is not null);
+                if (installer is not null && code == ExitCodes.Ok)
+                    await (result.Outcome == JoinOutcome.Waiting ? installer.DetachAsync() : installer.StartAsync(home, cancel));
+                return code;
+
+                bool KeepsWaiting(string reason)
+                {
+                    terminal.Say($"{read.Id} is registered. {reason}{(waits ? " Waiting; after Ctrl-C, the same line continues." : "")}");
+                    return waits;
+                }
             }
             catch (JoinException failure)
             {
@@ -36,22 +61,24 @@ internal static class JoinCommand
                 return read is null ? ExitCodes.Usage : ExitCodes.Failed;
             }
         });
-        return command.WithExamples("massif join TOKEN /etc/massif/edge2");
+        return command.WithExamples("massif join TOKEN --install", "massif join - edge2 <token.txt  # without systemd");
     }
 
-    private static int Print(ParseResult parse, JoinToken token, string home, JoinResult result)
+    private static int Print(ParseResult parse, JoinToken token, string home, JoinResult result, bool installs)
     {
         var domain = DomainDescription.Load(Path.Combine(home, "domain.yaml")).Domain;
         var isHolder = domain?.Operators.Any(one => one.Id == token.Id && one.Role == OperatorRole.Holder) is true;
-        var use = token.Role == DomainTrust.OperatorRole
+        var settings = Path.Combine(home, token.Role == DomainTrust.ConsoleRole ? "console.yaml" : "node.yaml");
+        var use = installs ? "run this line again to start it." : token.Role == DomainTrust.OperatorRole
             ? $"use it with: massif {(isHolder ? "ledger keep DIR" : "status")} --domain {home}"
             : token.Role == DomainTrust.WardenRole
             ? $"review the files in {home}, stop {token.Id}, and run: massif warden -c {Path.Combine(home, NewWarden.FileName)}"
-            : $"review {Path.Combine(home, "node.yaml")} and run: massif {token.Role} -c {Path.Combine(home, "node.yaml")}";
+            : $"review {settings} and run: massif {token.Role} -c {settings}";
         var who = token.Role == DomainTrust.WardenRole ? $"The warden of {token.Id}" : token.Id;
         var (line, code) = result.Outcome switch
         {
-            JoinOutcome.InForce => ($"{who} has joined domain {result.Domain}. Next, {use}", ExitCodes.Ok),
+            JoinOutcome.InForce => ($"{who} has joined domain {result.Domain}.{(installs ? "" : $" Next, {use}")}", ExitCodes.Ok),
+            JoinOutcome.Repeated => ($"{home} was already filled with this token.", ExitCodes.Ok),
             JoinOutcome.Proposed => (
                 $"{who} is not a member of domain {result.Domain} yet: the change needs more signatures. Tell the administrators " +
                 $"the fingerprint. When they have submitted the proposal, {use}", ExitCodes.Proposed),

@@ -1,4 +1,5 @@
 using Massif.Admin;
+using Massif.Hosting;
 using Massif.Warden;
 
 namespace Massif.Cli;
@@ -36,6 +37,23 @@ internal static class UnitInstaller
         }
 
         throw Failure.NotDone($"{unit} is enabled and started, but does not respond. See: journalctl -u {unit}");
+    }
+
+    /// <summary>Returns whether a health endpoint reports success. A console's certificate is self-signed, so any is accepted.</summary>
+    public static async Task<bool> RespondsAsync(Uri url, CancellationToken cancel)
+    {
+        var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null;
+        using var http = HttpClients.Create(TimeSpan.FromSeconds(MinSeconds), handler);
+        try
+        {
+            using var response = await http.GetAsync(url, HttpCompletionOption.ResponseHeadersRead, cancel);
+            return response.IsSuccessStatusCode;
+        }
+        catch (Exception e) when (e is HttpRequestException or OperationCanceledException && !cancel.IsCancellationRequested)
+        {
+            return false;
+        }
     }
 
     /// <summary>Stops a unit, if it exists.</summary>

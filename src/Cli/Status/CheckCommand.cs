@@ -19,7 +19,7 @@ internal static class CheckCommand
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var edges = new Option<string[]>("--edge")
         {
-            Description = "Syslog TCP address of an edge. Required if the domain directory lacks that edge's nodes/ID/node.yaml. " +
+            Description = "Syslog TCP address of an edge. Required if the domain directory lacks that edge's node.yaml. " +
                 "Repeatable.",
             HelpName = "ID=HOST:PORT",
         };
@@ -70,6 +70,7 @@ internal static class CheckCommand
             named,
             TimeSpan.FromSeconds(timeout ?? TimeoutSecondsDefault))
         {
+            Home = DomainLocation.Of(parse),
             AuthorityFile = Path.Combine(DomainLocation.Of(parse), "ca.pem"),
         };
         var report = await CheckReport.MakeAsync(CheckList.All, domain, cancel);

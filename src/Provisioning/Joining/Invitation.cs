@@ -1,9 +1,5 @@
-using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Authentication;
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using Massif.Configuration;
 using Massif.Domain;
 
@@ -15,18 +11,10 @@ public sealed class Invitation : IAsyncDisposable
     /// <summary>The role in the inviter's certificate. No node or operator has it, so none can pose as an inviter.</summary>
     internal const string CertificateRole = "invitation";
 
-    private const int MaxConnections = 32;
-    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(20);
-
     private readonly TaskCompletionSource<(SslStream Stream, JoinKeys Keys)> _joiner =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly CancellationTokenSource _stop = new();
-    private readonly TcpListener _listener;
-    private readonly X509Certificate2 _certificate;
-    private readonly byte[] _authority;
+    private readonly JoinListener _listener;
     private readonly TimeProvider _time;
-    private readonly Action<string> _onRejected;
-    private readonly Task _accepting;
 
     /// <summary>Starts listening.</summary>
     /// <param name="authority">The domain's CA.</param>
@@ -42,17 +30,12 @@ public sealed class Invitation : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(authority);
         ArgumentNullException.ThrowIfNull(time);
-        (_authority, _time, _onRejected) = (authority.Certificate.RawData, time, onRejected);
-        _listener = new(address.Address ?? IPAddress.Any, address.Port);
-        _listener.Start();
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        using var issued = authority.Issue(key.ExportSubjectPublicKeyInfo(), CertificateRole, guest.Id, time.GetUtcNow(), days: 2);
-        _certificate = issued.CopyWithPrivateKey(key);
-        Token = new(
-            address with { Port = ((IPEndPoint)_listener.LocalEndpoint).Port }, guest.Role, guest.Id,
-            DateTimeOffset.FromUnixTimeSeconds((time.GetUtcNow() + validity).ToUnixTimeSeconds()),
-            RandomNumberGenerator.GetBytes(JoinToken.SecretLength), JoinToken.PinOf(authority.Certificate));
-        _accepting = AcceptAsync();
+        (_listener, _time) = (new(authority, address, guest.Id, time, onRejected), time);
+        Token = _listener.CreateToken(guest.Role, guest.Id, time.GetUtcNow() + validity);
+        _listener.Start((request, stream) => !request.Proves(Token) ? new(Error: JoinListener.Foreign)
+            : time.GetUtcNow() > Token.Expires ? new(Error: JoinListener.Expired)
+            : _joiner.TrySetResult((stream, request.Keys!)) ? null
+            : new(Error: JoinListener.Used));
     }
 
     /// <summary>Gets the token.</summary>
@@ -84,81 +67,22 @@ public sealed class Invitation : IAsyncDisposable
     /// <inheritdoc />
     public async ValueTask DisposeAsync()
     {
-        await _stop.CancelAsync();
-        await _accepting;
-        _listener.Dispose();
+        await _listener.DisposeAsync();
         if (_joiner.Task.IsCompletedSuccessfully) await (await _joiner.Task).Stream.DisposeAsync();
-        _certificate.Dispose();
-        _stop.Dispose();
     }
-
-    private static bool IsConnectionError(Exception e) =>
-        e is IOException or SocketException or AuthenticationException or OperationCanceledException;
 
     private async Task<bool> SendAsync(JoinMessage message, bool isConfirmed)
     {
         var (stream, _) = await _joiner.Task;
-        using var timeout = new CancellationTokenSource(3 * RequestTimeout);
+        using var timeout = new CancellationTokenSource(3 * JoinListener.RequestTimeout);
         try
         {
             await message.WriteAsync(stream, timeout.Token);
             return !isConfirmed || (await JoinMessage.ReadAsync(stream, JoinMessage.SmallBytes, timeout.Token)).Error is null;
         }
-        catch (Exception e) when (IsConnectionError(e))
+        catch (Exception e) when (JoinListener.IsConnectionError(e))
         {
             return false;
         }
-    }
-
-    // At the limit, further connections wait in the system's backlog.
-    private async Task AcceptAsync()
-    {
-        var serving = new List<Task>();
-        while (!_stop.IsCancellationRequested)
-        {
-            serving.RemoveAll(task => task.IsCompleted);
-            try
-            {
-                if (serving.Count == MaxConnections) await Task.WhenAny(serving);
-                else serving.Add(ServeAsync(await _listener.AcceptSocketAsync(_stop.Token)));
-            }
-            catch (Exception e) when (IsConnectionError(e))
-            {
-                // The invitation has ended, or a client left before it was accepted.
-            }
-        }
-
-        await Task.WhenAll(serving);
-    }
-
-    private async Task ServeAsync(Socket socket)
-    {
-        var (from, stream) = (socket.RemoteEndPoint, new SslStream(new NetworkStream(socket, ownsSocket: true)));
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
-        timeout.CancelAfter(RequestTimeout);
-        try
-        {
-            var options = new SslServerAuthenticationOptions
-            {
-                ServerCertificateContext = SslStreamCertificateContext.Create(_certificate, [], offline: true),
-            };
-            await stream.AuthenticateAsServerAsync(options, timeout.Token);
-            await new JoinMessage(Authority: _authority).WriteAsync(stream, timeout.Token);
-            var request = await JoinMessage.ReadAsync(stream, JoinMessage.SmallBytes, timeout.Token);
-            var reason = request.Keys is not { } keys || !CryptographicOperations.FixedTimeEquals(Token.Prove(keys), request.Proof)
-                ? "The token does not belong to the invitation that is waiting there. Its own invitation was used or has ended."
-                : _time.GetUtcNow() > Token.Expires ? "The token has expired."
-                : _joiner.TrySetResult((stream, keys)) ? null
-                : "The token has already been used. If that was not you, tell the administrator at once.";
-            if (reason is null) return;
-            _onRejected($"Rejected a request from {from}: {reason.Split('.')[0]}.");
-            await new JoinMessage(Error: reason).WriteAsync(stream, timeout.Token);
-        }
-        catch (Exception e) when (IsConnectionError(e))
-        {
-            // Not a joining machine. The token stays valid.
-        }
-
-        await stream.DisposeAsync();
     }
 }

@@ -1,7 +1,11 @@
 using System.Buffers.Binary;
+using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using Massif.Domain;
+using Massif.Storage;
+using NSec.Cryptography;
 
 namespace Massif.Provisioning;
 
@@ -9,7 +13,26 @@ namespace Massif.Provisioning;
 /// <param name="Tls">The P-256 key of its certificate.</param>
 /// <param name="Agreement">The X25519 key; empty for an operator.</param>
 /// <param name="Signature">The Ed25519 key.</param>
-public sealed record JoinKeys(byte[] Tls, byte[] Agreement, byte[] Signature);
+public sealed record JoinKeys(byte[] Tls, byte[] Agreement, byte[] Signature)
+{
+    /// <summary>Returns the end-to-end keys for a certificate role; null if any key is malformed. Clients have no agreement key.</summary>
+    public NodePublicKeys? Import(string role)
+    {
+        try
+        {
+            using var key = ECDsa.Create();
+            key.ImportSubjectPublicKeyInfo(Tls, out var length);
+            var agrees = PublicKey.TryImport(KeyAgreementAlgorithm.X25519, Agreement, KeyBlobFormat.PkixPublicKey, out var agreement);
+            var signs = PublicKey.TryImport(SignatureAlgorithm.Ed25519, Signature, KeyBlobFormat.PkixPublicKey, out var signature);
+            var isValid = length == Tls.Length && key.KeySize == 256 && signs && (agrees || JoinToken.IsClient(role));
+            return isValid ? new(agreement!, signature!) : null;
+        }
+        catch (Exception e) when (e is CryptographicException or PlatformNotSupportedException)
+        {
+            return null;
+        }
+    }
+}
 
 /// <summary>What a joining machine receives. It chooses the file names itself.</summary>
 /// <param name="Certificate">Its certificate as PEM.</param>
@@ -17,8 +40,10 @@ public sealed record JoinKeys(byte[] Tls, byte[] Agreement, byte[] Signature);
 /// <param name="Settings">A node's <c>node.yaml</c>.</param>
 /// <param name="Rules">A core's <c>rules.yaml</c>.</param>
 /// <param name="Releases">The releases that a warden may start. It gets the settings and rules of its core as its template.</param>
+/// <param name="Link">The secret of the link for a console's first administrator.</param>
 public sealed record JoinFiles(
-    string Certificate, string Description, string? Settings, string? Rules, IReadOnlyList<SignedRelease>? Releases = null);
+    string Certificate, string Description, string? Settings, string? Rules, IReadOnlyList<SignedRelease>? Releases = null,
+    string? Link = null);
 
 /// <summary>The files of a signed release list.</summary>
 /// <param name="List">The list.</param>
@@ -37,6 +62,12 @@ public enum JoinOutcome
 
     /// <summary>It is in force.</summary>
     InForce,
+
+    /// <summary>The keys are registered, and the new domain lacks other machines. Never sent.</summary>
+    Waiting,
+
+    /// <summary>An earlier run with this token has filled the directory. Never sent.</summary>
+    Repeated,
 }
 
 /// <summary>Joining failed. The message is a sentence for the user.</summary>
@@ -45,7 +76,7 @@ public sealed class JoinException(string message) : Exception(message);
 /// <summary>A message of the join protocol, with the fields of its step (docs/internals/formats.md).</summary>
 internal sealed record JoinMessage(
     byte[]? Authority = null, JoinKeys? Keys = null, byte[]? Proof = null, JoinFiles? Files = null, JoinOutcome? Outcome = null,
-    string? Error = null)
+    string? Error = null, string? Missing = null)
 {
     /// <summary>The limit for all messages except the files.</summary>
     public const int SmallBytes = 4096;
@@ -73,6 +104,8 @@ internal sealed record JoinMessage(
         }
     }
 
+    public bool Proves(JoinToken token) => Keys is not null && CryptographicOperations.FixedTimeEquals(token.Prove(Keys), Proof);
+
     public async Task WriteAsync(Stream stream, CancellationToken cancel)
     {
         byte[] frame = [0, 0, 0, 0, .. JsonSerializer.SerializeToUtf8Bytes(this, Json)];
@@ -81,8 +114,31 @@ internal sealed record JoinMessage(
     }
 }
 
+/// <summary>The stored progress of one token. The founder stores the token, and the joining machine only its name and digest.</summary>
+internal sealed record JoinRecord(string Token, JoinKeys? Keys = null, JoinResult? Result = null)
+{
+    public static JoinRecord? Read(string file)
+    {
+        try
+        {
+            return File.Exists(file) ? JsonSerializer.Deserialize(File.ReadAllBytes(file), JoinJson.Default.JoinRecord) : null;
+        }
+        catch (JsonException wrong)
+        {
+            throw new IOException($"{file} is damaged.", wrong);
+        }
+    }
+
+    public JoinRecord Write(string file)
+    {
+        AtomicFile.Write(file, JsonSerializer.Serialize(this, JoinJson.Default.JoinRecord), isPrivate: true);
+        return this;
+    }
+}
+
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower, RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(JoinRecord))]
 [JsonSerializable(typeof(JoinMessage))]
 internal sealed partial class JoinJson : JsonSerializerContext;

@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Massif.Configuration;
+using Massif.Domain;
 
 namespace Massif.Provisioning;
 
@@ -24,6 +25,9 @@ public sealed record JoinToken(
     private const int KeysLength = SecretLength + SHA256.HashSizeInBytes;
     private const int ChecksumLength = 4;
 
+    /// <summary>Returns whether a role is listed among the operators of a domain.</summary>
+    public static bool IsClient(string role) => role is DomainTrust.OperatorRole or DomainTrust.ConsoleRole;
+
     /// <summary>Returns the pin of a CA certificate.</summary>
     public static byte[] PinOf(X509Certificate2 authority)
     {
@@ -42,6 +46,7 @@ public sealed record JoinToken(
         var bytes = Base64Url.IsValid(encoded) ? Base64Url.DecodeFromChars(encoded) : [];
         if (bytes.Length > KeysLength + ChecksumLength
             && Encoding.UTF8.GetString(bytes[KeysLength..^ChecksumLength]).Split(' ') is [var address, var role, var id, var expires]
+            && DomainNames.IsValid(role) && DomainNames.IsValid(id) // They become part of paths and unit names.
             && HostPort.TryParse(address, out var place) && uint.TryParse(expires, CultureInfo.InvariantCulture, out var seconds))
         {
             var token = new JoinToken(

@@ -10,10 +10,14 @@ namespace Massif.Provisioning;
 public sealed record JoinedMember(string Id, string CertificateRole, byte[] CertificateKey, string? NodeText) : INewMember
 {
     /// <inheritdoc />
-    public string Folder => CertificateRole == DomainTrust.OperatorRole ? "clients" : DomainDirectory.Joined;
+    public string Folder => JoinToken.IsClient(CertificateRole) ? "clients" : DomainDirectory.Joined;
 
     /// <inheritdoc />
-    public (string Name, string Text)? Settings => NodeText is null ? null : ("node.yaml", NodeText);
+    public (string Name, string Text)? Settings =>
+        NodeText is null ? null : (CertificateRole == DomainTrust.ConsoleRole ? "console.yaml" : "node.yaml", NodeText);
+
+    /// <inheritdoc />
+    public string? Host { get; init; }
 
     /// <inheritdoc />
     public string? ExportKeys() => null;

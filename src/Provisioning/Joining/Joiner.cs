@@ -1,8 +1,8 @@
 using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Storage;
@@ -20,34 +20,93 @@ public sealed record JoinResult(string Domain, string Fingerprint, JoinOutcome O
 /// <summary>The new machine's side of joining. Its private keys are written to its directory and nowhere else.</summary>
 public static class Joiner
 {
+    private const string RecordFile = "join.json", VolumeFolder = "lost+found";
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan ChangeTimeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>Generates keys, uses the token, and fills a directory.</summary>
-    /// <exception cref="JoinException">It failed, and the directory has no new files.</exception>
-    public static async Task<JoinResult> JoinAsync(JoinToken token, string directory, TimeProvider time, CancellationToken cancel)
+    /// <summary>Returns whether a directory was filled with this token.</summary>
+    public static bool HasJoined(JoinToken token, string directory) =>
+        JoinRecord.Read(Path.Combine(directory, RecordFile)) is { Result.Outcome: JoinOutcome.Repeated } record
+        && record.Token == NameOf(token);
+
+    /// <summary>Generates keys, uses the token, and fills a directory. Continues an interrupted run with the same keys.</summary>
+    /// <param name="token">The token.</param>
+    /// <param name="directory">The directory.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="keepsWaiting">Gets each new reason to wait for the founding of a domain, and returns whether to wait.</param>
+    /// <param name="cancel">Ends the attempt.</param>
+    /// <exception cref="JoinException">It failed. New keys are kept only if the inviter may have accepted them.</exception>
+    public static async Task<JoinResult> JoinAsync(
+        JoinToken token, string directory, TimeProvider time, Func<string, bool> keepsWaiting, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(token);
-        ArgumentNullException.ThrowIfNull(time);
-        if (File.Exists(directory) || (Directory.Exists(directory) && Directory.EnumerateFileSystemEntries(directory).Any()))
-            throw new JoinException($"{directory} exists and is not an empty directory. The token was not used.");
-        var (keys, pem) = MakeKeys(token.Role == DomainTrust.OperatorRole);
-        var isNew = !Directory.Exists(directory);
-        DomainFiles.MakeDirectory(directory);
-        DomainFiles.WriteSecret(Path.Combine(directory, "key.pem"), pem); // First, so that a full disk does not waste the token.
-        try
+        var (file, keyFile) = (Path.Combine(directory, RecordFile), Path.Combine(directory, "key.pem"));
+        var (record, name, isNew) = (JoinRecord.Read(file), NameOf(token), !Directory.Exists(directory));
+        if (HasJoined(token, directory)) return record!.Result!;
+        var isTaken = record is not null
+            ? record.Result?.Outcome == JoinOutcome.Repeated || record.Token.Split(' ')[0] != name.Split(' ')[0]
+            : File.Exists(directory) || (!isNew && Directory.GetFileSystemEntries(directory)
+                .Any(entry => Path.GetFileName(entry) is not (VolumeFolder or RecordFile + ".new")));
+        if (isTaken)
         {
-            return await ExchangeAsync(token, keys, directory, time, cancel);
+            throw new JoinException(
+                $"{directory} {(record is null ? "exists and is not an empty directory" : "was filled with another token")}. " +
+                "The token was not used.");
         }
-        catch (Exception e) when (e is JoinException or OperationCanceledException && !File.Exists(Path.Combine(directory, "cert.pem")))
+
+        var keepsKeys = File.Exists(keyFile);
+        if (record is null || !keepsKeys)
         {
-            File.Delete(Path.Combine(directory, "key.pem"));
-            if (isNew) Directory.Delete(directory);
-            throw;
+            var (keys, pem) = MakeKeys(JoinToken.IsClient(token.Role));
+            DomainFiles.MakeDirectory(directory);
+            record = new JoinRecord(name, keys).Write(file);
+            AtomicFile.Write(keyFile, pem, isPrivate: true); // First, so that a full disk does not waste the token.
+        }
+
+        if (record.Token != name) record = new(name, record.Keys);
+        for (var reported = ""; ; await Task.Delay(PollInterval, cancel))
+        {
+            var isSent = false;
+            string reason;
+            try
+            {
+                var (result, missing) = await ExchangeAsync(token, record, directory, () => isSent = true, cancel);
+                if (result is not null) return result;
+                if (record.Result is null) record = (record with { Result = new("", "", JoinOutcome.Waiting) }).Write(file);
+                (keepsKeys, reason) = (true, $"The domain starts when these have joined too: {missing}.");
+            }
+            catch (Exception e) when (JoinListener.IsConnectionError(e) && record.Result is not null && !cancel.IsCancellationRequested)
+            {
+                reason = $"Cannot get the files from {token.Address} ({CauseOf(e)}). If \"massif init\" has ended there, run it again.";
+            }
+            catch (Exception e) when (e is JoinException || JoinListener.IsConnectionError(e))
+            {
+                if (!keepsKeys && (e is JoinException || !isSent))
+                {
+                    File.Delete(keyFile);
+                    File.Delete(file);
+                    if (isNew) Directory.Delete(directory);
+                }
+
+                if (e is JoinException || cancel.IsCancellationRequested) throw;
+                throw new JoinException(
+                    isSent ? $"Joining failed after the token was sent ({CauseOf(e)}). Try again, or ask for a new invitation."
+                    : time.GetUtcNow() > token.Expires ? Invariant($"The token expired at {token.Expires:u}. Ask for a new invitation.")
+                    : $"No invitation is waiting at {token.Address} ({CauseOf(e)}). Either the token has already been used, the " +
+                        "invitation was cancelled, or this machine cannot reach that address.");
+            }
+
+            if (reason != reported && !keepsWaiting(reason)) return record.Result!;
+            reported = reason;
         }
     }
 
-    private static (JoinKeys Keys, string Pem) MakeKeys(bool isOperator)
+    private static string NameOf(JoinToken token) =>
+        $"{token.Role}/{token.Id} {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token.ToString())))}";
+
+    private static string CauseOf(Exception e) => e is OperationCanceledException ? "timeout" : e.Message.TrimEnd('.');
+
+    internal static (JoinKeys Keys, string Pem) MakeKeys(bool isOperator)
     {
         if (isOperator)
         {
@@ -59,38 +118,32 @@ public static class Joiner
         return (new(node.Tls.ExportSubjectPublicKeyInfo(), Bytes(node.Public.Agreement), Bytes(node.Public.Signature)), node.ExportPem());
     }
 
-    private static async Task<JoinResult> ExchangeAsync(
-        JoinToken token, JoinKeys keys, string directory, TimeProvider time, CancellationToken cancel)
+    private static async Task<(JoinResult? Result, string? Missing)> ExchangeAsync(
+        JoinToken token, JoinRecord record, string directory, Action onSending, CancellationToken cancel)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         using var client = new TcpClient();
-        JoinResult? result = null;
-        var isSent = false;
+        timeout.CancelAfter(ConnectTimeout);
+        await client.ConnectAsync(token.Address.Host, token.Address.Port, timeout.Token);
+        await using var stream = new SslStream(client.GetStream());
+        using var authority = await AuthenticateAsync(stream, token, timeout.Token);
+        onSending();
+        timeout.CancelAfter(ChangeTimeout);
+        await new JoinMessage(Keys: record.Keys, Proof: token.Prove(record.Keys!)).WriteAsync(stream, timeout.Token);
+        var response = await JoinMessage.ReadAsync(stream, JoinMessage.LargeBytes, timeout.Token);
+        if (response.Missing is not null) return (null, response.Missing);
+        if (response.Files is not { } files) throw new JoinException(response.Error ?? "The inviter sent no files.");
+        var result = Store(token, record.Keys!, files, authority, directory);
+        (record with { Result = result with { Outcome = JoinOutcome.Repeated } }).Write(Path.Combine(directory, RecordFile));
         try
         {
-            timeout.CancelAfter(ConnectTimeout);
-            await client.ConnectAsync(token.Address.Host, token.Address.Port, timeout.Token);
-            await using var stream = new SslStream(client.GetStream());
-            using var authority = await AuthenticateAsync(stream, token, timeout.Token);
-            isSent = true;
-            timeout.CancelAfter(ChangeTimeout);
-            await new JoinMessage(Keys: keys, Proof: token.Prove(keys)).WriteAsync(stream, timeout.Token);
-            var response = await JoinMessage.ReadAsync(stream, JoinMessage.LargeBytes, timeout.Token);
-            if (response.Files is not { } files) throw new JoinException(response.Error ?? "The inviter sent no files.");
-            result = Store(token, keys, files, authority, directory);
-            await new JoinMessage().WriteAsync(stream, timeout.Token);
-            var last = await JoinMessage.ReadAsync(stream, JoinMessage.SmallBytes, timeout.Token);
-            return result with { Outcome = last.Outcome ?? JoinOutcome.Unconfirmed };
+            if (response.Outcome is null) await new JoinMessage().WriteAsync(stream, timeout.Token);
+            var outcome = response.Outcome ?? (await JoinMessage.ReadAsync(stream, JoinMessage.SmallBytes, timeout.Token)).Outcome;
+            return (result with { Outcome = outcome ?? JoinOutcome.Unconfirmed }, null);
         }
-        catch (Exception e) when (e is IOException or SocketException or AuthenticationException or OperationCanceledException
-            && !cancel.IsCancellationRequested)
+        catch (Exception e) when (JoinListener.IsConnectionError(e))
         {
-            var cause = e is OperationCanceledException ? "timeout" : e.Message.TrimEnd('.');
-            return result ?? throw new JoinException(
-                isSent ? $"Joining failed after the token was sent ({cause}). Ask for a new invitation."
-                : time.GetUtcNow() > token.Expires ? Invariant($"The token expired at {token.Expires:u}. Ask for a new invitation.")
-                : $"No invitation is waiting at {token.Address} ({cause}). Either the token has already been used, the invitation was " +
-                    "cancelled, or this machine cannot reach that address.");
+            return (result, null);
         }
     }
 
@@ -137,6 +190,12 @@ public static class Joiner
         File.WriteAllText(Path.Combine(directory, "cert.pem"), files.Certificate);
         DomainFiles.WriteShared(directory, files.Description, authority.ExportCertificatePem() + "\n");
         if (token.Role == DomainTrust.WardenRole) JoinedWarden.Write(directory, token.Id, files);
+        else if (token.Role == DomainTrust.ConsoleRole)
+        {
+            File.WriteAllText(Path.Combine(directory, "console.yaml"), files.Settings);
+            DomainFiles.MakeDirectory(Path.Combine(directory, "data"));
+            if (files.Link is { } link) AtomicFile.Write(Path.Combine(directory, "data", NewOperator.LinkFile), link, isPrivate: true);
+        }
         else if (files.Settings is { } settings)
         {
             if (files.Rules is { } rules) File.WriteAllText(Path.Combine(directory, "rules.yaml"), rules);
@@ -145,14 +204,15 @@ public static class Joiner
             new DescriptionFiles(Path.Combine(directory, "data")).KeepInstalled(domain);
         }
 
+        File.Delete(Path.Combine(directory, ComponentKeys.FileName)); // From an interrupted run.
         if (token.Role == YamlMap.Word(NodeRole.Edge)) ComponentKeys.Make(Path.Combine(directory, ComponentKeys.FileName));
         Sync(directory); // The domain changes as soon as this is confirmed, and nobody else has the keys.
         return new(domain.Name, fingerprint, JoinOutcome.Unconfirmed);
     }
 
-    private static void Sync(string directory)
+    internal static void Sync(string directory)
     {
-        foreach (var below in Directory.GetDirectories(directory)) Sync(below);
+        foreach (var below in Directory.GetDirectories(directory).Where(one => Path.GetFileName(one) != VolumeFolder)) Sync(below);
         foreach (var path in Directory.GetFiles(directory))
         {
             using var file = File.OpenHandle(path, access: FileAccess.Write);
@@ -160,12 +220,12 @@ public static class Joiner
         }
 
         Storage.DirectoryEntries.Sync(directory);
-        Storage.DirectoryEntries.Sync(Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory)))!);
+        AtomicFile.SyncDirectory(Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory)))!);
     }
 
-    private static string? FingerprintIn(DomainDescription domain, JoinToken token, JoinKeys keys)
+    internal static string? FingerprintIn(DomainDescription domain, JoinToken token, JoinKeys keys)
     {
-        if (token.Role == DomainTrust.OperatorRole)
+        if (JoinToken.IsClient(token.Role))
         {
             var own = domain.Operators.FirstOrDefault(one => one.Id == token.Id && Bytes(one.Key).SequenceEqual(keys.Signature));
             return own is null ? null : KeyFingerprint.Of(own);

@@ -30,7 +30,7 @@ internal sealed class Gate(RequestDelegate next, IEntrance entrance)
                 context, 421, "Wrong address for this console", "Open the URL that the console printed at startup.");
         }
 
-        if (request.Path == "/healthz") return next(context);
+        if (request.Path == "/healthz" || request.Path == "/readyz") return next(context);
         return ComesFromElsewhere(request)
             ? RefusalPage.SendAsync(context, 403, "Cross-origin request rejected", "The console accepts requests only from its own pages.")
             : request.Path == QueryPath ? next(context)

@@ -22,6 +22,12 @@ public static class TeamLinks
         return (Of(new(File.ReadAllText(address)), new OneTimeLinks(directory, TimeProvider.System).Make(person)), null);
     }
 
+    /// <summary>Returns the link for the first administrator whose secret is in a file; null if that is missing or too old.</summary>
+    public static Uri? First(Uri console, string file) => SecretIn(file) is { } secret ? Of(console, secret) : null;
+
+    internal static string? SecretIn(string file) =>
+        File.GetLastWriteTimeUtc(file) + OneTimeLinks.Kept > TimeProvider.System.GetUtcNow() ? File.ReadAllText(file) : null;
+
     internal static string AddressFileIn(string directory) => Path.Combine(directory, "address");
 
     internal static Uri Of(Uri console, string secret) => new(console, $"{SignInRoutes.Join}?key={secret}");

@@ -1,6 +1,7 @@
 using System.Text;
 using Massif.Client;
 using Massif.Domain;
+using Massif.Provisioning;
 using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Routing;
@@ -79,12 +80,14 @@ internal static class TeamServices
         }
 
         var administrators = team.People.Now.People.Where(person => person.Role == PersonRole.Administrator).ToList();
+        var founders = Path.Combine(services.GetRequiredService<TeamOptions>().Directory, NewOperator.LinkFile);
         if (administrators.Count == 0)
         {
-            var link = TeamLinks.Of(address, team.Links.Make(null));
+            var link = TeamLinks.Of(address, team.Links.Make(null, TeamLinks.SecretIn(founders)));
             return $"Open this link to become the first administrator. {TeamLinks.Conditions}\n{link}";
         }
 
+        File.Delete(founders);
         return administrators.Any(person => team.Accounts.Find(person.Name) is { CanSignIn: true })
             ? null
             : $"No administrator can sign in here yet. To create a link: massif console link {administrators[0].Name} -c FILE";

@@ -23,12 +23,13 @@ internal sealed class OneTimeLinks(string directory, TimeProvider time)
 
     /// <summary>Makes a link and returns its secret. Earlier ones of the same person end.</summary>
     /// <param name="person">The person; null for the first administrator.</param>
-    public string Make(string? person)
+    /// <param name="secret">The secret; null for a new one.</param>
+    public string Make(string? person, string? secret = null)
     {
         PrivateFile.MakeDirectory(Home);
         foreach (var old in Directory.EnumerateFiles(Home))
             if (Read(old) is not { } known || known.Person == person) File.Delete(old);
-        var secret = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SecretBytes));
+        secret ??= Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SecretBytes));
         var link = new OneTimeLink(person, time.GetUtcNow() + Kept);
         PrivateFile.Write(FileOf(secret), JsonSerializer.SerializeToUtf8Bytes(link, FileJsonContext.Default.OneTimeLink));
         return secret;

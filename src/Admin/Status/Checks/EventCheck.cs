@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
 using Massif.Client;
 using Massif.Configuration;
+using Massif.Domain;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.SyslogTcp;
+using Massif.Provisioning;
 
 namespace Massif.Admin;
 
@@ -90,10 +92,13 @@ internal sealed class EventCheck : IDomainCheck
     private static HostPort? AddressOf(CheckedDomain domain, string edge)
     {
         if (domain.Edges.TryGetValue(edge, out var named)) return named;
-        if (domain.Nodes.FirstOrDefault(node => node.Id == edge)?.Options is not { Edge: not null } options) return null;
+        var options = domain.Nodes.FirstOrDefault(node => node.Id == edge)?.Options
+            ?? NodeOptions.Load(Path.Combine(domain.Home, DomainDirectory.Joined, edge, "node.yaml"), EdgeOptions.Read).Options;
+        if (options?.Edge is null) return null;
         var listener = EdgeOptions.Of(options).Inputs.OfType<SyslogTcpOptions>()
             .FirstOrDefault(input => input.Messages.Mode == InputMode.Live);
-        var address = listener is null ? default : new HostPort(listener.Address.Address.ToString(), listener.Address.Port);
-        return listener is null || address.IsAny ? null : address;
+        if (listener is null) return null;
+        var address = new HostPort(listener.Address.Address.ToString(), listener.Address.Port);
+        return !address.IsAny ? address : new DomainDirectory(domain.Home).HostOf(edge) is { } host ? new(host, address.Port) : null;
     }
 }

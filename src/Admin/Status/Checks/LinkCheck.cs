@@ -1,3 +1,4 @@
+using Massif.Client;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Telemetry;
@@ -5,7 +6,7 @@ using Massif.Telemetry;
 namespace Massif.Admin;
 
 /// <summary>Every two nodes that should be linked are.</summary>
-/// <remarks>Cores report their links. Those between edges and relays are only in the metrics of these nodes, on their machine.</remarks>
+/// <remarks>Cores report their links. Those between edges and relays are in these nodes' metrics and in path reports.</remarks>
 internal sealed class LinkCheck : IDomainCheck
 {
     private static readonly TimeSpan MetricsTimeout = TimeSpan.FromSeconds(2);
@@ -24,6 +25,13 @@ internal sealed class LinkCheck : IDomainCheck
             foreach (var (peer, up) in links) Add(seen, id, peer, up > 0);
 
         var wanted = Pairs(domain.Description).ToArray();
+        if (domain.Description.Edges.Any(edge => domain.Nodes.All(node => node.Id != edge.Id)) && !wanted.All(seen.ContainsKey))
+        {
+            // A path that works proves its first link. One that does not may be broken elsewhere.
+            foreach (var path in (await domain.Client.GetPathsAsync(cancel)).Paths)
+                if (path is { IsStale: false, RttMs: > 0, Path: { Working: true, Via: { } via } }) Add(seen, path.Edge, via, up: true);
+        }
+
         var down = wanted.Where(pair => seen.TryGetValue(pair, out var up) && !up).ToArray();
         var hidden = wanted.Where(pair => !seen.ContainsKey(pair)).ToArray();
         var findings = new List<Finding>();

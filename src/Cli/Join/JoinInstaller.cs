@@ -1,0 +1,72 @@
+using System.Net;
+using Massif.Admin;
+using Massif.Domain;
+using Massif.Mis.Edge;
+using Massif.Provisioning;
+using Massif.Storage;
+using Massif.WebConsole.SignIn;
+using static System.FormattableString;
+
+namespace Massif.Cli;
+
+/// <summary>The steps of <c>massif join --install</c> before and after joining.</summary>
+internal sealed class JoinInstaller(JoinToken token, ITerminal terminal)
+{
+    private const string Root = "/etc/massif";
+
+    private bool IsConsole => token.Role == DomainTrust.ConsoleRole;
+
+    private string Home => $"{Root}/{(IsConsole ? "clients" : "nodes")}/{token.Id}";
+
+    private string Unit => $"massif-{token.Role}@{token.Id}";
+
+    private string Waiter => $"massif-join-{token.Id}";
+
+    /// <summary>Returns the directory to fill. A node that is replaced stays untouched until its successor has joined.</summary>
+    public async Task<string> PrepareAsync(bool replaces)
+    {
+        if (token.Role is DomainTrust.OperatorRole or DomainTrust.WardenRole)
+            throw Failure.Invalid("--install applies only to nodes and consoles. Name a directory instead. The token was not used.");
+        await UnitInstaller.RequireAsync(Unit);
+        if ($"{Root}/{NewWarden.FolderName}/{token.Id}" is var warden && Directory.Exists(warden))
+            throw Failure.Invalid($"A warden runs {token.Id}. To run it without, first disable the warden and move {warden} away.");
+        return replaces && !Joiner.HasJoined(token, Home) ? Invariant($"{Root}/replaced/{token.Id}-{token.Expires:yyyyMMddHHmmss}") : Home;
+    }
+
+    /// <summary>Leaves the waiting to a transient unit, so that the lines of all machines can be run one after another.</summary>
+    public async Task DetachAsync()
+    {
+        var input = $"/run/{Waiter}.token";
+        await UnitInstaller.StopAsync(Waiter);
+        AtomicFile.Write(input, $"{token}\n", isPrivate: true);
+        await UnitInstaller.RunAsync(
+            "systemd-run", "--quiet", "--collect", "--unit", Waiter, "-pType=exec", $"-pStandardInput=file:{input}",
+            "-pKillSignal=SIGHUP", "/usr/bin/massif", "join", "-", "--install", "--wait");
+        File.Delete(input);
+        terminal.Show($"{Unit} is not running yet: {Waiter} waits in the background to start it. After a reboot, run this line again.");
+    }
+
+    public async Task StartAsync(string filled, CancellationToken cancel)
+    {
+        if (filled != Home)
+        {
+            await UnitInstaller.StopAsync(Unit);
+            if (Directory.Exists(Home))
+            {
+                await UnitInstaller.RunAsync("mv", "-T", Home, $"{filled}-old");
+                terminal.Show($"The old directory, with its data and any local changes to node.yaml, is in {filled}-old.");
+            }
+
+            await UnitInstaller.RunAsync("mv", "-T", filled, Home);
+        }
+
+        var console = IsConsole ? TeamSettings.Load($"{Home}/console.yaml").Settings : null;
+        var listen = console?.Listen ?? NodeOptions.Load($"{Home}/node.yaml", EdgeOptions.Read).Options?.HttpListen
+            ?? throw Failure.Invalid($"The settings in {Home} are invalid. See: massif check-config");
+        var isTls = console is not null && (console.Certificate is not null || !IPAddress.IsLoopback(listen.Address));
+        if (listen.Address.GetAddressBytes().All(part => part == 0)) listen = new(IPAddress.Loopback, listen.Port);
+        var health = new Uri($"{(isTls ? "https" : "http")}://{listen}/healthz");
+        await UnitInstaller.StartAsync(Unit, [Home], () => UnitInstaller.RespondsAsync(health, cancel), cancel);
+        terminal.Show($"{Unit} is running.");
+    }
+}
