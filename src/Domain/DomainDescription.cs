@@ -134,6 +134,9 @@ public sealed record DomainNode(
     /// <summary>Gets the site, such as a data center, that it runs in; null if it names none.</summary>
     public string? Site { get; init; }
 
+    /// <summary>Gets the cluster whose administrators control it; null if it names none.</summary>
+    public string? Cluster { get; init; }
+
     /// <summary>Gets the keys of its warden; null if it has none.</summary>
     public WardenKeys? Warden { get; init; }
 

@@ -246,6 +246,7 @@ internal static partial class DomainReader
         if (role is not (NodeRole.Core or null)) item.Refuse("api", "only a core has an API");
         var api = item.Value("api", Address, AddressForm, required: role == NodeRole.Core);
         var (host, site) = (Place(item, "host", level), Place(item, "site", level));
+        var cluster = Feature.Clusters.IsAt(level) ? Place(item, "cluster", level) : null;
         var warden = Section(item, "warden", Feature.Renewals, level) is { } section ? KeysAndEnd(section) : null;
         var (publicKey, endToEnd) = KeysAndEnd(item);
         return new(new(index), id, role ?? NodeRole.Edge, addresses, api, publicKey, endToEnd)
@@ -254,6 +255,7 @@ internal static partial class DomainReader
             Organization = organization,
             Host = host,
             Site = site,
+            Cluster = cluster,
             Warden = warden,
         };
     }

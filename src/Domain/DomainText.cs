@@ -108,6 +108,7 @@ public static class DomainText
             if (node.Organization is { } organization) text.Add($"    organization: {YamlText.Value(organization)}");
             if (node.Host is { } host) text.Add($"    host: {YamlText.Value(host)}");
             if (node.Site is { } site) text.Add($"    site: {YamlText.Value(site)}");
+            if (node.Cluster is { } cluster) text.Add($"    cluster: {YamlText.Value(cluster)}");
             if (node.Addresses.Count > 0) text.Add($"    addresses: [{string.Join(", ", node.Addresses.Select(a => $"\"{a}\""))}]");
             if (node.ApiAddress is { } api) text.Add($"    api: \"{api}\"");
             text.Add($"    public_key: {Convert.ToBase64String(node.PublicKey.Span)}");

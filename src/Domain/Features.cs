@@ -185,6 +185,9 @@ public enum Feature
 
     /// <summary>Archives move segments to a bucket or directory.</summary>
     ColdTier,
+
+    /// <summary>A node can name the cluster whose administrators control it.</summary>
+    Clusters,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

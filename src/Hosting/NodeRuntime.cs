@@ -212,6 +212,8 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
         };
         Start(await Service.OpenServerAsync(
             "telemetry", async () => await MetricsServer.StartAsync(Config.Options.HttpListen, telemetry)));
+        if (Config.Options.MonitorListen is { } monitor)
+            Start(await Service.OpenServerAsync("monitor", () => MetricsServer.StartMonitorAsync(monitor, telemetry)));
     }
 
     /// <summary>Stops everything in the reverse order of its start. Accepted inputs are still processed.</summary>

@@ -10,17 +10,21 @@ public sealed record Placement(IReadOnlyList<string> Hosts, IReadOnlyList<string
     /// <summary>Gets the placement that changes nothing.</summary>
     public static Placement None { get; } = new([], []);
 
-    /// <summary>Returns a node with its host and site.</summary>
+    /// <summary>Gets the values of <c>--cluster</c>.</summary>
+    public IReadOnlyList<string> Clusters { get; init; } = [];
+
+    /// <summary>Returns a node with its host, site and cluster.</summary>
     public DomainNode Place(DomainNode node)
     {
         ArgumentNullException.ThrowIfNull(node);
+        node = node with { Cluster = NameFor(node.Id, Clusters) ?? node.Cluster };
         return node with { Host = NameFor(node.Id, Hosts) ?? node.Host, Site = NameFor(node.Id, Sites) ?? node.Site };
     }
 
     /// <summary>Returns why it cannot be applied to the nodes with these IDs, or null.</summary>
     public string? Check(IEnumerable<string> ids) =>
         Hosts.Select(value => Check("--host", value, ids)).Concat(Sites.Select(value => Check("--site", value, ids)))
-            .FirstOrDefault(error => error is not null);
+            .Concat(Clusters.Select(value => Check("--cluster", value, ids))).FirstOrDefault(error => error is not null);
 
     private static string? Check(string option, string value, IEnumerable<string> ids) => value.Split('=', 2) switch
     {

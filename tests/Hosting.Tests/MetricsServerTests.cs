@@ -103,6 +103,24 @@ public sealed class MetricsServerTests : IAsyncLifetime, IDisposable
         Assert.Contains("address already in use", error.Message, StringComparison.OrdinalIgnoreCase);
     }
 
+    [Fact]
+    public async Task A_core_that_lost_its_votes_is_ready_but_not_voting()
+    {
+        Assert.Equal(HttpStatusCode.OK, (await GetAsync("/readyz?voting")).Status);
+        _source.Lost = 1;
+        Assert.Equal(HttpStatusCode.OK, (await GetAsync("/readyz")).Status);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, (await GetAsync("/readyz?voting")).Status);
+    }
+
+    [Fact]
+    public async Task Other_machines_get_only_health_and_metrics()
+    {
+        await using var monitor = (MetricsServer)await MetricsServer.StartMonitorAsync(OwnAddress.AnyPort, _source);
+        _http.BaseAddress = new($"http://{monitor.Endpoint}");
+        Assert.Equal(HttpStatusCode.OK, (await GetAsync("/metrics")).Status);
+        Assert.Equal(HttpStatusCode.NotFound, (await GetAsync("/more")).Status);
+    }
+
     private async Task<(HttpStatusCode Status, string Text)> GetAsync(string path)
     {
         using var answer = await _http.GetAsync(new Uri(path, UriKind.Relative));
@@ -114,10 +132,12 @@ public sealed class MetricsServerTests : IAsyncLifetime, IDisposable
     {
         public NodeHealth Health { get; set; } = new(true, "ok");
 
+        public int Lost { get; set; }
+
         public Task Hang { get; set; } = Task.CompletedTask;
 
         public ValueTask<IReadOnlyList<Metric>> CollectAsync(CancellationToken cancel) =>
-            ValueTask.FromResult<IReadOnlyList<Metric>>([Metric.Of("massif_up", 1)]);
+            ValueTask.FromResult<IReadOnlyList<Metric>>([Metric.Of("massif_replica_votes_lost", Lost), Metric.Of("massif_up", 1)]);
 
         public ValueTask<byte[]?> ReadPageAsync(string path, CancellationToken cancel) =>
             ValueTask.FromResult(path == "/more" ? "{}"u8.ToArray() : null);

@@ -206,7 +206,8 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             error = "A single core can only grow to four at once. Use \"massif domain add core\", then invite each with --replace.";
         if (error.Length > 0) return null;
         node = node! with { PublicKey = tls, EndToEndKeys = keys, Organization = options.Organization ?? old?.Organization };
-        node = node with { Host = old?.Host, Site = old?.Site, Warden = null }; // An invitation carries no keys of a warden.
+        // An invitation carries no keys of a warden.
+        node = node with { Host = old?.Host, Site = old?.Site, Cluster = old?.Cluster, Warden = null };
         return (DomainEdit.Next(domain, DomainEdit.Add(domain, options.Placement.Place(node))), settings);
     }
 }

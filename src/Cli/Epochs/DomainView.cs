@@ -75,6 +75,7 @@ internal static class DomainView
             organization = node.Organization,
             host = node.Host,
             site = node.Site,
+            cluster = node.Cluster,
             key_fingerprint = KeyFingerprint.Of(node),
         }),
         channels = domain.Channels.Select(one => new

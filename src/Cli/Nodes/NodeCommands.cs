@@ -90,8 +90,14 @@ internal static partial class NodeCommands
             HelpName = "FILE",
         };
         var withInput = StopWithInputOption();
-        var command = new NodeCommand(name, $"{description}\n\n{ExitCodes.OfNodes}") { file, withInput };
-        command.SetAction((parse, _) => RunAsync(parse, parse.GetValue(file)!, role, start, parse.GetValue(withInput)));
+        var hold = new Option<bool>("--hold")
+        {
+            Description = "After an exit that needs an operator, wait at the next start until the file \"held\" in the data directory " +
+                "is deleted. For Kubernetes and Docker, which restart after every exit.",
+        };
+        var command = new NodeCommand(name, $"{description}\n\n{ExitCodes.OfNodes}") { file, hold, withInput };
+        command.SetAction((parse, _) =>
+            RunAsync(parse, parse.GetValue(file)!, role, start, parse.GetValue(withInput), parse.GetValue(hold)));
         return command.WithExamples(
             $"massif {name} -c /etc/massif/nodes/{name}1/node.yaml",
             $"massif check-config /etc/massif/nodes/{name}1/node.yaml");
@@ -102,7 +108,8 @@ internal static partial class NodeCommands
         string file,
         NodeRole role,
         StartNode start,
-        bool stopWithInput)
+        bool stopWithInput,
+        bool holds)
     {
         var (config, errors) = NodeConfig.Load(file, EdgeOptions.Read);
         if (errors.Count > 0 && NodeConfig.WasReplaced(file, EdgeOptions.Read))
@@ -125,8 +132,10 @@ internal static partial class NodeCommands
 
         using var logging = NodeLog.Create(LevelOf(config.Options.LogLevel));
         var logger = logging.CreateLogger(config.Self.Id);
+        var hold = holds ? new NodeHold(config.Options, error) : null;
         try
         {
+            if (hold is not null) await hold.WaitAsync();
             var host = await NodeHost.StartAsync(
                 config.Self.Id,
                 async (actors, next) =>
@@ -143,6 +152,7 @@ internal static partial class NodeCommands
             if (stopWithInput) StopWithInput(host);
             await host.WaitForStopAsync();
             var code = Explain(host.Completion.Exception?.GetBaseException(), logger);
+            hold?.Mark(code, host.Completion.Exception?.GetBaseException());
             return await host.StopAsync() ? code : ExitCodes.Failed; // The end of the process also ends threads that hang.
         }
         catch (OperationCanceledException)
@@ -156,6 +166,7 @@ internal static partial class NodeCommands
         catch (DiskFailedException failure)
         {
             LogDiskFailed(logger, failure.Message);
+            hold?.Mark(ExitCodes.Disk, failure);
             return ExitCodes.Disk;
         }
         catch (Exception failure) when (failure is IOException

@@ -40,6 +40,7 @@ public static class DomainDifference
             var known = before.Find(node.Id);
             Setting($"host of {node.Id}", known?.Host, node.Host);
             Setting($"site of {node.Id}", known?.Site, node.Site);
+            Setting($"cluster of {node.Id}", known?.Cluster, node.Cluster);
             if (known?.Warden != node.Warden)
                 Setting($"warden of {node.Id}", known?.Warden is null ? null : "old keys", node.Warden is null ? null : "new keys");
         }

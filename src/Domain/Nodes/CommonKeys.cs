@@ -23,8 +23,18 @@ public static class CommonKeys
     {
         ArgumentNullException.ThrowIfNull(map);
         return map.Value(key, EndPoint, ListenForm, required: fallback is null) ?? fallback ?? new(IPAddress.Loopback, 1);
-
-        static IPEndPoint? EndPoint(string text) =>
-            HostPort.TryParse(text, out var value) && value.Address is { } ip ? new(ip, value.Port) : null;
     }
+
+    /// <summary>Reads the address of health and metrics for other machines, from the file or the environment; null for none.</summary>
+    public static IPEndPoint? MonitorListen(this YamlMap map)
+    {
+        ArgumentNullException.ThrowIfNull(map);
+        var inFile = map.Value("monitor_listen", EndPoint, ListenForm, required: false);
+        if (Environment.GetEnvironmentVariable("MASSIF_MONITOR_LISTEN") is not { Length: > 0 } text) return inFile;
+        if (EndPoint(text) is null) map.Error("monitor_listen", $"MASSIF_MONITOR_LISTEN is \"{text}\"", ListenForm);
+        return EndPoint(text);
+    }
+
+    private static IPEndPoint? EndPoint(string text) =>
+        HostPort.TryParse(text, out var value) && value.Address is { } ip ? new(ip, value.Port) : null;
 }

@@ -8,10 +8,6 @@ namespace Massif.Domain;
 /// <summary>The complete configuration of a node, checked before any socket is opened.</summary>
 public sealed class NodeConfig : IDisposable
 {
-    private const UnixFileMode OthersMode =
-        UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.GroupExecute |
-        UnixFileMode.OtherRead | UnixFileMode.OtherWrite | UnixFileMode.OtherExecute;
-
     private NodeConfig(DomainDescription domain, NodeOptions options, DomainNode self, NodeIdentity identity, NodeKeys keys) =>
         (Domain, Options, Self, Identity, Keys) = (domain, options, self, identity, keys);
 
@@ -253,15 +249,7 @@ public sealed class NodeConfig : IDisposable
 
     internal static void CheckMode(string keyFile, ConfigErrors errors)
     {
-        if (OperatingSystem.IsWindows() || !File.Exists(keyFile)) return;
-        var mode = File.GetUnixFileMode(keyFile);
-        if ((mode & OthersMode) == 0) return;
-        errors.Add(
-            keyFile,
-            0,
-            "",
-            $"can be read by other users (mode {Convert.ToString((int)mode, 8)}); run: chmod 600 {keyFile}",
-            "mode 600 or 400");
+        if (KeyMode.Check(keyFile) is { } error) errors.Add(keyFile, 0, "", error, "mode 600 or 400");
     }
 
     private static bool CheckIdentity(

@@ -74,6 +74,9 @@ public sealed record NodeOptions
     /// <summary>Gets the loopback address of <c>/healthz</c> and <c>/metrics</c>.</summary>
     public required IPEndPoint HttpListen { get; init; }
 
+    /// <summary>Gets the address that serves only health and metrics, also to other machines; null for none.</summary>
+    public IPEndPoint? MonitorListen { get; init; }
+
     /// <summary>Gets when written data counts as durable.</summary>
     public Durability Durability { get; init; }
 

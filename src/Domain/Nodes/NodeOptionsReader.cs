@@ -49,6 +49,7 @@ internal static class NodeOptionsReader
             BusListen = bus?.Listen("listen"),
             Uplinks = Uplink.Read(map, role),
             HttpListen = http is null ? new(IPAddress.Loopback, 1) : Loopback(http, "listen"),
+            MonitorListen = map.MonitorListen(),
             Edge = edgeSection is null ? null : edge?.Invoke(edgeSection),
             Core = core is null ? null : Core(core, FullPath("data", "data"), directory),
             Mqtt = map.Map("mqtt", required: false) is { } mqtt ? MqttOptions.Read(mqtt) : null,
@@ -73,7 +74,7 @@ internal static class NodeOptionsReader
         return options;
     }
 
-    // Health and metrics have no authentication, so they must not be reachable from other machines.
+    // Unlike monitor_listen, this address also serves an edge's sources and parsers.
     private static IPEndPoint Loopback(YamlMap map, string key)
     {
         var address = map.Listen(key);
@@ -86,6 +87,7 @@ internal static class NodeOptionsReader
     {
         List<ListenAddress> listeners = [new("http.listen", IsUdp: false, options.HttpListen)];
         if (options.BusListen is { } bus) listeners.Insert(0, new("bus.listen", IsUdp: false, bus));
+        if (options.MonitorListen is { } monitor) listeners.Add(new("monitor_listen", IsUdp: false, monitor));
         if (options.Core is { } core) listeners.Add(new("core.api_listen", IsUdp: false, core.ApiListen));
         if (options.Edge is { } edge) listeners.AddRange(edge.Listens);
         if (options.Mqtt is { } mqtt) listeners.AddRange(mqtt.Listens);

@@ -36,9 +36,11 @@ public interface ITelemetrySource
     string MediaTypeOf(string path) => "application/json";
 }
 
-/// <summary>Time limits of a <see cref="MetricsServer"/>.</summary>
+/// <summary>Limits of a <see cref="MetricsServer"/>.</summary>
 public sealed record MetricsServerLimits
 {
+    internal bool IsMonitor { get; init; }
+
     /// <summary>Gets how long the host may take to answer. Default 2 s; a turn takes milliseconds.</summary>
     public TimeSpan AnswerTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
@@ -48,7 +50,7 @@ public sealed record MetricsServerLimits
 
 /// <summary>Answers <c>/metrics</c>, <c>/healthz</c> and <c>/readyz</c> over plain HTTP.</summary>
 /// <remarks>
-/// It has no authentication, so it should use a loopback address. <c>/healthz</c> reports whether the host answers; a supervisor can
+/// It has no authentication. <c>/healthz</c> reports whether the host answers; a supervisor can
 /// restart a node that does not. <c>/readyz</c> also reports whether the node works.
 /// </remarks>
 public sealed class MetricsServer : IAsyncDisposable
@@ -105,7 +107,7 @@ public sealed class MetricsServer : IAsyncDisposable
             options.Listen(endpoint, limiter.Guard);
         });
         var web = builder.Build();
-        web.Run(context => AnswerAsync(context, source, limits.AnswerTimeout));
+        web.Run(context => AnswerAsync(context, source, limits));
         try
         {
             await web.StartAsync(cancel);
@@ -114,17 +116,21 @@ public sealed class MetricsServer : IAsyncDisposable
         catch (Exception failure) when (ListenFailure.Is(failure))
         {
             await web.DisposeAsync();
-            throw ListenFailure.Of("http.listen", endpoint, failure);
+            throw ListenFailure.Of(limits.IsMonitor ? "monitor_listen" : "http.listen", endpoint, failure);
         }
     }
+
+    /// <summary>Starts a server for other machines, without the source's other pages.</summary>
+    public static async Task<IAsyncDisposable> StartMonitorAsync(IPEndPoint endpoint, ITelemetrySource source) =>
+        await StartAsync(endpoint, source, new() { IsMonitor = true });
 
     /// <inheritdoc />
     public ValueTask DisposeAsync() => _web.DisposeAsync();
 
-    private static async Task AnswerAsync(HttpContext context, ITelemetrySource source, TimeSpan timeout)
+    private static async Task AnswerAsync(HttpContext context, ITelemetrySource source, MetricsServerLimits limits)
     {
         using var cancel = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
-        cancel.CancelAfter(timeout);
+        cancel.CancelAfter(limits.AnswerTimeout);
         // An idle keep-alive connection counts as unauthenticated and could be closed exactly when the next scrape begins.
         context.Response.Headers.Connection = "close";
         try
@@ -135,8 +141,9 @@ public sealed class MetricsServer : IAsyncDisposable
             else if (path == "/metrics")
                 await WriteMetricsAsync(context, await source.CollectAsync(cancel.Token).AsTask().WaitAsync(cancel.Token));
             else if (path is "/healthz" or "/readyz")
-                await WriteHealthAsync(context, await source.CheckAsync(cancel.Token).AsTask().WaitAsync(cancel.Token), path);
-            else if (await source.ReadPageAsync(path ?? "", cancel.Token).AsTask().WaitAsync(cancel.Token) is { } page)
+                await WriteHealthAsync(context, await CheckAsync(context.Request, source, cancel.Token).WaitAsync(cancel.Token), path);
+            else if (!limits.IsMonitor
+                && await source.ReadPageAsync(path ?? "", cancel.Token).AsTask().WaitAsync(cancel.Token) is { } page)
                 await WritePageAsync(context, page, source.MediaTypeOf(path ?? ""));
             else
                 await WriteAsync(context, StatusCodes.Status404NotFound, "not found: use /metrics, /healthz or /readyz\n");
@@ -149,6 +156,15 @@ public sealed class MetricsServer : IAsyncDisposable
         {
             await WriteAsync(context, StatusCodes.Status503ServiceUnavailable, "temporarily unavailable\n");
         }
+    }
+
+    // A core without its votes still serves searches, but a disruption budget must count it as down.
+    private static async Task<NodeHealth> CheckAsync(HttpRequest request, ITelemetrySource source, CancellationToken cancel)
+    {
+        var health = await source.CheckAsync(cancel);
+        var isLost = health.Ready && request.Query.ContainsKey("voting")
+            && (await source.CollectAsync(cancel)).Any(metric => metric is { Name: "massif_replica_votes_lost", Samples: [{ Value: 1 }] });
+        return isLost ? new(false, "this core has lost its votes; run: massif domain rotate") : health;
     }
 
     private static Task WriteMetricsAsync(HttpContext context, IReadOnlyList<Metric> metrics)

@@ -42,6 +42,9 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
     /// <summary>Gets the address of metrics and health; null for none.</summary>
     public IPEndPoint? HttpListen { get; init; }
 
+    /// <summary>Gets the address that serves only health and metrics, also to other machines; null for none.</summary>
+    public IPEndPoint? MonitorListen { get; init; }
+
     /// <summary>Gets the security probes that watch the messages of the inputs.</summary>
     public IReadOnlyList<ProbeOfFile> Probes { get; init; } = [];
 
@@ -76,6 +79,7 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
             StopAtFreePercent = (int)map.Integer("stop_at_free_percent", 0, 50, 5),
             Durability = map.Enum<Durability>("durability", Durability.Power),
             LogLevel = map.Enum<LogThreshold>("log_level", LogThreshold.Information),
+            MonitorListen = map.MonitorListen(),
             HttpListen = map.Map("http", required: false) is { } http ? ReadHttp(http) : null,
             Parsers = parsers,
             Probes = ProbeSet.Read(map, parsers),

@@ -23,7 +23,6 @@ public sealed class Pseudonyms
 
     private const int MacBytes = 12;
     private const int BlockBytes = 16;
-    private const UnixFileMode OwnerMode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
     // The same values come again and again, and encryption takes longer than all the rest of the step.
     private const int KnownMax = 4096;
@@ -62,7 +61,7 @@ public sealed class Pseudonyms
             var text = File.ReadAllText(path).Trim();
             if (text.Length != 2 * KeyBytes || !text.All(char.IsAsciiHexDigit))
                 error = $"{path} is not a valid key: expected {2 * KeyBytes} hexadecimal digits, as written by massif edge new-key";
-            else if (!OperatingSystem.IsWindows() && (File.GetUnixFileMode(path) & ~OwnerMode) != 0)
+            else if (Domain.KeyMode.Check(path) is not null)
                 error = $"{path} can be read by other users; run: chmod 600 {path}";
             else
                 pseudonyms = new(Convert.FromHexString(text));

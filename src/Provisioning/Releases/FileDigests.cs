@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Massif.Domain;
 
 namespace Massif.Provisioning;
 

@@ -1,3 +1,5 @@
+using Massif.Domain;
+
 namespace Massif.Provisioning;
 
 /// <summary>What the directory of a release contains.</summary>

@@ -36,15 +36,23 @@ public sealed class LossCheckTests
     public async Task A_shared_address_is_reported_apart_from_the_declared_layout(string places, bool ofSites, string expected) =>
         Assert.Matches("(?s)" + expected, await CheckAsync(places, 1, 0, ofSites, "127.0.0.1"));
 
-    private static async Task<string> CheckAsync(string places, int f, int k, bool ofSites, string? address = null)
+    [Theory]
+    [InlineData("aabc ---", null, "^Warning: the cluster a runs n0, n1, and is one point of compromise.*\nOk: the cluster b")]
+    [InlineData("---- ---", "core.massif.svc.cluster.local", "^Warning: the cluster cluster.local runs n0, n1, n2, n3")]
+    [InlineData("---- ---", null, "^$")]
+    public async Task A_cluster_is_one_point_of_compromise(string places, string? address, string expected) =>
+        Assert.Matches(expected, await CheckAsync(places, 1, 0, true, address, new ClusterCheck()));
+
+    private static async Task<string> CheckAsync(
+        string places, int f, int k, bool ofSites, string? address = null, StateCheck? check = null)
     {
         var cores = places.Length - 4;
         var nodes = places.Remove(cores, 1).Select(place => place == '-' ? null : $"{place}").Select((place, i) => new DomainNode(
             new((ushort)i), $"n{i}", i < cores ? NodeRole.Core : i < cores + 2 ? NodeRole.Relay : NodeRole.Edge,
             [new(address ?? $"10.0.0.{(ofSites ? i : i / 2)}", 7400)], null, default, NodePublicKeys.None)
-        { Host = place, Site = place });
+        { Host = place, Site = place, Cluster = place });
         var domain = new DomainDescription("test", f, k, 1, 1, false, [.. nodes], [new("events", StreamClass.Bulk, default)], new(), 2);
-        var findings = await new LossCheck(ofSites).RunAsync(new(domain, null!, null!, null!, [], null!, default), default);
+        var findings = await (check ?? new LossCheck(ofSites)).RunAsync(new(domain, null!, null!, null!, [], null!, default), default);
         return string.Join('\n', findings.Select(finding => $"{finding.Outcome}: {finding.Detail}"));
     }
 }

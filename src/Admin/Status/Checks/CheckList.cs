@@ -22,6 +22,7 @@ internal static class CheckList
         new MemberCheck(),
         new LossCheck(ofSites: false),
         new LossCheck(ofSites: true),
+        new ClusterCheck(),
         new DiversityCheck(),
         new OrganizationCheck(),
         new CustodyCheck(),

@@ -14,8 +14,6 @@ public static partial class ComponentKeyFile
     private const string LineForm =
         "NAME KEY: a name of up to 64 of A-Z a-z 0-9 . _ -, a space, and a key of 16 to 256 printable ASCII characters";
 
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-
     /// <summary>Makes the file with one random key, for a component with the name <c>first</c>.</summary>
     /// <exception cref="IOException">It exists already, or cannot be written.</exception>
     public static void Make(string path)
@@ -34,7 +32,7 @@ public static partial class ComponentKeyFile
     /// <exception cref="IOException">It cannot be read or has a mistake. The message never has a key.</exception>
     internal static IReadOnlyList<ComponentKey> Load(string path)
     {
-        CheckMode(path);
+        if (Domain.KeyMode.Check(path) is { } exposed) throw new IOException($"{path} {exposed}");
         var keys = new List<ComponentKey>();
         foreach (var (line, number) in Read(path).Split('\n').Select((line, index) => (line.Trim(), index + 1)))
         {
@@ -61,14 +59,6 @@ public static partial class ComponentKeyFile
         {
             throw new IOException($"{path} cannot be read: {denied.Message}", denied);
         }
-    }
-
-    private static void CheckMode(string path)
-    {
-        if (OperatingSystem.IsWindows() || !File.Exists(path)) return;
-        var mode = File.GetUnixFileMode(path);
-        if ((mode & ~(OwnerOnly | UnixFileMode.UserExecute)) != 0)
-            throw new IOException($"{path} can be read by other users (mode {Convert.ToString((int)mode, 8)}); run: chmod 600 {path}");
     }
 
     [GeneratedRegex(@"^([A-Za-z0-9._-]{1,64})[ \t]+([!-~]{16,256})\z")]

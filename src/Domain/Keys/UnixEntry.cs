@@ -1,12 +1,12 @@
 using System.Runtime.InteropServices;
 using System.Text;
 
-namespace Massif.Provisioning;
+namespace Massif.Domain;
 
 /// <summary>The owner and type of a file, which .NET does not expose. Links are followed.</summary>
-internal readonly record struct UnixEntry(uint Owner, int Mode)
+internal readonly record struct UnixEntry(uint Owner, uint Group, int Mode)
 {
-    private const int CurrentDirectory = -100, TypeModeAndOwner = 0xb, ResultBytes = 256, OwnerAt = 20, ModeAt = 28;
+    private const int CurrentDirectory = -100, TypeModeAndOwner = 0x1b, ResultBytes = 256, OwnerAt = 20, GroupAt = 24, ModeAt = 28;
     private const int TypeMask = 0xf000, RegularFile = 0x8000;
 
     public bool IsFile => (Mode & TypeMask) == RegularFile;
@@ -21,7 +21,7 @@ internal readonly record struct UnixEntry(uint Owner, int Mode)
         if (!OperatingSystem.IsLinux()) throw new IOException("releases can be verified only on Linux");
         var result = new byte[ResultBytes];
         return Status(CurrentDirectory, Encoding.UTF8.GetBytes(path + '\0'), 0, TypeModeAndOwner, result) == 0
-            ? new(BitConverter.ToUInt32(result, OwnerAt), BitConverter.ToUInt16(result, ModeAt))
+            ? new(BitConverter.ToUInt32(result, OwnerAt), BitConverter.ToUInt32(result, GroupAt), BitConverter.ToUInt16(result, ModeAt))
             : throw new IOException($"{path}: {Marshal.GetLastPInvokeErrorMessage()}");
     }
 
