@@ -22,7 +22,7 @@ internal static class DomainCommand
             DomainAuthorityCommand.Create(),
             DomainUpgradeCommand.Create(Help.YesOption()), DomainDrainCommand.Create(Help.YesOption()), DomainInviteCommand.Create(),
             DomainBackupCommands.CreateBackup(), DomainBackupCommands.CreateRestore(Help.YesOption()),
-            DomainResetTimeCommand.Create(Help.YesOption()),
+            DomainResetTimeCommand.Create(Help.YesOption()), KubernetesCommand.CreateExport(), KubernetesCommand.CreateRollout(),
         };
         return command.WithExamples(
             "massif domain show --domain /root/massif",

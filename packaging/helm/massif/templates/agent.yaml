@@ -1,0 +1,72 @@
+{{- define "massif.agent" -}}
+{{ include "massif.container" . }}
+resources: {{ toJson .Values.agent.resources }}
+env:
+  - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+  - {name: MASSIF_AGENT_NAME, value: $(NODE_NAME)}
+  - {name: MASSIF_MONITOR_LISTEN, value: "0.0.0.0:{{ .Values.monitor.port }}"}
+  {{- include "massif.items" .Values.agent.env | indent 2 }}
+volumeMounts:
+  - {name: settings, mountPath: /agent}
+  - {name: logs, mountPath: /var/log/pods, readOnly: true}
+  - {name: data, mountPath: /data}
+  - {name: tmp, mountPath: /tmp}
+  {{- include "massif.items" .Values.agent.volumeMounts | indent 2 }}
+{{- end }}
+{{- if .Values.agent.enabled }}
+{{- $agent := .Values.agent }}
+{{- $name := print .Release.Name "-agent" }}
+{{- $labels := printf "{%s}" (include "massif.labels" (list . "agent")) }}
+{{- $settings := merge (dict "data" "/data") $agent.settings | toYaml }}
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: {{ $name }}, labels: {{ $labels }}}
+data: {agent.yaml: {{ toJson $settings }}}
+---
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: {{ $name }}, labels: {{ $labels }}}
+spec:
+  selector: {matchLabels: {{ $labels }}}
+  template:
+    metadata:
+      labels: {{ $labels }}
+      annotations: {{ merge (dict "massif/checksum" (sha256sum $settings)) $agent.podAnnotations | toJson }}
+    spec:
+      {{- include "massif.pod" (list . $agent) | nindent 6 }}
+      serviceAccountName: {{ .Release.Name }}-pods
+      # The logs and the host directory belong to root.
+      securityContext: {runAsUser: 0, runAsGroup: 0, seccompProfile: {type: RuntimeDefault}}
+      {{- if $agent.joinSecret }}
+      initContainers:
+        - name: join
+          command: [sh, -c, exec massif agent join - --config /agent/agent.yaml --data /data </join/token]
+          {{- include "massif.agent" . | nindent 10 }}
+            - {name: join, mountPath: /join}
+      {{- end }}
+      containers:
+        - name: massif
+          args: [agent, -c, /agent/agent.yaml]
+          ports: [{name: monitor, containerPort: {{ .Values.monitor.port }}}]
+          {{- include "massif.probes" (dict "at" "port: monitor" "ready" "/readyz") | nindent 10 }}
+          {{- include "massif.agent" . | nindent 10 }}
+      volumes:
+        - {name: settings, configMap: {name: {{ $name }}}}
+        - {name: logs, hostPath: {path: /var/log/pods}}
+        - {name: data, hostPath: {path: /var/lib/massif-pods/{{ .Release.Namespace }}/{{ .Release.Name }}, type: DirectoryOrCreate}}
+        - {name: tmp, emptyDir: {}}
+        {{- with $agent.joinSecret }}
+        - {name: join, secret: {secretName: {{ quote . }}}}
+        {{- end }}
+        {{- include "massif.items" $agent.volumes | indent 8 }}
+{{- if .Values.networkPolicy.enabled }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: {{ $name }}, labels: {{ $labels }}}
+spec:
+  podSelector: {matchLabels: {{ $labels }}}
+  policyTypes: [Ingress]
+  ingress: [{ports: [{port: {{ .Values.monitor.port }}}], from: {{ toJson .Values.networkPolicy.monitors }}}]
+{{- end }}
+{{- end }}

@@ -1,0 +1,19 @@
+{{- $needed := .Values.agent.enabled }}
+{{- range include "massif.nodes" . | fromYaml }}{{ $needed = or $needed .watchPods }}{{ end }}
+{{- if $needed }}
+{{- $name := printf "massif:%s:%s" .Release.Namespace .Release.Name | quote }}
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: {{ .Release.Name }}-pods}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: {{ $name }}}
+rules: [{apiGroups: [""], resources: [pods], verbs: [list, watch]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: {{ $name }}}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $name }}}
+subjects: [{kind: ServiceAccount, name: {{ .Release.Name }}-pods, namespace: {{ quote .Release.Namespace }}}]
+{{- end }}
