@@ -37,6 +37,7 @@ internal sealed class CoreEpoch : IDisposable
             Nonces.Next,
             runtime.Counters)
         {
+            Descriptions = config.Options.Descriptions,
             IsRestored = RestoreMark.Read(config.Options.File) is not null,
         };
         _staging = config.Domain.Has(Feature.Ledger) ? new LedgerStaging(disk) : null;

@@ -9,6 +9,7 @@ using Massif.Mis.Edge.Central;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Fleet;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Relp;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Pairs;
 using Massif.Mis.Edge.Parsers;
@@ -80,7 +81,8 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _streams = new(options, parts, now);
         if (pair is not null) _pair = new(pair, parts, () => _streams.All.Select(stream => stream.Source), now);
         _sources = new(options.Inputs, options.Parsers, parts.Counters);
-        Agents = new(parts.Counters);
+        Inventory = new(Fleet, parts.Domain[parts.Self].Id);
+        Agents = new(parts.Counters) { IsExcused = Inventory.IsExcused };
         _commands = CommandHost.OfEdge(options.Commands, new(options.Inputs, options.Pipeline), parts, Source, _sources, enforcement, now);
         _path = new(options, parts, _streams, _sources, _commands, accessPoints, members);
         _connections = new(options.PartialFrameBytesMax, parts.Counters, _path.ReadMessages);
@@ -166,6 +168,8 @@ public sealed class EdgeHost : IInputHost, ICentralHost
 
     /// <summary>Gets the commands, whose link to the inputs and whose relay other threads may use.</summary>
     internal CommandHost CommandHost => _commands;
+
+    internal AgentInventory Inventory { get; }
 
     /// <summary>Gets the memory for incomplete frames of all connections, in bytes.</summary>
     public long PartialFrameBytes => _connections.Bytes;
@@ -388,7 +392,10 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     {
         var state = _path.Inputs[input.InputNumber];
         var context = state.ContextOf(input.Peer, input.Subject) with { Years = state.Options.Messages.NewYears() };
-        _connections.Open(new(input.Connection, state, state.Options.NewFraming(), context));
+        var framing = state.Options.NewFraming();
+        if (state.Options is RelpOptions { IsForEnrolled: true })
+            ((RelpFraming)framing).EnrolledAs = input.Subject![EnrolledInput.SubjectPrefix.Length..];
+        _connections.Open(new(input.Connection, state, framing, context));
     }
 
     /// <summary>Any bytes show that an agent is running, because its heartbeats may be queued behind a backlog.</summary>
@@ -398,6 +405,14 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         var heartbeats = session?.Heartbeats;
         _connections.Take(chunk.Connection, chunk.Bytes.Span, now);
         if (session?.AgentName is not { } agent) return;
+        if (_fleet is not null && session.EnrolledAs is null) // An enrolled agent has more to report, and does so in its polls.
+        {
+            var status = session.AgentStatus?.Split(' ') is [var version, var digits] && long.TryParse(digits, out var backlog)
+                ? new AgentStatus(agent, null, version, backlog)
+                : new(agent, null);
+            if (!Inventory.Record(status, isEnrolled: false, now.WallNanoseconds / 1_000_000_000)) return;
+        }
+
         Agents.OnHeard(agent, now.Now);
         if (session.Heartbeats != heartbeats) _pair?.OnAgent(agent, isDown: false);
     }

@@ -32,6 +32,7 @@ public sealed partial class EdgeNode : INode
     private int _changes;
     private readonly HostWithInputs _inputs;
     private readonly EdgeSources _sources;
+    private readonly EdgeAgents _agents;
     private readonly EdgeParsers _parsers;
     private readonly CentralService? _applier; // Null unless the edge has opted in.
     private readonly GeoIpWatch _geoIp;
@@ -88,6 +89,9 @@ public sealed partial class EdgeNode : INode
             Config = () => _runtime.Config,
             Sign = record => SignedRecord.Sign(record, config.Domain.Name, config.Options.Id, config.Keys.Signature),
         };
+        _agents = new(_host.Fleet, _host.Inventory, config);
+        _runtime.Memory.Add("inventory of agents", AgentInventory.MemoryBytes);
+        _inputs.Commands.Agents = _agents.Server;
         _inputs.Commands.Collected = _commands.Post;
         if (_host.CommandHost.Relay is { } relay) _inputs.Commands.Relay = poll => relay.Respond(poll.Span, config.Options.Descriptions);
         if (options.Fleet is { } limits)
@@ -125,6 +129,8 @@ public sealed partial class EdgeNode : INode
         {
             await node._runtime.StartAsync(node._inputs);
             node._runtime.Start(node._fleetFile);
+            node._runtime.Start(node._agents.Saving);
+            node._runtime.Start(node._agents.Reporting(() => node._central.Status));
             await node._commands.OpenAsync(default);
             foreach (var service in node._commands.Services) node._runtime.Start(service);
             if (node._pair is { } pairLink) node._runtime.Start(pairLink.Service);

@@ -9,6 +9,7 @@ using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Relp;
 using Massif.Mis.Edge.Members;
 using Massif.Mis.Edge.Pipeline;
 using Massif.Mis.Edge.Probes;
@@ -319,6 +320,12 @@ internal sealed class EventPath
         if (known.Report is not null)
         {
             PassWaiting();
+            if (_inputs[connection.Input].Options is RelpOptions { IsForEnrolled: true })
+            {
+                var name = connection.Context.PeerSubject[EnrolledInput.SubjectPrefix.Length..];
+                known = known with { Facts = known.Facts with { Host = name } };
+            }
+
             // The steps see only the fields of an alert, so they cannot tell what they would hide of its lines.
             if (AgentReport.TryFill(text, known, connection.Context, withLines: _pipeline?.Hides != true, _draft))
             {

@@ -25,6 +25,7 @@ public static class InputKinds
         new("syslog", "udp", SyslogUdpOptions.Read),
         new("syslog", "tls", SyslogTcpOptions.ReadTls),
         new("relp", Protocol: null, RelpOptions.Read),
+        new("agents", Protocol: null, RelpOptions.ReadAgents) { CanBeOnDemand = false },
         new("files", Protocol: null, FilesOptions.Read),
         new("journal", Protocol: null, JournalOptions.Read),
         new("containers", Protocol: null, ContainersOptions.Read),

@@ -37,7 +37,7 @@ internal static partial class AgentCommand
             $"{Settings}\n\n" +
             $"{ExitCodes.OfAgents}")
         {
-            file,
+            file, AgentInviteCommand.Create(), AgentJoinCommand.Create(),
         };
         command.SetAction((parse, _) => RunAsync(parse, parse.GetValue(file)!));
         return command.WithExamples("massif agent -c /etc/massif/agent.yaml", "massif check-config /etc/massif/agent.yaml");

@@ -61,7 +61,9 @@ public sealed record FleetCertificate(FleetManifest Manifest, IReadOnlyList<Mani
 /// <param name="Core">That core's position among the replicas.</param>
 /// <param name="Report">A packed <see cref="FleetInventory"/>.</param>
 /// <param name="Machine">The machine of a paired edge that reports; otherwise 0.</param>
-public sealed record FleetRequest(long? Known = null, string? Wanted = null, int Core = 0, string? Report = null, int Machine = 0);
+/// <param name="After">Asks that core for the signed description that follows this epoch, which only agents verify.</param>
+public sealed record FleetRequest(
+    long? Known = null, string? Wanted = null, int Core = 0, string? Report = null, int Machine = 0, uint? After = null);
 
-/// <summary>A core's response: the manifest with its own signature, or the UTF-8 of a wanted text.</summary>
-public sealed record FleetResponse(FleetCertificate? Offer = null, ReadOnlyMemory<byte>? Text = null);
+/// <summary>A core's response: the manifest with its own signature, the UTF-8 of a wanted text, or a description.</summary>
+public sealed record FleetResponse(FleetCertificate? Offer = null, ReadOnlyMemory<byte>? Text = null, string? Description = null);

@@ -52,6 +52,8 @@ internal sealed class FleetProtocol(IKernel kernel, Func<FleetState?> state) : I
             _reports[(edge.Index.Value, request.Machine)] = (now, report);
         }
 
+        if (request.After is { } epoch && request.Core == kernel.Self.Index && kernel.Parts.Descriptions?.After(epoch) is { } next)
+            Send(edge, new(Description: Encoding.UTF8.GetString(next.Span)), path, now);
         // Signed for a new epoch, the empty state would remove every configuration and agent.
         if (state() is not { } current) return Verdict.Early;
         if (request.Wanted is { } wanted && request.Core == kernel.Self.Index && TextFor(edge, wanted) is { } text)

@@ -27,10 +27,11 @@ public sealed record AgentCommandOptions(DomainDescription Domain, NodeIndex Edg
     }
 
     /// <summary>Reads the section; null if it has errors.</summary>
-    internal static AgentCommandOptions? Read(YamlMap section, string home)
+    internal static AgentCommandOptions? Read(YamlMap section, string home, AgentIdentity? identity, string? agent)
     {
-        var (file, id) = (section.Text("domain"), section.Name("edge"));
-        var name = section.Value("name", OnDemand.AgentOf, OnDemand.AgentForm, required: false);
+        if (identity is not null) _ = (section.Text("domain", ""), section.Text("edge", "")); // The enrollment replaces them.
+        var (file, id) = (identity?.PinnedFile ?? section.Text("domain"), identity?.Enrollment.Edge ?? section.Name("edge"));
+        var name = section.Value("name", OnDemand.AgentOf, OnDemand.AgentForm, required: false) ?? agent;
         if (section.Has("settings")) section.Error("settings", "applies only to edges");
         var limits = CommandOptions.Read(section, EnforcerKinds.All);
         if (file.Length == 0 || id.Length == 0) return null;

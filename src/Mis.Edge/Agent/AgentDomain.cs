@@ -5,8 +5,6 @@ namespace Massif.Mis.Edge.Agent;
 /// <summary>The newest description of the domain that an agent has verified. It follows the epochs that its edge relays (K13).</summary>
 internal sealed class AgentDomain
 {
-    private const string Advice = "install the current domain.yaml on the agent";
-
     private readonly DescriptionFiles _files;
     private volatile DomainDescription _current;
 
@@ -29,6 +27,8 @@ internal sealed class AgentDomain
 
     /// <summary>Gets the description. Thread-safe.</summary>
     public DomainDescription Current => _current;
+
+    public string Advice { get; init; } = "install the current domain.yaml on the agent";
 
     /// <summary>Verifies and stores the description of the next epoch.</summary>
     /// <exception cref="IOException">It is rejected, or cannot be stored.</exception>

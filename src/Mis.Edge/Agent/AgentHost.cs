@@ -28,6 +28,7 @@ internal sealed class AgentHost : IInputHost
 
     private static readonly byte[] Machine = Encoding.UTF8.GetBytes(Environment.MachineName);
 
+    private readonly byte[]? _name;
     private readonly MessageQueue _queue;
     private readonly SenderConnections _connections;
     private readonly InputState[] _inputs;
@@ -46,6 +47,7 @@ internal sealed class AgentHost : IInputHost
     /// <exception cref="StorageFormatException">The queue has another format version.</exception>
     public AgentHost(AgentOptions options, IDisk disk, Counters counters, AgentCommandStart? start = null)
     {
+        _name = options.Name is { } name ? Encoding.UTF8.GetBytes(name) : null;
         _queue = new(disk, options.QueueLimitBytes, options.StopAtFreePercent);
         _connections = new(EdgeOptions.PartialFrameBytesDefault, counters, ReadMessages);
         _inputs = [.. options.Inputs.Select((input, number) => new InputState(input, number, counters))];
@@ -259,6 +261,7 @@ internal sealed class AgentHost : IInputHost
     private void Add(InputState input, ReadOnlySpan<byte> text, MessageFacts facts, IpAddress? peer, bool isCut, in ClockReading now)
     {
         input.Count(isCut);
+        facts = Renamed(facts);
         if (input.Options.Messages.Forbidden is { IsEmpty: false } forbidden) facts = facts with { Forbidden = forbidden };
         var zones = input.Options.Messages.Zones?.ForMessage(peer, facts.Host.Span, text);
         // An edge that does not know the zone uses the offset, which is right for all lines since the last clock change.
@@ -270,8 +273,12 @@ internal sealed class AgentHost : IInputHost
         AddAlerts(now);
     }
 
+    private MessageFacts Renamed(MessageFacts facts) =>
+        _name is not null && facts.Host.Span.SequenceEqual(Machine) ? facts with { Host = _name } : facts;
+
     private void Write(ReadOnlySpan<byte> text, AgentFacts known, int most)
     {
+        known = known with { Facts = Renamed(known.Facts) };
         _message.ResetWrittenCount();
         AgentMessage.Write(_message, text, known);
         if (_message.WrittenCount > most)

@@ -28,7 +28,7 @@ public sealed partial class AgentNode : INode
     private readonly AgentHost _host;
     private readonly EdgeConnection _connection;
     private readonly HostWithInputs _inputs;
-    private readonly CommandServices? _commands; // Both are null if the agent executes no commands.
+    private readonly CommandServices? _commands; // Null if the agent executes no commands.
     private readonly CommandConnection? _polls;
 
     private AgentNode(AgentOptions options, NodeSupervisor actors, ILogger logger)
@@ -41,9 +41,10 @@ public sealed partial class AgentNode : INode
         try
         {
             AgentCommandStart? start = null;
+            var domain = options.Identity?.Domain;
             if (options.Commands is { } commands)
             {
-                var domain = new AgentDomain(commands.Domain, commands.DomainFile, options.DataDirectory);
+                domain ??= new(commands.Domain, commands.DomainFile, options.DataDirectory);
                 var listeners = options.Inputs.Select(one => one.Listens).Concat(commands.Limits.Enforcers.Select(one => one.Listens));
                 var reader = new SurroundingsReader
                 {
@@ -52,11 +53,11 @@ public sealed partial class AgentNode : INode
                     Endpoints = () => [options.SendTo],
                 };
                 _commands = new(commands.Limits, options.DataDirectory, _counters, () => domain.Current, PostAsync, logger, reader);
-                _polls = new(options, domain, AskAsync, logger);
                 start = new(domain.Current, commands.Limits.Enforcers.Count > 0 ? _commands.Enforcement : null, _clock.Read());
             }
 
             _host = new(options, _disk, _counters, start);
+            if (domain is not null) _polls = new(options, domain, AskAsync, logger) { Central = _central, Backlog = () => _host.Waiting };
         }
         catch
         {
@@ -66,7 +67,7 @@ public sealed partial class AgentNode : INode
 
         _inputs = new(_host, _handle, _clock, new(logger, () => Health().Reason)) { Commands = _host.Demands.Inputs };
         if (_commands is not null) _inputs.Commands.Collected = _commands.Post;
-        _connection = new(options, AskAsync, logger);
+        _connection = new(options, AskAsync, logger) { Backlog = () => _host.Waiting };
         AddTo(_memory);
     }
 
@@ -115,8 +116,9 @@ public sealed partial class AgentNode : INode
         {
             await _commands.OpenAsync(default);
             foreach (var service in _commands.Services) _actors.Start(service);
-            _actors.Start(new Service("commands", _polls!.RunAsync) { ShowsInHealth = false }); // Events flow without it.
         }
+
+        if (_polls is not null) _actors.Start(new Service("commands", _polls.RunAsync) { ShowsInHealth = false }); // Events flow anyway.
 
         foreach (var service in _inputs.Open(_options.Inputs, Path.Combine(_options.DataDirectory, "inputs"), static () => true, _logger))
             _actors.Start(service);

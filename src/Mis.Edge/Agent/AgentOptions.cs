@@ -1,5 +1,6 @@
 using System.Net;
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Http;
@@ -19,7 +20,16 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
     /// <summary>The key that only this file has.</summary>
     public const string SendToKey = "send_to";
 
+    /// <summary>The environment variable with the default of <c>name</c>.</summary>
+    public const string NameVariable = "MASSIF_AGENT_NAME";
+
     private const long Mebibyte = 1024 * 1024;
+
+    /// <summary>Gets the name that replaces the machine's host name; null for none.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>Gets the enrollment in the data directory; null for a plain agent.</summary>
+    internal AgentIdentity? Identity { get; init; }
 
     /// <summary>Gets how the edge is recognised; null for a connection without TLS.</summary>
     public AgentTls? Tls { get; init; }
@@ -69,12 +79,16 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
     private static AgentOptions Read(YamlMap map)
     {
         var home = Path.GetDirectoryName(Path.GetFullPath(map.File)) ?? "/";
+        var data = Path.GetFullPath(map.Text("data", "data"), home);
+        var (identity, name) = ReadIdentity(map, data);
         var sendTo = map.Value(SendToKey, HostPortIn, "HOST:PORT of a RELP listener, as in edge1.example:2514") ?? new("localhost", 1);
         var parsers = map.Text("parsers", "") is { Length: > 0 } directory ? ReadParsers(map, Path.GetFullPath(directory, home)) : null;
         var options = new AgentOptions(sendTo, map.Map("inputs") is { } inputs ? ReadInputs(inputs) : [])
         {
             Tls = map.Map("tls", required: false) is { } tls ? AgentTls.Read(tls, sendTo.Host) : null,
-            DataDirectory = Path.GetFullPath(map.Text("data", "data"), home),
+            DataDirectory = data,
+            Identity = identity,
+            Name = name,
             QueueLimitBytes = map.Integer("queue_limit_mib", 16, 1024 * 1024, 1024) * Mebibyte,
             StopAtFreePercent = (int)map.Integer("stop_at_free_percent", 0, 50, 5),
             Durability = map.Enum<Durability>("durability", Durability.Power),
@@ -84,7 +98,7 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
             Parsers = parsers,
             Probes = ProbeSet.Read(map, parsers),
             Pipeline = PipelineSteps.Read(map),
-            Commands = map.Map("commands", required: false) is { } commands ? AgentCommandOptions.Read(commands, home) : null,
+            Commands = map.Map("commands", required: false) is { } section ? AgentCommandOptions.Read(section, home, identity, name) : null,
         };
         // The agent sends the original text, so a step cannot change an event.
         if (options.Pipeline.FirstOrDefault(step => !PipelineSteps.Filters.Contains(step.Kind)) is { } changing)
@@ -95,12 +109,33 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
         return options;
     }
 
+    private static (AgentIdentity? Identity, string? Name) ReadIdentity(YamlMap map, string data)
+    {
+        var name = map.Text("name", Environment.GetEnvironmentVariable(NameVariable) ?? "");
+        if (name.Length > 0 && OnDemand.AgentOf(name) is null)
+            map.Error("name", $"is \"{name}\"{(map.Has("name") ? "" : $" in {NameVariable}")}", OnDemand.AgentForm);
+        AgentIdentity? identity = null;
+        try
+        {
+            identity = AgentIdentity.Load(data);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            map.Error("data", failure.Message);
+        }
+
+        if (identity is not null && map.Has("tls")) map.Error("tls", "must be absent, because this agent is enrolled");
+        name = identity?.Enrollment.Name ?? name;
+        return (identity, name.Length == 0 || name.Equals(Dns.GetHostName(), StringComparison.OrdinalIgnoreCase) ? null : name);
+    }
+
     private static HostPort? HostPortIn(string text) => HostPort.TryParse(text, out var value) ? value : null;
 
     private static List<InputOptions> ReadInputs(YamlMap section)
     {
         section.Refuse("gateways", "is only supported on an edge");
-        var inputs = EdgeOptions.ReadInputs(section, [.. InputKinds.All.Where(kind => kind.Section != "gateways")]);
+        section.Refuse("agents", "is only supported on an edge");
+        var inputs = EdgeOptions.ReadInputs(section, [.. InputKinds.All.Where(kind => kind.Section is not ("gateways" or "agents"))]);
         section.End();
         if (inputs.FirstOrDefault(input => input.Messages.Mode != InputMode.Live) is { } replay)
             section.Error(section, $"{replay.Name} has mode: replay, which is only supported on an edge");

@@ -4,6 +4,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using System.Text;
 using Massif.Configuration;
 using Massif.Get.Framing.Relp;
 using Microsoft.Extensions.Logging;
@@ -30,6 +31,10 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
 
     private int _isOpen;
 
+    public static string Version { get; } = typeof(EdgeConnection).Assembly.GetName().Version!.ToString(3);
+
+    public required Func<long> Backlog { get; init; }
+
     /// <summary>Gets whether a session is open.</summary>
     public bool IsOpen => Volatile.Read(ref _isOpen) == 1;
 
@@ -40,7 +45,8 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
         try
         {
             await using var stream = await OpenAsync(options, cancel);
-            var session = new Session(stream, ask);
+            options.Identity?.RequireEdge(stream);
+            var session = new Session(stream, ask, Heartbeat);
             try
             {
                 await session.OpenAsync(cancel).WaitAsync(OpeningMax, cancel);
@@ -75,9 +81,9 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
             if (OperatingSystem.IsLinux()) socket.SetRawSocketOption(TcpLevel, TcpUserTimeout, BitConverter.GetBytes(SilentMilliseconds));
             await socket.ConnectAsync(options.SendTo.Host, options.SendTo.Port, cancel).AsTask().WaitAsync(OpeningMax, cancel);
             var stream = new NetworkStream(socket, ownsSocket: true);
-            if (options.Tls is null) return stream;
+            if ((options.Identity?.ToOptions() ?? options.Tls?.ToOptions()) is not { } settings) return stream;
             var tls = new SslStream(stream);
-            await tls.AuthenticateAsClientAsync(options.Tls.ToOptions(), cancel).WaitAsync(OpeningMax, cancel);
+            await tls.AuthenticateAsClientAsync(settings, cancel).WaitAsync(OpeningMax, cancel);
             return tls;
         }
         catch
@@ -87,12 +93,22 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
         }
     }
 
+    /// <summary>Also ends a session with an edge whose key has been replaced since the handshake.</summary>
+    private ReadOnlyMemory<byte> Heartbeat(Stream stream)
+    {
+        if (options.Identity?.IsEdge(stream) == false) stream.Dispose();
+        var frames = new ArrayBufferWriter<byte>();
+        RelpCommand.WriteStatus(frames, Encoding.ASCII.GetBytes(FormattableString.Invariant($"{Version} {Backlog()}")));
+        RelpCommand.WriteHeartbeat(frames, Encoding.UTF8.GetBytes(options.Name ?? System.Net.Dns.GetHostName()));
+        return frames.WrittenMemory;
+    }
+
     [LoggerMessage(Level = LogLevel.Information, Message = "connected to the edge {Edge}")]
     private static partial void LogOpen(ILogger logger, HostPort edge);
 
     /// <summary>One session: messages go out, acknowledgements come in.</summary>
     [SuppressMessage("Design", "CA1001:Types that own disposable fields should be disposable", Justification = "See the field.")]
-    private sealed class Session(Stream stream, Func<Action<AgentHost>, ValueTask> ask)
+    private sealed class Session(Stream stream, Func<Action<AgentHost>, ValueTask> ask, Func<Stream, ReadOnlyMemory<byte>> heartbeat)
     {
         private readonly ArrayBufferWriter<byte> _out = new(BufferBytes);
         private readonly SemaphoreSlim _window = new(WindowMessages); // Not disposed, because it has no wait handle.
@@ -168,10 +184,8 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
         /// <summary>Lets the edge tell an idle agent from one that has stopped.</summary>
         private async Task SendHeartbeatsAsync(CancellationToken end)
         {
-            var heartbeat = new ArrayBufferWriter<byte>();
-            RelpCommand.WriteHeartbeat(heartbeat, System.Text.Encoding.UTF8.GetBytes(System.Net.Dns.GetHostName()));
             using var timer = new PeriodicTimer(HeartbeatInterval);
-            do await WriteAsync(heartbeat.WrittenMemory);
+            do await WriteAsync(heartbeat(stream));
             while (await timer.WaitForNextTickAsync(end));
         }
 

@@ -17,6 +17,7 @@ internal sealed class FleetFollower(
     private FleetCertificate? _fetching;
     private Instant? _next;
     private int _ticks, _core;
+    private uint? _after;
 
     public Instant? NextDeadline => link.IsActive ? _next : null;
 
@@ -29,11 +30,13 @@ internal sealed class FleetFollower(
     {
         if (!link.IsActive || now < _next) return [];
         _next = now.PlusMilliseconds(TickMs);
+        if (_ticks % (8 * TicksPerPoll) == 0) link.Descriptions.Clear(); // A faulty core may have sent them.
         if (_ticks++ % TicksPerPoll == 0)
         {
             // Requests rotate over the paths. A plain rotation of the cores could pair each correct core with a faulty path forever.
             _core = (int)(((uint)_ticks * 0x9E3779B9u) / ((uint.MaxValue / (long)domain.Replicas.Count) + 1));
-            send(new(Newest?.Epoch == domain.Epoch ? Newest.Version : -1, Missing, _core, link.TakeReport(), machine));
+            _after = link.TakeWantedEpoch();
+            send(new(Newest?.Epoch == domain.Epoch ? Newest.Version : -1, Missing, _core, link.TakeReport(), machine, _after));
         }
 
         return link.TakeEnrollments();
@@ -52,6 +55,10 @@ internal sealed class FleetFollower(
                 if (Missing is not { } wanted || FleetManifest.HashOf(text) != wanted) return;
                 _texts[wanted] = text;
                 Continue();
+                break;
+            case { Description: { } file }:
+                if (from.Index == _core && SignedText.TryParse(file, out var next) && next.Epoch == _after)
+                    link.Descriptions[next.Epoch] = Encoding.UTF8.GetBytes(file);
                 break;
             default: CountInvalid(); break;
         }

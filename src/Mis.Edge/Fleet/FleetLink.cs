@@ -18,6 +18,7 @@ public sealed class FleetLink
     private volatile FleetView? _view;
     private string? _report;
     private long _requests;
+    private uint _wantedEpoch;
 
     /// <summary>Gets or sets whether the edge asks the cores. One without agents or a central configuration need not.</summary>
     public bool IsActive { get; set; }
@@ -35,6 +36,19 @@ public sealed class FleetLink
         ArgumentNullException.ThrowIfNull(inventory);
         Volatile.Write(ref _report, inventory.Pack());
     }
+
+    /// <summary>Gets the unverified descriptions of the last seconds, by the epoch before. A replaced edge has stored none.</summary>
+    internal ConcurrentDictionary<uint, byte[]> Descriptions { get; } = [];
+
+    /// <summary>Returns one of <see cref="Descriptions"/>, or null after asking a core for it.</summary>
+    internal ReadOnlyMemory<byte>? DescriptionAfter(uint epoch)
+    {
+        if (Descriptions.TryGetValue(epoch, out var file)) return file;
+        Volatile.Write(ref _wantedEpoch, epoch);
+        return null;
+    }
+
+    internal uint? TakeWantedEpoch() => Interlocked.Exchange(ref _wantedEpoch, 0) is > 0 and var epoch ? epoch : null;
 
     internal string? TakeReport() => Interlocked.Exchange(ref _report, null);
 

@@ -41,6 +41,9 @@ public enum CloseReason : byte
 
     /// <summary>The sender broke the rules of the protocol.</summary>
     ProtocolError,
+
+    /// <summary>Its sender is an agent that is retired or not enrolled.</summary>
+    NotEnrolled,
 }
 
 /// <summary>One received datagram.</summary>

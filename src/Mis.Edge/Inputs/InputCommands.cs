@@ -41,6 +41,9 @@ public sealed class InputCommands
     /// <summary>Gets or sets what returns the response to an agent's poll; null on an agent. Set before the inputs are opened.</summary>
     public Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>>? Relay { get; set; }
 
+    /// <summary>Gets or sets the server of enrolled agents; null on an agent. Set before the inputs are opened.</summary>
+    internal Fleet.AgentServer? Agents { get; set; }
+
     /// <summary>Returns the IDs of the commands that request a collection. The host adds one only after the result of the last.</summary>
     public Channel<ulong> RequestsFor(string collection) => _requests.GetOrAdd(collection, _ => Channel.CreateBounded<ulong>(1));
 }

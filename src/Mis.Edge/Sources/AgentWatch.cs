@@ -38,6 +38,9 @@ public sealed class AgentWatch
     /// <summary>Gets when <see cref="Check"/> is due; null while no agent is watched.</summary>
     public Instant? NextCheck { get; private set; }
 
+    /// <summary>Gets the test for agents whose silence is not reported.</summary>
+    public Predicate<string> IsExcused { get; init; } = _ => false;
+
     /// <summary>Returns the names of the watched agents, sorted.</summary>
     public string[] Save() => [.. _lastHeard.Keys.Order(StringComparer.Ordinal)];
 
@@ -74,6 +77,7 @@ public sealed class AgentWatch
         var silent = _lastHeard.Where(one => _checks - one.Value > TimeoutMs / CheckMs).Select(one => one.Key)
             .Order(StringComparer.Ordinal).ToList();
         silent.ForEach(Forget);
+        silent.RemoveAll(IsExcused);
         NextCheck = _lastHeard.Count > 0 ? now.PlusMilliseconds(CheckMs) : null;
         return silent;
     }

@@ -38,4 +38,7 @@ public sealed record ReplicaParts(
 
     /// <summary>Gets whether an archive reads the journal, and reports its progress in <see cref="Journal.UnarchivedBytes"/>.</summary>
     public bool HasArchive { get; init; }
+
+    /// <summary>Gets the stored descriptions, which edges fetch for their agents; null in a simulation.</summary>
+    public DescriptionFiles? Descriptions { get; init; }
 }

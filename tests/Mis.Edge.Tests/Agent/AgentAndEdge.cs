@@ -18,11 +18,6 @@ namespace Massif.Mis.Edge.Tests.Agent;
 /// <summary>The hosts of an agent and of its edge, with one clock. Messages go from one to the other only when the test says so.</summary>
 internal sealed class AgentAndEdge : IDisposable
 {
-    private const string Inputs = """
-
-        relp: [{name: agents, address: "127.0.0.1:2514"}]
-        """;
-
     private readonly TestDomain _test = new();
     private readonly PairwiseKeys _keys;
     private readonly FakeLinks _links = new FakeLinks().With([TestDomain.Index("core1")]);
@@ -34,8 +29,10 @@ internal sealed class AgentAndEdge : IDisposable
     /// <param name="edge">Settings of the edge.</param>
     /// <param name="inputs">Inputs of the agent.</param>
     /// <param name="featureLevel">The level of the domain.</param>
+    /// <param name="listener">The section of the edge's listener.</param>
     public AgentAndEdge(
-        string agent = "", string edge = "", string inputs = "files: [{name: logs, paths: [a]}]", int featureLevel = FeatureLevels.Level1)
+        string agent = "", string edge = "", string inputs = "files: [{name: logs, paths: [a]}]", int featureLevel = FeatureLevels.Level1,
+        string listener = "relp")
     {
         using var directory = new TemporaryDirectory();
         var (own, failures) = AgentOptions.Load(
@@ -45,7 +42,8 @@ internal sealed class AgentAndEdge : IDisposable
 
         var (domain, self, errors) = (_test.Describe(featureLevel: featureLevel), TestDomain.Index("edge1"), new ConfigErrors());
         _keys = new(domain, self, _test.KeysOf("edge1").Agreement);
-        var options = EdgeOptions.Read(YamlDocument.Parse("node.yaml", edge + Inputs, errors)!);
+        edge += $"\n{listener}: [{{name: agents, address: \"127.0.0.1:2514\"}}]";
+        var options = EdgeOptions.Read(YamlDocument.Parse("node.yaml", edge, errors)!);
         Assert.Empty(errors.Items);
         Edge = new(options, new SourceParts(domain, self, 0, _keys, _links, _spool, 1 << 30, 5, Guid.Empty, () => 4711, new()), _now);
         Edge.Step(new(EdgeInputKind.Bus, HostInput.OfLinkUp(TestDomain.Index("core1"))), _now);

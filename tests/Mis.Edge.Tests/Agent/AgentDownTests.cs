@@ -91,6 +91,34 @@ public sealed class AgentDownTests : IDisposable
     }
 
     [Fact]
+    public void A_retired_agent_is_watched_and_listed_again_only_if_it_is_heard_an_hour_later()
+    {
+        _it.Dispose();
+        _it = new(featureLevel: FeatureLevels.Level3);
+        Heartbeat("Web-1");
+        var now = DateTimeOffset.FromUnixTimeSeconds(Assert.Single(_it.Edge.Inventory.Contacts).Time);
+        _it.Edge.Fleet.View = new(new(new(1, 1, [], []), []), new Dictionary<string, string>(), new([], [], [new("web-1", now)]));
+        Heartbeat("Web-1");
+        Assert.Empty(Pass(70));
+        Assert.Empty(_it.Edge.Inventory.Report(null, 0).Agents);
+        _it.Pass(3_600_000);
+        Heartbeat("Web-1");
+        Assert.Equal(["Web-1"], Pass(70));
+        Assert.Single(_it.Edge.Inventory.Report(null, 0).Agents);
+    }
+
+    [Fact]
+    public void An_enrolled_agent_has_the_name_of_its_key_in_heartbeats_and_losses()
+    {
+        _it.Dispose();
+        _it = new("name: claimed", featureLevel: FeatureLevels.Level3, listener: "agents");
+        Heartbeat("claimed");
+        _it.Take(new(EdgeInputKind.Lost, Count: 1));
+        Assert.Equal(["web-1"], Pass(70));
+        Assert.Contains(_it.Deliver(), one => one.TryGetProperty("labels.agent", out var name) && name.GetString() == "web-1");
+    }
+
+    [Fact]
     public void Nothing_is_reported_at_level_1()
     {
         _it.Dispose();

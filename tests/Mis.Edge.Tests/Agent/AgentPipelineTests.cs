@@ -38,7 +38,7 @@ public sealed class AgentPipelineTests
     public async Task An_invalid_response_ends_the_session(string response, string error)
     {
         using var stream = new MemoryStream(Encoding.ASCII.GetBytes(response));
-        var failure = await Assert.ThrowsAsync<IOException>(() => CommandConnection.ReadAsync(stream, CancellationToken.None));
+        var failure = await Assert.ThrowsAsync<IOException>(() => PollSession.ReadAsync(stream, CancellationToken.None));
         Assert.Contains(error, failure.Message, StringComparison.Ordinal);
     }
 }

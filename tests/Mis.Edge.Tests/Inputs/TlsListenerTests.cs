@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Domain;
+using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Outputs.Tests.Destinations.Syslog;
@@ -195,7 +196,7 @@ public sealed class TlsListenerTests : IAsyncDisposable
     private void Start(bool clientCa)
     {
         var files = new TlsFiles(_made.Certificate("server"), _made.Key("server"), clientCa ? _made.Authority : null);
-        Run(new() { ListenerId = 0, EndPoint = OwnAddress.AnyPort, Tls = new("test", files, NullLogger.Instance) });
+        Run(new() { ListenerId = 0, EndPoint = OwnAddress.AnyPort, Tls = new TlsServer("test", files, NullLogger.Instance).Options });
     }
 
     private void Run(TcpListenerOptions options)

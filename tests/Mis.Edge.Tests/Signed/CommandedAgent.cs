@@ -140,7 +140,7 @@ internal sealed class CommandedAgent : IEnforcement, IDisposable
         _test.Dispose();
     }
 
-    private StatementSigner SignerOf(string node) => new(Domain.Current, TestDomain.Index(node), _test.KeysOf(node).Signature);
+    public StatementSigner SignerOf(string node) => new(Domain.Current, TestDomain.Index(node), _test.KeysOf(node).Signature);
 
     private long Sync()
     {

@@ -36,6 +36,9 @@ public static class RelpCommand
     /// </summary>
     public static void WriteHeartbeat(IBufferWriter<byte> to, ReadOnlySpan<byte> agent) => Write(to, 0, Heartbeat, agent);
 
+    /// <summary>Sends <c>VERSION BACKLOG</c> as a hint, which edges before release 0.3.0 ignore.</summary>
+    public static void WriteStatus(IBufferWriter<byte> to, ReadOnlySpan<byte> status) => Write(to, 0, "status"u8, status);
+
     /// <summary>Polls for signed commands. An edge of release 0.1.0 responds that it does not know this command.</summary>
     public static void WritePoll(IBufferWriter<byte> to, int transaction, ReadOnlySpan<byte> request) =>
         Write(to, transaction, Poll, request);

@@ -20,7 +20,13 @@ public sealed class RelpFraming(int frameMax, int messageMax) : IMessageFraming
     public RelpFault Fault => _reader.Fault;
 
     /// <summary>Gets the name of the agent that sends heartbeats in this session; null if there is none.</summary>
-    public string? AgentName => _reader.AgentName;
+    public string? AgentName => _reader.AgentName is { } claimed ? EnrolledAs ?? claimed : null;
+
+    /// <summary>Gets or sets the name that the sender has proved, which replaces the one that it claims.</summary>
+    public string? EnrolledAs { get; set; }
+
+    /// <summary>Gets the agent's last <c>VERSION BACKLOG</c>; null if it has sent none.</summary>
+    public string? AgentStatus => _reader.AgentStatus;
 
     /// <summary>Gets the number of its heartbeats so far.</summary>
     public long Heartbeats => _reader.Heartbeats;

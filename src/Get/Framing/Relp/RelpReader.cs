@@ -71,12 +71,14 @@ internal sealed class RelpReader(int limit)
     private const int DigitsMax = 9;
     private const int CommandMax = 32;
     private const int OffersMax = 4096;
-    private const int PollMax = 64;
+    private const int PollMax = 4096;
+    private const int StatusMax = 64;
     private const int AgentNameMax = 255; // As for host names in RFC 5424.
 
     private readonly byte[] _command = new byte[CommandMax];
     private byte[]? _offers;
     private byte[]? _agentName; // While the first heartbeat is being read.
+    private byte[]? _status;
     private Part _part;
     private int _count; // Characters of the present part.
     private int _commandLength;
@@ -108,6 +110,9 @@ internal sealed class RelpReader(int limit)
 
     /// <summary>Gets the name in the first heartbeat of an agent, with control characters escaped; null before that.</summary>
     public string? AgentName { get; private set; }
+
+    /// <summary>Gets the data of the last status hint of an agent; null before that.</summary>
+    public string? AgentStatus { get; private set; }
 
     /// <summary>Gets the number of heartbeats so far.</summary>
     public long Heartbeats { get; private set; }
@@ -155,6 +160,7 @@ internal sealed class RelpReader(int limit)
     {
         if (_offers is not null && Command.SequenceEqual("open"u8)) data.CopyTo(_offers.AsSpan(_count));
         if (_agentName is not null) data.CopyTo(_agentName.AsSpan(_count));
+        if (_status is not null) data.CopyTo(_status.AsSpan(_count));
         if (Poll is not null) data.CopyTo(Poll.AsSpan(_count));
         _count += data.Length;
         if (_count == _length) _part = Part.Trailer;
@@ -197,6 +203,7 @@ internal sealed class RelpReader(int limit)
         if (_length > (isOpen ? OffersMax : limit)) return Fail(RelpFault.Oversize);
         if (isOpen) _offers = new byte[_length];
         if (IsHeartbeat && AgentName is null && _length <= AgentNameMax) _agentName = new byte[_length];
+        if (IsAgent && _length <= StatusMax && Command.SequenceEqual("status"u8)) _status = new byte[_length];
         if (IsPoll && _length <= PollMax) Poll = new byte[_length];
         (_part, _count) = (Part.Data, 0);
         return RelpStep.NeedMore;
@@ -215,6 +222,7 @@ internal sealed class RelpReader(int limit)
         if (trailer != '\n') return Fail(RelpFault.Framing);
         if (Refusal() is not RelpFault.None and var fault) return Fail(fault);
         if (IsHeartbeat) EndHeartbeat();
+        if (_status is not null) (AgentStatus, _status) = (EventText.Printable(_status), null);
         var isHint = _transaction == 0;
         if (!isHint) Transaction = _transaction;
         (_part, _count, _transaction) = (Part.Transaction, 0, 0);

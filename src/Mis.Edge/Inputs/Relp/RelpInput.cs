@@ -3,7 +3,7 @@ using Massif.Mis.Edge.Inputs.Sockets;
 namespace Massif.Mis.Edge.Inputs.Relp;
 
 /// <summary>A listener for RELP.</summary>
-internal sealed class RelpInput(RelpOptions options, InputContext context) : StreamInput(options, context)
+internal class RelpInput(RelpOptions options, InputContext context) : StreamInput(options, context)
 {
     private readonly IInputSink _sink = context.Sink;
     private readonly Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>>? _relay = options.RelaysCommands ? context.Commands.Relay : null;
@@ -16,5 +16,7 @@ internal sealed class RelpInput(RelpOptions options, InputContext context) : Str
     ];
 
     protected override Func<long, Stream, CancellationToken, IReplies> Replies => (connection, stream, closed) =>
-        new RelpReplies(_sink, connection, stream, count => Interlocked.Add(ref _acknowledged, count), closed) { Relay = _relay };
+        new RelpReplies(_sink, connection, stream, count => Interlocked.Add(ref _acknowledged, count), closed) { Relay = RelayFor(stream) };
+
+    protected virtual Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>>? RelayFor(Stream stream) => _relay;
 }

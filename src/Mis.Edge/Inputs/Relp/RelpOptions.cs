@@ -1,6 +1,7 @@
 using System.Net;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Get.Framing;
 using Massif.Get.Framing.Relp;
 using Massif.Mis.Edge.Inputs.Sockets;
@@ -21,8 +22,14 @@ public sealed record RelpOptions(string Name, IPEndPoint Address) : StreamOption
     /// <summary>Gets whether agents can fetch the signed commands of the edge from it.</summary>
     public bool RelaysCommands { get; init; }
 
+    /// <summary>Gets whether it is an entry of <c>edge.agents</c>, which admits only enrolled agents.</summary>
+    public bool IsForEnrolled { get; init; }
+
     /// <inheritdoc />
-    public override ListenAddress Listens => new($"edge.relp {Name}", IsUdp: false, Address);
+    public override EventTransport Transport => IsForEnrolled ? EventTransport.Tls : base.Transport;
+
+    /// <inheritdoc />
+    public override ListenAddress Listens => new($"edge.{(IsForEnrolled ? "agents" : "relp")} {Name}", IsUdp: false, Address);
 
     /// <inheritdoc />
     public override long MemoryBytes => base.MemoryBytes + ((long)MaxConnections * RelpReplies.MemoryBytes);
@@ -35,9 +42,18 @@ public sealed record RelpOptions(string Name, IPEndPoint Address) : StreamOption
         return options with { Tls = TlsFiles.Read(entry, required: false), RelaysCommands = entry.Flag("commands", false) };
     }
 
+    /// <summary>Reads an entry of <c>edge.agents</c>. Each agent has two connections.</summary>
+    public static RelpOptions ReadAgents(string name, YamlMap entry)
+    {
+        ArgumentNullException.ThrowIfNull(entry);
+        var address = entry.Listen(entry.Has("address") ? "address" : "listen");
+        var options = new RelpOptions(name, address) { IsForEnrolled = true, RelaysCommands = true, MaxConnections = 10_000 };
+        return (RelpOptions)options.ReadCommon(entry);
+    }
+
     /// <inheritdoc />
     public override IMessageFraming NewFraming() => new RelpFraming(FrameBytesMax, Messages.BytesMax);
 
     /// <inheritdoc />
-    public override IInput Create(InputContext context) => new RelpInput(this, context);
+    public override IInput Create(InputContext context) => IsForEnrolled ? new EnrolledInput(this, context) : new RelpInput(this, context);
 }

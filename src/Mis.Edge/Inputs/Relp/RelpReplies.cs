@@ -15,6 +15,7 @@ internal sealed class RelpReplies : IReplies
 
     private const int WaitingMax = 256;
     private const int SendBytes = 4096;
+    private const int PollBytesMax = WaitingMax * 64; // An agent waits for each response.
 
     private static readonly byte[] NoRelay = [.. "500 this listener does not relay commands; set commands: true on it"u8];
 
@@ -28,6 +29,7 @@ internal sealed class RelpReplies : IReplies
     private readonly Stream _stream;
     private readonly Action<int> _acknowledged;
     private readonly Task _sending;
+    private int _pollBytes;
 
     /// <summary>Begins a session.</summary>
     /// <param name="sink">Knows what is durable.</param>
@@ -46,6 +48,15 @@ internal sealed class RelpReplies : IReplies
 
     public string Detail => RelpAnswer.Describe(_session.Fault);
 
+    /// <summary>Writes a response. It goes in parts, so that no session buffers all of a long one.</summary>
+    public static async Task WriteAsync(Stream stream, int transaction, ReadOnlyMemory<byte> response, CancellationToken cancel)
+    {
+        var header = Encoding.ASCII.GetBytes(FormattableString.Invariant($"{transaction} rsp {response.Length} "));
+        for (; response.Length > SendBytes; response = response[SendBytes..], header = [])
+            await stream.WriteAsync((byte[])[.. header, .. response.Span[..SendBytes]], cancel);
+        await stream.WriteAsync((byte[])[.. header, .. response.Span, (byte)'\n'], cancel);
+    }
+
     public async ValueTask<CloseReason?> TookAsync(ReadOnlyMemory<byte> bytes)
     {
         while (!bytes.IsEmpty)
@@ -55,6 +66,7 @@ internal sealed class RelpReplies : IReplies
             var durable = hasMessages ? _sink.Durable(_connection) : Task.CompletedTask;
             foreach (var answer in _answers)
             {
+                if (Interlocked.Add(ref _pollBytes, answer.Request.Length) > PollBytesMax) return CloseReason.ProtocolError;
                 var waiting = (answer, answer.Kind == RelpAnswerKind.Accepted ? durable : Task.CompletedTask);
                 if (_waiting.Writer.TryWrite(waiting)) continue;
                 if (!await _waiting.Writer.WaitToWriteAsync()) return CloseReason.Broken;
@@ -93,12 +105,10 @@ internal sealed class RelpReplies : IReplies
         }
     }
 
-    private async Task RelayAsync(RelpAnswer poll, CancellationToken closed)
+    private Task RelayAsync(RelpAnswer poll, CancellationToken closed)
     {
-        var response = Relay is null ? NoRelay : Relay(poll.Request); // All sessions share the bytes of a state.
-        await _stream.WriteAsync(Encoding.ASCII.GetBytes(FormattableString.Invariant($"{poll.First} rsp {response.Length} ")), closed);
-        await _stream.WriteAsync(response, closed);
-        await _stream.WriteAsync("\n"u8.ToArray(), closed);
+        Interlocked.Add(ref _pollBytes, -poll.Request.Length);
+        return WriteAsync(_stream, poll.First, Relay is null ? NoRelay : Relay(poll.Request), closed);
     }
 
     private async Task SendAsync(RelpAnswer answer, CancellationToken closed)

@@ -4,14 +4,14 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Get.Framing;
-using Massif.Hosting;
 
 namespace Massif.Mis.Edge.Inputs.Sockets;
 
 /// <summary>A connection whose data can be read.</summary>
 /// <param name="Stream">Its data, without a proxy's header and without TLS.</param>
 /// <param name="Subject">The subject of the sender's certificate; null if it has shown none.</param>
-internal sealed record StartedConnection(Stream Stream, string? Subject);
+/// <param name="Key">The key by which the sender was admitted, if any.</param>
+internal sealed record StartedConnection(Stream Stream, string? Subject, string? Key = null);
 
 /// <summary>A connection is refused before its data is read.</summary>
 /// <param name="reason">Why.</param>
@@ -51,7 +51,8 @@ internal static class ConnectionStart
             if (!options.AllowedSenders.Contains(connection.Peer.Address)) throw new RefusedConnectionException(CloseReason.NotAllowed, "");
             if (options.Tls is null) return started;
             var wire = options.Replies is null ? new OneWayTlsWire(started.Stream) : started.Stream;
-            return await EncryptAsync(socket, wire, options.Tls, cancel.Token);
+            started = await EncryptAsync(socket, wire, options, cancel.Token);
+            return options.Admit is null ? started : await options.Admit((SslStream)started.Stream, cancel.Token);
         }
         catch (OperationCanceledException) when (late.IsCancellationRequested)
         {
@@ -83,13 +84,14 @@ internal static class ConnectionStart
         return new(new IPAddress(address[..sender.Write(address)]), header.Port);
     }
 
-    private static async Task<StartedConnection> EncryptAsync(Socket socket, Stream wire, TlsServer server, CancellationToken cancel)
+    private static async Task<StartedConnection> EncryptAsync(
+        Socket socket, Stream wire, TcpListenerOptions server, CancellationToken cancel)
     {
         var first = new byte[1];
         if (await socket.ReceiveAsync(first, SocketFlags.Peek, cancel) == 0) throw new RefusedConnectionException(CloseReason.ByPeer, "");
         if (first[0] != TlsHandshake) throw new RefusedConnectionException(CloseReason.NotTls, "");
         var refusal = default(string);
-        var options = server.Options(reason => refusal = reason);
+        var options = server.Tls!(reason => refusal = reason);
         var tls = new SslStream(wire);
         try
         {

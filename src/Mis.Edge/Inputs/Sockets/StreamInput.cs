@@ -1,3 +1,5 @@
+using Massif.Hosting;
+
 namespace Massif.Mis.Edge.Inputs.Sockets;
 
 /// <summary>A running listener for connections: syslog over TCP or TLS, and the base of protocols with acknowledgements.</summary>
@@ -14,6 +16,7 @@ internal class StreamInput(StreamOptions options, InputContext context) : IInput
         (CloseReason.UnexpectedTls, "unexpected_tls", "TLS connections to a plaintext port"),
         (CloseReason.HandshakeFailed, "tls_handshake", "connections that failed the TLS handshake"),
         (CloseReason.ProtocolError, "protocol_error", "senders that violated the protocol"),
+        (CloseReason.NotEnrolled, "not_enrolled", "agents that are retired or not enrolled"),
         (CloseReason.MadeRoom, "made_room", null),
         (CloseReason.ByOwner, "partial_frame", null),
     ];
@@ -50,17 +53,21 @@ internal class StreamInput(StreamOptions options, InputContext context) : IInput
             EndPoint = options.Address,
             AllowedSenders = options.AllowedSenders,
             AllowedProxies = options.AllowedProxies,
-            Tls = options.Tls is { } files ? new(options.Name, files, context.Logger) : null,
+            Tls = options.Tls is { } files ? new TlsServer(options.Name, files, context.Logger).Options : null,
             Replies = Replies,
             Refused = (reason, sender, detail) => _refused.GetValueOrDefault(reason)?.Add(sender, detail),
             ConnectionsMax = options.MaxConnections,
         };
-        _listener = TcpListenerCollector.Bind(listener, context.Sink, context.Time);
+        _listener = TcpListenerCollector.Bind(Adjust(listener), context.Sink, context.Time);
     }
 
-    public Task RunAsync(CancellationToken cancel) => _listener!.RunAsync(cancel);
+    public virtual Task RunAsync(CancellationToken cancel) => _listener!.RunAsync(cancel);
 
     public void Close(long connection) => _listener?.Close(connection);
 
     public void Dispose() => _listener?.Dispose();
+
+    protected virtual TcpListenerOptions Adjust(TcpListenerOptions listener) => listener;
+
+    protected void CloseWhere(Func<string, bool> hasKey, CloseReason reason) => _listener?.CloseWhere(hasKey, reason);
 }

@@ -30,7 +30,7 @@ public abstract record StreamOptions(string Name, IPEndPoint Address) : InputOpt
     public override EventTransport Transport => Tls is null ? EventTransport.Tcp : EventTransport.Tls;
 
     /// <inheritdoc />
-    public override long MemoryBytes => (long)MaxConnections * (ConnectionBytes + (Tls is null ? 0 : TlsBytes));
+    public override long MemoryBytes => (long)MaxConnections * (ConnectionBytes + (Transport == EventTransport.Tls ? TlsBytes : 0));
 
     /// <summary>Reads the keys that all these listeners have, except those for TLS.</summary>
     protected StreamOptions ReadCommon(YamlMap entry)
@@ -41,7 +41,7 @@ public abstract record StreamOptions(string Name, IPEndPoint Address) : InputOpt
             Messages = MessageOptions.Read(entry),
             AllowedSenders = AllowedSenders.Read(entry, "allowed_senders"),
             AllowedProxies = ReadProxies(entry),
-            MaxConnections = (int)entry.Integer("max_connections", 1, 100_000, 1_000),
+            MaxConnections = (int)entry.Integer("max_connections", 1, 100_000, MaxConnections),
         };
     }
 

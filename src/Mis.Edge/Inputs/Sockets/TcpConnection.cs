@@ -47,6 +47,8 @@ internal sealed class TcpConnection
     /// <summary>Gets the subject of the sender's certificate; null if it has shown none.</summary>
     public string? Subject { get; private set; }
 
+    public string? Key { get; private set; }
+
     /// <summary>Gets more about a <see cref="CloseReason.ProtocolError"/>, for the log.</summary>
     public string? Detail => _replies?.Detail;
 
@@ -69,7 +71,7 @@ internal sealed class TcpConnection
         try
         {
             var started = await ConnectionStart.RunAsync(this, _socket, options, _time, _closed.Token);
-            (_stream, Subject) = (started.Stream, started.Subject);
+            (_stream, Subject, Key) = started;
         }
         catch (Exception end) when (end is SocketException or IOException or ObjectDisposedException or OperationCanceledException)
         {

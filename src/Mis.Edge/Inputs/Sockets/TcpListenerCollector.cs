@@ -118,6 +118,13 @@ public sealed class TcpListenerCollector : IDisposable
     /// <inheritdoc />
     public void Dispose() => _listener.Dispose();
 
+    internal void CloseWhere(Func<string, bool> hasKey, CloseReason reason)
+    {
+        TcpConnection[] all;
+        lock (_gate) all = [.. _open.Values.Select(entry => entry.Connection)];
+        foreach (var connection in all.Where(one => one.Key is { } key && hasKey(key))) connection.Close(reason);
+    }
+
     /// <summary>Opens a listening socket.</summary>
     /// <exception cref="ListenerException">The address or the port is not available.</exception>
     internal static Socket Listen(IPEndPoint endPoint)

@@ -1,5 +1,5 @@
 using System.Net;
-using Massif.Hosting;
+using System.Net.Security;
 
 namespace Massif.Mis.Edge.Inputs.Sockets;
 
@@ -22,8 +22,11 @@ public sealed record TcpListenerOptions
     /// <summary>Gets the proxies whose header of the PROXY protocol is believed; null if senders connect directly.</summary>
     public AllowedSenders? AllowedProxies { get; init; }
 
-    /// <summary>Gets the TLS of the listener; null for none.</summary>
-    public TlsServer? Tls { get; init; }
+    /// <summary>Gets the source of each handshake's options, given a callback for the reason of a rejection; null for no TLS.</summary>
+    public Func<Action<string>, SslServerAuthenticationOptions>? Tls { get; init; }
+
+    /// <summary>Gets the check of a sender after its handshake, which throws <see cref="RefusedConnectionException"/>.</summary>
+    internal Func<SslStream, CancellationToken, Task<StartedConnection>>? Admit { get; init; }
 
     /// <summary>
     /// Gets the callback for each refused connection, with the reason, the sender, and more about the reason if it is known. It must

@@ -1,0 +1,67 @@
+using System.Net;
+using System.Security.Cryptography;
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Mis.Edge.Agent;
+
+namespace Massif.Admin;
+
+/// <summary>The settings of a token. The edge defaults to the only one, and the address to port 2515 of its host.</summary>
+internal sealed record InviteRequest(
+    string? Edge = null, string Group = "default", int Uses = 1, string Expires = "1d", string? Address = null, string[]? Paths = null);
+
+/// <summary>A token and the line that uses it. If there is a proposal, it works once that is applied.</summary>
+internal sealed record InviteResult(AgentToken Token, string Line, OperationException? Proposal);
+
+/// <summary>Creates the tokens with which agents enroll.</summary>
+internal static class AgentInvitations
+{
+    private const int Port = 2515;
+
+    public static async Task<InviteResult> CreateAsync(OperationContext context, InviteRequest request, CancellationToken cancel)
+    {
+        context.Require(Feature.Fleet, FleetApi.Requires);
+        var domain = context.Domain ?? throw context.Unknown("the domain description");
+        if (domain.Edges.Where(one => one.Id == (request.Edge ?? one.Id)).ToList() is not [var edge])
+            throw Failure.Invalid($"Choose an edge with --edge: {string.Join(", ", domain.Edges)}.");
+        var paths = string.Concat(CheckPaths(request.Paths ?? []).Select(path => $" --allow-path '{path}'"));
+        var token = new AgentToken(
+            RandomNumberGenerator.GetBytes(32), AgentToken.PinOf(domain), domain.Epoch, Since: long.MaxValue,
+            TokenOperations.ParseExpiry(request.Expires, DateTimeOffset.UtcNow), edge.Id, request.Group, AddressOf(domain, edge, request));
+        var edit = new FleetEdit(Invite: token.ToInvitation(request.Uses));
+        if (edit.Check() is { } error) throw Failure.Invalid($"Invalid token: {error}.");
+        OperationException? proposal = null;
+        try
+        {
+            await context.DecideAsync(DecisionKind.Fleet, edit.ToString(), cancel);
+            for (var attempt = 0; attempt < 5 && token.Since == long.MaxValue; attempt++)
+            {
+                await Task.Delay(100 * attempt, cancel);
+                var state = await context.Cores.QueryAsync(FleetApi.Get, Empty.Value, cancel);
+                if (state?.Roster.Invitations.Contains(edit.Invite!) == true) token = token with { Since = state.Version };
+            }
+        }
+        catch (OperationException proposed) when (proposed.Kind == FailureKind.NeedsApproval)
+        {
+            (proposal, token) = (proposed, token with { Since = 0 });
+        }
+
+        return new(token, $"sudo massif agent join {token.Encode()} --install{paths}", proposal);
+    }
+
+    /// <summary>Returns the paths if they are absolute, and can be put in single quotes for a shell and for YAML.</summary>
+    public static string[] CheckPaths(string[] paths) =>
+        Array.Find(paths, path => !path.StartsWith('/') || path.Any(one => one is '\'' or '*' or '?' || char.IsControl(one))) is { } bad
+            ? throw Failure.Invalid($"\"{bad}\" must be an absolute path without quotes or wildcards.")
+            : paths;
+
+    private static HostPort AddressOf(DomainDescription domain, DomainNode edge, InviteRequest request)
+    {
+        var local = domain.Replicas[0].ApiAddress is { Address: { } ip } core && IPAddress.IsLoopback(ip) ? core.Host : null;
+        var text = request.Address ?? ((local ?? edge.Host) is { } host ? new HostPort(host, Port).ToString() : "");
+        return HostPort.TryParse(text, out var address) && !address.IsAny
+            ? address
+            : throw Failure.Invalid($"Give the address at which agents reach {edge.Id}, as in: --address {edge.Id}.example:{Port}");
+    }
+}

@@ -1,0 +1,40 @@
+using System.CommandLine;
+using Massif.Admin;
+
+namespace Massif.Cli;
+
+internal static class AgentInviteCommand
+{
+    public static Command Create()
+    {
+        var edge = Text("--edge", "ID", "The edge to which the agents send. Default: the only one.");
+        var group = Text("--group", "NAME", "The group whose central configuration they get. Default: default.");
+        var uses = new Option<int?>("--uses") { Description = "How many agents can enroll with it. Default: 1.", HelpName = "N" };
+        var expires = Text("--expires", "TIME", "A lifetime, or a date or timestamp. Default: 1d.");
+        var address = Text("--address", "HOST:PORT", "The edge's agents listener. Default: port 2515 of its host.");
+        var (paths, json) = (Paths(), new Option<bool>("--json") { Description = "Print the token as a JSON object." });
+        var command = new Command("invite", "Create a token, and print the line that enrolls a machine. Requires the role admin.")
+        {
+            edge, group, uses, expires, address, paths, json,
+        };
+        command.Bind(async (parse, session, cancel) =>
+        {
+            var request = new InviteRequest(
+                parse.GetValue(edge), parse.GetValue(group) ?? "default", parse.GetValue(uses) ?? 1, parse.GetValue(expires) ?? "1d",
+                parse.GetValue(address), parse.GetValue(paths));
+            var (token, line, proposal) = await AgentInvitations.CreateAsync(session, request, cancel);
+            var (id, end) = (token.ToInvitation().Id(), token.Expires.UtcDateTime);
+            var created = new { id, token = token.Encode(), command = line, edge = token.Edge, group = token.Group, expires = end };
+            if (parse.GetValue(json)) Output.PrintJson(parse, created);
+            else session.Show(line);
+            session.Say(FormattableString.Invariant($"Token {id} for {token.Edge} at {token.Address} expires at {end:u}. Keep it secret."));
+            return proposal is null ? ExitCodes.Ok : Report.Print(proposal, parse, isJson: true);
+        });
+        return command.WithExamples("massif agent invite", "massif agent invite --group web --uses 50 --allow-path /var/log");
+    }
+
+    public static Option<string?> Text(string name, string value, string help) => new(name) { Description = help, HelpName = value };
+
+    public static Option<string[]> Paths() =>
+        new("--allow-path") { Description = "Let central configurations read files in this directory. Repeatable.", HelpName = "DIR" };
+}

@@ -1,0 +1,59 @@
+using System.Collections.Concurrent;
+using Massif.Contracts;
+
+namespace Massif.Mis.Edge.Fleet;
+
+/// <summary>An agent's last status, and when it arrived in seconds since 1970.</summary>
+internal sealed record AgentContact(AgentStatus Status, bool IsEnrolled, long Time);
+
+/// <summary>The last contact with each agent of an edge, until the agent is retired. Thread-safe.</summary>
+internal sealed class AgentInventory(FleetLink link, string edge)
+{
+    /// <summary>For as many plain agents as enrolled ones, with a report and a saved copy.</summary>
+    public const long MemoryBytes = 2 * FleetApi.AgentsMax * 4_096L;
+
+    private const int GraceSeconds = 3_600, VersionMax = 32, ErrorMax = 300;
+
+    private readonly ConcurrentDictionary<string, AgentContact> _contacts = [];
+    private readonly ConcurrentDictionary<int, bool> _omitted = []; // Hash codes of names.
+    private volatile Tuple<FleetView?, ILookup<string, long>>? _retired;
+
+    public ICollection<AgentContact> Contacts => _contacts.Values;
+
+    /// <summary>Returns false if the contact does not count: the agent is retired, or a plain one claims an enrolled name.</summary>
+    public bool Record(AgentStatus status, bool isEnrolled, long time)
+    {
+        if (OnDemand.AgentOf(status.Name) is not { } name) return true; // Nobody could retire it.
+        if (!Counts(name, isEnrolled, time)) return false;
+        var configuration = status.Configuration is { } own ? own with { Error = Cut(own.Error, ErrorMax) } : null;
+        if (isEnrolled || _contacts.ContainsKey(name) || _contacts.Count < FleetApi.AgentsMax)
+            _contacts[name] = new(new(name, null, Cut(status.Version, VersionMax), status.Backlog, configuration), isEnrolled, time);
+        else if (_omitted.Count < FleetApi.AgentsMax) _omitted[name.GetHashCode(StringComparison.Ordinal)] = true;
+        return true;
+    }
+
+    /// <summary>Returns whether an agent's silence is no outage: it was retired, or has enrolled with its name in lower case.</summary>
+    public bool IsExcused(string agent) => OnDemand.AgentOf(agent) is { } name
+        && (IsEnrolled(name) ? name != agent : !Counts(name, isEnrolled: false, _contacts.GetValueOrDefault(name)?.Time ?? 0));
+
+    public FleetInventory Report(ConfigurationStatus? own, long now)
+    {
+        foreach (var gone in _contacts.Where(one => !Counts(one.Key, one.Value.IsEnrolled, one.Value.Time)))
+            if (_contacts.TryRemove(gone)) _omitted.Clear();
+        var agents = Contacts.OrderBy(one => !one.IsEnrolled).ThenBy(one => one.Status.Name, StringComparer.Ordinal);
+        return new([.. agents.Select(one => one.Status with { SilentSeconds = Math.Max(0, now - one.Time) })], own, _omitted.Count);
+    }
+
+    private static string? Cut(string? text, int max) => text?[..Math.Min(text.Length, max)];
+
+    private bool IsEnrolled(string name) => link.View?.Roster.Find(name)?.Edge == edge;
+
+    private bool Counts(string name, bool isEnrolled, long time)
+    {
+        if (link.View is not { } view) return true;
+        if (isEnrolled || IsEnrolled(name)) return isEnrolled && IsEnrolled(name);
+        if (_retired is not { } retired || !ReferenceEquals(retired.Item1, view))
+            _retired = retired = new(view, view.Roster.Retired.ToLookup(one => one.Name, one => one.Time.ToUnixTimeSeconds()));
+        return retired.Item2[name].All(since => time >= since + GraceSeconds);
+    }
+}

@@ -1,0 +1,41 @@
+using System.Net;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Integration.Tests.BadDays;
+using Massif.Integration.Tests.Cli;
+using Massif.Provisioning;
+
+namespace Massif.Integration.Tests.Agents;
+
+/// <summary>Four cores and an edge that listens for enrolled and for plain agents.</summary>
+internal static class FleetDomain
+{
+    public static LiveDomain Create() => new(options => options with { Relays = 0 }, domain =>
+    {
+        using var ports = new FreePorts();
+        File.AppendAllText(domain.NodeFile("edge1"), $$"""
+              agents: [{name: agents, listen: "{{new IPEndPoint(OwnAddress.Value, ports.Next())}}"}]
+              relp: [{name: plain, address: "{{new IPEndPoint(OwnAddress.Value, ports.Next())}}"}]
+
+            """);
+    });
+
+    public static async Task<string> SucceedAsync(this LiveDomain it, params string[] arguments)
+    {
+        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", it.Home]);
+        Assert.True(code == 0, $"{code}: {output}{error}");
+        return output;
+    }
+
+    public static async Task<string> InviteAgentAsync(this LiveDomain it, params string[] options) =>
+        (await it.SucceedAsync(["agent", "invite", "--address", it.Listener("agents").ToString(), .. options])).Split(' ')[4];
+
+    public static async Task ConfigureAgentsAsync(this LiveDomain it, string text)
+    {
+        await File.WriteAllTextAsync(it.At("central.yaml"), text);
+        await it.SucceedAsync("fleet", "apply", "group/default", it.At("central.yaml"), "--yes");
+    }
+
+    public static Task InventoryAsync(this LiveDomain it, Func<IReadOnlyList<AgentStatus>, bool> holds) => Wait.UntilAsync(
+        async () => await it.Client.GetInventoriesAsync(default) is [var one] && holds(one.Inventory.Agents), () => "the inventory");
+}
