@@ -61,6 +61,9 @@ public sealed record MessageFacts
     /// <summary>Gets further names and values, which the event has as <c>labels.NAME</c>.</summary>
     public IReadOnlyList<MessageLabel> Labels { get; init; } = [];
 
+    /// <summary>Gets the values that the pipeline of an agent has given the event, where its line yields others.</summary>
+    public IReadOnlyList<MessageLabel> Changes { get; init; } = [];
+
     /// <summary>Gets the fields that the input of an agent forbids the message to set.</summary>
     public ForbiddenFields Forbidden { get; init; }
 
@@ -84,6 +87,7 @@ public sealed record MessageFacts
     {
         var bytes = 400 + Host.Length + PeerSubject.Length + App.Length + Text.Length + ProcId.Length + Origin.Length + Forwarded.Length;
         for (var i = 0; i < Labels.Count; i++) bytes += 128 + Labels[i].Name.Length + Labels[i].Value.Length;
+        for (var i = 0; i < Changes.Count; i++) bytes += 128 + Changes[i].Name.Length + Changes[i].Value.Length;
         return bytes;
     }
 

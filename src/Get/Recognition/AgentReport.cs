@@ -30,7 +30,7 @@ public static class AgentReport
     private static readonly string[] Places = ["file", "container"];
 
     // The name of the probe comes first, so that long values cannot displace it.
-    private static readonly EventField[] Fields =
+    internal static readonly EventField[] Fields =
     [
         .. FieldNames.All.Where(field => field < EventField.Channel && field is not (
                 EventField.Message or EventField.StructuredData or EventField.TimestampText or EventField.MsgId
@@ -130,7 +130,7 @@ public static class AgentReport
         return true;
     }
 
-    private static void Set(EventField field, ReadOnlySpan<byte> value, EventDraft draft)
+    internal static void Set(EventField field, ReadOnlySpan<byte> value, EventDraft draft)
     {
         var kind = FieldNames.KindOf(field);
         if (kind == FieldKind.Text) draft.SetText(field, value);
@@ -144,14 +144,14 @@ public static class AgentReport
     private static long? NumberOf(Dictionary<string, ReadOnlyMemory<byte>> values, string name) =>
         long.TryParse(values.GetValueOrDefault(name).Span, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    private static MessageLabel ValueOf(EventField field, in EventView view)
+    internal static MessageLabel ValueOf(EventField field, in EventView view)
     {
         var name = FieldNames.NameOf(field);
         if (view.TryGetAddress(field, out var address)) return MessageLabel.Of(name, address.ToString());
         return view.TryGetNumber(field, out var number) ? ValueOf(name, number) : ValueOf(name, view.Text(field));
     }
 
-    private static MessageLabel ValueOf(string name, long number) => MessageLabel.Of(name, number.ToString(CultureInfo.InvariantCulture));
+    internal static MessageLabel ValueOf(string name, long number) => MessageLabel.Of(name, number.ToString(CultureInfo.InvariantCulture));
 
-    private static MessageLabel ValueOf(string name, ReadOnlySpan<byte> text) => new(Encoding.ASCII.GetBytes(name), text.ToArray());
+    internal static MessageLabel ValueOf(string name, ReadOnlySpan<byte> text) => new(Encoding.ASCII.GetBytes(name), text.ToArray());
 }

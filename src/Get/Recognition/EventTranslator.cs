@@ -67,6 +67,7 @@ public sealed class EventTranslator(ParserList parsers)
         draft.ParserVersion = RawVersion;
         SetSeen(draft, context);
         context.Known?.AddLabelsTo(draft);
+        if (context.Known is { Changes.Count: > 0 }) AgentChanges.AddLabels(context.Known.Changes, draft);
         var isPlain = !draft.Raw.ContainsAnyExceptInRange((byte)' ', (byte)'~'); // Most lines are, which saves two other passes.
         if (!isPlain && !Utf8.IsValid(draft.Raw)) draft.Flags |= EventFlags.InvalidUtf8;
         if (context.Known is { Forwarded.IsEmpty: false } forwarded)
@@ -85,6 +86,7 @@ public sealed class EventTranslator(ParserList parsers)
             draft.SetText(EventField.Message, text);
             context.Known?.AddTo(draft);
             SchemaFields.Fill(context, draft);
+            if (context.Known is { Changes.Count: > 0 }) AgentChanges.Apply(context.Known.Changes, draft);
             ForbiddenFields.Enforce(draft, context);
             return;
         }
@@ -106,6 +108,7 @@ public sealed class EventTranslator(ParserList parsers)
         if (context.Known is not null && draft.ParserName is null) SchemaFields.Fill(context, draft);
         if (isInRecord) draft.SetText(EventField.Message, record);
         if (context.Known is not null) draft.RenameAttributesLikeFields();
+        if (context.Known is { Changes.Count: > 0 }) AgentChanges.Apply(context.Known.Changes, draft);
         ForbiddenFields.Enforce(draft, context);
         context.Audit?.Complete(draft, context.PeerAddress);
         ForbiddenFields.Enforce(draft, context); // Twice, as when another thread completes the record.

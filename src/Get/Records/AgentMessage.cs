@@ -96,7 +96,14 @@ public static class AgentMessage
         var isCut = known.IsCut || facts.Text.Length > TextBytesMax;
         if (isCut) WriteParameter(to, "cut"u8, "yes"u8);
         if (!facts.Origin.IsEmpty) WriteParameter(to, "origin"u8, facts.Origin.Span);
-        if (!WriteLabels(to, facts.Labels) && !isCut) WriteParameter(to, "cut"u8, "yes"u8);
+        var left = LabelBytesMax;
+        foreach (var (name, value) in facts.Changes)
+        {
+            WriteParameter(to, "set"u8, [.. name.Span, (byte)'=', .. value.Span]);
+            left -= WrittenLength(name.Span) + WrittenLength(value.Span) + " set='='".Length;
+        }
+
+        if (!WriteLabels(to, facts.Labels, left) && !isCut) WriteParameter(to, "cut"u8, "yes"u8);
         foreach (var (name, value) in known.Report ?? []) WriteParameter(to, "report"u8, [.. name.Span, (byte)'=', .. value.Span]);
         to.Write("] "u8);
         to.Write(text);
@@ -141,6 +148,7 @@ public static class AgentMessage
     {
         var (facts, labels, name) = (read.Facts, new List<MessageLabel>(), Array.Empty<byte>());
         var (report, zone, hostZones) = (default(List<MessageLabel>), default(TimeZoneInfo), default(List<SenderZone>));
+        List<MessageLabel>? changes = null;
         while (reader.NextParameter())
         {
             var value = new byte[reader.Value.Length];
@@ -169,10 +177,12 @@ public static class AgentMessage
             else if (reader.Name.SequenceEqual("time"u8)) (read, facts) = (read with { ReadAt = facts.Time }, facts with { Time = null });
             else if (reader.Name.SequenceEqual("report"u8) && value.AsSpan().IndexOf((byte)'=') is > 0 and var equals)
                 (report ??= []).Add(new(value.AsMemory(0, equals), value.AsMemory(equals + 1)));
+            else if (reader.Name.SequenceEqual("set"u8) && value.AsSpan().IndexOf((byte)'=') is > 0 and var end)
+                (changes ??= []).Add(new(value.AsMemory(0, end), value.AsMemory(end + 1)));
         }
 
         var zones = zone is null && hostZones is null ? null : new LogZones(zone, hostZones);
-        known = read with { Facts = facts with { Labels = labels }, Report = report, Zones = zones };
+        known = read with { Facts = facts with { Labels = labels, Changes = changes ?? facts.Changes }, Report = report, Zones = zones };
         return !reader.IsBroken;
     }
 
@@ -230,9 +240,9 @@ public static class AgentMessage
     }
 
     /// <summary>Writes the labels. Returns false if one was left out.</summary>
-    private static bool WriteLabels(IBufferWriter<byte> to, IReadOnlyList<MessageLabel> labels)
+    private static bool WriteLabels(IBufferWriter<byte> to, IReadOnlyList<MessageLabel> labels, int left)
     {
-        var (left, isWhole) = (LabelBytesMax, true);
+        var isWhole = true;
         foreach (var label in labels)
         {
             var name = label.Name.Span;

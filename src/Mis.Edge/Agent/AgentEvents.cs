@@ -1,6 +1,7 @@
 using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Parsers;
+using Massif.Get.Recognition;
 using Massif.Get.Records;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Pipeline;
@@ -13,33 +14,47 @@ namespace Massif.Mis.Edge.Agent;
 
 /// <summary>The probes and the pipeline of an agent. They see the events that the edge will make of its messages.</summary>
 /// <param name="probes">The probes.</param>
-/// <param name="pipeline">The steps that drop messages; null if there are none.</param>
+/// <param name="steps">The steps of the pipeline.</param>
+/// <param name="isOn">Returns whether a detail is switched on.</param>
 /// <param name="parsers">Read the messages for them.</param>
-/// <param name="counters">Gets the counters of probes and parsers.</param>
-internal sealed class AgentEvents(IReadOnlyList<ProbeOfFile> probes, EventPipeline? pipeline, ParserSet parsers, Counters counters)
+/// <param name="counters">Gets the counters of probes, steps and parsers.</param>
+internal sealed class AgentEvents(
+    IReadOnlyList<ProbeOfFile> probes, IReadOnlyList<StepOptions> steps, Func<string, bool> isOn, ParserSet parsers, Counters counters)
 {
-    private readonly EdgeProbes _probes = new(probes, [], "agent", counters);
+    private readonly EdgeProbes _probes = new(probes, steps, "agent", counters);
     private readonly ParserFailures _failures = new(parser => counters.Of($"massif_parser_failures_total{{parser=\"{parser}\"}}").Add());
     private readonly AuditRecords _audit = new();
-    private readonly EventDraft _draft = new();
-    private readonly EncodedEvent _alert = new();
+    private readonly EventDraft _draft = new(), _parsed = new();
+    private readonly EncodedEvent _encoded = new();
+
+    public EventPipeline Pipeline { get; } = new(steps, counters) { IsDetailOn = isOn };
 
     /// <summary>Gets the memory that the probes, the pipeline and their parsers can use, in bytes.</summary>
     public long MemoryBytes =>
-        _probes.MemoryBytes + (pipeline?.MemoryBytes ?? 0) + AuditRecords.MemoryBytes + parsers.PluginBytes(threads: 1);
+        _probes.MemoryBytes + Pipeline.MemoryBytes + AuditRecords.MemoryBytes + parsers.PluginBytes(threads: 1);
 
-    /// <summary>Gets when <see cref="Advance"/> has something to do; null if there is nothing.</summary>
-    public Instant? NextDeadline => _probes.NextDeadline;
+    /// <summary>Gets when <see cref="Advance"/> or <see cref="TryRelease"/> has something to do; null if there is nothing.</summary>
+    public Instant? NextDeadline => Instant.Earlier(_probes.NextDeadline, Pipeline.NextRelease);
 
-    /// <summary>Processes one message of an input, and returns whether the pipeline keeps it. The probes see every message.</summary>
-    public bool Take(ReadOnlySpan<byte> text, in AgentFacts known, in ClockReading now)
+    /// <summary>Processes one message, and returns whether to send it now. The text and the facts are then those to send.</summary>
+    public bool Take(ref ReadOnlySpan<byte> text, scoped ref AgentFacts known, InputState input, bool isOwn, ClockReading now)
     {
-        var context = known.ContextAt(new() { Trusted = TimeOf(now), Failures = _failures, Audit = _audit });
-        parsers.Translator.TranslateDespiteFailures(text, context, _draft, known.IsCut ? EventFlags.Truncated : EventFlags.None);
-        if (_failures.Any) _failures.TakeReports(now.Now.Nanoseconds); // This gives a parser that was left out its next try.
-        _draft.Time ??= known.ReadAt;
-        if (probes.Count > 0) _probes.Take(_draft, now.Now);
-        return pipeline?.Take(_draft, new(now.Now, IsAwaited: false)).GoesOn != false;
+        Parse(text, known, _audit, _draft, now);
+        if (isOwn && probes.Count > 0) _probes.Take(_draft, now.Now);
+        var result = Pipeline.Take(_draft, new(now.Now, input.IsAwaited) { Input = input.Number, Known = new(known) });
+        if (result.Result != StepResult.Changed) return result.GoesOn;
+        text = _draft.Raw;
+        known = Describe(known, now);
+        return true;
+    }
+
+    /// <summary>Returns the next aggregated message, which is valid until the next call.</summary>
+    public bool TryRelease(KeptEvents which, ClockReading now, out ReadOnlySpan<byte> text, out AgentFacts known)
+    {
+        var isReleased = Pipeline.TryRelease(_draft, now.Now, which);
+        text = _draft.Raw;
+        known = isReleased ? Describe(Pipeline.Released!.Value, now) : default;
+        return isReleased;
     }
 
     /// <summary>Ends the states whose time has passed.</summary>
@@ -49,8 +64,50 @@ internal sealed class AgentEvents(IReadOnlyList<ProbeOfFile> probes, EventPipeli
     public EncodedEvent? NextAlert(in ClockReading now)
     {
         if (!_probes.TryRead(_draft, TimeOf(now))) return null;
-        _alert.Set(_draft);
-        return _alert;
+        _encoded.Set(_draft);
+        return _encoded;
+    }
+
+    private void Parse(ReadOnlySpan<byte> text, in AgentFacts known, AuditRecords? audit, EventDraft draft, in ClockReading now)
+    {
+        var context = known.ContextAt(new() { Trusted = TimeOf(now), Failures = _failures, Audit = audit });
+        parsers.Translator.TranslateDespiteFailures(text, context, draft, known.IsCut ? EventFlags.Truncated : EventFlags.None);
+        if (_failures.Any) _failures.TakeReports(now.Now.Nanoseconds); // This gives a parser that was left out its next try.
+        draft.Time ??= known.ReadAt;
+    }
+
+    /// <summary>Returns the facts with which the edge creates the event of the draft from its line.</summary>
+    private AgentFacts Describe(AgentFacts known, in ClockReading now)
+    {
+        known = known with { Facts = known.Facts with { Changes = [] } };
+        if (_draft.Flags.HasFlag(EventFlags.Anonymised))
+            known = known with { Facts = Anonymous(known.Facts), Zones = known.Zones?.Zone is { } zone ? new(zone, null) : null };
+        Parse(_draft.Raw, known, audit: null, _parsed, now);
+        _encoded.Set(_draft);
+        return known with { Facts = known.Facts with { Changes = AgentChanges.Between(_parsed, _draft, _encoded.View) } };
+    }
+
+    /// <summary>Takes every text from the anonymized event, so that the facts cannot reveal more than it does.</summary>
+    private MessageFacts Anonymous(MessageFacts facts)
+    {
+        var (labels, origin) = (new List<MessageLabel>(), default(ReadOnlyMemory<byte>));
+        var given = facts.Labels.ToLookup(label => EventText.Decode(label.Name.Span));
+        for (var one = _draft.Attributes; one.MoveNext();)
+        {
+            if (one.IsNumber || given[EventText.Decode(one.Name)].FirstOrDefault() is not { Name.IsEmpty: false } label) continue;
+            labels.Add(label with { Value = one.Value.ToArray() });
+            if (label.Value.Span.SequenceEqual(facts.Origin.Span)) origin = labels[^1].Value;
+        }
+
+        return facts with
+        {
+            Host = facts.Host.IsEmpty ? null : _draft.Text(EventField.Host).ToArray(),
+            App = facts.App.IsEmpty ? null : _draft.Text(EventField.App).ToArray(),
+            ProcId = facts.ProcId.IsEmpty ? null : _draft.Text(EventField.ProcId).ToArray(),
+            Text = default,
+            Origin = origin,
+            Labels = labels,
+        };
     }
 
     // Only an edge has trusted time.

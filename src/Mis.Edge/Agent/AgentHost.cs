@@ -34,6 +34,7 @@ internal sealed class AgentHost : IInputHost
     private readonly InputState[] _inputs;
     private readonly AgentEvents? _events; // Null without probes and pipeline.
     private readonly Queue<(long Message, long Question)> _questions = [];
+    private readonly List<(PipelineMark Mark, long Question)> _positions = []; // They wait for the pipeline; one for each input.
     private readonly ArrayBufferWriter<byte> _message = new();
     private readonly Counters.Counter _bytes;
     private readonly Counters.Counter _waiting;
@@ -52,9 +53,8 @@ internal sealed class AgentHost : IInputHost
         _connections = new(EdgeOptions.PartialFrameBytesDefault, counters, ReadMessages);
         _inputs = [.. options.Inputs.Select((input, number) => new InputState(input, number, counters))];
         Demands = new(options.Inputs, options.Pipeline);
-        var pipeline = options.Pipeline.Count == 0 ? null : new EventPipeline(options.Pipeline, counters) { IsDetailOn = Demands.IsOn };
-        if (options.Probes.Count > 0 || pipeline is not null)
-            _events = new(options.Probes, pipeline, options.Parsers ?? ParserSet.Standard, counters);
+        if (options.Probes.Count + options.Pipeline.Count > 0)
+            _events = new(options.Probes, options.Pipeline, Demands.IsOn, options.Parsers ?? ParserSet.Standard, counters);
         if (options.Commands is { } commands && start is not null)
         {
             Commands = new(commands, Demands, start, disk, _queue.RequestSync, counters);
@@ -103,7 +103,7 @@ internal sealed class AgentHost : IInputHost
             case EdgeInputKind.Datagram or EdgeInputKind.Message: TakeMessage(input, now); break;
             case EdgeInputKind.Lost: OnLost(input, now); break;
             case EdgeInputKind.Gap: ReportGap(input, now); break;
-            case EdgeInputKind.Durable: _questions.Enqueue((_queue.Next, input.Count)); break;
+            case EdgeInputKind.Durable: AskDurable(input, now); break;
             default: throw new InvariantViolationException($"No rule for input {input.Kind}.");
         }
     }
@@ -125,6 +125,7 @@ internal sealed class AgentHost : IInputHost
             AddAlerts(now);
         }
 
+        Release(KeptEvents.Due, now);
         Commands?.EndTurn(now);
         while (Commands?.TakeReport() is { } report) Add(report, now);
         ReadQueue(now);
@@ -163,7 +164,35 @@ internal sealed class AgentHost : IInputHost
     public void Flush(in ClockReading now)
     {
         _connections.CloseAll(now);
+        Release(KeptEvents.All, now);
         _queue.Flush();
+    }
+
+    /// <summary>A read position waits for the messages that the pipeline holds. For a waiting sender, they are released early.</summary>
+    private void AskDurable(in EdgeInput question, in ClockReading now)
+    {
+        if (question.InputNumber != EdgeInput.NoInput)
+        {
+            // Before an input has asked, the pipeline does not know that a sender waits.
+            var asker = question.Connection == 0 ? _inputs[question.InputNumber] : _connections.InputOf(question.Connection);
+            if (!question.CanWait) Release(asker is { IsAwaited: true } ? KeptEvents.Awaited : KeptEvents.All, now);
+            asker?.IsAwaited = !question.CanWait;
+        }
+
+        if (question.CanWait) _positions.Add((new(question.InputNumber), question.Count));
+        else _questions.Enqueue((_queue.Next, question.Count));
+    }
+
+    private void Release(KeptEvents which, in ClockReading now)
+    {
+        while (_events is not null && _events.TryRelease(which, now, out var text, out var known))
+            Write(text, known, _inputs.Aggregate(MessageBytesMax, (max, input) => Math.Max(max, input.Options.Messages.BytesMax)));
+        for (var i = _positions.Count - 1; i >= 0; i--)
+        {
+            if (_events?.Pipeline.HasPassed(_positions[i].Mark) == false) continue;
+            _questions.Enqueue((_queue.Next, _positions[i].Question));
+            _positions.RemoveAt(i);
+        }
     }
 
     private void ReadQueue(in ClockReading now)
@@ -192,7 +221,7 @@ internal sealed class AgentHost : IInputHost
         while (connection.Framing.TryRead(out var frame))
         {
             var isCut = (frame.Flags & EventFlags.Truncated) != 0;
-            if (!frame.IsOfAgent || !TryAddOfAgent(connection, frame.Bytes, isCut))
+            if (!frame.IsOfAgent || !TryAddOfAgent(connection, frame.Bytes, isCut, now))
                 Add(connection.Input, frame.Bytes, connection.Facts!, connection.Context.PeerAddress, isCut, now);
         }
     }
@@ -247,14 +276,16 @@ internal sealed class AgentHost : IInputHost
     /// Every sender can call itself an agent, and the edge credits all messages to this one. So the true sender is added, and for a loss or
     /// an alert the result is false: it becomes an ordinary message.
     /// </remarks>
-    private bool TryAddOfAgent(SenderConnection connection, ReadOnlySpan<byte> message, bool isCut)
+    private bool TryAddOfAgent(SenderConnection connection, ReadOnlySpan<byte> message, bool isCut, in ClockReading now)
     {
         if (!AgentMessage.TryRead(message, out var text, out var known) || known.Report is not null) return false;
         var facts = known.Facts with { Labels = [.. connection.Facts!.Labels, .. known.Facts.Labels.Select(label => label.AsClaimed())] };
         facts = facts with { Forbidden = facts.Forbidden.With(connection.Input.Options.Messages.Forbidden) };
         connection.Input.Count(isCut);
         var most = Math.Max(connection.Input.Options.Messages.BytesMax, MessageBytesMax);
-        Write(text, known with { Facts = facts, IsCut = known.IsCut || isCut }, most);
+        known = known with { Facts = facts, IsCut = known.IsCut || isCut };
+        if (_events is not { Pipeline.Hides: true } || _events.Take(ref text, ref known, connection.Input, isOwn: false, now))
+            Write(text, known, most);
         return true;
     }
 
@@ -269,7 +300,8 @@ internal sealed class AgentHost : IInputHost
             ? LogZones.OffsetMinutes(zone, now.WallNanoseconds)
             : input.Options.Messages.DefaultTimezoneMinutes;
         var known = new AgentFacts(facts, offset, isCut) { ReadAt = now.WallNanoseconds, Zones = zones };
-        if (_events?.Take(text, known, now) != false) Write(text, known, Math.Max(input.Options.Messages.BytesMax, MessageBytesMax));
+        if (_events?.Take(ref text, ref known, input, isOwn: true, now) != false)
+            Write(text, known, Math.Max(input.Options.Messages.BytesMax, MessageBytesMax));
         AddAlerts(now);
     }
 

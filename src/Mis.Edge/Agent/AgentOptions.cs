@@ -100,9 +100,8 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
             Pipeline = PipelineSteps.Read(map),
             Commands = map.Map("commands", required: false) is { } section ? AgentCommandOptions.Read(section, home, identity, name) : null,
         };
-        // The agent sends the original text, so a step cannot change an event.
-        if (options.Pipeline.FirstOrDefault(step => !PipelineSteps.Filters.Contains(step.Kind)) is { } changing)
-            map.Error("pipeline", $"the step {changing.Kind} is only supported on an edge", string.Join(", ", PipelineSteps.Filters));
+        if (options.Pipeline.FirstOrDefault(step => !PipelineSteps.OfAgents.Contains(step.Kind)) is { } changing)
+            map.Error("pipeline", $"the step {changing.Kind} is only supported on an edge", string.Join(", ", PipelineSteps.OfAgents));
         var isOnDemand = options.Inputs.Any(input => input.IsOccasional) || options.Pipeline.Any(step => step.OnDemand is not null);
         if (isOnDemand && !map.Has("commands")) map.Error(map, "has on_demand or collections, which require the section commands");
         map.End();

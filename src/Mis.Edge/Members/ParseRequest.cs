@@ -74,11 +74,17 @@ internal sealed class ParseRequest
         Bytes(known.Forwarded.Span);
         Value(known.LeftOutBytes);
         Value(known.Forbidden);
-        Value(known.Labels.Count);
-        for (var i = 0; i < known.Labels.Count; i++)
+        Write(known.Labels);
+        Write(known.Changes);
+    }
+
+    private void Write(IReadOnlyList<MessageLabel> labels)
+    {
+        Value(labels.Count);
+        for (var i = 0; i < labels.Count; i++)
         {
-            Bytes(known.Labels[i].Name.Span);
-            Bytes(known.Labels[i].Value.Span);
+            Bytes(labels[i].Name.Span);
+            Bytes(labels[i].Value.Span);
         }
     }
 
@@ -166,6 +172,7 @@ internal sealed class ParseRequestReader
         LeftOutBytes = Value<int>(),
         Forbidden = Value<ForbiddenFields>(),
         Labels = ReadLabels(),
+        Changes = ReadLabels(),
     };
 
     private List<MessageLabel> ReadLabels()

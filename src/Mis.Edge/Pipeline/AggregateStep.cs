@@ -1,5 +1,7 @@
+using System.Runtime.CompilerServices;
 using Massif.Configuration;
 using Massif.Events;
+using Massif.Get.Records;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Pipeline;
@@ -62,6 +64,7 @@ internal sealed class AggregateStep(long seconds, string[] key) : PipelineStep
             Close(oldest);
         if (!_due.TryDequeue(out var repeats)) return false;
         repeats.First.CopyTo(draft);
+        Released = repeats.Known;
         draft.Count = (uint)Math.Min(repeats.Count, uint.MaxValue);
         draft.SetSpan(repeats.Start, repeats.End);
         return true;
@@ -70,11 +73,11 @@ internal sealed class AggregateStep(long seconds, string[] key) : PipelineStep
     private StepResult Merge(TimeWindow<Window> window, EventDraft draft, in EventView view, Arrival arrival)
     {
         var isFirst = window.Value.Repeats is null;
-        var repeats = window.Value.Repeats ??= new();
+        var repeats = window.Value.Repeats ??= new() { Known = arrival.Known };
         if (isFirst)
         {
             repeats.First.Set(draft);
-            _windows.Resize(window, repeats.First.Length);
+            _windows.Resize(window, repeats.First.Length + (arrival.Known?.Value.Facts.EstimateBytes() ?? 0));
         }
 
         repeats.Count += view.Count;
@@ -114,6 +117,8 @@ internal sealed class AggregateStep(long seconds, string[] key) : PipelineStep
     private sealed class Repeats
     {
         public EncodedEvent First { get; } = new();
+
+        public StrongBox<AgentFacts>? Known { get; init; }
 
         public long Count { get; set; }
 

@@ -1,5 +1,7 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Massif.Events;
+using Massif.Get.Records;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
 
@@ -71,6 +73,9 @@ public sealed class EventPipeline
         }
     }
 
+    /// <summary>Gets the <see cref="Arrival.Known"/> of the event that was released last.</summary>
+    public StrongBox<AgentFacts>? Released { get; private set; }
+
     /// <summary>Processes one event. If it goes on, the draft has its new values.</summary>
     public PipelineResult Take(EventDraft draft, Arrival arrival) => Run(draft, first: 0, arrival);
 
@@ -85,7 +90,10 @@ public sealed class EventPipeline
         for (var i = 0; i < _stages.Length; i++)
         {
             while (_stages[i].Step.TryRelease(draft, now, which))
-                if (Run(draft, first: i + 1, new(now, IsAwaited: true)).GoesOn) return true;
+            {
+                Released = _stages[i].Step.Released;
+                if (Run(draft, first: i + 1, new(now, IsAwaited: true) { Known = Released }).GoesOn) return true;
+            }
         }
 
         return false;

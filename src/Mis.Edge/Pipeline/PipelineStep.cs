@@ -1,7 +1,9 @@
+using System.Runtime.CompilerServices;
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Get.Records;
 using Massif.Get.Sources;
 using Massif.Reb.Protocol;
 
@@ -36,6 +38,9 @@ public readonly record struct Arrival(Instant Now, bool IsAwaited)
 
     /// <summary>Gets the number of its input; null if it comes from an earlier step, and so can be of any input.</summary>
     public int? Input { get; init; }
+
+    /// <summary>Gets what an agent sends with its line; null on an edge.</summary>
+    public StrongBox<AgentFacts>? Known { get; init; }
 }
 
 /// <summary>Which kept events must go on.</summary>
@@ -65,6 +70,9 @@ public abstract class PipelineStep
 
     /// <summary>Gets when <see cref="TryRelease"/> has an event; null if it keeps none.</summary>
     public virtual Instant? NextRelease => null;
+
+    /// <summary>Gets the <see cref="Arrival.Known"/> of the event that was released last.</summary>
+    public StrongBox<AgentFacts>? Released { get; protected set; }
 
     /// <summary>Returns a time: when <see cref="NextRelease"/> is later, the events of an input that it keeps now have gone on.</summary>
     public virtual Instant KeptUntil(int input) => default;

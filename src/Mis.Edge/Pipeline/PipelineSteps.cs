@@ -14,8 +14,11 @@ public static class PipelineSteps
 
     internal const int StepsMax = 64;
 
-    /// <summary>Gets the kinds that drop events and change none, which an agent can apply too.</summary>
+    /// <summary>Gets the kinds that drop events and change none.</summary>
     public static IReadOnlyList<string> Filters { get; } = ["drop", "keep", "sample", "limit"];
+
+    /// <summary>Gets the kinds that an agent can apply.</summary>
+    public static IReadOnlyList<string> OfAgents { get; } = [.. Filters, "aggregate", Anonymise];
 
     /// <summary>Gets all kinds.</summary>
     public static IReadOnlyList<StepKind> All { get; } =

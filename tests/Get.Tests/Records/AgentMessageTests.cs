@@ -66,6 +66,7 @@ public sealed class AgentMessageTests
             Severity = 2,
             Origin = "/srv/a \"b\" [c].log"u8.ToArray(),
             Labels = [MessageLabel.Of("unit", "shop.service")],
+            Changes = [MessageLabel.Of("count", "2")],
             LeftOutBytes = 7,
             RecordChannel = "billing"u8.ToArray(),
             Forwarded = "{}"u8.ToArray(),

@@ -55,6 +55,9 @@ internal sealed class AgentAndEdge : IDisposable
 
     public HostDisk Queue { get; } = new();
 
+    /// <summary>Gets the delivered messages, as they were in the queue.</summary>
+    public List<string> Sent { get; } = [];
+
     public EdgeHost Edge { get; }
 
     public AgentHost Agent { get; }
@@ -105,6 +108,7 @@ internal sealed class AgentAndEdge : IDisposable
             Assert.True(next.Task.IsCompleted, "The queue returns nothing.");
             var (first, messages) = next.Task.Result;
             foreach (var message in messages) Send(message.Span);
+            Sent.AddRange(messages.Select(message => Encoding.UTF8.GetString(message.Span)));
             Agent.Acknowledge(first + messages.Count);
             Pass(0);
         }

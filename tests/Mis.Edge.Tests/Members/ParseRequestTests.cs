@@ -41,6 +41,7 @@ public sealed class ParseRequestTests
             Origin = "g"u8.ToArray(),
             Forwarded = "{}"u8.ToArray(),
             Labels = [MessageLabel.Of("h", "i")],
+            Changes = [MessageLabel.Of("count", "2")],
             LeftOutBytes = 10,
         },
     };
