@@ -27,7 +27,7 @@ internal static class TopLevelCommands
         ("Operate a domain",
         [
             StatusCommand.Create(), PathCommand.Create(), CheckCommand.Create(), DomainCommand.Create(), PeopleCommand.Create(),
-            TokenCommand.Create(), HistoryCommand.Create(),
+            TokenCommand.Create(), FleetCommand.Create(), HistoryCommand.Create(),
             RenewCommand.Create(), ReleaseCommand.Create(), BackupCommand.Create(), RestoreCommand.Create(), ArchiveCommand.Create(),
         ]),
         ("Share a domain between organizations", [JoinCommand.Create(), ProposalCommand.Create()]),

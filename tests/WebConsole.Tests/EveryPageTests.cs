@@ -25,7 +25,7 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
             ("/dashboards/authentication", Real), ("/entities/host?value=genuine", Real), ("/rules", "Connection to a known"),
             ("/attack", "Brute Force"), ($"/intel?value={Real}", "Listed in genuine"), ("/sources", "genuine"), ("/audit", "genuine"),
             ("/processes", "no unlocking with admin rights"),
-            ("/exposure", "genuine"), ("/evidence", "There are no records"),
+            ("/exposure", "genuine"), ("/evidence", "There are no records"), ("/agents", "group/genuine"),
         ];
         await using var browser = await TestBrowser.StartAsync();
         await using var open = await domain.Team.OpenAsync(browser, "ann", PersonRole.Analyst, "/account");
@@ -114,6 +114,7 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
             Decide(order, IntelEdit.DecisionKind, list.ToString());
             Decide(order, DecisionKind.Policy, new PolicyDecision(0, $"organization: {name}").ToString());
             Decide(order, DecisionKind.Scans, ExposurePageTests.ScanOf(name));
+            Decide(order, DecisionKind.Fleet, new FleetEdit(new ConfigurationEdit($"group/{name}", 0, "pipeline: []\n")).ToString());
             var dashboard = $"title: {name}\npanels: [{{title: Users, chart: bars, field: user.name}}]\n";
             Decide(order, WorkspaceEdit.DecisionKind, new WorkspaceEdit(WorkspaceItemType.Dashboard, name, 0, dashboard).ToString());
         }

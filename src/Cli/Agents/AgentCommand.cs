@@ -40,6 +40,7 @@ internal static partial class AgentCommand
             file, AgentInviteCommand.Create(), AgentJoinCommand.Create(),
         };
         command.SetAction((parse, _) => RunAsync(parse, parse.GetValue(file)!));
+        foreach (var subcommand in AgentListCommands.Create()) command.Add(subcommand);
         return command.WithExamples("massif agent -c /etc/massif/agent.yaml", "massif check-config /etc/massif/agent.yaml");
     }
 

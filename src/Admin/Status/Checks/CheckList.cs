@@ -30,6 +30,7 @@ internal static class CheckList
         new RenewalCheck(),
         new BlockingCheck(),
         new GeoIpCheck(),
+        new FleetCheck(),
         new EvidenceCheck(),
         new SigningCheck(),
         new EventCheck(),

@@ -1,4 +1,4 @@
-namespace Massif.WebConsole.Rules.Pages;
+namespace Massif.Admin;
 
 /// <summary>Compares two texts line by line.</summary>
 internal static class LineDiff

@@ -1,0 +1,79 @@
+using System.CommandLine;
+using Massif.Admin;
+using static System.FormattableString;
+
+namespace Massif.Cli;
+
+/// <summary>The subcommands of <c>massif agent</c> that list and remove agents and their tokens.</summary>
+internal static class AgentListCommands
+{
+    public static IEnumerable<Command> Create() => [List(), Retire(), Tokens(), Revoke()];
+
+    private static Command List()
+    {
+        var group = new Option<string?>("--group") { Description = "List only the agents of this group.", HelpName = "NAME" };
+        var json = new Option<bool>("--json") { Description = "Print one JSON object per agent. Unknown values are omitted." };
+        var command = new Command("ls", "List the agents. The exit status is 1 if an edge's report is missing or cut.") { group, json };
+        return command.Bind(async (parse, session, cancel) =>
+        {
+            var (fleet, only) = (await FleetOperations.OverviewAsync(session, cancel), parse.GetValue(group));
+            var agents = fleet.Agents.FindAll(one => only is null || one.Group == only);
+            var gaps = fleet.Gaps.FindAll(gap => only is null || agents.Exists(one => one.Edge == gap.Edge));
+            var table = new TextTable("NAME", "EDGE", "GROUP", "ENROLLED", "VERSION", "LAST CONTACT", "BACKLOG", "CONFIGURATION");
+            agents.ForEach(one => table.Row(
+                one.Name, one.Edge, one.Group ?? "-", one.EnrolledText(), one.Version ?? "unknown", one.ContactText(),
+                one.Backlog is { } backlog ? Invariant($"{backlog}") : "unknown", one.ConfigurationText()));
+            if (parse.GetValue(json)) Output.PrintEach(parse, agents);
+            else if (agents.Count > 0) table.Print(parse);
+            else if (only is not null) session.Show($"The group {only} has no agents. To list the groups: massif fleet ls");
+            else if (gaps.Count == 0) session.Show("There are no agents. To enroll one: massif agent invite");
+            if (gaps.Count > 0) throw Failure.NotDone(gaps.Select(gap => $"Incomplete: {gap.Message}"));
+        }).WithExamples("massif agent ls", "massif agent ls --group web --json");
+    }
+
+    private static Command Retire()
+    {
+        var agents = new Argument<string[]>("NAME") { Description = "The names of the agents.", Arity = ArgumentArity.OneOrMore };
+        var yes = Help.YesOption();
+        var command = new Command("retire", "Revoke the keys of agents and stop watching them. Prompts about a backlog.") { agents, yes };
+        return command.Bind(async (parse, session, cancel) =>
+        {
+            var names = parse.GetValue(agents)!.Select(name => name.ToLowerInvariant()).Distinct().ToList();
+            var fleet = await FleetOperations.OverviewAsync(session, cancel);
+            var warnings = FleetOperations.CheckRetirement(fleet, names);
+            warnings.ForEach(warning => session.Say($"Warning: {warning}"));
+            session.Confirm(warnings.Count == 0 || parse.GetValue(yes));
+            await FleetOperations.DecideAsync(session, fleet.State, new(Retire: names), cancel);
+            names.ForEach(name => session.Show(
+                $"Retired {name}.{(fleet.State.Roster.Find(name) is null ? " It is not enrolled, so it can still send." : "")}"));
+        }).WithExamples("massif agent retire web-1 web-2");
+    }
+
+    private static Command Tokens()
+    {
+        var json = new Option<bool>("--json") { Description = "Print one JSON object per token." };
+        return new Command("tokens", "List the enrollment tokens, without their secrets.") { json }.Bind(async (parse, session, cancel) =>
+        {
+            var tokens = (await FleetOperations.ReadAsync(session, cancel)).Roster.Invitations.Select(one =>
+                new { Id = one.Id(), one.Edge, one.Group, one.Uses, one.Expires, Expired = one.Expires <= DateTimeOffset.UtcNow }).ToList();
+            var table = new TextTable("ID", "EDGE", "GROUP", "USES LEFT", "EXPIRES");
+            tokens.ForEach(one => table.Row(
+                one.Id, one.Edge, one.Group, Invariant($"{one.Uses}"), Invariant($"{one.Expires:u}{(one.Expired ? " (expired)" : "")}")));
+            if (parse.GetValue(json)) Output.PrintEach(parse, tokens);
+            else if (tokens.Count > 0) table.Print(parse);
+            else session.Show("There are no tokens. To create one: massif agent invite");
+        }).WithExamples("massif agent tokens");
+    }
+
+    private static Command Revoke()
+    {
+        var token = new Argument<string>("ID") { Description = "The ID that massif agent tokens prints." };
+        return new Command("revoke", "Revoke an enrollment token.") { token }.Bind(async (parse, session, cancel) =>
+        {
+            var (state, id) = (await FleetOperations.ReadAsync(session, cancel), parse.GetValue(token));
+            if (state.Roster.Invitations.All(one => one.Id() != id)) throw Failure.Invalid("Unknown token ID. See: massif agent tokens");
+            await FleetOperations.DecideAsync(session, state, new(Revoke: id), cancel);
+            session.Show($"Token {id} revoked. Its agents stay enrolled.");
+        }).WithExamples("massif agent revoke 3f9a1c07b2e4");
+    }
+}
