@@ -4670,6 +4670,9 @@ components:
         version:
           type: string
           description: The version of its program.
+        runtime:
+          type: string
+          description: The version of its .NET runtime. Absent if it is too old to report it.
         process_id:
           type: integer
           description: Its process ID.

@@ -49,7 +49,7 @@ internal static partial class AgentCommand
         var (options, errors) = AgentOptions.Load(file);
         if (Report.Errors(errors, parse) is { } code) return code;
         using var logging = NodeLog.Create(NodeCommands.LevelOf(options!.LogLevel));
-        var logger = logging.CreateLogger(Id);
+        var logger = NodeLog.Start(logging, Id);
         try
         {
             var host = await NodeHost.StartAsync(

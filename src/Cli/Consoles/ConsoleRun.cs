@@ -134,6 +134,7 @@ internal sealed class ConsoleRun
                 $"Browsers will warn about the console's self-signed certificate. SHA-256: {own.Fingerprint}");
         }
 
+        if (Started is null) await output.WriteLineAsync(ProgramVersion.WithRuntime);
         if (await console.GreetAsync(cancel) is { } todo) await output.WriteLineAsync(todo);
     }
 }

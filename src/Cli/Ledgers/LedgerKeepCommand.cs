@@ -96,6 +96,7 @@ internal sealed class LedgerKeepCommand
                 ? await MetricsServer.StartAsync(IPEndPoint.Parse(address), run, cancel: cancel)
                 : null;
             if (server is not null) session.Show($"Log: http://{server.Endpoint}/checkpoint");
+            session.Say(ProgramVersion.WithRuntime);
             await run.RunAsync(cancel);
             return ExitCodes.Ok;
         }

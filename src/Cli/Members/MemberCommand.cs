@@ -36,7 +36,7 @@ internal static partial class MemberCommand
         var certificate = options is null ? null : MemberOptions.LoadCertificate(file, errors);
         if (Report.Errors(errors.Items, parse) is { } code) return code;
         using var logging = NodeLog.Create(LogLevel.Information);
-        var logger = logging.CreateLogger(options!.Id);
+        var logger = NodeLog.Start(logging, options!.Id);
         try
         {
             var host = await NodeHost.StartAsync(

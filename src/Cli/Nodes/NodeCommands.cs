@@ -131,7 +131,7 @@ internal static partial class NodeCommands
         }
 
         using var logging = NodeLog.Create(LevelOf(config.Options.LogLevel));
-        var logger = logging.CreateLogger(config.Self.Id);
+        var logger = NodeLog.Start(logging, config.Self.Id);
         var hold = holds ? new NodeHold(config.Options, error) : null;
         try
         {

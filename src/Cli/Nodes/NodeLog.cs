@@ -10,7 +10,7 @@ namespace Massif.Cli;
 /// The log of a node, one line per entry: time (UTC), level, node, message, and the same information for programs as <c>event=NAME
 /// key=value ...</c>. Values with spaces are quoted, and control characters are escaped.
 /// </summary>
-internal sealed class NodeLog : ConsoleFormatter
+internal sealed partial class NodeLog : ConsoleFormatter
 {
     private const string Format = "massif";
     private const string MethodPrefix = "Log";
@@ -25,6 +25,14 @@ internal sealed class NodeLog : ConsoleFormatter
         .SetMinimumLevel(least)
         .AddConsole(console => console.FormatterName = Format)
         .AddConsoleFormatter<NodeLog, ConsoleFormatterOptions>());
+
+    /// <summary>Creates the logger of a node, and logs the versions.</summary>
+    public static ILogger Start(ILoggerFactory logging, string id)
+    {
+        var logger = logging.CreateLogger(id);
+        LogVersion(logger, ProgramVersion.Text, Environment.Version);
+        return logger;
+    }
 
     /// <inheritdoc />
     public override void Write<TState>(in LogEntry<TState> logEntry, IExternalScopeProvider? scopeProvider, TextWriter textWriter)
@@ -52,6 +60,9 @@ internal sealed class NodeLog : ConsoleFormatter
             foreach (var part in exception.ToString().Split('\n')) textWriter.WriteLine("    " + Output.Printable(part.TrimEnd('\r')));
         }
     }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Massif {Version} on .NET {Runtime}")]
+    private static partial void LogVersion(ILogger logger, string version, Version runtime);
 
     private static string Word(LogLevel level) => level switch
     {

@@ -41,7 +41,7 @@ internal static class WardenCommand
         if (withInput) NodeCommands.OnEndOfInput(inputEnd.SetResult);
         try
         {
-            var run = WardenService.RunAsync(config, logging.CreateLogger($"warden/{config.Id}"), stop.Token);
+            var run = WardenService.RunAsync(config, NodeLog.Start(logging, $"warden/{config.Id}"), stop.Token);
             await Task.WhenAny(run, inputEnd.Task);
             await stop.CancelAsync();
             return await run;

@@ -51,6 +51,8 @@ internal static class StatusCommand
             output.WriteLine(Output.Printable($"WARNING: {warning}"));
         foreach (var warning in status.RetentionWarnings) output.WriteLine(Output.Printable($"WARNING: {warning}; {warning.Remedy}"));
         if (status.FeatureLevel is { } level) output.WriteLine($"Feature level {Number(level)}{LevelHint(level)}");
+        foreach (var same in status.Replicas.GroupBy(replica => replica.Report?.Runtime, replica => replica.Id))
+            if (same.Key is not null) output.WriteLine(Output.Printable($"Runtime .NET {same.Key}: {string.Join(", ", same)}"));
         output.WriteLine();
         Replicas(status).Print(parse);
         if (status.Streams.Count > 0)

@@ -12,6 +12,9 @@ public sealed record ReplicaReport
     /// <summary>Gets the version of its program.</summary>
     public string Version { get; init; } = "";
 
+    /// <summary>Gets the version of its .NET runtime. Absent if it is too old to report it.</summary>
+    public string? Runtime { get; init; }
+
     /// <summary>Gets its process ID.</summary>
     public int ProcessId { get; init; }
 

@@ -71,6 +71,7 @@ public sealed class CoreReadModel(
     {
         var status = await AskAnyTimeAsync(host => host.Status(Environment.ProcessId, version), cancel);
         status = status with { ArchiveTrouble = ArchiveTrouble(), Archive = Archive(), Retention = Retention(), Members = Members() };
+        status = status with { Runtime = Environment.Version.ToString() };
         return status with { Time = DateTimeOffset.UtcNow }; // Last, so that a client can measure how far the clocks differ.
     }
 

@@ -38,6 +38,7 @@ public sealed class StopTests
             var form = @"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d\d\dZ (debug|info |warn |error|fatal) " +
                 $@"{node}: .+ event=[a-z_]+( [a-z_]+=(""[^""]*""|[^ ""]+))*$";
             Assert.All(log, line => Assert.Matches(form, line));
+            Assert.Contains(log, line => line.Contains($" on .NET {Environment.Version.Major}.", StringComparison.Ordinal));
             Assert.Contains(log, line => line.Contains($"runs as process {domain.Process(node).Id}", StringComparison.Ordinal));
             Assert.Single(log, line => line.EndsWith("stopping event=stopping", StringComparison.Ordinal));
             Assert.DoesNotContain(log, line => line.Contains(" event=memory_item ", StringComparison.Ordinal)); // For log_level: debug.
