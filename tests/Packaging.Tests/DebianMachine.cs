@@ -13,6 +13,12 @@ internal sealed class DebianMachine : IAsyncDisposable
 
     private DebianMachine(string packages) => _packages = packages;
 
+    /// <summary>Gets the process ID of its systemd, which identifies its namespaces.</summary>
+    public string Init => _init;
+
+    /// <summary>Gets its root directory.</summary>
+    public string Root => _directory["root"];
+
     /// <summary>Returns the directory with the pristine system.</summary>
     public static async Task<string> RootAsync()
     {
@@ -23,18 +29,19 @@ internal sealed class DebianMachine : IAsyncDisposable
     public static async Task<DebianMachine> BootAsync(string packages)
     {
         var machine = new DebianMachine(packages);
-        await Bash.RunAsync("""cp -a "$1" "$2" """, await RootAsync(), machine._directory["root"]);
+        await Bash.RunAsync("""cp -a "$1" "$2" && : >"$2/etc/machine-id" """, await RootAsync(), machine._directory["root"]);
         await machine.StartAsync();
         return machine;
     }
 
     /// <summary>Runs a script as root would in a login shell.</summary>
-    public Task<ShellResult> TryAsync(string script) => Shell.RunAsync(
+    public Task<ShellResult> TryAsync(string script, TimeSpan? limit = null) => Shell.RunAsync(
         "nsenter",
         [
             "--target", _init, "--all", "env", "-i", "HOME=/root", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "DEBIAN_FRONTEND=noninteractive",
             "bash", "-ec", $"cd /packages; . /root/.profile\n{script}",
-        ]);
+        ],
+        limit: limit);
 
     /// <summary>Returns the standard output; fails the test unless every command succeeds.</summary>
     public async Task<string> RunAsync(string script)
