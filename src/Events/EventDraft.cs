@@ -151,6 +151,17 @@ public sealed partial class EventDraft
         else AppendText(field, text);
     }
 
+    /// <summary>Returns where the text of a field is stored, for <see cref="Restore"/>.</summary>
+    public Range RangeOf(EventField field) => Has(field) ? (int)_first[(int)field]..(int)(_first[(int)field] + _second[(int)field]) : ..0;
+
+    /// <summary>Resets a text field to an earlier value, which needs no space; removes it if that was empty.</summary>
+    public void Restore(EventField field, Range earlier)
+    {
+        SetBytes(field, earlier.Start.Value, earlier.End.Value - earlier.Start.Value);
+        if (Text(field).IsEmpty) Remove(field);
+        KeepFieldLimit();
+    }
+
     /// <summary>Removes the category, the action, the outcome or a field of the table.</summary>
     public void Remove(EventField field)
     {

@@ -253,7 +253,7 @@ public sealed partial class EdgeNode : INode
     {
         var holding = _host.Source.IsHoldingBack ? HoldLog.Reason : null;
         string?[] all = [holding, _host.PairWarning, _host.BlockingError, _parsers.Warning, _members.Warning, _host.MemberWarning];
-        var warnings = string.Join("; ", all.Append(_host.ClockWarning).Append(_geoIp.Error).OfType<string>());
+        var warnings = string.Join("; ", all.Append(_host.ClockWarning).Append(_geoIp.Error).Append(_inputs.Warning()).OfType<string>());
         return warnings.Length > 0 ? warnings : null;
     }
 

@@ -8,6 +8,7 @@ using Massif.Mis.Edge.Inputs.Gelf;
 using Massif.Mis.Edge.Inputs.Http;
 using Massif.Mis.Edge.Inputs.Journal;
 using Massif.Mis.Edge.Inputs.Kafka;
+using Massif.Mis.Edge.Inputs.Kubernetes;
 using Massif.Mis.Edge.Inputs.Relp;
 using Massif.Mis.Edge.Inputs.StandardInput;
 using Massif.Mis.Edge.Inputs.SyslogTcp;
@@ -29,6 +30,7 @@ public static class InputKinds
         new("files", Protocol: null, FilesOptions.Read),
         new("journal", Protocol: null, JournalOptions.Read),
         new("containers", Protocol: null, ContainersOptions.Read),
+        new("kubernetes", Protocol: null, KubernetesOptions.Read),
         new("stdin", Protocol: null, StandardInputOptions.Read) { Most = 1, CanBeOnDemand = false },
         new("http", Protocol: null, HttpOptions.Read),
         new("gelf", "udp", GelfUdpOptions.Read),

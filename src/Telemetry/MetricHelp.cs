@@ -34,6 +34,7 @@ public static class MetricHelp
                 "Files that match the pattern of a file input but are not read."),
             new("massif_central_revision", Edge | Agent, [], "Revision of the central configuration that is active; 0 for none."),
             new("massif_central_rejected_revision", Edge | Agent, [], "Central revision that is invalid or fails here; 0 for none."),
+            new("massif_listener_api_errors_total", Edge | Agent, ["listener"], "Failed requests to the Kubernetes API server."),
             new("massif_listener_log_errors_total", Edge | Agent, ["listener"], "Container logs that could not be read."),
             new("massif_syslog_connections", Edge | Agent, [], "Open connections from senders."),
         ]),

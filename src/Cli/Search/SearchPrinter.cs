@@ -6,6 +6,7 @@ using Massif.Admin;
 using Massif.Archive.Sql;
 using Massif.Client;
 using Massif.Client.Queries;
+using Massif.Events;
 
 namespace Massif.Cli;
 
@@ -62,7 +63,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         if (form.Csv || form.Parquet is not null) return await ExportAsync(cancel);
         if (request.Kind != SearchKind.Events) return await PrintOneAsync(cancel);
         if (form.Json && limit is null)
-            return await EachAsync(request, int.MaxValue, one => Text.WriteLine(Output.Json(parse, one)), cancel);
+            return await EachAsync(request, int.MaxValue, one => Text.WriteLine(Output.Json(parse, PodLabels.AddTo(one))), cancel);
 
         var newest = new List<string>(); // They come newest first, and a reader wants them in order.
         try
@@ -74,7 +75,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
             // After Ctrl-C, these are the newest matches.
             newest.Reverse();
             foreach (var one in newest)
-                await Text.WriteLineAsync(form.Json ? Output.Json(parse, one) : EventLine.Of(one, asRulesSeeIt: true));
+                await Text.WriteLineAsync(form.Json ? Output.Json(parse, PodLabels.AddTo(one)) : EventLine.Of(one, asRulesSeeIt: true));
         }
     }
 

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Massif.Archive.Sql;
 using Massif.Cep.Stages;
 using Massif.Client;
+using Massif.Events;
 
 namespace Massif.Cli;
 
@@ -32,7 +33,7 @@ internal sealed class TablePrinter(ParseResult parse, StagePlan plan, SearchForm
             var early = new EarlyRows(row =>
             {
                 if (file is not null) file.Add(row.GetRawText());
-                else if (form.Json) _output.WriteLine(Output.Json(parse, row.GetRawText()));
+                else if (form.Json) _output.WriteLine(Output.Json(parse, PodLabels.AddTo(row.GetRawText())));
                 else _shown.Add(row);
             });
             var answer = await ask(page with { Limit = Math.Min(wanted - Rows, PageMax), OnProgress = early.OnProgress });

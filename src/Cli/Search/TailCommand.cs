@@ -6,6 +6,7 @@ using Massif.Client;
 using Massif.Configuration;
 using Massif.Client.Queries;
 using Massif.Domain;
+using Massif.Events;
 
 namespace Massif.Cli;
 
@@ -20,7 +21,7 @@ internal static class TailCommand
         var what = new Argument<string>("WHAT") { Description = "What to follow.", DefaultValueFactory = _ => "events" };
         what.AcceptOnlyFromAmong("events", "alarms");
         var domain = OperatorAccess.DomainOption();
-        var json = new Option<bool>("--json") { Description = "Print one JSON object per line, exactly as the replicas sent it." };
+        var json = new Option<bool>("--json") { Description = "Print one JSON object per line." };
         var count = new Option<long?>("--count") { Description = "Exit after this many entries.", HelpName = "N" };
         count.Validators.Add(result =>
         {
@@ -106,7 +107,7 @@ internal static class TailCommand
                 }
 
                 var line = request.Kind == TailKind.Alarms ? AlarmCommand.Line(AlarmInfo.Parse(entry.Json)) : EventLine.Of(entry.Json);
-                await output.WriteLineAsync(json ? Output.Json(parse, entry.Json) : line);
+                await output.WriteLineAsync(json ? Output.Json(parse, PodLabels.AddTo(entry.Json)) : line);
                 if (++printed == count) break;
             }
         }

@@ -101,6 +101,7 @@ public sealed class EventTranslator(ParserList parsers)
             : HeaderReader.Unwrap(_headers.Read(text, context, draft), draft);
         message = HeaderReader.StripByteOrderMark(message, EventFlags.Bom, draft);
         context.Known?.AddTo(draft);
+        var pod = PodFields.Reserve(context.Known, draft);
         draft.SetText(EventField.Message, message);
         if (!isPlain || isInRecord) ControlCharacters.Mark(message, draft);
         _messages.Read(message.TrimStart((byte)' '), context, draft);
@@ -108,6 +109,7 @@ public sealed class EventTranslator(ParserList parsers)
         if (context.Known is not null && draft.ParserName is null) SchemaFields.Fill(context, draft);
         if (isInRecord) draft.SetText(EventField.Message, record);
         if (context.Known is not null) draft.RenameAttributesLikeFields();
+        if (pod is { } reserved) PodFields.Restore(reserved, context.Known!, draft);
         if (context.Known is { Changes.Count: > 0 }) AgentChanges.Apply(context.Known.Changes, draft);
         ForbiddenFields.Enforce(draft, context);
         context.Audit?.Complete(draft, context.PeerAddress);

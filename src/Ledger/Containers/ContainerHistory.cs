@@ -40,7 +40,9 @@ public sealed record ContainerHistory(
         void Match(string? id, string? name)
         {
             if (string.IsNullOrEmpty(id)) return;
-            if (id == wanted || name == wanted) exact.Add(id);
+            var isOfPod = name?.Split('/') is [var space, var pod, _]
+                && (wanted == pod || wanted == $"{space}/{pod}" || wanted == id.Split('/')[0]);
+            if (id == wanted || name == wanted || isOfPod) exact.Add(id);
             else if (id.StartsWith(wanted, StringComparison.Ordinal)) prefixed.Add(id);
         }
     }

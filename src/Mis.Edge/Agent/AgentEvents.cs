@@ -92,6 +92,10 @@ internal sealed class AgentEvents(
     {
         var (labels, origin) = (new List<MessageLabel>(), default(ReadOnlyMemory<byte>));
         var given = facts.Labels.ToLookup(label => EventText.Decode(label.Name.Span));
+        // A pod's container has moved to fields, and a label of that name is the line's.
+        EventField[] moved =
+            !facts.IsShipped && given.Contains(PodLabels.Names[0]) ? [EventField.ContainerName, EventField.ContainerImage] : [];
+        labels.AddRange(moved.Select(field => MessageLabel.Of(FieldNames.NameOf(field), EventText.Decode(_draft.Text(field)))));
         for (var one = _draft.Attributes; one.MoveNext();)
         {
             if (one.IsNumber || given[EventText.Decode(one.Name)].FirstOrDefault() is not { Name.IsEmpty: false } label) continue;

@@ -293,7 +293,8 @@ internal sealed class AgentHost : IInputHost
     {
         input.Count(isCut);
         facts = Renamed(facts);
-        if (input.Options.Messages.Forbidden is { IsEmpty: false } forbidden) facts = facts with { Forbidden = forbidden };
+        if (input.Options.Messages.Forbidden is { IsEmpty: false } forbidden)
+            facts = facts with { Forbidden = facts.Forbidden.With(forbidden) };
         var zones = input.Options.Messages.Zones?.ForMessage(peer, facts.Host.Span, text);
         // An edge that does not know the zone uses the offset, which is right for all lines since the last clock change.
         var offset = zones?.Zone is { } zone

@@ -122,7 +122,8 @@ public sealed partial class AgentNode : INode
 
         foreach (var service in _inputs.Open(_options.Inputs, Path.Combine(_options.DataDirectory, "inputs"), static () => true, _logger))
             _actors.Start(service);
-        var telemetry = new NodeTelemetry(_counters, TurnAsync, _actors.StatusAsync, Metrics, Health);
+        var telemetry = new NodeTelemetry(
+            _counters, TurnAsync, _actors.StatusAsync, Metrics, () => Health() with { Warning = _inputs.Warning() });
         if (_options.MonitorListen is { } monitor)
             _actors.Start(await Service.OpenServerAsync("monitor", () => MetricsServer.StartMonitorAsync(monitor, telemetry)));
         if (_options.HttpListen is not { } address) return;

@@ -18,6 +18,9 @@ public interface IInput : IDisposable
     /// </summary>
     long Lost => 0;
 
+    /// <summary>Gets a problem for health checks, despite which the input runs; null if there is none.</summary>
+    string? Warning => null;
+
     /// <summary>Gets the refused senders for the log, with one item for each reason.</summary>
     IReadOnlyList<RefusedSenders> Refused => [];
 

@@ -60,6 +60,9 @@ internal sealed partial class EdgeInputs : IDisposable
         .. _inputs.Select((one, i) => ServiceOf(one.Name, one.Input, i)),
     ];
 
+    public IEnumerable<string> Warnings() =>
+        from one in _inputs let text = one.Input.Warning where text is not null select $"{one.Name}: {text}";
+
     /// <summary>Returns the counters.</summary>
     public static IEnumerable<Metric> Metrics(IReadOnlyList<EdgeInputs> all) => all.Any(one => one._options.Any(input => input.IsOnce))
         ? Counters(all).Append(Metric.Of("massif_pair_turn", all.Sum(one => Volatile.Read(ref one._turns))))

@@ -112,6 +112,8 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     /// <summary>Runs an action on the host's thread.</summary>
     public Task CallAsync(Action<ClockReading> action, CancellationToken cancel) => _gate.CallAsync(() => action(clock.Read()), cancel);
 
+    public string? Warning() => string.Join("; ", _inputs.SelectMany(inputs => inputs.Warnings())) is [_, ..] all ? all : null;
+
     /// <summary>Returns the counters of the inputs.</summary>
     public IEnumerable<Metric> Metrics() => EdgeInputs.Metrics(_inputs);
 

@@ -5,7 +5,7 @@ using Massif.Events;
 
 namespace Massif.Outputs.Formats;
 
-/// <summary>Repeats the labels of the pipeline step <c>geoip</c> under their ECS names.</summary>
+/// <summary>Repeats the labels of the pipeline step <c>geoip</c>, and those of a pod, under their ECS names.</summary>
 internal static class EcsGeo
 {
     private static readonly (byte[] Label, byte[] Member, bool IsNumber)[] Fields = [.. FieldsOf("source"), .. FieldsOf("destination")];
@@ -15,6 +15,8 @@ internal static class EcsGeo
     {
         for (var label = view.Attributes; label.MoveNext();)
         {
+            if (PodLabels.NameOf(label) is { } ofPod)
+                Encoding.UTF8.GetBytes(PodLabels.Member(ofPod, EventText.Decode(label.Value)), destination);
             foreach (var (name, member, isNumber) in Fields)
             {
                 // An index would reject the whole event for a value of the wrong type.

@@ -35,6 +35,7 @@ internal sealed class OtelFormat : JsonFormat
             var name = "labels." + LabelKeys.Next(extra.Name, ref keys);
             if (extra.IsNumber) WriteAttribute(json, name, extra.Number);
             else WriteAttribute(json, name, extra.Value);
+            if (PodLabels.NameOf(extra) is { } ofPod) WriteAttribute(json, ofPod, extra.Value);
         }
 
         if (EventTags.Any(view)) WriteTags(json, view);

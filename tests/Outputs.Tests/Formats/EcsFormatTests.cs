@@ -19,19 +19,21 @@ public sealed class EcsFormatTests
     }
 
     [Fact]
-    public void GeoIP_labels_of_the_right_type_also_get_their_ECS_names()
+    public void Pod_and_GeoIP_labels_of_the_right_type_also_get_their_ECS_names()
     {
         var (draft, encoded, output) = (new EventDraft(), new EncodedEvent(), new ArrayBufferWriter<byte>());
         draft.Reset("line"u8);
         draft.AddAttribute("source_city"u8, "\"Malmö\""u8);
         draft.AddAttribute("source_asn"u8, "text"u8);
         draft.AddAttribute("destination_asn"u8, 64_500);
+        draft.AddAttribute("orchestrator.resource.label"u8, "[\"a:b\",\"c:d\"]"u8);
         encoded.Set(draft);
         _format.Write(output, encoded.View, new("edge1", 1, 1, 0));
         var json = JsonElement.Parse(output.WrittenSpan);
         Assert.Equal("\"Malmö\"", json.GetProperty("source.geo.city_name").GetString());
         Assert.Equal(64_500, json.GetProperty("destination.as.number").GetInt32());
         Assert.Equal(64_500, json.GetProperty("labels.destination_asn").GetInt32());
+        Assert.Equal("c:d", json.GetProperty("orchestrator.resource.label")[1].GetString());
         Assert.False(json.TryGetProperty("source.as.number", out _));
     }
 

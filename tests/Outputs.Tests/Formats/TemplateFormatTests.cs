@@ -108,7 +108,9 @@ public sealed class TemplateFormatTests
         draft.Reset("line"u8);
         draft.AddTag(EventWord.Of("dmz"));
         draft.AddAttribute("zone"u8, "a b"u8);
+        draft.AddAttribute("orchestrator.namespace"u8, "shop"u8);
         encoded.Set(draft);
+        Assert.Equal("shop", Samples.Text(to => Create("{{orchestrator.namespace}}", "text").Write(to, encoded.View, new("e", 7, 1, 0))));
         var format = Create("{{tags}} {{labels.zone}} {{if labels.zone == \"a b\"}}yes{{end}}{{if labels.other != x}}!{{end}}", "text");
         Assert.Equal("dmz a b yes!", Samples.Text(to => format.Write(to, encoded.View, new("edge1", 7, 1, 0))));
     }

@@ -124,7 +124,7 @@ internal sealed class ContainerLog(Engine engine, ContainersOptions options, Inp
     /// <summary>Returns a label; nothing if it has no value.</summary>
     public static MessageLabel[] Label(string name, string value) => value.Length > 0 ? [MessageLabel.Of(name, value)] : [];
 
-    private static string ProgramOf(string image)
+    public static string ProgramOf(string image)
     {
         var name = image.Split('@')[0];
         name = name[(name.LastIndexOf('/') + 1)..];

@@ -39,8 +39,6 @@ internal sealed class ContainerRecorder(Engine engine, ContainersOptions options
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(1);
 
-    private readonly Func<ContainerRecord, SignedRecord> _sign = context.Sign ?? throw new InvalidOperationException("No signing key.");
-    private readonly ReadOnlyMemory<byte> _channel = EventChannel.Encode(options.Ledger!.Name);
     private readonly Dictionary<string, RecordedContainer> _containers = new(saved?.Containers ?? [], StringComparer.Ordinal);
     private readonly HashSet<string> _toConfirm = new(StringComparer.Ordinal);
     private Dictionary<string, (ContainerState, long)> _differences = [];
@@ -130,7 +128,7 @@ internal sealed class ContainerRecorder(Engine engine, ContainersOptions options
         Task = Clip(swarm?.Id),
     };
 
-    private static string? Clip(string? text) =>
+    public static string? Clip(string? text) =>
         string.IsNullOrEmpty(text) ? null : text.Length <= TextMax ? text : string.Concat(text.EnumerateRunes().Take(TextMax));
 
     private bool IsDue(long? last, TimeSpan interval) => last is null || context.Time.GetElapsedTime(last.Value) >= interval;
@@ -194,8 +192,15 @@ internal sealed class ContainerRecorder(Engine engine, ContainersOptions options
 
     private async ValueTask WriteAsync(ContainerRecord record)
     {
-        record = record with { Input = options.Name, Series = _series, Run = _run, Number = _number + 1, Received = Now() };
-        var (signed, isOfService) = (_sign(record), record.Type == ContainerRecord.OfService);
+        await SendAsync(record with { Series = _series, Run = _run, Number = _number + 1 }, options, context);
+        _number++;
+    }
+
+    /// <summary>Signs a numbered record, and passes it to the input's ledger channel.</summary>
+    public static async ValueTask SendAsync(ContainerRecord record, InputOptions options, InputContext context)
+    {
+        record = record with { Input = options.Name, Received = (context.Time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100 };
+        var (signed, isOfService) = (context.Sign!(record), record.Type == ContainerRecord.OfService);
         (string Name, string? Value)[] labels =
         [
             ("signature", signed.Signature), ("type", record.Type), ("action", record.Action), ("id", record.Id),
@@ -204,11 +209,10 @@ internal sealed class ContainerRecorder(Engine engine, ContainersOptions options
         ];
         await context.Sink.Message(context.Number, Encoding.UTF8.GetBytes(signed.Text), peer: null, new MessageFacts
         {
-            RecordChannel = _channel,
+            RecordChannel = EventChannel.Encode(options.Channel!.Name),
             Time = record.Time,
             Text = Encoding.UTF8.GetBytes($"{record.Type} {record.Name ?? record.Input}: {record.Describe()}"),
             Labels = [.. labels.SelectMany(label => ContainerLog.Label(label.Name, label.Value ?? ""))],
         });
-        _number++;
     }
 }

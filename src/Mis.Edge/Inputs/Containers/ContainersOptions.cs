@@ -50,22 +50,31 @@ public sealed record ContainersOptions(string Name) : InputOptions(Name)
     public static ContainersOptions Read(string name, YamlMap entry)
     {
         ArgumentNullException.ThrowIfNull(entry);
-        entry.Refuse("default_timezone", "is not needed: container log timestamps include a time zone");
-        var options = new ContainersOptions(name)
+        var options = ReadCommon(name, entry) with
         {
             Socket = Path.GetFullPath(entry.Text("socket", "/run/docker.sock"), Path.GetDirectoryName(Path.GetFullPath(entry.File)) ?? "/"),
-            Included = Patterns(entry, "include"),
-            Excluded = Patterns(entry, "exclude"),
-            Logs = entry.Flag("logs", true),
             Events = entry.Flag("events", true),
             Lines = LineRule.Read(entry),
-            From = FirstReads.Read(entry),
-            Messages = MessageOptions.Read(entry),
-            Ledger = entry.Map("ledger", required: false) is { } ledger ? ReadLedger(ledger) : null,
         };
         if (Encoding.UTF8.GetByteCount(options.Socket) > 107) entry.Error("socket", "is too long for a socket path", "at most 107 bytes");
         if (options is { Logs: false, Events: false, Ledger: null })
             entry.Error("events", "and logs are both false, so there is nothing to read");
+        return options;
+    }
+
+    /// <summary>Reads the keys that the kubernetes input has too.</summary>
+    internal static ContainersOptions ReadCommon(string name, YamlMap entry)
+    {
+        entry.Refuse("default_timezone", "is not needed: container log timestamps include a time zone");
+        var options = new ContainersOptions(name)
+        {
+            Included = Patterns(entry, "include"),
+            Excluded = Patterns(entry, "exclude"),
+            Logs = entry.Flag("logs", true),
+            From = FirstReads.Read(entry),
+            Messages = MessageOptions.Read(entry),
+            Ledger = entry.Map("ledger", required: false) is { } ledger ? ReadLedger(ledger) : null,
+        };
         if (options.Ledger is not null && entry.Has("on_demand"))
             entry.Error("ledger", "cannot be combined with on_demand, because the records must be continuous");
         return options;

@@ -97,6 +97,16 @@ internal sealed partial class FilesInput : IInput
         _files.Dispose();
     }
 
+    /// <summary>Returns what is known about the end of a file that can still grow.</summary>
+    public static FileEnd EndOf(FollowedFile file, LineRule? lines, TimeProvider time)
+    {
+        var waited = file.AwaitsRestSince is { } since ? time.GetElapsedTime(since) : TimeSpan.Zero;
+        return waited >= WaitsForRest ? FileEnd.Overdue
+            : lines is not null && time.GetElapsedTime(file.ChangedAt) >= QuietAfter ? FileEnd.Quiet
+            : lines is not null && waited >= QuietAfter ? FileEnd.StreamQuiet
+            : FileEnd.Open;
+    }
+
     /// <summary>Lets one file have its turn. Returns whether it has more to read now.</summary>
     private async Task<bool> TurnAsync(FollowedFile file, CancellationToken cancel)
     {
@@ -131,13 +141,8 @@ internal sealed partial class FilesInput : IInput
     private bool HasNews(FollowedFile file, out FileEnd end)
     {
         if (file.Handle is { } open) file.Measure(FileStatus.Of(open) ?? throw new IOException("cannot stat the file"), _context.Time);
-        var quiet = _context.Time.GetElapsedTime(file.ChangedAt);
-        var waited = file.AwaitsRestSince is { } since ? _context.Time.GetElapsedTime(since) : TimeSpan.Zero;
-        end = !file.IsListed && quiet >= FinalAfter ? FileEnd.Final
-            : waited >= WaitsForRest ? FileEnd.Overdue
-            : _options.Lines is not null && quiet >= QuietAfter ? FileEnd.Quiet
-            : _options.Lines is not null && waited >= QuietAfter ? FileEnd.StreamQuiet
-            : FileEnd.Open;
+        var isFinal = !file.IsListed && _context.Time.GetElapsedTime(file.ChangedAt) >= FinalAfter;
+        end = isFinal ? FileEnd.Final : EndOf(file, _options.Lines, _context.Time);
         if (file.Form.IsArchive && !IsReady(file)) return false;
         if (file.Exhausted == (file.Length, end) && file.ReadStamp == file.Stamp && end != FileEnd.Overdue) return false;
         if (file.Handle is not null || file.TryOpen(file.Path, _context.FileGuard)) return true;

@@ -13,6 +13,11 @@ internal sealed record LineRule(Regex? Starts)
     /// <summary>Only this many bytes of a line are compared, so that a long line costs no more than others.</summary>
     public const int BytesMax = 512;
 
+    /// <summary>Gets the rule for indented lines, and for the other lines of a container's stack traces.</summary>
+    public static LineRule StackTraces { get; } = new(Starts: null) { JoinsTraces = true };
+
+    private bool JoinsTraces { get; init; }
+
     /// <summary>Creates a rule from the pattern at the start of a first line.</summary>
     /// <exception cref="ArgumentException">It is not a regular expression, or one that could take very long.</exception>
     public static LineRule Of(string pattern) =>
@@ -48,6 +53,17 @@ internal sealed record LineRule(Regex? Starts)
         if (Starts is null) return !line.IsEmpty && line[0] is not ((byte)' ' or (byte)'\t' or (byte)'\r');
         Span<char> text = stackalloc char[BytesMax];
         return Starts.IsMatch(text[..Encoding.UTF8.GetChars(line[..Math.Min(line.Length, BytesMax)], text)]);
+    }
+
+    /// <summary>Returns whether a line continues a trace of Java, Python or Go. The message so far ends with the line break.</summary>
+    public bool ContinuesTrace(ReadOnlySpan<byte> message, ReadOnlySpan<byte> line, ReadOnlySpan<byte> lineBreak)
+    {
+        if (!JoinsTraces) return false;
+        if (message.StartsWith("Traceback (most recent call last):"u8)) // The exception follows the last frame.
+            return message[(message[..^lineBreak.Length].LastIndexOf(lineBreak) + lineBreak.Length)..].StartsWith(" "u8);
+        if (!message.StartsWith("panic: "u8)) return line.StartsWith("Caused by: "u8);
+        return line.StartsWith("goroutine "u8) || line.StartsWith("created by "u8) || line.StartsWith("[signal "u8)
+            || line.EndsWith(")"u8) || line.EndsWith(")\\n"u8);
     }
 
     private static LineRule? Pattern(string text)

@@ -144,7 +144,9 @@ internal sealed class LogSplitter(int bytesMax, LineRule? lines, int windowBytes
             var start = _joined.WrittenCount;
             Append(stream.Text);
             AppendParts(ref stream);
-            isOver = isOver || _joined.WrittenCount > lengthMax || IsFirst(start, isDocker);
+            var text = _joined.WrittenSpan;
+            isOver = isOver || text.Length > lengthMax || (IsFirst(start, isDocker)
+                && !lines!.ContinuesTrace(text[first.TextStart..start], text[start..], isDocker ? "\\n"u8 : "\n"u8));
             if (isOver || stream.Current.IsPartial) break;
             (count, Continuations) = (stream.Count, Continuations + 1);
             if (_joined.WrittenCount > start) length = _joined.WrittenCount; // Without trailing empty lines.

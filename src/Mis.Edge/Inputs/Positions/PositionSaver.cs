@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Edge.Inputs.Positions;
@@ -27,6 +28,19 @@ internal sealed partial class PositionSaver(InputContext context)
 
     /// <inheritdoc cref="StateFile.Read" />
     public byte[]? Read() => _file.Read();
+
+    /// <summary>Reads a position in JSON; null if none was saved.</summary>
+    public T? Read<T>()
+    {
+        try
+        {
+            return Read() is { } bytes ? JsonSerializer.Deserialize<T>(bytes, JsonSerializerOptions.Strict) : default;
+        }
+        catch (JsonException)
+        {
+            throw new IOException($"{Path} is corrupt or has an unsupported version. Delete it to start from the beginning.");
+        }
+    }
 
     /// <summary>Begins to save a position. Everything before it was passed to the sink.</summary>
     public void Begin(byte[] position) => Begin(position, context.Sink.MessagesDurableLater(context.Number));

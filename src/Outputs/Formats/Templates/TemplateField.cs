@@ -25,6 +25,8 @@ internal sealed class TemplateField
             (_field, _name, _kind) = (field, FieldNames.NameOf(field), FieldNames.KindOf(field));
         else if (name.StartsWith(LabelPrefix, StringComparison.Ordinal) && name.Length > LabelPrefix.Length)
             _label = Encoding.UTF8.GetBytes(name[LabelPrefix.Length..]);
+        else if (PodLabels.Names.Contains(name))
+            _label = Encoding.UTF8.GetBytes(name);
         else if (!RecordFields.OwnNames.Contains(name))
             throw new FormatException($"names the unknown field \"{name}\"");
 
