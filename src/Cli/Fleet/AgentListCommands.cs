@@ -55,7 +55,7 @@ internal static class AgentListCommands
         return new Command("tokens", "List the enrollment tokens, without their secrets.") { json }.Bind(async (parse, session, cancel) =>
         {
             var tokens = (await FleetOperations.ReadAsync(session, cancel)).Roster.Invitations.Select(one =>
-                new { Id = one.Id(), one.Edge, one.Group, one.Uses, one.Expires, Expired = one.Expires <= DateTimeOffset.UtcNow }).ToList();
+                new Token(one.Id(), one.Edge, one.Group, one.Uses, one.Expires, one.Expires <= DateTimeOffset.UtcNow)).ToList();
             var table = new TextTable("ID", "EDGE", "GROUP", "USES LEFT", "EXPIRES");
             tokens.ForEach(one => table.Row(
                 one.Id, one.Edge, one.Group, Invariant($"{one.Uses}"), Invariant($"{one.Expires:u}{(one.Expired ? " (expired)" : "")}")));
@@ -76,4 +76,6 @@ internal static class AgentListCommands
             session.Show($"Token {id} revoked. Its agents stay enrolled.");
         }).WithExamples("massif agent revoke 3f9a1c07b2e4");
     }
+
+    private sealed record Token(string Id, string Edge, string Group, int Uses, DateTimeOffset Expires, bool Expired);
 }

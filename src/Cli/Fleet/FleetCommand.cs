@@ -20,7 +20,7 @@ internal static class FleetCommand
             .WithExamples("massif fleet rm group/web"),
     }.WithExamples("massif fleet apply group/web web.yaml", "massif fleet ls");
 
-    private static Argument<string> Target() => new("TARGET") { Description = "edge/ID, or group/NAME for a group of agents." };
+    private static Argument<string> Target() => new("TARGET") { Description = "Either edge/ID, or group/NAME for a group of agents." };
 
     private static Command List()
     {
@@ -37,8 +37,7 @@ internal static class FleetCommand
             foreach (var (name, one) in rows)
             {
                 var (members, removed) = (one == fleet.State.Newest(name) ? fleet.MembersOf(name) : null, one?.Text is "");
-                if (parse.GetValue(json))
-                    Output.PrintEach(parse, [new { Target = name, one?.Revision, removed, one?.Time, one?.Author, members }]);
+                if (parse.GetValue(json)) Output.PrintEach(parse, [new Row(name, one?.Revision, removed, one?.Time, one?.Author, members)]);
                 var revision = one is null ? "none" : Invariant($"{one.Revision}{(removed ? " (removed)" : "")}");
                 table.Row(name, revision, Invariant($"{one?.Time:u}"), one?.Author ?? "", members is null ? "" : fleet.Summary(name));
             }
@@ -124,4 +123,6 @@ internal static class FleetCommand
         using var reader = new LineReader(file, EventDraft.RawBytesMax, path);
         while (reader.TryRead(out var line)) yield return Encoding.UTF8.GetString(line.Span);
     }
+
+    private sealed record Row(string Target, long? Revision, bool Removed, DateTimeOffset? Time, string? User, List<FleetMember>? Members);
 }

@@ -1,0 +1,63 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Replicated.Fleet;
+using Microsoft.Playwright;
+
+namespace Massif.WebConsole.Tests;
+
+[Trait(Tier.Name, Tier.System)]
+public sealed class FleetPageTests
+{
+    private const string First = "pipeline:\n  - {drop: noise, if: process.name == CRON}\n";
+
+    [ToolFact("chromium")]
+    public async Task An_administrator_retires_one_of_ten_thousand_agents_and_edits_and_rolls_back_a_configuration()
+    {
+        await using var team = await TestTeam.StartAsync();
+        var edge = team.Key.Domain.Edges[0].Id;
+        team.Decide(DecisionKind.Fleet, new FleetEdit(new ConfigurationEdit($"edge/{edge}", 0, First)).ToString());
+        var agents = Enumerable.Range(0, 10_000).Select(i => new AgentStatus($"web-{i:0000}", i, "<img src=x>", i));
+        var report = new FleetInventory([.. agents], new(0, 1, "<b>port in use</b>"), Omitted: 3).Pack();
+        foreach (var core in team.Replicas.Replicas) core.FleetReports = new([new(edge, 0, 1, report)]);
+
+        await using var browser = await TestBrowser.StartAsync();
+        await using var open = await team.OpenAsync(browser, "ada", PersonRole.Administrator, "/agents");
+        var page = open.Page;
+        await page.GetByText("omitted 3 agents").WaitForAsync();
+        await page.GetByLabel("Filter").FillAsync("web-7777");
+        await page.GetByText("7,777").WaitForAsync();
+        await PressAsync("Retire", "Confirm retirement");
+        await page.GetByText("retired").WaitForAsync();
+        Assert.Equal("web-7777", State().Roster.Retired.Single().Name);
+        await page.GetByLabel("Its address").FillAsync("127.0.0.1:2515");
+        await PressAsync("Create token");
+        await page.GetByText("sudo massif agent join").WaitForAsync();
+        await open.CheckBothAsync("agents");
+
+        await page.GetByRole(AriaRole.Link, new() { Name = $"edge/{edge}" }).ClickAsync();
+        await page.GetByText("rejected: <b>port in use</b>").WaitForAsync();
+        var editor = page.GetByLabel("Configuration", new() { Exact = true });
+        await editor.FillAsync("pipline: []");
+        await PressAsync("Review changes");
+        await page.GetByRole(AriaRole.Alert).GetByText("pipline").WaitForAsync();
+        await editor.FillAsync(First.Replace("CRON", "sshd", StringComparison.Ordinal));
+        await page.GetByLabel("Sample log lines").FillAsync("Nov 21 12:00:00 web-1 sshd[7]: hello");
+        await PressAsync("Review changes");
+        await page.GetByText("dropped").First.WaitForAsync();
+        await PressAsync("Apply", "Compare", "Apply");
+        await page.GetByText("State: 1 pending").WaitForAsync();
+        Assert.Equal([true, false, true], State().Configurations.Select(one => one.Text == First));
+        await open.CheckBothAsync("configuration");
+
+        await using var other = await team.OpenAsync(browser, "bob", PersonRole.Operator, "/agents");
+        await other.Page.GetByText("web-0001").WaitForAsync();
+        Assert.Equal(0, await other.Page.Locator("main td button, main form").CountAsync());
+
+        FleetState State() => team.Order.Query(state => state.Get<AgreedFleet>().Current);
+
+        async Task PressAsync(params string[] labels)
+        {
+            foreach (var label in labels) await page.GetByText(label, new() { Exact = true }).ClickAsync();
+        }
+    }
+}
