@@ -98,7 +98,6 @@ public sealed partial class EdgeNode : INode
         {
             _applier = new(_central, limits, _host, _inputs, config.Options.DataDirectory, config.Options.KeyFile, logger) { Poll = Offer };
             _applier.Restore(_runtime.Clock.Read());
-            _host.Fleet.IsActive = true;
         }
 
         _sources.Restore(_host); // After the central inputs are known.

@@ -23,6 +23,7 @@ internal sealed class AgentEvents(
 {
     private readonly EdgeProbes _probes = new(probes, steps, "agent", counters);
     private readonly ParserFailures _failures = new(parser => counters.Of($"massif_parser_failures_total{{parser=\"{parser}\"}}").Add());
+    private readonly (IReadOnlyList<StepOptions> Steps, Counters Counters) _local = (steps, counters);
     private readonly AuditRecords _audit = new();
     private readonly EventDraft _draft = new(), _parsed = new();
     private readonly EncodedEvent _encoded = new();
@@ -55,6 +56,14 @@ internal sealed class AgentEvents(
         text = _draft.Raw;
         known = isReleased ? Describe(Pipeline.Released!.Value, now) : default;
         return isReleased;
+    }
+
+    public void SetCentral(IReadOnlyList<StepOptions> central, ParserSet all)
+    {
+        foreach (var parser in ParserChange.Of(parsers, all).Names) _failures.Forget(parser);
+        parsers = all;
+        Pipeline.SetCentral(central, _local.Counters);
+        _probes.SetPipeline(_local.Steps.Concat(central));
     }
 
     /// <summary>Ends the states whose time has passed.</summary>

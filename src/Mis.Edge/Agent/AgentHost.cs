@@ -5,7 +5,9 @@ using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Get.Records;
+using Massif.Mis.Edge.Central;
 using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Parsers;
 using Massif.Mis.Edge.Pipeline;
 using Massif.Reb.Kernel;
@@ -17,7 +19,7 @@ namespace Massif.Mis.Edge.Agent;
 
 /// <summary>The synchronous part of an agent: it keeps what its inputs read in the queue until the edge has acknowledged it.</summary>
 /// <remarks>The edge makes the events, with what the inputs know of each message. The agent parses only for probes and pipeline.</remarks>
-internal sealed class AgentHost : IInputHost
+internal sealed class AgentHost : IInputHost, ICentralHost
 {
     private const int LookForRoomMilliseconds = 250;
     private const int SavePlaceMilliseconds = 250;
@@ -31,8 +33,8 @@ internal sealed class AgentHost : IInputHost
     private readonly byte[]? _name;
     private readonly MessageQueue _queue;
     private readonly SenderConnections _connections;
-    private readonly InputState[] _inputs;
-    private readonly AgentEvents? _events; // Null without probes and pipeline.
+    private readonly AgentOptions _options;
+    private readonly Counters _counters;
     private readonly Queue<(long Message, long Question)> _questions = [];
     private readonly List<(PipelineMark Mark, long Question)> _positions = []; // They wait for the pipeline; one for each input.
     private readonly ArrayBufferWriter<byte> _message = new();
@@ -40,6 +42,8 @@ internal sealed class AgentHost : IInputHost
     private readonly Counters.Counter _waiting;
     private readonly Counters.Counter _acknowledged;
     private readonly Counters.Counter _lost;
+    private InputState[] _inputs;
+    private AgentEvents? _events; // Null without probes and pipeline.
     private TaskCompletionSource<QueuedMessages>? _reader;
     private Instant? _lookForRoom;
     private Instant? _savePlace;
@@ -51,10 +55,10 @@ internal sealed class AgentHost : IInputHost
         _name = options.Name is { } name ? Encoding.UTF8.GetBytes(name) : null;
         _queue = new(disk, options.QueueLimitBytes, options.StopAtFreePercent);
         _connections = new(EdgeOptions.PartialFrameBytesDefault, counters, ReadMessages);
-        _inputs = [.. options.Inputs.Select((input, number) => new InputState(input, number, counters))];
+        (_options, _counters, _inputs) = (options, counters, InputState.Of(options.Inputs, [], counters));
         Demands = new(options.Inputs, options.Pipeline);
         if (options.Probes.Count + options.Pipeline.Count > 0)
-            _events = new(options.Probes, options.Pipeline, Demands.IsOn, options.Parsers ?? ParserSet.Standard, counters);
+            _events = new(options.Probes, options.Pipeline, Demands.IsOn, LocalParsers, counters);
         if (options.Commands is { } commands && start is not null)
         {
             Commands = new(commands, Demands, start, disk, _queue.RequestSync, counters);
@@ -86,6 +90,21 @@ internal sealed class AgentHost : IInputHost
 
     /// <summary>Gets the memory that the probes, the pipeline and their parsers can use, in bytes.</summary>
     public long ProbeBytes => _events?.MemoryBytes ?? 0;
+
+    public bool IsEdge => false;
+
+    public ParserSet LocalParsers => _options.Parsers ?? ParserSet.Standard;
+
+    public void Configure(CentralDocument document, IReadOnlyList<InputOptions> inputs, ClockReading now)
+    {
+        Release(KeptEvents.All, now);
+        _inputs = InputState.Of(inputs, _inputs, _counters);
+        if (_options.Probes.Count + _options.Pipeline.Count == 0)
+            _events = document.Steps.Count == 0 ? null : _events ?? new([], [], Demands.IsOn, LocalParsers, _counters);
+        _events?.SetCentral(document.Steps, LocalParsers.With(document.Parsers));
+    }
+
+    public void Report(string text, bool isError, ClockReading now) => Add(new(text, isError, []), now);
 
     /// <summary>Processes one input.</summary>
     public void Step(in EdgeInput input, in ClockReading now)

@@ -26,6 +26,7 @@ public sealed partial class AgentNode : INode
     private readonly Inbox<EdgeInput> _requests;
     private readonly FileDisk _disk;
     private readonly AgentHost _host;
+    private readonly CentralService? _applier; // Null unless the agent has opted in.
     private readonly EdgeConnection _connection;
     private readonly HostWithInputs _inputs;
     private readonly CommandServices? _commands; // Null if the agent executes no commands.
@@ -68,6 +69,8 @@ public sealed partial class AgentNode : INode
         _inputs = new(_host, _handle, _clock, new(logger, () => Health().Reason)) { Commands = _host.Demands.Inputs };
         if (_commands is not null) _inputs.Commands.Collected = _commands.Post;
         _connection = new(options, AskAsync, logger) { Backlog = () => _host.Waiting };
+        if (options.Fleet is { } limits) _applier = new(_central, limits, _host, _inputs, options.DataDirectory, keyFile: null, logger);
+        _applier?.Restore(_clock.Read());
         AddTo(_memory);
     }
 
@@ -87,6 +90,7 @@ public sealed partial class AgentNode : INode
         try
         {
             await node.StartAsync();
+            if (node._applier is { } applier) actors.Start(applier.Service);
             return node;
         }
         catch
@@ -133,6 +137,7 @@ public sealed partial class AgentNode : INode
     private IEnumerable<Metric> Metrics() =>
     [
         .. _inputs.Metrics(),
+        .. _applier?.Metrics() ?? [],
         _memory.ToMetric(),
         Metric.Of("massif_agent_connected", _connection.IsOpen ? 1 : 0),
         .. _polls is null ? Array.Empty<Metric>() : [Metric.Of("massif_agent_commands_connected", _polls.IsOpen ? 1 : 0)],

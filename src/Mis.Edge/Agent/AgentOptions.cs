@@ -2,6 +2,7 @@ using System.Net;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Mis.Edge.Central;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Http;
 using Massif.Mis.Edge.Inputs.Relp;
@@ -14,7 +15,7 @@ namespace Massif.Mis.Edge.Agent;
 
 /// <summary>The settings of an agent, from its <c>agent.yaml</c>. All paths are full paths.</summary>
 /// <param name="SendTo">The RELP listener of an edge.</param>
-/// <param name="Inputs">The inputs; at least one.</param>
+/// <param name="Inputs">The local inputs.</param>
 public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> Inputs)
 {
     /// <summary>The key that only this file has.</summary>
@@ -67,6 +68,9 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
     /// <summary>Gets how commands are verified and limited; null if the agent executes none.</summary>
     public AgentCommandOptions? Commands { get; init; }
 
+    /// <summary>Gets what a central configuration may do; null if the agent takes none.</summary>
+    internal CentralLimits? Fleet { get; init; }
+
     /// <summary>Reads and checks the file. The options are null exactly when there are errors.</summary>
     public static (AgentOptions? Options, IReadOnlyList<ConfigError> Errors) Load(string file)
     {
@@ -83,7 +87,7 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
         var (identity, name) = ReadIdentity(map, data);
         var sendTo = map.Value(SendToKey, HostPortIn, "HOST:PORT of a RELP listener, as in edge1.example:2514") ?? new("localhost", 1);
         var parsers = map.Text("parsers", "") is { Length: > 0 } directory ? ReadParsers(map, Path.GetFullPath(directory, home)) : null;
-        var options = new AgentOptions(sendTo, map.Map("inputs") is { } inputs ? ReadInputs(inputs) : [])
+        var options = new AgentOptions(sendTo, map.Map("inputs", !map.Has("fleet")) is { } inputs ? ReadInputs(inputs) : [])
         {
             Tls = map.Map("tls", required: false) is { } tls ? AgentTls.Read(tls, sendTo.Host) : null,
             DataDirectory = data,
@@ -104,6 +108,7 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
             map.Error("pipeline", $"the step {changing.Kind} is only supported on an edge", string.Join(", ", PipelineSteps.OfAgents));
         var isOnDemand = options.Inputs.Any(input => input.IsOccasional) || options.Pipeline.Any(step => step.OnDemand is not null);
         if (isOnDemand && !map.Has("commands")) map.Error(map, "has on_demand or collections, which require the section commands");
+        options = options with { Fleet = CentralLimits.Read(map, options.Inputs, options.Pipeline) };
         map.End();
         return options;
     }

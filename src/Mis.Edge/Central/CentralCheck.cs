@@ -51,6 +51,6 @@ public static class CentralCheck
     private static (CentralDocument? Document, IReadOnlyList<ConfigError> Errors) Read(string target, string file, string text)
     {
         var (errors, isEdge) = (new ConfigErrors(), target.StartsWith(FleetApi.EdgePrefix, StringComparison.Ordinal));
-        return (new CentralReader(isEdge, limits: null, ParserSet.Standard, errors).Read(file, text), errors.Items);
+        return (new CentralReader(isEdge, limits: null, () => ParserSet.Standard, errors).Read(file, text), errors.Items);
     }
 }

@@ -6,6 +6,7 @@ using Massif.Mis.Edge.Inputs.Files;
 using Massif.Mis.Edge.Inputs.Gelf;
 using Massif.Mis.Edge.Inputs.Http;
 using Massif.Mis.Edge.Inputs.Journal;
+using Massif.Mis.Edge.Inputs.Kubernetes;
 using Massif.Mis.Edge.Inputs.Relp;
 using Massif.Mis.Edge.Inputs.SyslogTcp;
 using Massif.Mis.Edge.Inputs.SyslogUdp;
@@ -21,7 +22,7 @@ internal sealed record CentralDocument(
 
 /// <summary>Reads a central configuration; away from the node, without limits.</summary>
 /// <remarks>The readers of inputs and steps open the files that they are given, so they get only entries with the keys below.</remarks>
-internal sealed class CentralReader(bool isEdge, CentralLimits? limits, ParserSet local, ConfigErrors errors)
+internal sealed class CentralReader(bool isEdge, CentralLimits? limits, Func<ParserSet> local, ConfigErrors errors)
 {
     private const int InputsMax = 64;
     private const string Common = "name once default_timezone timezones max_message_bytes forbidden_fields";
@@ -33,6 +34,7 @@ internal sealed class CentralReader(bool isEdge, CentralLimits? limits, ParserSe
     private static readonly (string Section, string Keys, Func<string, YamlMap, InputOptions> Read)[] Kinds =
     [
         ("files", "paths exclude from app host multiline", FilesOptions.Read),
+        ("kubernetes", "directory api include exclude from multiline", KubernetesOptions.Read),
         ("journal", "units identifiers from", JournalOptions.Read),
         ("syslog", $"protocol {Listener}", (name, map) => IsUdp(map) ? SyslogUdpOptions.Read(name, map) : SyslogTcpOptions.Read(name, map)),
         ("gelf", $"protocol {Listener}", (name, map) => IsUdp(map) ? GelfUdpOptions.Read(name, map) : GelfTcpOptions.Read(name, map)),
@@ -102,6 +104,9 @@ internal sealed class CentralReader(bool isEdge, CentralLimits? limits, ParserSe
             Allow(entry, $"{kind.Keys} {Common}");
             foreach (var key in Parsing.Where(key => limits is { AllowsParsing: false } && entry.Has(key))) entry.Error(key, NeedsParsing);
             foreach (var path in (entry.Entries.GetValueOrDefault("paths") as YamlList)?.Items ?? []) CheckPath(entry, path);
+            if (entry.Has("directory") && errors.Count == before) CheckPath(entry, entry.Entries["directory"]);
+            if (kind.Section == "kubernetes" && (!entry.Has("directory") || entry.Flag("api", true)))
+                entry.Error(entry, "requires directory and api: false, because a central input connects nowhere");
             if (errors.Count > before) continue;
             var input = kind.Read(entry.Name("name"), entry) with { IsOnce = entry.Flag("once", false) };
             if (errors.Count > before) continue;
@@ -140,11 +145,11 @@ internal sealed class CentralReader(bool isEdge, CentralLimits? limits, ParserSe
             if (text is null || ParserFile.Parse(Prefix + name, text, found) is not { } parser) continue;
             if (limits is { AllowsParsing: false }) section.Error(name, NeedsParsing);
             else if (parser.Parser.Name!.Text != name) section.Error(name, $"must be named like its parser, {parser.Parser.Name}");
-            else if (parser.IsWithdrawal || local.Names.Contains(name)) section.Error(name, "cannot replace a built-in or local parser");
+            else if (parser.IsWithdrawal || local().Names.Contains(name)) section.Error(name, "cannot replace a built-in or local parser");
             else parsers.Add(parser with { Stamp = text });
         }
 
-        var translator = local.With(parsers).Translator;
+        var translator = local().With(parsers).Translator;
         foreach (var parser in parsers) ParserFile.Check(parser, translator, found);
         foreach (var error in found.Items)
         {

@@ -73,7 +73,8 @@ internal sealed partial class CentralService(
     private CentralDocument Read()
     {
         var errors = new ConfigErrors();
-        return new CentralReader(host.IsEdge, limits, host.LocalParsers, errors).Read(Invariant($"revision {_wanted.Number}"), _wanted.Text)
+        var reader = new CentralReader(host.IsEdge, limits, () => host.LocalParsers, errors); // Most agents never load the parsers.
+        return reader.Read(Invariant($"revision {_wanted.Number}"), _wanted.Text)
             ?? throw new InvalidDataException(string.Join("; ", errors.Items.Select(error => error.Explain())));
     }
 

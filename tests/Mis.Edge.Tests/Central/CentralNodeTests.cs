@@ -5,6 +5,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Domain.Tests;
 using Massif.Hosting;
+using Massif.Mis.Edge.Agent;
 using Massif.Mis.Edge.Central;
 using Massif.Mis.Edge.Tests.Parsers;
 using Massif.Provisioning;
@@ -126,6 +127,50 @@ public sealed class CentralNodeTests : IDisposable
         Assert.Equal(["***"], Messages(one => one.Dataset != "massif"));
     }
 
+    [Fact]
+    public async Task An_agent_without_inputs_takes_revisions_and_the_center_cannot_drop_its_reports()
+    {
+        var (file, log) = (_made.At("agent.yaml"), NullLogger.Instance);
+        await File.WriteAllTextAsync(file, $"send_to: {OwnAddress.Value}:{_port}\n{Limits}\n");
+        await using (await StartAsync("fleet: {}", $"relp: [{{name: in, address: '{OwnAddress.Value}:{_port}'}}]"))
+        {
+            await SetAsync(1, "pipeline: [{keep: doors, if: process.name == doord}]");
+            var (options, errors) = AgentOptions.Load(file);
+            Assert.Empty(errors);
+            INode? agent = null;
+            await using var _ = await NodeHost.StartAsync(
+                "agent", async (tree, _) => agent = await AgentNode.StartAsync(options!, tree, log), log);
+            Append("a.log", "alice", "alice", "bob");
+            const string Aggregate = "{aggregate: {seconds: 3600, key: [user.name]}}";
+            SlotOf((AgentNode)agent!).Offer(1, $"{CentralReaderTests.Door}inputs: {{{Files("a.log")}}}\npipeline: [{Aggregate}, {Mask}]");
+            await CountAsync("events_total{listener=\"in\"}", 3);
+            SlotOf((AgentNode)agent!).Offer(2, $"inputs: {{{Files("a.log")}}}");
+            await CountAsync("events_total{listener=\"in\"}", 5);
+            Append("a.log", "eve");
+            await CountAsync("events_total{listener=\"in\"}", 6);
+        }
+
+        Assert.Equal(
+            ["***", "***", "***", "central configuration: revision 1 is active", "central configuration: revision 2 is active", "eve"],
+            Messages(one => one.Dataset != "massif").Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_link_among_the_logs_of_pods_cannot_leave_the_paths()
+    {
+        var pod = $"{_logs}/shop_web_{Guid.NewGuid()}";
+        await File.WriteAllTextAsync(_made.At("outside"), "2026-12-01T10:00:00.000000000Z stdout F secret\n");
+        File.CreateSymbolicLink($"{Directory.CreateDirectory($"{pod}/a")}/0.log", _made.At("outside"));
+        await File.WriteAllTextAsync($"{Directory.CreateDirectory($"{pod}/b")}/0.log", "2026-12-01T10:00:00.000000000Z stdout F open\n");
+        await using (await StartAsync(Limits))
+        {
+            await SetAsync(1, $"inputs: {{kubernetes: [{{name: pods, directory: {_logs}, api: false, multiline: false}}]}}");
+            await CountAsync("events_total{listener=\"pods\"}", 1);
+        }
+
+        Assert.Equal(["open"], Messages(one => one.Dataset != "massif"));
+    }
+
     public void Dispose()
     {
         _config?.Dispose();
@@ -137,6 +182,9 @@ public sealed class CentralNodeTests : IDisposable
 
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_host")]
     private static extern ref EdgeHost HostOf(EdgeNode node);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_central")]
+    private static extern ref CentralSlot SlotOf(AgentNode node);
 
     private static string Line(string user) => $"<13>Dec  1 10:00:00 gate doord: {user}\n";
 

@@ -11,6 +11,8 @@ public sealed class CentralReaderTests
 
     [Theory]
     [InlineData("inputs: {collections: [{name: a}]}", "inputs.collections: cannot be set centrally")]
+    [InlineData("inputs: {kubernetes: [{name: a, directory: /logs}]}", "requires directory and api: false")]
+    [InlineData("inputs: {kubernetes: [{name: a, directory: /other, api: false}]}", "outside this node's fleet.paths")]
     [InlineData("inputs: {kafka: [{name: a}]}", "inputs.kafka: cannot be set centrally")]
     [InlineData("inputs: {http: [{name: a, address: '127.0.0.1:5600', token_file: none}]}", "token_file: cannot be set centrally")]
     [InlineData("inputs: {relp: [{name: a, address: '127.0.0.1:5600', key: none}]}", "key: cannot be set centrally")]
@@ -42,7 +44,7 @@ public sealed class CentralReaderTests
             """;
         var errors = new ConfigErrors();
         var limits = EdgeOptions.Read(YamlDocument.Parse("node.yaml", Local, errors)!).Fleet;
-        Assert.Null(new CentralReader(isEdge: true, limits, ParserSet.Standard, errors).Read("c.yaml", "\n" + text));
+        Assert.Null(new CentralReader(isEdge: true, limits, () => ParserSet.Standard, errors).Read("c.yaml", "\n" + text));
         Assert.Contains(expected, Assert.Single(errors.Items).ToString(), StringComparison.Ordinal);
         Assert.Equal(2, errors.Items[0].Line);
     }

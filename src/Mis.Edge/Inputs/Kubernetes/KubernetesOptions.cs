@@ -51,6 +51,8 @@ internal sealed record KubernetesOptions(ContainersOptions Common, string Direct
 
     public override IInput Create(InputContext context) => new KubernetesInput(this, context);
 
+    internal override bool ReadsFile(string path) => Common.Logs && new FilePattern(Path.Combine(Directory, "**")).Covers(path);
+
     public MessageFacts FactsOf(LogName log, Pod? pod)
     {
         var container = pod?.Containers.Find(one => one.Name == log.Container);
