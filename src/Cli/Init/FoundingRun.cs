@@ -5,6 +5,7 @@ using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Hosting;
 using Massif.Provisioning;
 using Massif.WebConsole.SignIn;
 using static System.FormattableString;
@@ -64,6 +65,23 @@ internal sealed class FoundingRun(ParseResult parse, string path, Founding found
         return ExitCodes.Ok;
     }
 
+    /// <summary>Returns whether a health endpoint reports success. A console's certificate is self-signed, so any is accepted.</summary>
+    private static async Task<bool> RespondsAsync(Uri url, CancellationToken cancel)
+    {
+        var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null;
+        using var http = HttpClients.Create(TestTimeout, handler);
+        try
+        {
+            using var response = await http.GetAsync(url, HttpCompletionOption.ResponseHeadersRead, cancel);
+            return response.IsSuccessStatusCode;
+        }
+        catch (Exception e) when (e is HttpRequestException or OperationCanceledException && !cancel.IsCancellationRequested)
+        {
+            return false;
+        }
+    }
+
     private async Task AwaitWorkingAsync(DomainSession session, CancellationToken cancel)
     {
         var began = TimeProvider.System.GetTimestamp();
@@ -84,7 +102,7 @@ internal sealed class FoundingRun(ParseResult parse, string path, Founding found
         var domain = new CheckedDomain(session.Domain, client, status, session.Client.Certificate, [], edges, TestTimeout) { Home = path };
         var report = await CheckReport.MakeAsync([new ReplicaCheck(), new LinkCheck()], domain, cancel);
         var problems = report.Checks.Where(line => line.Result == Outcome.Problem).Select(line => line.Detail).ToList();
-        if (!await UnitInstaller.RespondsAsync(new(ConsoleUrl, "/readyz"), cancel))
+        if (!await RespondsAsync(new(ConsoleUrl, "/readyz"), cancel))
             problems.Add($"{Founding.ConsoleId} does not respond at {ConsoleUrl}, or cannot reach the cores");
         if (problems.Count > 0) return problems;
         var events = await new EventCheck().RunAsync(domain, cancel);

@@ -1,4 +1,3 @@
-using System.Net;
 using Massif.Admin;
 using Massif.Domain;
 using Massif.Mis.Edge;
@@ -12,7 +11,7 @@ namespace Massif.Cli;
 /// <summary>The steps of <c>massif join --install</c> before and after joining.</summary>
 internal sealed class JoinInstaller(JoinToken token, ITerminal terminal)
 {
-    private const string Root = "/etc/massif";
+    private const string Root = "/etc/massif", TcpListen = "0A";
 
     private bool IsConsole => token.Role == DomainTrust.ConsoleRole;
 
@@ -63,10 +62,23 @@ internal sealed class JoinInstaller(JoinToken token, ITerminal terminal)
         var console = IsConsole ? TeamSettings.Load($"{Home}/console.yaml").Settings : null;
         var listen = console?.Listen ?? NodeOptions.Load($"{Home}/node.yaml", EdgeOptions.Read).Options?.HttpListen
             ?? throw Failure.Invalid($"The settings in {Home} are invalid. See: massif check-config");
-        var isTls = console is not null && (console.Certificate is not null || !IPAddress.IsLoopback(listen.Address));
-        if (listen.Address.GetAddressBytes().All(part => part == 0)) listen = new(IPAddress.Loopback, listen.Port);
-        var health = new Uri($"{(isTls ? "https" : "http")}://{listen}/healthz");
-        await UnitInstaller.StartAsync(Unit, [Home], () => UnitInstaller.RespondsAsync(health, cancel), cancel);
+        await UnitInstaller.StartAsync(Unit, [Home], process => Listens(process, listen.Port), cancel);
         terminal.Show($"{Unit} is running.");
+    }
+
+    // A response from the port would prove nothing, because another node may have it.
+    private static bool Listens(string process, int port)
+    {
+        try
+        {
+            var own = new DirectoryInfo($"/proc/{process}/fd").GetFiles().Select(file => file.LinkTarget).ToHashSet();
+            return Directory.GetFiles($"/proc/{process}/net", "tcp*").SelectMany(File.ReadLines).Any(line =>
+                line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, var local, _, TcpListen, _, _, _, _, _, var inode, ..]
+                && local.EndsWith(Invariant($":{port:X4}"), StringComparison.Ordinal) && own.Contains($"socket:[{inode}]"));
+        }
+        catch (IOException)
+        {
+            return false; // It has exited.
+        }
     }
 }

@@ -1,5 +1,4 @@
 using Massif.Admin;
-using Massif.Hosting;
 using Massif.Warden;
 
 namespace Massif.Cli;
@@ -21,39 +20,22 @@ internal static class UnitInstaller
     }
 
     /// <summary>Gives the paths to the user massif, and enables and starts the unit. A running unit is only enabled.</summary>
-    /// <remarks>Returns once the same process has run for a few seconds and, if there is such a probe, responds.</remarks>
-    public static async Task StartAsync(string unit, IEnumerable<string> paths, Func<Task<bool>>? responds, CancellationToken cancel)
+    /// <remarks>Returns once the same process has run for a few seconds and passed the optional probe, which gets its ID.</remarks>
+    public static async Task StartAsync(string unit, IEnumerable<string> paths, Func<string, bool>? responds, CancellationToken cancel)
     {
         if (await ShowAsync(unit, "MainPID") == "0") await RunAsync("chown", ["-hR", "massif:massif", "--", .. paths]);
         await RunAsync("systemctl", "enable", "--now", "--quiet", unit);
         var process = await ShowAsync(unit, "MainPID");
-        for (var second = 1; second <= MaxSeconds; second++)
+        for (var (second, ready) = (1, 0); second <= MaxSeconds; second++)
         {
             await Task.Delay(TimeSpan.FromSeconds(1), cancel);
-            var isReady = second >= MinSeconds && (responds is null || await responds());
+            ready = responds is null || responds(process) ? ready + 1 : 0;
             if (process == "0" || await ShowAsync(unit, "MainPID") != process)
                 throw Failure.NotDone($"{unit} is enabled, but its process exited. See: journalctl -u {unit}");
-            if (isReady) return;
+            if (ready == MinSeconds) return;
         }
 
         throw Failure.NotDone($"{unit} is enabled and started, but does not respond. See: journalctl -u {unit}");
-    }
-
-    /// <summary>Returns whether a health endpoint reports success. A console's certificate is self-signed, so any is accepted.</summary>
-    public static async Task<bool> RespondsAsync(Uri url, CancellationToken cancel)
-    {
-        var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
-        handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null;
-        using var http = HttpClients.Create(TimeSpan.FromSeconds(MinSeconds), handler);
-        try
-        {
-            using var response = await http.GetAsync(url, HttpCompletionOption.ResponseHeadersRead, cancel);
-            return response.IsSuccessStatusCode;
-        }
-        catch (Exception e) when (e is HttpRequestException or OperationCanceledException && !cancel.IsCancellationRequested)
-        {
-            return false;
-        }
     }
 
     /// <summary>Stops a unit, if it exists.</summary>
