@@ -6,6 +6,9 @@ namespace Massif.Provisioning;
 /// <summary>The options for a new domain. The defaults give a domain on one machine.</summary>
 public sealed record DomainMakerOptions
 {
+    /// <summary>The port on which the edges of a domain that was founded by tokens listen for agents.</summary>
+    public const int AgentsPort = 2515;
+
     /// <summary>Gets the name of the domain.</summary>
     public string Name { get; init; } = "massif";
 

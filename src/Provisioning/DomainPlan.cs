@@ -13,6 +13,9 @@ internal sealed record PlannedNode(
     /// <summary>Gets the MQTT port of a gateway, or the port on which an edge listens for gateways; 0 for none.</summary>
     public int BrokerPort { get; init; }
 
+    /// <summary>Gets the port on which an edge listens for enrolled agents; 0 for none.</summary>
+    public int AgentsPort { get; init; }
+
     /// <summary>Gets the edges to which a gateway passes published messages.</summary>
     public IReadOnlyList<HostPort> Edges { get; init; } = [];
 
@@ -24,6 +27,7 @@ internal sealed record PlannedNode(
         (HttpPort, $"the health port of {Id}"),
         (SyslogPort, $"syslog on {Id}"),
         (ReplayPort, $"replay on {Id}"),
+        (AgentsPort, $"agents on {Id}"),
         (DecisionsPort, $"the block list of {Id}"),
         (BrokerPort, Role == NodeRole.Edge ? $"the gateway listener of {Id}" : $"MQTT on {Id}"),
     }.Where(listener => listener.Port > 0);
@@ -31,7 +35,8 @@ internal sealed record PlannedNode(
     /// <summary>Gets its address, and the ports that other machines must reach, for people.</summary>
     public string Summary => new (int Port, string What)[]
     {
-        (BusPort, "bus"), (ApiPort, "API"), (SyslogPort, "syslog, also UDP"), (Role == NodeRole.Edge ? BrokerPort : 0, "gateways"),
+        (BusPort, "bus"), (ApiPort, "API"), (SyslogPort, "syslog, also UDP"), (AgentsPort, "agents"),
+        (Role == NodeRole.Edge ? BrokerPort : 0, "gateways"),
     }.Where(one => one.Port > 0).Select(one => FormattableString.Invariant($"{one.Port} ({one.What})")).ToList() is [_, ..] ports
         ? $"{Id} on {Host}, ports {string.Join(", ", ports)}"
         : $"{Id} on {Host}, no inbound ports";
@@ -62,6 +67,7 @@ internal sealed class DomainPlan
     public static DomainPlan For(DomainMakerOptions options)
     {
         var nodes = new List<PlannedNode>();
+        var hasAgents = options.PortsPerMachine && Feature.Fleet.IsAt(options.FeatureLevel);
         int Port(int first, int step) => options.PickPort?.Invoke() ?? first + step;
         foreach (var (id, role) in Slots(options))
         {
@@ -79,6 +85,7 @@ internal sealed class DomainPlan
                 role == NodeRole.Edge ? Port(options.ReplayPort, 2 * place) : 0,
                 role == NodeRole.Edge ? Port(options.DecisionsPort, place) : 0)
             {
+                AgentsPort = role == NodeRole.Edge && hasAgents ? Port(DomainMakerOptions.AgentsPort, place) : 0,
                 BrokerPort = role != NodeRole.Gateway || options.MqttPort is not { } mqtt ? 0 : mqtt == 0 ? Port(0, 0) : mqtt + place,
             });
         }
@@ -252,6 +259,7 @@ internal sealed class DomainPlan
             text.Add($"      address: \"{new HostPort(host, node.BrokerPort)}\"   # TCP, TLS 1.3; open it to the gateways");
         }
 
+        if (node.AgentsPort > 0) text.Add($"  agents: [{{name: agents, listen: \"{new HostPort(host, node.AgentsPort)}\"}}]");
         text.Add($"  syslog:");
         AddListener(text, "syslog-udp", "udp", new(host, node.SyslogPort), "live", SendersOf(node.Host));
         AddListener(text, "syslog-tcp", "tcp", new(host, node.SyslogPort), "live", SendersOf(node.Host));

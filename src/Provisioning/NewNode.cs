@@ -52,9 +52,10 @@ public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : 
     /// <param name="host">Its host name or IP address.</param>
     /// <param name="port">Chooses the port for each listener that the role has.</param>
     /// <param name="brokerEdges">The edges that accept published messages; null if the node has no part in the MQTT broker.</param>
+    /// <param name="hasAgents">Whether an edge listens for enrolled agents.</param>
     public static NewNode Make(
         DomainDescription domain, IReadOnlyCollection<NodeOptions> others, NodeRole role, string id, string host, Func<PortKind, int> port,
-        IReadOnlyList<HostPort>? brokerEdges = null)
+        IReadOnlyList<HostPort>? brokerEdges = null, bool hasAgents = false)
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(others);
@@ -77,6 +78,7 @@ public sealed record NewNode(DomainNode Node, NodeKeys Keys, string NodeText) : 
             role == NodeRole.Edge ? port(PortKind.Decisions) : 0)
         {
             BrokerPort = brokerEdges is null ? 0 : port(role == NodeRole.Edge ? PortKind.Gateway : PortKind.Mqtt),
+            AgentsPort = role == NodeRole.Edge && hasAgents ? port(PortKind.Agents) : 0,
             Edges = brokerEdges ?? [],
         };
         var keys = NodeKeys.Create();

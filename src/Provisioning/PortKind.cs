@@ -38,4 +38,7 @@ public enum PortKind
 
     /// <summary>The listener of an edge for messages that are published at gateways.</summary>
     Gateway,
+
+    /// <summary>The listener of an edge for enrolled agents.</summary>
+    Agents,
 }

@@ -196,7 +196,8 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             var ports = new PortPlan(UsedPort.In(session.Home, domain).Where(port => port.Owner != Id), options.Ports);
             var others = session.Directory.Nodes(EdgeOptions.Read);
             var edges = BrokerPlan.EdgesFor(session, role, Id, others, ports);
-            using var made = NewNode.Make(domain, others, role, Id, host, kind => ports.Take(kind, host, Id), edges);
+            var hasAgents = UsedPort.In(session.Home, domain).Any(port => port.Kind == PortKind.Agents);
+            using var made = NewNode.Make(domain, others, role, Id, host, kind => ports.Take(kind, host, Id), edges, hasAgents);
             (node, settings, _summary) = (made.Node, made.NodeText, made.Summary);
             error = Membership.AddressError(domain, Id, host) ?? BrokerPlan.Error(domain, ports) ?? ports.Error ?? "";
         }

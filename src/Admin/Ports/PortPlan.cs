@@ -78,6 +78,7 @@ internal sealed class PortPlan
             PortKind.Syslog => defaults.SyslogPort,
             PortKind.Replay => defaults.ReplayPort,
             PortKind.Decisions => defaults.DecisionsPort,
+            PortKind.Agents => DomainMakerOptions.AgentsPort,
             PortKind.Member => 7950,
             PortKind.Pair => 7960,
             _ => NewOperator.DefaultConsolePort,

@@ -86,6 +86,7 @@ internal sealed record UsedPort(PortKind? Kind, HostPort Place, string Owner)
     {
         if (edge.Commands.Enforcers.OfType<DecisionsOptions>().Any(enforcer => enforcer.Listens == listener)) return PortKind.Decisions;
         if (listener.Name.StartsWith("edge.gateways", StringComparison.Ordinal)) return PortKind.Gateway;
+        if (listener.Name.StartsWith("edge.agents", StringComparison.Ordinal)) return PortKind.Agents;
         if (!listener.Name.StartsWith("edge.syslog", StringComparison.Ordinal)) return null;
         return edge.Inputs.First(input => input.Listens == listener).Messages.Mode == InputMode.Live ? PortKind.Syslog : PortKind.Replay;
     }

@@ -55,7 +55,9 @@ public sealed class FoundingCommandTests : IDisposable
 
         foreach (var (role, id, address, ports) in new[]
         {
-            ("edge", "edge2", other, ", ports 5514"), ("edge", "edge3", other, ", ports 5516"), ("console", "console2", other, ":7700"),
+            ("edge", "edge2", other, ", ports 5514 (syslog, also UDP), 2515 (agents)"),
+            ("edge", "edge3", other, ", ports 5516 (syslog, also UDP), 2516 (agents)"),
+            ("console", "console2", other, ":7700"),
         })
         {
             var inviter = Start("domain", "invite", role, id, "--address", address, "--listen", $"{host}:0", "--domain", At("dom"));
