@@ -19,7 +19,7 @@ public sealed class DomainDirectory(string path)
     public const string Joined = "joined";
 
     /// <summary>The folder that only a domain that was founded by tokens has.</summary>
-    public const string Founding = "founding";
+    public const string FoundingFolder = "founding";
 
     /// <summary>The file with the address of a joined machine, which the description lacks for edges and gateways.</summary>
     internal const string HostFile = "host";
@@ -103,7 +103,7 @@ public sealed class DomainDirectory(string path)
     /// <summary>Returns the rules of the cores here, for a new core; null if there are none.</summary>
     public string? Rules()
     {
-        if (Path.Combine(path, Founding, "rules.yaml") is var first && File.Exists(first)) return File.ReadAllText(first);
+        if (Path.Combine(path, FoundingFolder, "rules.yaml") is var first && File.Exists(first)) return File.ReadAllText(first);
         var home = Path.Combine(path, "nodes");
         var inNodes = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 1 }; // Skips hidden ones.
         return Directory.Exists(home)

@@ -20,7 +20,7 @@ internal sealed record UsedPort(PortKind? Kind, HostPort Place, string Owner)
     /// <summary>Returns the ports in the domain description and in the configuration files of a domain directory.</summary>
     public static IEnumerable<UsedPort> In(string home, DomainDescription domain)
     {
-        var isFounded = Directory.Exists(Path.Combine(home, DomainDirectory.Founding));
+        var isFounded = Directory.Exists(Path.Combine(home, DomainDirectory.FoundingFolder));
         return Listed(home, domain).Select(port => port with
         {
             IsPerMachine = isFounded && !port.Place.IsAny && MachineOf(port.Place) != "127.0.0.1", // These could be on any machine.

@@ -67,7 +67,7 @@ public sealed class Founding : IAsyncDisposable
         }
 
         _authority = AuthorityFiles.Open(_path, name);
-        _listener = new(_authority, address, DomainDirectory.Founding, _time, _log);
+        _listener = new(_authority, address, DomainDirectory.FoundingFolder, _time, _log);
         if (Missing == "" || File.Exists(DomainFile)) Complete();
         var open = _guests.FindAll(guest => guest.Keys is null);
         foreach (var guest in open.Where(guest => guest.Token?.Address != address || guest.Token.Expires < _time.GetUtcNow()))
@@ -108,7 +108,7 @@ public sealed class Founding : IAsyncDisposable
         _authority?.Dispose();
     }
 
-    private string At(string name) => Path.Combine(_path, DomainDirectory.Founding, name);
+    private string At(string name) => Path.Combine(_path, DomainDirectory.FoundingFolder, name);
 
     private string HomeOf(Guest guest) => Path.Combine(_path, guest.Id == ConsoleId ? "clients" : DomainDirectory.Joined, guest.Id);
 

@@ -32,7 +32,7 @@ public sealed class FoundingCommandTests : IDisposable
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.System)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_interrupted_founding_ends_with_a_test_event_and_a_console_and_later_edges_get_the_same_ports()
     {
         var (host, other) = ($"{OwnAddress.Value}", Regex.Replace($"{OwnAddress.Value}", @"^127\.\d+", "127.200"));
