@@ -11,7 +11,7 @@ public sealed class DomainWorldTests
     {
         // Some scenarios have much longer runs.
         var seeds = scenario is Scenario.Commands or Scenario.CommandsInEpochs or Scenario.Outages or Scenario.Overload or Scenario.Paths
-            or Scenario.Recovery or Scenario.Retention or Scenario.Decade or Scenario.Handover
+            or Scenario.Recovery or Scenario.Retention or Scenario.Decade or Scenario.Handover or Scenario.Fleet
             ? 1
             : 3;
         var outcome = SeedRunner.Run(seed => DomainWorld.Run(new(seed, 4, scenario)), from: 10_000, count: seeds);
@@ -37,6 +37,7 @@ public sealed class DomainWorldTests
     /// <summary>Each scenario by itself: none may be left out because the dice prefer the others.</summary>
     [Theory]
     [InlineData(Scenario.Lines, 4, 60)]
+    [InlineData(Scenario.Fleet, 4, 20)]
     [InlineData(Scenario.Random, 7, 40)]
     [InlineData(Scenario.Split, 7, 60)]
     [InlineData(Scenario.Starve, 7, 40)]
