@@ -68,10 +68,10 @@ monitor:
 agent:
   enabled: false
   joinSecret: "" # The key "token" of this Secret is from "massif agent invite".
-  settings: # agent.yaml
+  settings: # agent.yaml. OWN_PODS becomes a pattern for the agents, whose last lines would be reported as lost in each upgrade.
     send_to: edge1.massif.svc.cluster.local:2515
     inputs:
-      kubernetes: [{name: pods, directory: /var/log/pods}]
+      kubernetes: [{name: pods, directory: /var/log/pods, exclude: ["OWN_PODS"]}]
   resources: {requests: {cpu: 50m, memory: 128Mi}}
   podAnnotations: {}
   nodeSelector: {}

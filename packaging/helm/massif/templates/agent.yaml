@@ -17,7 +17,7 @@ volumeMounts:
 {{- $agent := .Values.agent }}
 {{- $name := print .Release.Name "-agent" }}
 {{- $labels := printf "{%s}" (include "massif.labels" (list . "agent")) }}
-{{- $settings := merge (dict "data" "/data") $agent.settings | toYaml }}
+{{- $settings := merge (dict "data" "/data") $agent.settings | toYaml | replace "OWN_PODS" (printf "%s/%s-*" .Release.Namespace $name) }}
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: {{ $name }}, labels: {{ $labels }}}
