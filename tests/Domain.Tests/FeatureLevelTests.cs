@@ -70,7 +70,8 @@ public sealed class FeatureLevelTests : IDisposable
         Assert.Null(NextDomain.LevelError(Level1, UpgradeTo(FeatureLevels.Newest)));
         Assert.Contains("is 99", NextDomain.LevelError(Level1, UpgradeTo(99)), StringComparison.Ordinal);
 
-        var data = Directory.CreateDirectory(_made.At("nodes", "core1", "data")).FullName;
+        var data = _made.At("nodes", "core1", "data");
+        Directory.Delete(data, recursive: true); // As on a new volume.
         new DescriptionFiles(data).Store(UpgradeTo(99));
         var error = Assert.Single(NodeConfig.Check(_made.Node("core1"), MadeDomain.ReadEdge));
         Assert.Equal((Path.Combine(data, "domain-2.yaml"), "feature_level"), (error.File, error.Key));

@@ -46,6 +46,7 @@ public sealed class DescriptionFiles(string dataDirectory, bool servesChain = tr
     public void Store(SignedText description)
     {
         ArgumentNullException.ThrowIfNull(description);
+        if (!Directory.Exists(dataDirectory)) DomainFiles.MakeDirectory(dataDirectory); // A relay has written nothing before.
         Replace(FileOf(description.Epoch + 1), description.ToFile());
         if (description.Epoch % RecentCount != 0) return;
         if (DomainDescription.Parse(description.Text).Domain?.Has(Feature.RecentDescriptions) == true) KeepRecent();
