@@ -28,7 +28,7 @@ internal static class AgentInvitations
         var paths = string.Concat(CheckPaths(request.Paths ?? []).Select(path => $" --allow-path '{path}'"));
         var token = new AgentToken(
             RandomNumberGenerator.GetBytes(32), AgentToken.PinOf(domain), domain.Epoch, Since: long.MaxValue,
-            TokenOperations.ParseExpiry(request.Expires, DateTimeOffset.UtcNow), edge.Id, request.Group, AddressOf(domain, edge, request));
+            TokenOperations.ParseExpiry(request.Expires, DateTimeOffset.UtcNow), edge.Id, request.Group, AddressOf(context, edge, request));
         var edit = new FleetEdit(Invite: token.ToInvitation(request.Uses));
         if (edit.Check() is { } error) throw Failure.Invalid($"Invalid token: {error}.");
         OperationException? proposal = null;
@@ -56,10 +56,11 @@ internal static class AgentInvitations
             ? throw Failure.Invalid($"\"{bad}\" must be an absolute path without quotes or wildcards.")
             : paths;
 
-    private static HostPort AddressOf(DomainDescription domain, DomainNode edge, InviteRequest request)
+    private static HostPort AddressOf(OperationContext context, DomainNode edge, InviteRequest request)
     {
-        var local = domain.Replicas[0].ApiAddress is { Address: { } ip } core && IPAddress.IsLoopback(ip) ? core.Host : null;
-        var text = request.Address ?? ((local ?? edge.Host) is { } host ? new HostPort(host, Port).ToString() : "");
+        var local = context.Domain!.Replicas[0].ApiAddress is { Address: { } ip } core && IPAddress.IsLoopback(ip) ? core.Host : null;
+        var host = (context as DomainSession)?.Directory.HostOf(edge.Id) ?? local ?? edge.Host;
+        var text = request.Address ?? (host is null ? "" : new HostPort(host, Port).ToString());
         return HostPort.TryParse(text, out var address) && !address.IsAny
             ? address
             : throw Failure.Invalid($"Give the address at which agents reach {edge.Id}, as in: --address {edge.Id}.example:{Port}");

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Massif.Integration.Tests.BadDays;
 using Massif.Integration.Tests.Cli;
 using Massif.Mis.Edge.Agent;
@@ -88,8 +89,11 @@ public sealed class EnrollmentTests : IAsyncLifetime
         using var agent = Start("web-1");
         await JoinAsync(second, "web-2", 0, "Enrolled");
         await It.DeliveredAsync("marker", 1, It.Cores);
-        var found = await It.SucceedAsync("search", "log.source.tls.subject:\"CN=web-1\" host.name:web-1");
-        Assert.Contains("marker", found, StringComparison.Ordinal);
+        var found = "";
+        await Wait.UntilAsync(async () => (found = await It.SucceedAsync("search", "marker", "--json")).Length > 0, () => "the event");
+        using var one = JsonDocument.Parse(found);
+        Assert.Equal("CN=web-1", one.RootElement.GetProperty("log.source.tls.subject").GetString());
+        Assert.Equal("web-1", one.RootElement.GetProperty("host.name").GetString());
     }
 
     [Fact]
