@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Massif.Admin;
 using Massif.Configuration;
 using Massif.Hosting;
 using Massif.Mis.Edge.Agent;
@@ -48,7 +49,9 @@ internal static partial class AgentCommand
     {
         var (options, errors) = AgentOptions.Load(file);
         if (Report.Errors(errors, parse) is { } code) return code;
-        using var logging = NodeLog.Create(NodeCommands.LevelOf(options!.LogLevel));
+        if (options!.LacksEnrollment)
+            throw Failure.Invalid($"{file}: fleet: requires an enrollment in {options.DataDirectory}. See: massif agent join --help");
+        using var logging = NodeLog.Create(NodeCommands.LevelOf(options.LogLevel));
         var logger = NodeLog.Start(logging, Id);
         try
         {

@@ -32,6 +32,9 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
     /// <summary>Gets the enrollment in the data directory; null for a plain agent.</summary>
     internal AgentIdentity? Identity { get; init; }
 
+    /// <summary>Gets whether it has opted in to the fleet, but has not joined. Its file is valid, because that comes first.</summary>
+    public bool LacksEnrollment { get; init; }
+
     /// <summary>Gets how the edge is recognised; null for a connection without TLS.</summary>
     public AgentTls? Tls { get; init; }
 
@@ -92,6 +95,7 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
             Tls = map.Map("tls", required: false) is { } tls ? AgentTls.Read(tls, sendTo.Host) : null,
             DataDirectory = data,
             Identity = identity,
+            LacksEnrollment = identity is null && map.Has("fleet"),
             Name = name,
             QueueLimitBytes = map.Integer("queue_limit_mib", 16, 1024 * 1024, 1024) * Mebibyte,
             StopAtFreePercent = (int)map.Integer("stop_at_free_percent", 0, 50, 5),

@@ -66,5 +66,14 @@ public sealed class AgentCommandTests : IDisposable
         Assert.Contains("branch has from_domain, which is only supported on an edge", error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task An_agent_of_the_fleet_does_not_start_before_it_has_joined()
+    {
+        var file = _directory.Write("agent.yaml", $"send_to: {OwnAddress.Value}:2515\nfleet: {{}}\n");
+        var (code, _, error) = await CommandLineTests.Run("agent", "-c", file);
+        Assert.Equal(2, code);
+        Assert.Contains("fleet: requires an enrollment", error, StringComparison.Ordinal);
+    }
+
     public void Dispose() => _directory.Dispose();
 }
