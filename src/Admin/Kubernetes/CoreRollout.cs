@@ -1,8 +1,8 @@
 using System.Net;
-using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json.Nodes;
 using Massif.Hosting;
+using Massif.Mis.Edge.Inputs.Kubernetes;
 
 namespace Massif.Admin;
 
@@ -14,9 +14,7 @@ internal sealed class CoreRollout(HttpClient api, string space)
     public static async Task RunAsync(IReadOnlyList<string> ids, Action<string> report, CancellationToken cancel)
     {
         if (!Directory.Exists(Account)) throw Failure.Invalid($"{Account} does not exist: only the Helm chart runs this command.");
-        var trust = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
-        trust.CustomTrustStore.ImportFromPemFile($"{Account}/ca.crt");
-        using var handler = new SocketsHttpHandler { SslOptions = { CertificateChainPolicy = trust } };
+        using var handler = ClusterTrust.CreateHandler($"{Account}/ca.crt");
         using var api = HttpClients.Create(TimeSpan.FromSeconds(30), handler);
         api.BaseAddress = new("https://kubernetes.default.svc");
         var rollout = new CoreRollout(api, await File.ReadAllTextAsync($"{Account}/namespace", cancel));
@@ -50,7 +48,7 @@ internal sealed class CoreRollout(HttpClient api, string space)
         }
         catch (Exception error) when (error is HttpRequestException or TaskCanceledException && !cancel.IsCancellationRequested)
         {
-            return $"waiting for the API server: {error.Message}";
+            return $"waiting for the API server: {error.GetBaseException().Message}";
         }
     }
 

@@ -99,8 +99,13 @@ internal sealed partial class KubernetesInput(KubernetesOptions options, InputCo
         _failed.Clear();
         var denied = new HashSet<string>();
         foreach (var file in new FilePattern(Path.Combine(options.Directory, "*/*/*.log*")).Find(denied).Order(StringComparer.Ordinal))
-            if (PodLog.Suffix().Match(file) is { Success: true, Index: var end })
-                Add(Path.GetRelativePath(options.Directory, file[..end] + ".log"))?.SkipsExisting = _skipsExisting == true;
+        {
+            if (PodLog.Suffix().Match(file) is not { Success: true, Index: var end }) continue;
+            var path = Path.GetRelativePath(options.Directory, file[..end] + ".log");
+            Add(path)?.SkipsExisting = _skipsExisting == true;
+            _logs.GetValueOrDefault(path)?.Notice(file);
+        }
+
         foreach (var path in denied) Fail(path, "Permission denied");
         if (!Directory.Exists(options.Directory))
         {

@@ -53,12 +53,12 @@ internal sealed record KubernetesOptions(ContainersOptions Common, string Direct
 
     internal override bool ReadsFile(string path) => Common.Logs && new FilePattern(Path.Combine(Directory, "**")).Covers(path);
 
-    public MessageFacts FactsOf(LogName log, Pod? pod)
+    public MessageFacts FactsOf(LogName log, Pod? pod, string? learnedNode = null)
     {
         var container = pod?.Containers.Find(one => one.Name == log.Container);
         return new()
         {
-            Host = Encoding.UTF8.GetBytes(Node.Length > 0 ? Node : pod?.Node ?? Environment.MachineName),
+            Host = Encoding.UTF8.GetBytes(Node.Length > 0 ? Node : pod?.Node ?? learnedNode ?? Environment.MachineName),
             App = Encoding.UTF8.GetBytes(container?.App is [_, ..] app ? app : log.Container),
             Origin = Encoding.UTF8.GetBytes($"{log.Namespace}/{log.Container}"), // A replaced pod is not a source that fell silent.
             Forbidden = ForbiddenFields.Parse("host.name"),

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Massif.Mis.Edge.Inputs.Containers;
@@ -20,8 +21,12 @@ internal sealed record Pod(
     {
         var meta = pod?["metadata"] ?? throw new JsonException("a pod has no metadata");
         var (space, name, annotations) = (Text(meta["namespace"]), Text(meta["name"]), meta["annotations"]);
-        var owner = Text(Items(meta, "ownerReferences")
-            .FirstOrDefault(one => (bool?)one["controller"] == true && Text(one["kind"]) != "Node")?["name"]) ?? name;
+        var parent = Items(meta, "ownerReferences").FirstOrDefault(one => (bool?)one["controller"] == true && Text(one["kind"]) != "Node");
+        var (owner, created) = (Text(parent?["name"]) ?? name, Time(meta["creationTimestamp"]) ?? 0);
+        // A CronJob appends the scheduled minute since 1970 to the names of its Jobs. A date such as 20261201 is years away from it.
+        if (Text(parent?["kind"]) == "Job" && owner?.Split('-') is [_, .., { Length: 8 } last]
+            && int.TryParse(last, CultureInfo.InvariantCulture, out var minute)
+            && Math.Abs((created / 60_000_000_000) - minute) < 366 * TimeSpan.MinutesPerDay) owner = owner[..^9];
         var hash = "-" + Text(meta["labels"]?["pod-template-hash"]); // A Deployment appends it to the names of its ReplicaSets.
         if (owner?.EndsWith(hash, StringComparison.Ordinal) == true) owner = owner[..^hash.Length];
         var labels = chosen.Where(key => meta["labels"]?[key] is not null).Select(key => $"{key}:{Text(meta["labels"]![key])}").ToList();
@@ -38,8 +43,8 @@ internal sealed record Pod(
             select new PodContainer(container, image, app ?? ContainerLog.ProgramOf(image), isRunning, [.. RunsOf(status)]);
         return new(
             $"{space}/{name}", Text(meta["uid"]) ?? "", Text(annotations?["kubernetes.io/config.mirror"]), Text(pod["spec"]?["nodeName"]),
-            $"{space}/{owner}", labels.Count > 0 ? JsonSerializer.Serialize(labels) : "", Time(meta["creationTimestamp"]) ?? 0,
-            Time(meta["deletionTimestamp"]), [.. containers]);
+            $"{space}/{owner}", labels.Count > 0 ? JsonSerializer.Serialize(labels) : "", created, Time(meta["deletionTimestamp"]),
+            [.. containers]);
     }
 
     private static IEnumerable<ContainerRun> RunsOf(JsonNode? status)

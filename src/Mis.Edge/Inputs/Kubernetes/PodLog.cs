@@ -24,10 +24,10 @@ internal sealed partial class PodLog(string path, LogName name, KubernetesOption
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(1), MetadataTimeout = TimeSpan.FromSeconds(5);
 
     private readonly long _created = context.Time.GetTimestamp();
-    private FollowedFile? _file;
+    private FollowedFile? _file, _successor; // The latter is the empty live file after a rotation.
     private FileStatus? _empty;
     private Pod? _pod;
-    private bool _isReplaced, _needsArchive;
+    private bool _isReplaced, _needsArchive, _isUnread;
 
     public PodLogPosition Position { get; set; } = new(null, FilePosition.Start, []);
 
@@ -37,6 +37,8 @@ internal sealed partial class PodLog(string path, LogName name, KubernetesOption
 
     public bool HasArchive => _needsArchive && _file is not null;
 
+    public void Notice(string file) => _isUnread |= !SkipsExisting && Position is { Id: null, Done: [] } && FileStatus.Of(file)?.Length > 0;
+
     /// <summary>Reads one buffer, and returns whether there is more.</summary>
     public async Task<bool> ReadAsync(FileReader reader, PodCache? pods, bool mayDecompress, CancellationToken cancel)
     {
@@ -45,7 +47,8 @@ internal sealed partial class PodLog(string path, LogName name, KubernetesOption
         if (_file is not { } file) return false;
         var pod = pods?.Find(name) ?? _pod;
         if (pod is null && pods is { Error: null } && context.Time.GetElapsedTime(_created) < MetadataTimeout) return false;
-        if (file.Facts is null || !ReferenceEquals(pod, _pod)) (_pod, file.Facts) = (pod, options.FactsOf(name, pod));
+        pods?.Node ??= pod?.Node;
+        if (file.Facts is null || !ReferenceEquals(pod, _pod)) (_pod, file.Facts) = (pod, options.FactsOf(name, pod, pods?.Node));
 
         var status = FileStatus.Of(file.Handle!) ?? throw new IOException("cannot stat the file");
         file.Measure(status, context.Time);
@@ -71,7 +74,8 @@ internal sealed partial class PodLog(string path, LogName name, KubernetesOption
     public void Dispose()
     {
         _file?.Dispose();
-        (_file, _needsArchive) = (null, false);
+        _successor?.Dispose();
+        (_file, _successor, _needsArchive) = (null, null, false);
     }
 
     [GeneratedRegex(@"\.log(\.(\d{8}-\d{6}|(?<age>\d+))(\.gz)?)?\z")]
@@ -113,13 +117,19 @@ internal sealed partial class PodLog(string path, LogName name, KubernetesOption
         done = [.. files.Where(file => file.Path != path && (SkipsExisting || done.Contains(file.Id))).Select(file => file.Id!)];
         if (id is not null && !files.Exists(file => file.Id == id))
         {
-            Report("it was deleted before it was read to the end");
+            var after = _successor is null ? null : FileStatus.Of(_successor.Handle!);
+            if (after is not { } one || (one.Length > 0 && one.Identity != live?.Identity))
+                Report("it was deleted before it was read to the end");
             id = null;
         }
 
         var next = files.Where(file => !done.Contains(file.Id)).OrderBy(file => file.Id != id).FirstOrDefault();
         Position = next.Id is null || next.Id == id ? new(id, at, done) : new(next.Id, FilePosition.Start, done);
         (IsGone, _empty) = (live is null && files.Count == 0, next.Id is null ? live : null);
+        if (IsGone && _isUnread) Report("it was deleted before it was read");
+        _isUnread &= next.Id is null;
+        Dispose();
+        if (id is not null && _empty is { } empty) _successor = Follow(path, empty);
         _needsArchive = next.Id is not null && ArchiveNames.HasExtension(next.Path);
         if (next.Status is { } status && (mayDecompress || !_needsArchive))
             _file = _needsArchive ? Decompress(next.Path) : Follow(next.Path, status);

@@ -2,9 +2,9 @@ using System.Buffers;
 using System.Collections.Concurrent;
 using System.IO.Pipelines;
 using System.Net;
+using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Massif.Domain;
 using Massif.Events;
 using Microsoft.Extensions.Logging;
 
@@ -30,17 +30,18 @@ internal abstract partial class PodWatch(KubernetesOptions options, InputContext
     /// <summary>Gets or sets the resource version up to which changes were applied; null if a list is needed.</summary>
     protected string? Version { get; set; }
 
+    private string Selector => node.Length > 0 ? $"&fieldSelector=spec.nodeName%3D{Uri.EscapeDataString(node)}" : "";
+
     public virtual async Task RunAsync(CancellationToken cancel)
     {
         for (var seconds = 1; !cancel.IsCancellationRequested; seconds = Error is null ? 1 : Math.Min(2 * seconds, 30))
         {
             try
             {
-                using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
-                if (options.Api!.CaFile is { } authority)
-                    (handler.SslOptions.CertificateChainPolicy = DomainTrust.ChainPolicy()).CustomTrustStore.ImportFromPemFile(authority);
+                using var handler = ClusterTrust.CreateHandler(options.Api!.CaFile);
                 using var http = new HttpClient(handler) { Timeout = ResponseTimeout, MaxResponseContentBufferSize = MaxResponseBytes };
                 if (Version is null) await ListAsync(http, cancel);
+                else if (node.Length == 0 || Error is not null) await CheckVersionAsync(http, cancel);
                 await WatchAsync(http, cancel);
             }
             catch (HttpRequestException expired) when (expired.StatusCode == HttpStatusCode.Gone)
@@ -56,7 +57,8 @@ internal abstract partial class PodWatch(KubernetesOptions options, InputContext
                 (Error, Failures) = (error, Failures + 1);
             }
 
-            await Task.Delay(TimeSpan.FromSeconds(seconds), context.Time, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var pause = TimeSpan.FromMilliseconds(seconds * RandomNumberGenerator.GetInt32(250, 1000)); // All nodes fail together.
+            await Task.Delay(pause, context.Time, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -72,7 +74,9 @@ internal abstract partial class PodWatch(KubernetesOptions options, InputContext
     {
         for (var next = ""; Version is null;)
         {
-            using var response = await GetAsync(http, $"limit=32&continue={Uri.EscapeDataString(next)}", cancel);
+            // Only the server's cache has an index of nodes.
+            var from = next.Length == 0 && node.Length > 0 ? "resourceVersion=0" : $"continue={Uri.EscapeDataString(next)}";
+            using var response = await GetAsync(http, $"limit=32&{from}{Selector}", cancel);
             var page = JsonNode.Parse(await response.Content.ReadAsByteArrayAsync(cancel));
             var version = (string?)page?["metadata"]?["resourceVersion"] ?? throw new JsonException("the response is not a list of pods");
             if (next.Length == 0) await BeginAsync();
@@ -86,7 +90,8 @@ internal abstract partial class PodWatch(KubernetesOptions options, InputContext
     private async Task WatchAsync(HttpClient http, CancellationToken cancel)
     {
         var query = $"watch=true&allowWatchBookmarks=true&timeoutSeconds=60&resourceVersion={Uri.EscapeDataString(Version!)}";
-        using var response = await GetAsync(http, query, cancel);
+        var start = Version;
+        using var response = await GetAsync(http, query + Selector, cancel);
         if (Error is not null) LogRecovery(context.Logger, options.Name);
         Error = null;
         await BeginAsync();
@@ -99,8 +104,8 @@ internal abstract partial class PodWatch(KubernetesOptions options, InputContext
             {
                 var (change, version) = (JsonNode.Parse(rest.Slice(0, end).ToArray()), Version);
                 var (type, item) = ((string?)change?["type"], change?["object"]);
-                Version = null; // An event that fails would fail again.
                 if (type == "ERROR") throw new HttpRequestException((string?)item?["message"], null, (HttpStatusCode?)(int?)item?["code"]);
+                Version = null; // An event that fails would fail again.
                 if (type != "BOOKMARK") await ApplyAsync(Pod.Parse(item, options.Labels), type == "DELETED");
                 Version = (string?)item?["metadata"]?["resourceVersion"] ?? version;
             }
@@ -109,18 +114,26 @@ internal abstract partial class PodWatch(KubernetesOptions options, InputContext
             reader.AdvanceTo(rest.Start, rest.End);
         }
 
+        if (Version == start) await CheckVersionAsync(http, cancel);
         await EndAsync();
     }
 
+    // After a restore of etcd, the server accepts a watch from a version that it has not reached, and sends nothing.
+    private async Task CheckVersionAsync(HttpClient http, CancellationToken cancel) =>
+        (await GetAsync(http, $"limit=1&resourceVersionMatch=NotOlderThan&resourceVersion={Uri.EscapeDataString(Version!)}", cancel))
+            .Dispose();
+
     private async Task<HttpResponseMessage> GetAsync(HttpClient http, string query, CancellationToken cancel)
     {
-        if (node.Length > 0) query += $"&fieldSelector=spec.nodeName%3D{Uri.EscapeDataString(node)}";
         if (options.Api!.TokenFile is { } file) // The kubelet rotates it.
             http.DefaultRequestHeaders.Authorization = new("Bearer", (await File.ReadAllTextAsync(file, cancel)).Trim());
         var until = Version is null ? HttpCompletionOption.ResponseContentRead : HttpCompletionOption.ResponseHeadersRead;
         var response = await http.GetAsync(new Uri(options.Api.Url, "api/v1/pods?" + query), until, cancel);
         if (response.IsSuccessStatusCode) return response;
-        response.Dispose();
+        using var failed = response;
+        await failed.Content.LoadIntoBufferAsync(MaxResponseBytes, cancel).WaitAsync(ResponseTimeout, context.Time, cancel);
+        if ((await failed.Content.ReadAsStringAsync(cancel)).Contains("Too large resource version", StringComparison.Ordinal))
+            throw new HttpRequestException(null, null, HttpStatusCode.Gone);
         var advice = response.StatusCode == HttpStatusCode.Forbidden ? "; the account needs a ClusterRole with list and watch on pods" : "";
         throw new HttpRequestException($"{(int)response.StatusCode} {response.StatusCode}{advice}", null, response.StatusCode);
     }
@@ -134,6 +147,9 @@ internal sealed class PodCache(KubernetesOptions options, InputContext context) 
 {
     private readonly ConcurrentDictionary<string, Pod> _pods = [];
     private int _containers;
+
+    /// <summary>Gets or sets the node of the first pod whose log was found here.</summary>
+    public string? Node { get; set; }
 
     // By name first, because any pod can have the annotation with a static pod's UID.
     public Pod? Find(LogName log) =>

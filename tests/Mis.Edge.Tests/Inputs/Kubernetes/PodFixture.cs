@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Threading.Channels;
 using Massif.Configuration;
@@ -28,6 +29,10 @@ internal sealed class PodFixture : IAsyncDisposable
     public string[] Pods { get; set; } = [];
 
     public ConcurrentQueue<string> Watches { get; } = [];
+
+    public ConcurrentQueue<string> Lists { get; } = [];
+
+    public bool IsRestored { get; set; }
 
     public static string Cri(params string[] lines) => string.Concat(lines.Select(line => $"{Time} stdout F {line}\n"));
 
@@ -69,11 +74,12 @@ internal sealed class PodFixture : IAsyncDisposable
 
     public Task WatchAsync(int count) => Wait.UntilAsync(() => Watches.Count >= count);
 
-    public Task ServeAsync(string token = "valid")
+    public Task ServeAsync(string token = "valid", X509Certificate2? certificate = null)
     {
         Home.Write("token", token);
         var builder = WebApplication.CreateEmptyBuilder(new());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(System.Net.IPAddress.Loopback, 0));
+        builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel =>
+            kestrel.Listen(System.Net.IPAddress.Loopback, 0, port => _ = certificate is null ? port : port.UseHttps(certificate)));
         (_server = builder.Build()).Run(RespondAsync);
         return _server.StartAsync();
     }
@@ -98,8 +104,14 @@ internal sealed class PodFixture : IAsyncDisposable
             await http.Response.Body.FlushAsync();
             await foreach (var line in watch.Reader.ReadAllAsync(http.RequestAborted)) await http.Response.WriteAsync(line);
         }
+        else if (IsRestored && http.Request.Query["resourceVersionMatch"] == "NotOlderThan")
+        {
+            http.Response.StatusCode = 504;
+            await http.Response.WriteAsync("""{"message":"Timeout: Too large resource version: 7, current: 3","code":504}""");
+        }
         else
         {
+            Lists.Enqueue(http.Request.QueryString.Value!);
             var page = http.Request.Query["continue"].ToString().Length;
             var next = page + 1 < Pods.Length ? new string('+', page + 1) : "";
             await http.Response.WriteAsync(

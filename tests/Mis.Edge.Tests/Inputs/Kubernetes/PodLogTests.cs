@@ -71,6 +71,43 @@ public sealed class PodLogTests
         Assert.Contains("1.log.20261201-100000.gz is", Assert.Single(input.Gaps.Texts()), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_log_that_is_deleted_before_its_turn_is_a_gap()
+    {
+        await using var it = new PodFixture();
+        it.Append("0.log", Cri("a"));
+        string[] logs = [it.Append("0.log", Cri("b"), "zoo_u"), it.Append("1.log", "", "zoo_u")];
+        it.Append("2.log", Cri("c"), "zoo_u");
+        var room = it.Sink.Block(Cri("a").TrimEnd());
+        await using var input = it.Start(Plain);
+        await it.LinesAsync(1);
+        Array.ForEach(logs, File.Delete);
+        room.SetResult();
+        await it.LinesAsync(2);
+        Assert.Contains("shop_zoo_u/app/0.log", Assert.Single(input.Gaps.Texts()), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", 0)]
+    [InlineData("unread", 1)]
+    public async Task A_log_that_is_deleted_after_a_rotation_is_a_gap_unless_it_stayed_empty(string text, int gaps)
+    {
+        await using var it = new PodFixture();
+        Compress(it.Append("0.log.20261201-100000", Cri("a")));
+        it.Append("0.log", "");
+        var room = it.Sink.Block(Cri("b").TrimEnd());
+        await using var input = it.Start(Plain);
+        await Wait.UntilAsync(() => File.Exists(it.Home["state/position"])
+            && File.ReadAllText(it.Home["state/position"]).Contains("[\"", StringComparison.Ordinal));
+        it.Append("0.log", Cri("b"), "zoo_u");
+        await it.LinesAsync(2);
+        it.Append("0.log", text);
+        Directory.Delete(it.Home["pods/shop_web_u-web"], recursive: true);
+        room.SetResult();
+        await Wait.UntilAsync(() => !File.ReadAllText(it.Home["state/position"]).Contains("web", StringComparison.Ordinal));
+        Assert.Equal(gaps, input.Gaps.Texts().Count);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
