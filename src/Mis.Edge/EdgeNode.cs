@@ -258,7 +258,7 @@ public sealed partial class EdgeNode : INode
 
     private string? Error() => (_host.Accepts, _host.PairError ?? _host.Source.Error ?? _host.UrgentSource?.Error) switch
     {
-        (true, var standstill) => standstill,
+        (true, var standstill) => _inputs.HoldReason ?? standstill,
         (false, null) => "the spool is full: TCP senders are blocked",
         (false, var standstill) => $"the spool is full: TCP senders are blocked. {standstill}",
     };

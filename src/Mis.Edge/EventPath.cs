@@ -293,7 +293,7 @@ internal sealed class EventPath
         else
         {
             if (one != _event) one.CopyTo(_draft);
-            var arrival = new Arrival(arrived, input.IsAwaited) { Source = source, Input = input.Number };
+            var arrival = new Arrival(arrived, input.IsAwaited) { Source = source, Input = input.Number, IsReport = receipt.IsReport };
             var result = _commands.Settings.Pipeline?.Take(_draft, arrival) ?? default;
             if (result.GoesOn && _pipeline is not null) result = _pipeline.Take(_draft, arrival);
             if (result.GoesOn) Add(batchTime, now);
@@ -338,6 +338,7 @@ internal sealed class EventPath
 
         // The message may have waited for days.
         var receipt = connection with { Context = known.ContextAt(connection.Context), DefaultTime = known.ReadAt };
+        receipt.IsReport = known.Report is not null;
         Take(text, known.IsCut ? frame.Flags | EventFlags.Truncated : frame.Flags, isCut, receipt, isSameReceipt: false);
         return true;
     }

@@ -20,6 +20,9 @@ internal struct Receipt
 
     /// <summary>The time for an event whose line has none, nanoseconds since 1970 UTC; null for none.</summary>
     public long? DefaultTime;
+
+    /// <summary>Whether an agent has marked the message as its own report.</summary>
+    public bool IsReport;
 }
 
 /// <summary>One message of a bundle.</summary>

@@ -281,7 +281,7 @@ internal sealed class AgentHost : IInputHost, ICentralHost
             Severity = report.IsWarning ? SeverityWarning : SeverityNotice,
             Labels = report.Labels,
         };
-        Write(Encoding.UTF8.GetBytes(report.Text), new(facts), MessageBytesMax);
+        Write(Encoding.UTF8.GetBytes(report.Text), new(facts) { Report = [MessageLabel.Of("kind", "notice")] }, MessageBytesMax);
     }
 
     private void AddAlerts(in ClockReading now)

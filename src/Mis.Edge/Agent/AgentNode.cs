@@ -69,7 +69,9 @@ public sealed partial class AgentNode : INode
         _inputs = new(_host, _handle, _clock, new(logger, () => Health().Reason)) { Commands = _host.Demands.Inputs };
         if (_commands is not null) _inputs.Commands.Collected = _commands.Post;
         _connection = new(options, AskAsync, logger) { Backlog = () => _host.Waiting };
-        if (options.Fleet is { } limits) _applier = new(_central, limits, _host, _inputs, options.DataDirectory, keyFile: null, logger);
+        var enrollment = Path.GetDirectoryName(options.Identity?.PinnedFile);
+        if (options.Fleet is { } limits)
+            _applier = new(_central, limits, _host, _inputs, options.DataDirectory, keyFile: null, logger) { Enrollment = enrollment };
         _applier?.Restore(_clock.Read());
         AddTo(_memory);
     }
@@ -145,6 +147,7 @@ public sealed partial class AgentNode : INode
 
     private NodeHealth Health()
     {
+        if (_inputs.HoldReason is { } reason) return new(false, reason);
         if (!_host.Accepts) return new(false, $"inputs paused: the queue is full or the disk is not writable. {_disk.Error}".TrimEnd());
         return _connection.IsOpen ? new(true, "ok") : new(false, $"not connected to the edge {_options.SendTo}");
     }

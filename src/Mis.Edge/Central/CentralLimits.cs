@@ -9,6 +9,10 @@ namespace Massif.Mis.Edge.Central;
 /// <summary>The section <c>fleet</c>, with which a node opts in, and the local settings that a central configuration adds to.</summary>
 internal sealed record CentralLimits(string File, IReadOnlyList<InputOptions> Inputs, IReadOnlyList<StepOptions> Steps)
 {
+    // Other nodes on the machine have the same user, and reading a gateway's output would be a loop.
+    private static readonly string[] Shared =
+        ["/etc/massif/", "/var/lib/massif", "/var/lib/massif-agent/", "/var/log/massif/", "/var/backups/massif/"];
+
     public required IReadOnlyList<FilePattern> Paths { get; init; }
 
     public required IReadOnlyList<(int First, int Last)> Ports { get; init; }
@@ -31,6 +35,8 @@ internal sealed record CentralLimits(string File, IReadOnlyList<InputOptions> In
             AllowsParsing = map.Flag("parsing", !steps.Any(step => step.Kind is "drop" or "keep" or ChannelStep.Key or AnonymiseStep.Kind)),
             Key = map.Text("key_file", "").Length > 0 ? AnonymiseStep.ReadKey(map) : null,
         };
+        if (limits.Key is { } key && steps.Any(step => step.Create() is AnonymiseStep local && local.Uses(key)))
+            map.Error("key_file", "has the key of a local step, whose pseudonyms the center could then look up; create another key");
         map.End();
         return limits;
     }
@@ -50,6 +56,7 @@ internal sealed record CentralLimits(string File, IReadOnlyList<InputOptions> In
             for (var path = file; path is not null; path = Path.GetDirectoryName(path)) chain.Add(EntryStatus.Of(path)?.Identity);
             if (!Paths.Any(root => Depth(root.Text) >= 0)) return "it is outside fleet.paths";
             if (Depth(home) == 1 || denied.Any(path => Depth(path) >= 0)) return "it belongs to this node's configuration, keys or data";
+            if (Shared.Any(path => file.StartsWith(path, StringComparison.Ordinal) || Depth(path) >= 0)) return "it belongs to Massif";
             return Inputs.FirstOrDefault(input => input.ReadsFile(file)) is { } local ? $"the local input {local.Name} reads it" : null;
 
             int Depth(string? path) => path is not null && EntryStatus.Of(path) is { } entry ? chain.IndexOf(entry.Identity) : -1;

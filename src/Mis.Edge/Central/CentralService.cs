@@ -5,6 +5,7 @@ using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Positions;
 using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Pipeline;
 using Massif.Reb.Kernel;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
@@ -30,15 +31,23 @@ internal interface ICentralHost
 internal sealed partial class CentralService(
     CentralSlot slot, CentralLimits limits, ICentralHost host, HostWithInputs intake, string data, string? keyFile, ILogger logger)
 {
-    private const int TickMs = 200, RetryMs = 10_000, NumbersMax = 4_096, ErrorLengthMax = 300;
+    private const int TickMs = 200, RetryMs = 10_000, RoomMs = 2_000, NumbersMax = 4_096, ErrorLengthMax = 300;
 
-    private readonly StateFile _file = new(data, "central.json");
     private readonly Func<string, string?> _guard = limits.Guard(data, keyFile);
     private readonly List<InputOptions> _numbered = [.. limits.Inputs];
     private readonly Dictionary<string, AddedInput> _inputs = [];
     private CentralRevision _wanted = new(0, "");
     private long _revision;
     private string? _error;
+    private bool _isKnown; // Whether _wanted was stored or offered.
+
+    /// <summary>Gets the directory of an agent's enrollment. It holds the revision, because another one can have another group.</summary>
+    public string? Enrollment { get; init; }
+
+    private StateFile Stored => new(Enrollment ?? data, "central.json");
+
+    // A text that is rejected has no steps to inspect.
+    private bool MayAnonymize => !_isKnown || _wanted.Text.Contains(AnonymiseStep.Kind, StringComparison.Ordinal);
 
     /// <summary>Gets the configuration that runs. Any thread may read it.</summary>
     public CentralDocument Current { get; private set; } = new(new Dictionary<string, InputOptions>(), [], []);
@@ -57,15 +66,21 @@ internal sealed partial class CentralService(
     {
         try
         {
-            if (_file.Read() is { } bytes)
+            var bytes = Stored.Read();
+            if (bytes is not null)
                 _wanted = ApiJson.TryRead<CentralRevision>(bytes) ?? throw new IOException("central.json is corrupt");
+            _isKnown = bytes is not null || Enrollment is null;
+            if (!_isKnown) intake.Hold("inputs paused until the edge has sent the group's central configuration");
             (Current, _revision) = (Read(), _wanted.Number);
             host.Configure(Current, Number(), now);
         }
         catch (Exception failure)
         {
             _error = failure.Message;
+            if (MayAnonymize) intake.Hold("inputs paused until a central configuration applies, because the stored one may anonymize");
         }
+
+        if (intake.HoldReason is { } reason) LogStatus(logger, LogLevel.Warning, reason);
 
         slot.Status = new(_revision);
     }
@@ -88,9 +103,11 @@ internal sealed partial class CentralService(
                     _inputs[key] = intake.Add(input, NumberOf(input), _guard);
                 await ReportAsync(cancel);
                 Poll?.Invoke();
-                var offered = slot.Offered ?? _wanted;
-                if (offered == _wanted && (_error is null || waited < RetryMs)) await Task.Delay(TickMs, cancel);
+                var offered = slot.Offered ?? (_isKnown ? _wanted : null);
+                var isSettled = _isKnown && offered == _wanted && (_error is null || waited < RetryMs);
+                if (offered is null || isSettled) await Task.Delay(TickMs, cancel);
                 else (waited, _error) = (0, await ApplyAsync(offered, cancel));
+                if (_isKnown && (_error is null || !MayAnonymize)) intake.Resume();
             }
         }
         finally
@@ -102,7 +119,7 @@ internal sealed partial class CentralService(
     /// <summary>Returns the error, if any. Everything that can fail comes first, so that a retry disturbs no running input.</summary>
     private async Task<string?> ApplyAsync(CentralRevision offered, CancellationToken cancel)
     {
-        _wanted = offered;
+        (_wanted, _isKnown) = (offered, true);
         CentralDocument next;
         try
         {
@@ -111,16 +128,17 @@ internal sealed partial class CentralService(
             if (_numbered.Count + next.Inputs.Count > NumbersMax) return "too many input names were used since the start; restart the node";
             foreach (var (_, input) in next.Inputs.Where(one => !_inputs.ContainsKey(one.Key)))
                 intake.Probe(input, ownsPort: running.Exists(one => CentralReader.SharePort(one, input)));
-            _file.Write(Encoding.UTF8.GetBytes(ApiJson.Write(_wanted)));
+            if (Current.Inputs.Any(one => one.Value.Listens is not null && !next.Inputs.ContainsKey(one.Key))
+                && intake.Accepting is var room && await Task.WhenAny(room, Task.Delay(RoomMs, cancel)) != room)
+                return "the spool or queue is full, so a listener cannot close without loss";
+            Stored.Write(Encoding.UTF8.GetBytes(ApiJson.Write(_wanted)));
         }
         catch (Exception failure)
         {
             return failure.Message;
         }
 
-        List<string> leaving = [.. _inputs.Keys.Except(next.Inputs.Keys)];
-        if (leaving.Count > 0) await intake.Accepting.WaitAsync(cancel); // With a full spool, a listener could not read to the end.
-        await StopAsync(leaving);
+        await StopAsync([.. _inputs.Keys.Except(next.Inputs.Keys)]);
         var inputs = next.Inputs.ToDictionary(one => one.Key, one => Current.Inputs.GetValueOrDefault(one.Key, one.Value));
         Current = next with { Inputs = inputs };
         await intake.CallAsync(now => host.Configure(Current, Number(), now), cancel);
@@ -147,6 +165,7 @@ internal sealed partial class CentralService(
     private async Task ReportAsync(CancellationToken cancel)
     {
         var error = _error ?? _inputs.Values.Select(input => input.Error).FirstOrDefault(one => one is not null);
+        if (error is not null && intake.HoldReason is not null) error = $"inputs paused: {error}";
         error = error?[..Math.Min(error.Length, ErrorLengthMax)].ReplaceLineEndings(" ");
         var status = new ConfigurationStatus(_revision, error is null ? null : _wanted.Number, error);
         if (status == slot.Status) return;

@@ -16,6 +16,9 @@ internal sealed class AddedInput : IAsyncDisposable
 
     public EdgeInputs Input { get; }
 
+    /// <summary>Gets the input's number, unless it is a listener.</summary>
+    public int? Reader { get; init; }
+
     public string? Error { get; private set; }
 
     public async ValueTask DisposeAsync()

@@ -54,10 +54,10 @@ internal sealed partial class EdgeInputs : IDisposable
     }
 
     /// <summary>Returns the services that run the inputs; called once.</summary>
-    public IEnumerable<Service> Services() =>
+    public IEnumerable<Service> Services(Task? after = null) =>
     [
         new("reports", ReportAsync), // The first service stops last, so it reports all losses.
-        .. _inputs.Select((one, i) => ServiceOf(one.Name, one.Input, i)),
+        .. _inputs.Select((one, i) => ServiceOf(one.Name, one.Input, i, after)),
     ];
 
     public IEnumerable<string> Warnings() =>
@@ -95,12 +95,13 @@ internal sealed partial class EdgeInputs : IDisposable
     }
 
     /// <summary>The first run uses the input as opened at the start; later runs open it again.</summary>
-    private Service ServiceOf(string name, IInput input, int number)
+    private Service ServiceOf(string name, IInput input, int number, Task? after)
     {
         var isOpen = _isOpen;
         return new($"listener-{name}", async cancel =>
         {
             using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel, _end.Token);
+            if (after is not null) await after.WaitAsync(end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (RunsInTurns(number))
             {
                 await RunInTurnAsync(number, end.Token);

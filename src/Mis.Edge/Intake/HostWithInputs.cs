@@ -21,11 +21,14 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
 {
     private readonly InputGate _gate = new(handle);
     private readonly CancellationTokenSource _shutdown = new();
+    private readonly TaskCompletionSource _resumed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ImmutableList<EdgeInputs> _inputs = [];
     private (InputContext Context, Func<bool> HoldsTurn) _shared;
 
     /// <summary>Gets a task that completes when the host accepts input.</summary>
     public Task Accepting => _gate.Accepting;
+
+    public string? HoldReason { get; private set; }
 
     /// <summary>Gets what runs on the host's thread after each turn.</summary>
     public Action? AfterTurn { get; init; }
@@ -66,7 +69,16 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         var context = new InputContext(0, _gate, TimeProvider.System) { Logger = logger, Commands = Commands, StateDirectory = directory };
         (_shared, _inputs) = ((context, holdsTurn), [new(options, _gate, context with { Sign = Sign, Config = Config }, holdsTurn)]);
         _inputs[0].Open();
-        return _inputs[0].Services();
+        return _inputs[0].Services(HoldReason is null ? null : _resumed.Task);
+    }
+
+    /// <summary>Keeps the local inputs from running; call it before they open. The gate would let their data pass at a stop.</summary>
+    public void Hold(string reason) => HoldReason = reason;
+
+    public void Resume()
+    {
+        HoldReason = null;
+        _resumed.TrySetResult();
     }
 
     /// <summary>Throws if an input could not be opened. It accepts no connection, and skips a port that another input will free.</summary>
@@ -99,12 +111,13 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         var context = _shared.Context with { Number = number, FileGuard = guard, Shutdown = _shutdown.Token };
         var input = new EdgeInputs([options], _gate, context, _shared.HoldsTurn);
         ImmutableInterlocked.Update(ref _inputs, all => all.Add(input));
-        return new(options.Name, input);
+        return new(options.Name, input) { Reader = options.Listens is null ? number : null };
     }
 
     public async Task RemoveAsync(AddedInput added)
     {
-        await added.DisposeAsync();
+        var stop = added.DisposeAsync().AsTask();
+        await (added.Reader is { } number ? _gate.ReleaseUntilAsync(number, stop) : stop);
         await _gate.DrainAsync(_shutdown.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         ImmutableInterlocked.Update(ref _inputs, all => all.Remove(added.Input));
     }

@@ -46,6 +46,7 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     private readonly ConcurrentDictionary<int, SemaphoreSlim> _turns = []; // By the number of the input.
     private readonly ConcurrentDictionary<long, TaskCompletionSource> _questions = [];
     private readonly ConcurrentDictionary<int, long> _accepted = []; // Datagrams, by the number of the input.
+    private readonly ConcurrentDictionary<int, TaskCompletionSource> _stopping = []; // By the number of the input.
     private long _lastQuestion;
     private long _datagramBytes;
     private readonly Lock _lock = new();
@@ -114,6 +115,14 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
             _open.TrySetResult();
             _openForUrgent.TrySetResult();
         }
+    }
+
+    /// <summary>Like <see cref="Release"/>, for the messages of one input that is stopping.</summary>
+    public async Task ReleaseUntilAsync(int input, Task stopped)
+    {
+        Stopping(input).TrySetResult();
+        await stopped;
+        _stopping.TryRemove(input, out _);
     }
 
     /// <inheritdoc />
@@ -191,7 +200,7 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     /// <inheritdoc />
     public async ValueTask Message(int input, ReadOnlyMemory<byte> bytes, IPEndPoint? peer, MessageFacts? known = null)
     {
-        await OpenFor(~input);
+        if (OpenFor(~input) is { IsCompleted: false } open) await Task.WhenAny(open, Stopping(input).Task);
         await PostInTurnAsync(new(EdgeInputKind.Message, default, input, 0, bytes, peer, Known: known));
     }
 
@@ -253,6 +262,9 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
         if (open) gate.TrySetResult();
         return open || !gate.Task.IsCompleted ? gate : new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
+
+    private TaskCompletionSource Stopping(int input) =>
+        _stopping.GetOrAdd(input, static _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
 
     private Task OpenFor(long sender) =>
         _open.Task is var all && (all.IsCompleted || _paused.ContainsKey(sender)) ? all : _openForUrgent.Task;

@@ -53,6 +53,8 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
     public AnonymiseStep Except(IEnumerable<byte[]> labels) =>
         new(named, new(excepted.Fields, [.. excepted.Labels, .. labels.Where(label => !named.Has(label))]), form, pseudonyms);
 
+    public bool Uses(Pseudonyms key) => pseudonyms?.Of("key"u8).SequenceEqual(key.Of("key"u8)) == true;
+
     public override StepResult Take(EventDraft draft, in EventView view, Arrival arrival) => Take(draft, view, isParsed: true);
 
     /// <summary>Replaces the values in an event.</summary>

@@ -148,7 +148,7 @@ public sealed class EventPipeline
             var view = _seen.View;
             if (options.If is { } condition && condition.Holds(view) == step.IsForOthers) continue;
             // Agents report commands and configurations as ordinary messages, which the center must not suppress.
-            if (i >= _local && step is not AnonymiseStep && view.Text(EventField.App).SequenceEqual("massif-agent"u8)) continue;
+            if (i >= _local && step is not AnonymiseStep && arrival.IsReport) continue;
             var result = step.Take(draft, view, arrival);
             if (result is StepResult.Changed or StepResult.Dropped or StepResult.Merged) events.Add();
             if (result is not (StepResult.Passed or StepResult.Changed)) return new(result, i + 1);

@@ -39,6 +39,9 @@ public readonly record struct Arrival(Instant Now, bool IsAwaited)
     /// <summary>Gets the number of its input; null if it comes from an earlier step, and so can be of any input.</summary>
     public int? Input { get; init; }
 
+    /// <summary>Gets whether an agent has marked it as its own report, which no line that the agent reads can do.</summary>
+    public bool IsReport { get; init; }
+
     /// <summary>Gets what an agent sends with its line; null on an edge.</summary>
     public StrongBox<AgentFacts>? Known { get; init; }
 }

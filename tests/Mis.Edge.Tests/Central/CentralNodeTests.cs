@@ -171,6 +171,113 @@ public sealed class CentralNodeTests : IDisposable
         Assert.Equal(["open"], Messages(one => one.Dataset != "massif"));
     }
 
+    [Fact]
+    public async Task Inputs_wait_while_a_stored_anonymization_cannot_be_restored()
+    {
+        var (steps, own) = ($"{CentralReaderTests.Door}pipeline: [{Mask}]", $"files: [{{name: own, paths: [{_logs}/own.log]}}]");
+        await using (await StartAsync(Limits)) await SetAsync(1, $"{steps}\ninputs: {{{Files("a.log")}}}");
+        File.Delete(Path.Combine(_config!.Options.DataDirectory, "fleet.json"));
+        Append("own.log", "eve");
+        foreach (var repairs in new[] { false, true })
+        {
+            await using var node = await StartAsync("fleet: {}", own);
+            Assert.StartsWith("inputs paused", (await SetAsync(2, $"{steps}\ninputs: {{{Listener}}}")).Error, StringComparison.Ordinal);
+            if (!repairs) continue;
+            await SetAsync(3, steps);
+            await CountAsync("events_total{listener=\"own\"}", 1);
+        }
+
+        Assert.Equal(["***"], Messages(one => one.Dataset != "massif"));
+    }
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
+    public async Task A_corrupt_stored_revision_is_replaced_only_by_an_offer()
+    {
+        await using (await StartAsync(Limits)) await SetAsync(1, "{}");
+        File.Delete(Path.Combine(_config!.Options.DataDirectory, "fleet.json"));
+        await File.WriteAllTextAsync(Path.Combine(_config.Options.DataDirectory, "central.json"), "{");
+        await using var node = await StartAsync(Limits);
+        var polls = 0;
+        SetPoll(ApplierOf(_edge), () => polls++);
+        await Wait.UntilAsync(() => polls > 53); // A retry is due after 50.
+        Assert.Matches("inputs paused.*corrupt", SlotOf(_edge).Status!.Error);
+        SlotOf(_edge).Offer(0, "");
+        await Wait.UntilAsync(() => SlotOf(_edge).Status!.Error is null);
+    }
+
+    [Fact]
+    public async Task An_enrolled_agent_waits_for_its_first_offer_only()
+    {
+        var options = AgentWith($"inputs: {{{Files("a.log")}}}");
+        var identity = new AgentIdentity(options.DataDirectory, new("name", "edge", "group", "token"));
+        Directory.CreateDirectory(Path.GetDirectoryName(identity.PinnedFile)!);
+        File.Copy(Directory.GetFiles(_made.At(""), "domain.yaml", SearchOption.AllDirectories)[0], identity.PinnedFile);
+        Append("a.log", "eve");
+        await RunAsync(options with { Identity = identity }, async agent =>
+        {
+            Assert.StartsWith("inputs paused until", Health(agent).Reason, StringComparison.Ordinal);
+            Assert.Equal(0, HostOf(agent).Waiting);
+            SlotOf(agent).Offer(0, "");
+            await Wait.UntilAsync(() => HostOf(agent).Waiting == 1);
+        });
+        Append("a.log", "bob");
+        await RunAsync(options with { Identity = identity }, agent => Wait.UntilAsync(() => HostOf(agent).Waiting == 2));
+    }
+
+    [Fact]
+    public Task A_full_queue_delays_only_the_removal_of_a_listener() =>
+        RunAsync(AgentWith("") with { QueueLimitBytes = 1 << 20 }, async agent =>
+        {
+            Append("a.log", [.. Enumerable.Repeat(new string('x', 200), 40_000)]);
+            var listener = Listener.Replace("tcp", "udp", StringComparison.Ordinal);
+            SlotOf(agent).Offer(1, $"inputs: {{{listener}, {Files("a.log")}}}");
+            await Wait.UntilAsync(() => HostOf(agent) is { Waiting: > 1000, Accepts: false });
+            SlotOf(agent).Offer(2, $"inputs: {{{listener}}}");
+            await Wait.UntilAsync(() => SlotOf(agent).Status!.Revision == 2);
+            SlotOf(agent).Offer(3, "{}");
+            await Wait.UntilAsync(() => SlotOf(agent).Status is { Rejected: 3 } or { Revision: 3 });
+            Assert.Contains("is full", SlotOf(agent).Status!.Error, StringComparison.Ordinal);
+        });
+
+    [Fact]
+    public async Task A_line_that_names_the_agent_does_not_skip_central_steps()
+    {
+        await File.WriteAllTextAsync($"{_logs}/a.log", "<13>Dec  1 10:00:00 gate massif-agent: claimed\n" + Line("eve"));
+        await using (await StartAsync(Limits))
+        {
+            await SetAsync(1, $"inputs: {{{Files("a.log")}}}\npipeline: [{{keep: doors, if: process.name == doord}}]");
+            await CountAsync("events_total{listener=\"shop\"}", 2);
+        }
+
+        Assert.Equal(["eve"], Messages(one => one.Dataset != "massif"));
+    }
+
+    [Theory]
+    [InlineData("/var/log/massif/events.jsonl", true)]
+    [InlineData("/etc/massif/nodes/core1/key.pem", true)]
+    [InlineData("/var/lib/massif-holder/a", true)]
+    [InlineData("/var/backups/massif/a", true)]
+    [InlineData("/var/log/massif-shop.log", false)]
+    public void The_guard_knows_the_directories_of_other_nodes(string path, bool isDenied)
+    {
+        var limits = AgentWith("").Fleet! with { Paths = [new("/")] };
+        Assert.Equal(isDenied, limits.Guard(_logs, null)(path) is not null);
+    }
+
+    [Theory]
+    [InlineData("copy", 1)]
+    [InlineData("other", 0)]
+    public void The_central_key_must_differ_from_local_ones(string key, int count)
+    {
+        foreach (var name in new[] { "own", "other" }) Edge.Pipeline.Pseudonyms.CreateKey(_made.At(name));
+        File.Copy(_made.At("own"), _made.At("copy"));
+        const string Local = "pipeline: [{anonymise: {fields: [user.name], how: pseudonym, key_file: own}}]";
+        File.WriteAllText(_made.At("agent.yaml"), $"send_to: {OwnAddress.Value}:{_port}\n{Local}\nfleet: {{key_file: {key}}}");
+        var (_, errors) = AgentOptions.Load(_made.At("agent.yaml"));
+        Assert.Equal(Enumerable.Repeat("fleet.key_file", count), errors.Select(error => error.Key));
+    }
+
     public void Dispose()
     {
         _config?.Dispose();
@@ -185,6 +292,33 @@ public sealed class CentralNodeTests : IDisposable
 
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_central")]
     private static extern ref CentralSlot SlotOf(AgentNode node);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_host")]
+    private static extern ref AgentHost HostOf(AgentNode node);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_applier")]
+    private static extern ref CentralService ApplierOf(EdgeNode node);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "set_Poll")]
+    private static extern void SetPoll(CentralService service, Action poll);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method)]
+    private static extern NodeHealth Health(AgentNode node);
+
+    private static async Task RunAsync(AgentOptions options, Func<AgentNode, Task> test)
+    {
+        var (agent, log) = (default(INode), NullLogger.Instance);
+        await using (await NodeHost.StartAsync("agent", async (tree, _) => agent = await AgentNode.StartAsync(options, tree, log), log))
+            await test((AgentNode)agent!);
+    }
+
+    private AgentOptions AgentWith(string more)
+    {
+        File.WriteAllText(_made.At("agent.yaml"), $"send_to: {OwnAddress.Value}:{_port}\n{Limits}\n{more}");
+        var (options, errors) = AgentOptions.Load(_made.At("agent.yaml"));
+        Assert.Empty(errors);
+        return options!;
+    }
 
     private static string Line(string user) => $"<13>Dec  1 10:00:00 gate doord: {user}\n";
 
