@@ -5,7 +5,7 @@ namespace Massif.Packaging.Tests;
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class AuditTests(Packages packages)
 {
-    private const string Canary = "system.text.regularexpressions";
+    private const string Canary = "log4net";
     private const string Audit = """packaging/audit "$2" """, Build = """PUBLISHED=$2 packaging/build "$2/out" """;
 
     // The server has its own network, so the port is free.
@@ -25,7 +25,7 @@ public sealed class AuditTests(Packages packages)
     [ToolFact("python3", asRoot: true)]
     public async Task A_vulnerable_runtime_or_transitive_package_fails_the_build()
     {
-        foreach (var package in new[] { "microsoft.netcore.app.runtime.linux-", "microsoft.aspnetcore.app.runtime.linux-", "libsodium" })
+        foreach (var package in new[] { "microsoft.netcore.app.runtime.linux-", "system.text.json", "libsodium" })
             await ExpectAsync(Build, [Canary, package, $"{package}x64", $"{package}arm64"], 1, $"'{package}.* known (.|\n)*the runtime\n$");
         await ExpectAsync($"AUDIT_ACCEPT=https://advisories.example/libsodium {Audit}", [Canary, "libsodium"], 0, "accepted: .*libsodium");
     }
