@@ -26,7 +26,7 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
     private const int SilentMilliseconds = 120_000; // Otherwise the system needs a quarter of an hour to notice that a machine is gone.
 
     private static readonly TimeSpan OpeningMax = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan EndingMax = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan EndingMax = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(10);
 
     private int _isOpen;
@@ -146,6 +146,11 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
                 await sending.WaitAsync(EndingMax, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 if (sending.IsCompleted) await CloseAsync(receiving);
             }
+            else
+            {
+                // A write to an edge that has stopped can fail before its last acknowledgements are read.
+                await receiving.WaitAsync(EndingMax, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
 
             await end.CancelAsync();
             await stream.DisposeAsync(); // Ends the reads and writes that still wait.
@@ -194,20 +199,21 @@ internal sealed partial class EdgeConnection(AgentOptions options, Func<Action<A
             while (true)
             {
                 var length = await ReadAsync(CancellationToken.None);
-                var before = Take(_in.AsSpan(0, length), out var answers);
-                if (answers == 0) continue;
-                await ask(host => host.Acknowledge(before));
-                _window.Release(answers);
+                var before = Take(_in.AsSpan(0, length), out var answers, out var isClosing);
+                if (answers > 0) await ask(host => host.Acknowledge(before)); // The last ones can arrive together with the end.
+                if (isClosing) throw new IOException("the edge closed the session");
+                if (answers > 0) _window.Release(answers);
             }
         }
 
         /// <summary>Takes acknowledgements. Returns the number before which all messages are acknowledged.</summary>
-        private long Take(ReadOnlySpan<byte> bytes, out int answers)
+        private long Take(ReadOnlySpan<byte> bytes, out int answers, out bool isClosing)
         {
-            (var before, answers) = (0L, 0);
+            (var before, answers, isClosing) = (0L, 0, false);
             while (_responses.TryRead(ref bytes, out var response))
             {
-                if (response.IsClosing) throw new IOException("the edge closed the session");
+                isClosing = response.IsClosing;
+                if (isClosing) return before;
                 if (!response.IsGood && _sent.IsEmpty) continue; // The answer to the end of the session.
                 if (!response.IsGood) throw new IOException($"the edge rejected a message: {response.Text}");
                 _answered = After(_answered);
