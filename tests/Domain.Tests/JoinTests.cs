@@ -49,6 +49,9 @@ public sealed class JoinTests : IAsyncLifetime, IDisposable
         Assert.True(await _invitation.DeliverAsync(FilesFor(keys)));
         await _invitation.FinishAsync(JoinOutcome.Proposed);
         Assert.Equal(JoinOutcome.Proposed, (await joining).Outcome);
+        Assert.Equal(JoinOutcome.Proposed, (await JoinAsync(Token, "bob")).Outcome);
+        Joiner.Confirm(Token, _made.At("bob"));
+        Assert.Equal(JoinOutcome.Repeated, (await JoinAsync(Token, "bob")).Outcome);
         using var certificate = X509Certificate2.CreateFromPemFile(_made.At("bob", "cert.pem"), _made.At("bob", "key.pem"));
         Assert.Equal("spiffe://acme/operator/bob", DomainTrust.NameOf(certificate));
 

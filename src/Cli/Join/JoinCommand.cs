@@ -20,6 +20,7 @@ internal static class JoinCommand
         var install = new Option<bool>("--install") { Description = "Use /etc/massif, and enable and start the systemd unit. Needs root." };
         var replace = new Option<bool>("--replace") { Description = "With --install, move the old node to /etc/massif/replaced." };
         var wait = new Option<bool>("--wait") { Description = "With --install, wait for a new domain's other machines in the foreground." };
+        var confirmed = new Option<bool>("--confirmed") { Description = "On a second run, state that the domain has accepted the keys." };
         var command = new Command(
             "join",
             "Join a domain with a single-use token. The command generates private keys, which never leave this machine, and receives " +
@@ -29,7 +30,7 @@ internal static class JoinCommand
             "1: Joining failed or is unconfirmed, or the unit does not run.\n2: Invalid arguments.\n" +
             "6: The directory is complete, and the change is a proposal that needs more signatures.")
         {
-            token, directory, install, replace, wait,
+            token, directory, install, replace, wait, confirmed,
         };
         command.SetAction(async (parse, cancel) =>
         {
@@ -43,6 +44,7 @@ internal static class JoinCommand
                 var installer = parse.GetValue(install) ? new JoinInstaller(read, terminal) : null;
                 home = installer is null ? home! : await installer.PrepareAsync(parse.GetValue(replace));
                 var waits = installer is null || parse.GetValue(wait);
+                if (parse.GetValue(confirmed)) Joiner.Confirm(read, home);
                 var result = await Joiner.JoinAsync(read, home, TimeProvider.System, KeepsWaiting, cancel);
                 var code = result.Outcome == JoinOutcome.Waiting ? ExitCodes.Ok : Print(parse, read, home, result, installer is not null);
                 if (installer is not null && code == ExitCodes.Ok)
@@ -69,7 +71,7 @@ internal static class JoinCommand
         var domain = DomainDescription.Load(Path.Combine(home, "domain.yaml")).Domain;
         var isHolder = domain?.Operators.Any(one => one.Id == token.Id && one.Role == OperatorRole.Holder) is true;
         var settings = Path.Combine(home, token.Role == DomainTrust.ConsoleRole ? "console.yaml" : "node.yaml");
-        var use = installs ? "run this line again to start it." : token.Role == DomainTrust.OperatorRole
+        var use = installs ? "run this line again with --confirmed." : token.Role == DomainTrust.OperatorRole
             ? $"use it with: massif {(isHolder ? "ledger keep DIR" : "status")} --domain {home}"
             : token.Role == DomainTrust.WardenRole
             ? $"review the files in {home}, stop {token.Id}, and run: massif warden -c {Path.Combine(home, NewWarden.FileName)}"

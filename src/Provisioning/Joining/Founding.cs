@@ -57,6 +57,7 @@ public sealed class Founding : IAsyncDisposable
     {
         if (!File.Exists(At("name")) && !File.Exists(DomainFile)) CreateAuthority();
         if (File.ReadAllText(At("name")) is var name && name != _options.Name) throw new JoinException($"Continue with --name {name}.");
+        if (!File.Exists(DomainFile)) AtomicFile.Write(At("rules.yaml"), _options.RulesText);
         foreach (var guest in _guests)
         {
             if (JoinRecord.Read(At($"{guest.Id}.json")) is not { } record) continue;
@@ -91,10 +92,10 @@ public sealed class Founding : IAsyncDisposable
         return open.ConvertAll(guest => (guest.Summary, guest.Token!));
     }
 
-    /// <summary>Waits until all have joined or the tokens have expired. Returns the IDs that are missing, also when cancelled.</summary>
+    /// <summary>Waits until all have joined or a token has expired. Returns the IDs that are missing, also when cancelled.</summary>
     public async Task<string> WaitAsync(CancellationToken cancel)
     {
-        var left = _guests.Where(guest => guest.Keys is null).Max(guest => guest.Token?.Expires) - _time.GetUtcNow();
+        var left = _guests.Where(guest => guest.Keys is null).Min(guest => guest.Token?.Expires) - _time.GetUtcNow();
         await Task.WhenAny(_founded.Task, Task.Delay(left > TimeSpan.Zero ? left.Value : TimeSpan.Zero, _time, cancel));
         var missing = Missing;
         if (missing == "" || _founded.Task.IsFaulted) await _founded.Task;
@@ -154,7 +155,6 @@ public sealed class Founding : IAsyncDisposable
         AuthorityFiles.Write(_path, authority);
         DomainFiles.WriteIdentity(OperatorHome, certificate, null);
         AtomicFile.Write(Path.Combine(OperatorHome, "key.pem"), keys.ExportPem(), isPrivate: true);
-        File.WriteAllText(At("rules.yaml"), _options.RulesText);
         Joiner.Sync(_path);
         AtomicFile.Write(At("name"), _options.Name);
     }

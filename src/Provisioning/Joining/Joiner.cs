@@ -27,8 +27,16 @@ public static class Joiner
 
     /// <summary>Returns whether a directory was filled with this token.</summary>
     public static bool HasJoined(JoinToken token, string directory) =>
-        JoinRecord.Read(Path.Combine(directory, RecordFile)) is { Result.Outcome: JoinOutcome.Repeated } record
+        JoinRecord.Read(Path.Combine(directory, RecordFile)) is { Result.Outcome: not JoinOutcome.Waiting } record
         && record.Token == NameOf(token);
+
+    /// <summary>Records the operator's word that the domain lists the keys of a directory that was filled with this token.</summary>
+    public static void Confirm(JoinToken token, string directory)
+    {
+        var file = Path.Combine(directory, RecordFile);
+        if (HasJoined(token, directory) && JoinRecord.Read(file) is { Result: { Outcome: not JoinOutcome.Repeated } result } record)
+            Remember(record, result with { Outcome = JoinOutcome.InForce }, directory);
+    }
 
     /// <summary>Generates keys, uses the token, and fills a directory. Continues an interrupted run with the same keys.</summary>
     /// <param name="token">The token.</param>
@@ -44,7 +52,7 @@ public static class Joiner
         var (record, name, isNew) = (JoinRecord.Read(file), NameOf(token), !Directory.Exists(directory));
         if (HasJoined(token, directory)) return record!.Result!;
         var isTaken = record is not null
-            ? record.Result?.Outcome == JoinOutcome.Repeated || record.Token.Split(' ')[0] != name.Split(' ')[0]
+            ? record.Result is { Outcome: not JoinOutcome.Waiting } || record.Token.Split(' ')[0] != name.Split(' ')[0]
             : File.Exists(directory) || (!isNew && Directory.GetFileSystemEntries(directory)
                 .Any(entry => Path.GetFileName(entry) is not (VolumeFolder or RecordFile + ".new")));
         if (isTaken)
@@ -101,6 +109,14 @@ public static class Joiner
         }
     }
 
+    /// <summary>Stores the result of a second run, which succeeds only if the first has.</summary>
+    private static JoinResult Remember(JoinRecord record, JoinResult result, string directory)
+    {
+        var again = result.Outcome == JoinOutcome.InForce ? result with { Outcome = JoinOutcome.Repeated } : result;
+        (record with { Result = again }).Write(Path.Combine(directory, RecordFile));
+        return result;
+    }
+
     private static string NameOf(JoinToken token) =>
         $"{token.Role}/{token.Id} {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token.ToString())))}";
 
@@ -134,12 +150,13 @@ public static class Joiner
         if (response.Missing is not null) return (null, response.Missing);
         if (response.Files is not { } files) throw new JoinException(response.Error ?? "The inviter sent no files.");
         var result = Store(token, record.Keys!, files, authority, directory);
-        (record with { Result = result with { Outcome = JoinOutcome.Repeated } }).Write(Path.Combine(directory, RecordFile));
+        result = Remember(record, result with { Outcome = response.Outcome ?? JoinOutcome.Unconfirmed }, directory);
+        if (response.Outcome is not null) return (result, null);
         try
         {
-            if (response.Outcome is null) await new JoinMessage().WriteAsync(stream, timeout.Token);
-            var outcome = response.Outcome ?? (await JoinMessage.ReadAsync(stream, JoinMessage.SmallBytes, timeout.Token)).Outcome;
-            return (result with { Outcome = outcome ?? JoinOutcome.Unconfirmed }, null);
+            await new JoinMessage().WriteAsync(stream, timeout.Token);
+            var outcome = (await JoinMessage.ReadAsync(stream, JoinMessage.SmallBytes, timeout.Token)).Outcome;
+            return (Remember(record, result with { Outcome = outcome ?? JoinOutcome.Unconfirmed }, directory), null);
         }
         catch (Exception e) when (JoinListener.IsConnectionError(e))
         {

@@ -60,7 +60,7 @@ spec:
       initContainers:
         - name: join
           {{- include "massif.container" $ | nindent 10 }}
-          command: [sh, -c, exec massif join - /data/node </join/token]
+          command: [sh, -c, exec massif join - /data/node --confirmed </join/token]
           env: [{name: MASSIF_KEY_GROUP, value: "5514"}]
           resources: {{ toJson $node.resources }}
           volumeMounts: [{name: data, mountPath: /data}, {name: tmp, mountPath: /tmp}, {name: join, mountPath: /join}]
