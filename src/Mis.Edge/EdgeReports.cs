@@ -128,7 +128,7 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
         foreach (var request in requests)
         {
             var draft = path.BeginInternal(EventActions.Command, $"the agent {request.Name} asks to enroll", now);
-            SendReport(draft, "0", Enrollment.ReportState, ApiJson.Write(request), now);
+            SendReport(draft, "0", Enrollment.ReportState, request.ToString(), now);
         }
     }
 

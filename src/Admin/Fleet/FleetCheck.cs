@@ -24,6 +24,8 @@ internal sealed class FleetCheck : IDomainCheck
             RolloutState.Rejected => Finding.Warning(
                 $"{detail}; {fleet.Rollout(one.Target).First()}", $"fix the cause, or: massif fleet rollback {one.Target}"),
             RolloutState.Pending or RolloutState.Unknown => Finding.NotDone(detail, $"massif fleet ls {one.Target}"),
+            _ when !fleet.MembersOf(one.Target).Exists(member => member.Configuration == RolloutState.Current) =>
+                Finding.Warning($"{detail}; no machine runs it", $"add a fleet section on the machines, or: massif fleet rm {one.Target}"),
             _ => Finding.Ok(detail),
         };
 }

@@ -32,12 +32,13 @@ internal sealed class FleetOverview
     private const int FreshSeconds = 90, MaxNames = 10; // Edges report at least twice a minute.
 
     private readonly List<FleetMember> _machines = [];
-    private readonly Dictionary<string, long> _revisions;
+    private readonly Dictionary<string, (long Number, string Sha256)> _revisions;
 
     /// <summary>Creates the overview. The edges are null in a console that lacks the domain's description.</summary>
     public FleetOverview(FleetState state, IEnumerable<string>? edges, IReadOnlyList<EdgeInventory> reports)
     {
-        (State, _revisions) = (state, state.InForce().ToDictionary(one => one.Target, one => one.Revision));
+        State = state;
+        _revisions = state.InForce().ToDictionary(one => one.Target, one => (one.Revision, ConfigurationStatus.HashOf(one.Text)));
         var (enrolled, retired) = (state.Roster.Agents.ToLookup(one => one.Edge), state.Roster.Retired.Select(one => one.Name).ToHashSet());
         if (edges is null) Gaps.Add(("", "The domain's edges are unknown, so agents that are not enrolled may be missing."));
         foreach (var edge in (edges ?? reports.Select(one => one.Edge)).Union(enrolled.Select(one => one.Key)))
@@ -115,10 +116,10 @@ internal sealed class FleetOverview
 
     private FleetMember Judge(FleetMember member, string target, ConfigurationStatus? status)
     {
-        var newest = _revisions.GetValueOrDefault(target);
+        var (newest, hash) = _revisions.GetValueOrDefault(target);
         var error = status?.Rejected == newest ? Cut(status!.Error ?? "no reason given", 300) : null;
         var state = status is null ? RolloutState.LocalOnly : error is not null ? RolloutState.Rejected
-            : status.Revision == newest ? RolloutState.Current : RolloutState.Pending;
+            : status.Revision == newest && (newest == 0 || (status.Sha256 ?? hash) == hash) ? RolloutState.Current : RolloutState.Pending;
         return member with { Configuration = state, Revision = status?.Revision, Error = error };
     }
 }

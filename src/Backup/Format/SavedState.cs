@@ -7,6 +7,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Replicated;
 using Massif.Replicated.Feeds;
+using Massif.Replicated.Fleet;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Tokens;
 using EvidenceRecord = Massif.Contracts.EvidenceRecord;
@@ -32,7 +33,10 @@ internal sealed class SavedState : ILedgerStore
             _order = AgreedOrder.Read(domain.Quorums, ref rest);
             _applications = bytes[^rest.Length..];
             IOrderedApplication[] wanted =
-                [_state.Ledger!, _state.Feed, _state.Evidence!, _state.Custody, _state.People, _state.Topics!, _state.Get<AgreedTokens>()];
+            [
+                _state.Ledger!, _state.Feed, _state.Evidence!, _state.Custody, _state.People, _state.Topics!, _state.Get<AgreedTokens>(),
+                _state.Get<AgreedFleet>(),
+            ];
             if (!Applications.TryInspect(_state.Applications, rest, wanted)) throw new FormatException("it has unknown applications");
         }
         catch (FormatException unknown)
@@ -61,6 +65,8 @@ internal sealed class SavedState : ILedgerStore
 
     /// <summary>Gets the query tokens.</summary>
     public IReadOnlyList<QueryToken> Tokens => _state.Get<AgreedTokens>().Current.Tokens;
+
+    public FleetState Fleet => _state.Get<AgreedFleet>().Current;
 
     /// <summary>Gets the names of the MQTT clients.</summary>
     public IEnumerable<string> MqttClients => _state.Topics!.Table.Clients.Select(client => client.Name);

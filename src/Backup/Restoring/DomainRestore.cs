@@ -105,6 +105,9 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
                 + $"{KeyFingerprint.Of(node)}"),
             .. backup.State.Users.Select(user => $"user {user.Name} ({YamlMap.Word(user.Role)})"),
             .. backup.State.Tokens.Select(token => $"query token {token.Name}"),
+            .. backup.State.Fleet.Roster.Invitations.Where(token => token.Uses > 0).Select(token => $"agent token {token.Id()}"),
+            .. backup.State.Fleet.Roster.Agents.Select(agent => $"agent {agent.Name}"),
+            .. backup.State.Fleet.InForce().Select(one => $"central configuration {one.Target}, revision {one.Revision}"),
             .. backup.State.MqttClients.Select(name => $"MQTT client {name}"),
         ];
         session.Show($"The backup has {BackupSummary.Of(backup.Manifest).Contents()}.");

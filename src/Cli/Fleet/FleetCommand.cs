@@ -112,8 +112,15 @@ internal static class FleetCommand
 
             fleet = await plan.WaitAsync(session, TimeSpan.FromSeconds(parse.GetValue(wait) ?? 60), cancel);
             session.Print(new([.. fleet.Rollout(target), $"{target}: {fleet.Summary(target)}."]));
-            if (fleet.MembersOf(target).Exists(one => one.Configuration == RolloutState.Rejected))
-                throw Failure.NotDone($"Members that rejected it keep retrying. Fix the cause, or run: massif fleet rollback {target}");
+            var members = fleet.MembersOf(target);
+            if (members.Find(one => one.Configuration == RolloutState.Rejected) is { Revision: var running })
+            {
+                var back = $"massif fleet rollback {target}{(running < plan.Edit.Replaces ? $" --to {running}" : "")}";
+                throw Failure.NotDone($"Members that rejected it keep retrying. Fix the cause, or run: {back}");
+            }
+
+            if (text.Length > 0 && members.Count > 0 && members.TrueForAll(one => one.Configuration == RolloutState.LocalOnly))
+                throw Failure.NotDone("It is stored, but no member has opted in with a fleet section.");
         });
     }
 

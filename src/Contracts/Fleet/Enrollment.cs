@@ -29,6 +29,13 @@ public sealed record Enrollment(string Invitation, string Name, string Key, stri
         return new(invitation, name, key, Convert.ToHexStringLower(Ed25519.Sign(token, Statement(name, key))));
     }
 
+    /// <summary>Reverses <see cref="ToString"/>; null for anything else.</summary>
+    public static Enrollment? Parse(string line) =>
+        line?.Split(' ') is [var invitation, var name, var key, var signature] ? new(invitation, name, key, signature) : null;
+
+    /// <summary>Returns the detail of the edge's report.</summary>
+    public override string ToString() => $"{Invitation} {Name} {Key} {Signature}";
+
     internal static bool IsHex(string text, int digits) => text.Length == digits && text.All(char.IsAsciiHexDigitLower);
 
     internal static bool IsName(string name) => OnDemand.AgentOf(name) == name;

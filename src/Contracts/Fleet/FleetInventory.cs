@@ -50,7 +50,14 @@ public sealed record AgentStatus(
 /// <param name="Revision">The revision that runs; 0 for none.</param>
 /// <param name="Rejected">The newest revision, if the node cannot use it.</param>
 /// <param name="Error">The reason, in at most 300 characters.</param>
-public sealed record ConfigurationStatus(long Revision, long? Rejected = null, string? Error = null);
+public sealed record ConfigurationStatus(long Revision, long? Rejected = null, string? Error = null)
+{
+    /// <summary>Gets the start of the running text's digest, because revision numbers can recur after a restore.</summary>
+    public string? Sha256 { get; init; }
+
+    /// <summary>Returns the <see cref="Sha256"/> of a text.</summary>
+    public static string HashOf(string text) => FleetManifest.HashOf(text)[..16];
+}
 
 /// <summary>The reports that a core has received in this epoch.</summary>
 /// <param name="Reports">The latest of each machine of each edge.</param>

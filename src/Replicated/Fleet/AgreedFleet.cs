@@ -1,4 +1,3 @@
-using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Framework;
@@ -17,9 +16,9 @@ public sealed class AgreedFleet(DomainDescription domain) : StoredValue<FleetSta
         .With<RetiredAgent>("name time key");
 
     /// <summary>Applies a request that an edge has passed on, and returns the outcome for the metrics. The edge may be Byzantine.</summary>
-    internal string Enroll(string edge, string json, DateTimeOffset now)
+    internal string Enroll(string edge, string line, DateTimeOffset now)
     {
-        if (ApiJson.TryRead<Enrollment>(Encoding.UTF8.GetBytes(json)) is not { } request) return "malformed";
+        if (Enrollment.Parse(line) is not { } request) return "malformed";
         if (Current.Roster.Find(request.Name)?.Key == request.Key) return "repeated";
         if (Current.Roster.Check(request, edge, now) is not null) return "rejected";
         Current = Current with { Version = Current.Version + 1, Roster = Current.Roster.With(request) };

@@ -138,7 +138,7 @@ public sealed class FleetTests
         {
             draft.Reset("a request"u8);
             (draft.Action, draft.Dataset, draft.Parser) = (EventActions.Command, Datasets.Massif, EventParser.Internal);
-            new CommandReport("0", Enrollment.ReportState, ApiJson.Write(request), default).AddTo(draft);
+            new CommandReport("0", Enrollment.ReportState, request.ToString(), default).AddTo(draft);
             Assert.True(batch.TryAdd(draft));
         }
 

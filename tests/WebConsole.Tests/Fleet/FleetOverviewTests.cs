@@ -17,12 +17,18 @@ public sealed class FleetOverviewTests
     [InlineData(0, 1, "pending", "NotDone")]
     [InlineData(1, 2, "rejected: port in use", "Warning")]
     [InlineData(2, 2, "rejected: port in use", "Warning")]
-    [InlineData(null, null, "local only", "Ok")]
+    [InlineData(null, null, "local only", "Warning")]
     public void An_agent_is_compared_with_the_newest_revision(int? running, int? rejected, string text, string outcome)
     {
         var fleet = Join(Report(Healthy with { Configuration = running is { } number ? new(number, rejected, "port in use") : null }));
         Assert.Equal((text, outcome), (fleet.Agents[0].ConfigurationText(), FleetCheck.Judge(fleet).Single().Outcome.ToString()));
     }
+
+    [Theory]
+    [InlineData(Yaml, "1 current")]
+    [InlineData("{}", "1 pending")]
+    public void The_same_number_with_another_text_is_not_current(string text, string summary) => Assert.Equal(
+        summary, Join(Report(Healthy with { Configuration = new(2) { Sha256 = ConfigurationStatus.HashOf(text) } })).Summary(Web));
 
     [Fact]
     public void Only_a_complete_and_fresh_report_says_that_an_agent_was_not_seen()
