@@ -23,6 +23,7 @@ internal static class AgentJoinCommand
         {
             new Argument<string>("TOKEN") { Description = "The token, or - to read it from standard input." },
             new Option<bool>("--install") { Description = "Enable and start the systemd unit." },
+            new Option<bool>("--if-absent") { Description = "Do nothing if this machine has joined with any token." },
             Text("--name", "NAME", $"The agent's name. Default: name in agent.yaml, {AgentOptions.NameVariable}, or the host name."),
             Text("--config", "FILE", $"Path to agent.yaml. Default: {UnitFile}."),
             Text("--data", "DIR", $"The data directory. Default: {UnitData}, or data beside the file of --config."),
@@ -58,7 +59,11 @@ internal static class AgentJoinCommand
         if (installs) await UnitInstaller.RequireAsync(Unit);
 
         var join = new AgentJoin(token, name, data);
-        var earlier = join.JoinedAs;
+        var isOnce = parse.GetValue<bool>("--if-absent");
+        var earlier = join.JoinedAs(withAnyToken: isOnce);
+        if (earlier is not null && !isOnce && await join.RecheckAsync(cancel) is { } reason)
+            throw Failure.NotDone($"This machine joined as {earlier}, but its edge rejects it: {reason}.");
+        var optsIn = paths.Length + ports.Length > 0;
         Directory.CreateDirectory(home);
         if (earlier is null) await WaitAsync(join, data, terminal, cancel);
         if (existing is null)
@@ -68,15 +73,17 @@ internal static class AgentJoinCommand
                 data: {{ApiJson.Write(data)}}
                 inputs:
                   journal: [{name: journal}]
-                # What central configurations may read and listen on. Remove the section to accept none.
-                fleet: {paths: {{ApiJson.Write(paths)}}, ports: {{ApiJson.Write(ports)}}}
+                # With this section, central configurations may filter messages, read these paths, and listen on these ports.
+                {{(optsIn ? "" : "# ")}}fleet: {paths: {{ApiJson.Write(paths)}}, ports: {{ApiJson.Write(ports)}}}
 
                 """);
             if (installs) await UnitInstaller.RunAsync("chmod", "644", file);
         }
 
         terminal.Show(earlier is null ? $"Enrolled as {name} at {token.Edge}, group {token.Group}." : $"Already joined as {earlier}.");
-        if (existing is not null && paths.Length + ports.Length > 0) terminal.Say($"{file} was kept: its own fleet section applies.");
+        if (existing is not null && optsIn) terminal.Say($"{file} was kept: its own fleet section applies.");
+        if (existing is null) terminal.Say($"It accepts {(optsIn ? "" : "no ")}central configurations; see the fleet section of {file}.");
+        if (ports.Any(port => port < 1024)) terminal.Say($"Ports below 1024 need CAP_NET_BIND_SERVICE, which the unit {Unit} lacks.");
         if (installs && earlier is null) await UnitInstaller.StopAsync(Unit);
         if (installs) await UnitInstaller.StartAsync(Unit, [data], responds: null, cancel);
         terminal.Show(installs ? $"{Unit} is running." : $"Start or restart the agent: massif agent -c {file}");

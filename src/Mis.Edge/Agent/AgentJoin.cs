@@ -19,14 +19,33 @@ public sealed class AgentJoin(AgentToken token, string name, string data)
     private AgentIdentity _identity = new(data, new(name, token.Edge, token.Group, token.ToInvitation().Id()));
     private volatile string _state = $"{token.Address} does not respond";
 
-    /// <summary>Gets the name under which this directory has already joined with the token; null if it has not.</summary>
-    public string? JoinedAs => AgentIdentity.Load(data)?.Enrollment is { } own && own.Token == _identity.Enrollment.Token ? own.Name : null;
-
-    /// <summary>Gets what it is waiting for. The text is not trusted.</summary>
+    /// <summary>Gets the reason for waiting. The text is not trusted.</summary>
     public string State => _state;
 
     /// <summary>Gets the folder that it writes.</summary>
     public string Folder => AgentIdentity.FolderOf(data);
+
+    /// <summary>Returns the name under which this directory has already joined; null if it has not.</summary>
+    public string? JoinedAs(bool withAnyToken) =>
+        AgentIdentity.Load(data)?.Enrollment is { } own && (withAnyToken || own.Token == _identity.Enrollment.Token) ? own.Name : null;
+
+    /// <summary>Returns why the edge rejects an agent that has joined; null if it does not, or gives no response in time.</summary>
+    public async Task<string?> RecheckAsync(CancellationToken cancel)
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        timeout.CancelAfter(10 * PauseMs);
+        try
+        {
+            await using var stream = await EdgeConnection.OpenAsync(new(token.Address, []) { Identity = _identity }, timeout.Token);
+            var session = await PollSession.OpenAsync(stream, isEnrolled: true, timeout.Token);
+            var response = await session.PollAsync(new(_identity.Domain.Current.Epoch), timeout.Token);
+            return response.IsPending ? null : response.Error;
+        }
+        catch (Exception failure) when (!cancel.IsCancellationRequested && (IsUnreachable(failure) || timeout.IsCancellationRequested))
+        {
+            return null;
+        }
+    }
 
     /// <summary>Waits until the agent is enrolled, and returns null; or returns why it is rejected. The text is not trusted.</summary>
     public async Task<string?> RunAsync(CancellationToken cancel)
@@ -44,12 +63,15 @@ public sealed class AgentJoin(AgentToken token, string name, string data)
                 await using var stream = await EdgeConnection.OpenAsync(new(token.Address, []) { Identity = _identity }, cancel);
                 return await EnrollAsync(await PollSession.OpenAsync(stream, isEnrolled: true, cancel), request, cancel);
             }
-            catch (Exception failure) when (failure is IOException or SocketException or AuthenticationException or TimeoutException)
+            catch (Exception failure) when (IsUnreachable(failure))
             {
                 _state = $"{token.Address}: {failure.Message.TrimEnd('.')}";
             }
         }
     }
+
+    private static bool IsUnreachable(Exception failure) =>
+        failure is IOException or SocketException or AuthenticationException or TimeoutException;
 
     private void CreateKey()
     {

@@ -22,8 +22,9 @@ public sealed record AgentToken(
     private const string Prefix = "massif-agent-1.";
     private const int HashBytes = 32, ChecksumBytes = 4;
 
-    /// <summary>Returns the digest of a description with all its keys, in hex.</summary>
-    public static string PinOf(DomainDescription domain) => FleetManifest.HashOf(DomainText.Of(domain));
+    /// <summary>Returns the digest of a description with all its keys, in hex. Comments may differ between releases.</summary>
+    public static string PinOf(DomainDescription domain) =>
+        FleetManifest.HashOf(string.Join('\n', DomainText.Of(domain).Split('\n').Where(line => !line.TrimStart().StartsWith('#'))));
 
     /// <summary>Reads a token; null if it is mistyped or incomplete.</summary>
     public static AgentToken? Parse(string text)

@@ -38,7 +38,10 @@ internal sealed class AgentInventory(FleetLink link, string edge)
 
     public FleetInventory Report(ConfigurationStatus? own, long now)
     {
-        foreach (var gone in _contacts.Where(one => !Counts(one.Key, one.Value.IsEnrolled, one.Value.Time)))
+        // Any sender can invent plain agents, so a full list forgets the silent ones. Each has raised its alarm.
+        var oldest = _contacts.Count < FleetApi.AgentsMax ? long.MinValue : now - GraceSeconds;
+        foreach (var gone in _contacts.Where(one =>
+            !Counts(one.Key, one.Value.IsEnrolled, one.Value.Time) || (!one.Value.IsEnrolled && one.Value.Time < oldest)))
             if (_contacts.TryRemove(gone)) _omitted.Clear();
         var agents = Contacts.OrderBy(one => !one.IsEnrolled).ThenBy(one => one.Status.Name, StringComparer.Ordinal);
         return new([.. agents.Select(one => one.Status with { SilentSeconds = Math.Max(0, now - one.Time) })], own, _omitted.Count);

@@ -26,7 +26,8 @@ public sealed class EnrollmentTests : IAsyncLifetime
         var logs = Directory.CreateDirectory(It.At("logs")).FullName;
         await File.WriteAllTextAsync($"{logs}/shop.log", "marker one\n");
         await It.ConfigureAgentsAsync($"inputs: {{files: [{{name: shop, paths: [{logs}/shop.log]}}]}}\n");
-        await JoinAsync(await It.InviteAgentAsync(), "web-1", 0, "Enrolled as web-1", "--allow-path", logs);
+        var token = await It.InviteAgentAsync();
+        await JoinAsync(token, "web-1", 0, "Enrolled as web-1", "--allow-path", logs);
         var file = It.At("web-1/agent.yaml");
         Assert.Equal("journal", Assert.Single(AgentOptions.Load(file).Options!.Inputs).Name);
         var lines = await File.ReadAllLinesAsync(file);
@@ -36,6 +37,7 @@ public sealed class EnrollmentTests : IAsyncLifetime
             await It.DeliveredAsync("marker one", 1, It.Cores);
             await It.SucceedAsync("agent", "retire", "web-1", "--yes");
             await Wait.UntilAsync(() => agent.LastWords().Contains("rejected: 500 this agent was retired", StringComparison.Ordinal));
+            await JoinAsync(token, "web-1", 1, "was retired");
             await File.AppendAllTextAsync($"{logs}/shop.log", "marker two\n");
             await JoinAsync(await It.InviteAgentAsync(), "web-1", 0, "Enrolled as web-1");
             Assert.Empty(await It.LinesAsync("core1", "marker two"));
@@ -54,6 +56,8 @@ public sealed class EnrollmentTests : IAsyncLifetime
         var parsed = AgentToken.Parse(other)!;
         await JoinAsync(token[..^3], "a", 2, "mistyped");
         await JoinAsync(token, "a", 0, "Enrolled as a");
+        Assert.Contains("\n# fleet:", await File.ReadAllTextAsync(It.At("a/agent.yaml")), StringComparison.Ordinal);
+        await JoinAsync(token, "a", 0, "Already joined as a");
         await JoinAsync((parsed with { Expires = DateTimeOffset.UnixEpoch }).Encode(), "b", 1, "expired");
         await JoinAsync(token, "b", 1, "already been used");
         await JoinAsync(other, "second/a", 1, "another agent is enrolled as a");
@@ -69,6 +73,7 @@ public sealed class EnrollmentTests : IAsyncLifetime
 
         await It.StopHereAsync("edge1");
         await JoinAsync(token, "a", 0, "Already joined as a");
+        await JoinAsync(other, "a", 0, "Already joined as a", "--if-absent");
     }
 
     [Fact]

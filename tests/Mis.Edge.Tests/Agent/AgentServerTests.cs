@@ -69,6 +69,7 @@ public sealed class AgentServerTests
         Assert.False(_inventory.Record(new("WEB-1", null), isEnrolled: false, 50));
         var report = _inventory.Report(null, 100);
         Assert.Equal((new AgentStatus("web-1", 90), 1), (report.Agents[0], report.Omitted));
+        Assert.True(_inventory.Report(null, 4_000) is { Agents: [{ Name: "web-1" }], Omitted: 0 });
     }
 
     private AgentResponse Poll(string key, AgentPoll poll) =>
