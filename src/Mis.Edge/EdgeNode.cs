@@ -129,7 +129,7 @@ public sealed partial class EdgeNode : INode
             await node._runtime.StartAsync(node._inputs);
             node._runtime.Start(node._fleetFile);
             node._runtime.Start(node._agents.Saving);
-            node._runtime.Start(node._agents.Reporting(() => node._central.Status));
+            node._runtime.Start(node._agents.Reporting(node._central.Report));
             await node._commands.OpenAsync(default);
             foreach (var service in node._commands.Services) node._runtime.Start(service);
             if (node._pair is { } pairLink) node._runtime.Start(pairLink.Service);

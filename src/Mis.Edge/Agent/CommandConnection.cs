@@ -88,7 +88,9 @@ internal sealed partial class CommandConnection(
     {
         _group ??= new(identity.Enrollment.Group, identity.ReadManifest()?.Manifest, certificate =>
             AtomicFile.Write(identity.At(AgentIdentity.ManifestFile), ApiJson.Write(certificate)));
-        var status = identity.IsEdge(session.Stream) ? new AgentStatus("", null, EdgeConnection.Version, Backlog(), Central.Status) : null;
+        var status = identity.IsEdge(session.Stream)
+            ? new AgentStatus("", null, EdgeConnection.Version, Backlog(), Central.Report())
+            : null;
         AgentResponse response;
         for (var waits = 0; ;)
         {

@@ -71,7 +71,7 @@ internal sealed partial class CentralService(
                 _wanted = ApiJson.TryRead<CentralRevision>(bytes) ?? throw new IOException("central.json is corrupt");
             _isKnown = bytes is not null || Enrollment is null;
             if (!_isKnown) intake.Hold("inputs paused until the edge has sent the group's central configuration");
-            (Current, _revision) = (Read(), _wanted.Number);
+            (Current, _revision, slot.Sha256) = (Read(), _wanted.Number, ConfigurationStatus.HashOf(_wanted.Text));
             host.Configure(Current, Number(), now);
         }
         catch (Exception failure)
@@ -142,7 +142,7 @@ internal sealed partial class CentralService(
         var inputs = next.Inputs.ToDictionary(one => one.Key, one => Current.Inputs.GetValueOrDefault(one.Key, one.Value));
         Current = next with { Inputs = inputs };
         await intake.CallAsync(now => host.Configure(Current, Number(), now), cancel);
-        _revision = _wanted.Number;
+        (_revision, slot.Sha256) = (_wanted.Number, ConfigurationStatus.HashOf(_wanted.Text));
         return null;
     }
 

@@ -17,5 +17,10 @@ internal sealed class CentralSlot
     /// <summary>Gets or sets the result; null unless the node has opted in.</summary>
     public ConfigurationStatus? Status { get => _status; set => _status = value; }
 
+    /// <summary>Gets or sets the digest of the text that runs. It changes before <see cref="Status"/>.</summary>
+    public string? Sha256 { get; set; }
+
+    public ConfigurationStatus? Report() => Status is { } status ? status with { Sha256 = Sha256 } : null;
+
     public void Offer(long revision, string text) => _offered = new(revision, text);
 }

@@ -25,7 +25,9 @@ internal sealed class AgentInventory(FleetLink link, string edge)
     {
         if (OnDemand.AgentOf(status.Name) is not { } name) return true; // Nobody could retire it.
         if (!Counts(name, isEnrolled, time)) return false;
-        var configuration = status.Configuration is { } own ? own with { Error = Cut(own.Error, ErrorMax) } : null;
+        var configuration = status.Configuration is { } own
+            ? own with { Error = Cut(own.Error, ErrorMax), Sha256 = Cut(own.Sha256, VersionMax) }
+            : null;
         if (isEnrolled || _contacts.ContainsKey(name) || _contacts.Count < FleetApi.AgentsMax)
             _contacts[name] = new(new(name, null, Cut(status.Version, VersionMax), status.Backlog, configuration), isEnrolled, time);
         else if (_omitted.Count < FleetApi.AgentsMax) _omitted[name.GetHashCode(StringComparison.Ordinal)] = true;
