@@ -55,7 +55,7 @@ public sealed record EdgeOptions(
     /// <summary>Gets the limits for commands of the cores, and where they take effect.</summary>
     public CommandOptions Commands { get; init; } = CommandOptions.Default;
 
-    /// <summary>Gets what a central configuration may do; null if the edge takes none.</summary>
+    /// <summary>Gets the limits for central configurations; null if the edge takes none.</summary>
     internal CentralLimits? Fleet { get; init; }
 
     /// <inheritdoc />

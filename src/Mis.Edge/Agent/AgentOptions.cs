@@ -71,7 +71,7 @@ public sealed record AgentOptions(HostPort SendTo, IReadOnlyList<InputOptions> I
     /// <summary>Gets how commands are verified and limited; null if the agent executes none.</summary>
     public AgentCommandOptions? Commands { get; init; }
 
-    /// <summary>Gets what a central configuration may do; null if the agent takes none.</summary>
+    /// <summary>Gets the limits for central configurations; null if the agent takes none.</summary>
     internal CentralLimits? Fleet { get; init; }
 
     /// <summary>Reads and checks the file. The options are null exactly when there are errors.</summary>

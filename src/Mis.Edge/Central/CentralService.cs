@@ -52,7 +52,7 @@ internal sealed partial class CentralService(
     /// <summary>Gets the configuration that runs. Any thread may read it.</summary>
     public CentralDocument Current { get; private set; } = new(new Dictionary<string, InputOptions>(), [], []);
 
-    /// <summary>Gets what fills the slot, unless another thread does.</summary>
+    /// <summary>Gets the action that fills the slot, unless another thread does.</summary>
     public Action? Poll { get; init; }
 
     /// <summary>Gets the service. Start it last, so that no central input takes a port of the node.</summary>

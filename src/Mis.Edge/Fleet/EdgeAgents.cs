@@ -36,7 +36,8 @@ internal sealed class EdgeAgents
             await Task.Delay(SaveSeconds * 1_000, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (_inventory.Contacts is var all && (all.Count > 0 || File.Exists(_file))) AtomicFile.Write(_file, ApiJson.Write(all), true);
         }
-    }) { ShowsInHealth = false };
+    })
+    { ShowsInHealth = false };
 
     private string FirstFile => Path.Combine(_first.Options.DataDirectory, "first-domain.yaml");
 
@@ -54,7 +55,8 @@ internal sealed class EdgeAgents
             _link.Report(report);
             due = second + (report.Agents.Count == 0 ? IdleSeconds : ReportSeconds + (report.Agents.Count / 2_000));
         }
-    }) { ShowsInHealth = false };
+    })
+    { ShowsInHealth = false };
 
     private ReadOnlyMemory<byte>? DescriptionOf(uint epoch)
     {

@@ -21,6 +21,7 @@ internal static class FleetFile
                 AtomicFile.Write(path, ApiJson.Write(view), isPrivate: true);
                 saved = view;
             }
-        }) { ShowsInHealth = false };
+        })
+        { ShowsInHealth = false };
     }
 }

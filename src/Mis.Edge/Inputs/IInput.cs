@@ -52,10 +52,10 @@ public sealed record InputContext(int Number, IInputSink Sink, TimeProvider Time
     /// <summary>Gets the directory where this input alone keeps its state, such as its position in a file. It may not exist yet.</summary>
     public string StateDirectory { get; init; } = "";
 
-    /// <summary>Gets what returns why an opened file must not be read, given its path without links; null to allow all.</summary>
+    /// <summary>Gets the check that returns why an opened file must not be read, given its real path; null to allow all.</summary>
     public Func<string, string?>? FileGuard { get; init; }
 
-    /// <summary>Gets what is cancelled when the node stops; null unless the input can be replaced while the node runs.</summary>
+    /// <summary>Gets the token for the stop of the node; null unless the input can be replaced while the node runs.</summary>
     public CancellationToken? Shutdown { get; init; }
 
     /// <summary>Gets the log of the node.</summary>

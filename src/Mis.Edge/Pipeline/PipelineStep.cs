@@ -42,7 +42,7 @@ public readonly record struct Arrival(Instant Now, bool IsAwaited)
     /// <summary>Gets whether an agent has marked it as its own report, which no line that the agent reads can do.</summary>
     public bool IsReport { get; init; }
 
-    /// <summary>Gets what an agent sends with its line; null on an edge.</summary>
+    /// <summary>Gets the metadata that an agent sends with its line; null on an edge.</summary>
     public StrongBox<AgentFacts>? Known { get; init; }
 }
 

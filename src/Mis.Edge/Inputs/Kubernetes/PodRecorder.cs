@@ -59,7 +59,7 @@ internal sealed class PodRecorder : PodWatch
         {
             var (id, name) = ($"{pod.Uid}/{container.Name}", $"{pod.Name}/{container.Name}");
             _unlisted.Remove(id);
-            if (!_lives.ContainsKey(id))
+            if (!_lives.TryGetValue(id, out _))
             {
                 if (!Options.Common.Reads(name)) continue;
                 if (_lives.Count >= KubernetesOptions.MaxContainers)
