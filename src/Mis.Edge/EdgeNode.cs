@@ -96,7 +96,11 @@ public sealed partial class EdgeNode : INode
         if (_host.CommandHost.Relay is { } relay) _inputs.Commands.Relay = poll => relay.Respond(poll.Span, config.Options.Descriptions);
         if (options.Fleet is { } limits)
         {
-            _applier = new(_central, limits, _host, _inputs, config.Options.DataDirectory, config.Options.KeyFile, logger) { Poll = Offer };
+            _applier = new(_central, limits, _host, _inputs, config.Options.DataDirectory, config.Options.KeyFile, logger)
+            {
+                Poll = Offer,
+                IsSuccessor = config.Domain.Has(Feature.Fleet) && config.Domain[config.Index].Since > 1,
+            };
             _applier.Restore(_runtime.Clock.Read());
         }
 

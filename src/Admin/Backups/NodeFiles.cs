@@ -20,6 +20,7 @@ internal sealed class NodeFiles(string nodeFile, NodeOptions options)
 
     // What the inputs, the enforcers and the watch of the sources of an edge keep in its data directory.
     private static readonly string[] Parts = ["inputs", "enforcers", "sources"];
+    private static readonly string[] OfFleet = ["central.json", "fleet.json", "inventory.json"];
 
     private readonly EdgeOptions? _edge = options.Edge as EdgeOptions; // Null for other nodes.
     private readonly string _home = Path.GetDirectoryName(Path.GetFullPath(nodeFile)) ?? "/";
@@ -54,6 +55,7 @@ internal sealed class NodeFiles(string nodeFile, NodeOptions options)
             .SelectMany(part => Directory.GetFiles(part, "*", SearchOption.AllDirectories))
             .Where(file => !file.EndsWith(".new", StringComparison.Ordinal)) // Not complete yet.
             .Order(StringComparer.Ordinal),
+        .. OfFleet.Select(name => Path.Combine(options.DataDirectory, name)).Where(File.Exists),
     ];
 
     /// <summary>Returns the name of a file in a backup: its path in the directory of the node.</summary>

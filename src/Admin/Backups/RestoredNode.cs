@@ -31,7 +31,7 @@ internal static class RestoredNode
         ],
         ("edge", true) =>
         [
-            "A restored edge sends the events of this spool that were not delivered, and none of them twice.",
+            "A restored edge sends the events of this spool that were not delivered, and repeats those that the cores cannot confirm.",
             ReadAgain,
             "Other events that the edge accepted after the backup, and that were not delivered when it was lost, are gone.",
             OwnFiles,

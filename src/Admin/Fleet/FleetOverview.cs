@@ -117,7 +117,8 @@ internal sealed class FleetOverview
     private FleetMember Judge(FleetMember member, string target, ConfigurationStatus? status)
     {
         var (newest, hash) = _revisions.GetValueOrDefault(target);
-        var error = status?.Rejected == newest ? Cut(status!.Error ?? "no reason given", 300) : null;
+        var rejectsAll = status is { Rejected: null, Error: not null };
+        var error = rejectsAll || status?.Rejected == newest ? Cut(status!.Error ?? "no reason given", 300) : null;
         var state = status is null ? RolloutState.LocalOnly : error is not null ? RolloutState.Rejected
             : status.Revision == newest && (newest == 0 || (status.Sha256 ?? hash) == hash) ? RolloutState.Current : RolloutState.Pending;
         return member with { Configuration = state, Revision = status?.Revision, Error = error };

@@ -55,6 +55,8 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
         session.Show(isWhole ? "The domain is restored." : "The domain is running, but the restore is incomplete.");
         session.Show(
             "The ledger has a new origin. Keep the old policy for earlier proofs, and run: massif ledger policy --out FILE");
+        if (!backup.State.Fleet.Roster.Agents.IsEmpty)
+            session.Show("Enrolled agents cannot verify a restore. Join each with a new token: massif agent invite");
         return isWhole;
     }
 
@@ -84,6 +86,7 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             var change = new DomainChange(session, options.Yes) { Send = delivery.SendAsync, OnProposed = delivery.Keep };
             foreach (var line in (await change.RunAsync(next, made, "", cancel)).Lines) session.Show(line);
             if (replaced.Length > 0) session.Say($"Start {string.Join(", ", replaced)} from {Path.Combine(session.Home, "nodes")}.");
+            if (replaced.Length > 0) session.Say("First repeat the changes that were made to node.yaml on their old machines.");
             if (!delivery.IsFollowed && next.Members.Any(node => node.Since < next.Epoch && node.Role != NodeRole.Core))
                 session.Say($"Copy {session.DescriptionFile} into the directory of each node that keeps its keys, and restart it.");
             if (delivery.Staying.Count < next.Quorums.Available)

@@ -50,7 +50,7 @@ internal static class AgentJoinCommand
         if (HostPort.TryParse(existing?.Text(AgentOptions.SendToKey) ?? "", out var address)) token = token with { Address = address };
         string?[] names =
             [parse.GetValue<string?>("--name"), existing?.Text("name", ""), Environment.GetEnvironmentVariable(AgentOptions.NameVariable)];
-        var name = OnDemand.AgentOf(Array.Find(names, one => one?.Length > 0) ?? Dns.GetHostName())
+        var name = OnDemand.AgentOf(Array.Find(names, one => one?.Length > 0) ?? AgentJoin.NameIn(data) ?? Dns.GetHostName())
             ?? throw Failure.Invalid($"The agent's name must be {OnDemand.AgentForm}.");
         var paths = AgentInvitations.CheckPaths(parse.GetValue<string[]>("--allow-path") ?? []);
         var ports = parse.GetValue<ushort[]>("--allow-port") ?? [];

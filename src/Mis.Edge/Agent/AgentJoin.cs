@@ -25,6 +25,9 @@ public sealed class AgentJoin(AgentToken token, string name, string data)
     /// <summary>Gets the folder that it writes.</summary>
     public string Folder => AgentIdentity.FolderOf(data);
 
+    /// <summary>Returns the name of the last enrollment in a data directory; null if it has none.</summary>
+    public static string? NameIn(string directory) => AgentIdentity.Load(directory)?.Enrollment.Name;
+
     /// <summary>Returns the name under which this directory has already joined; null if it has not.</summary>
     public string? JoinedAs(bool withAnyToken) =>
         AgentIdentity.Load(data)?.Enrollment is { } own && (withAnyToken || own.Token == _identity.Enrollment.Token) ? own.Name : null;

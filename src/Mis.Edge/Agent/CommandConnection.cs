@@ -25,6 +25,7 @@ internal sealed partial class CommandConnection(
 
     private volatile bool _isOpen;
     private GroupFollower? _group;
+    private string? _stuck;
 
     public required CentralSlot Central { get; init; }
 
@@ -88,24 +89,32 @@ internal sealed partial class CommandConnection(
     {
         _group ??= new(identity.Enrollment.Group, identity.ReadManifest()?.Manifest, certificate =>
             AtomicFile.Write(identity.At(AgentIdentity.ManifestFile), ApiJson.Write(certificate)));
-        var status = identity.IsEdge(session.Stream)
-            ? new AgentStatus("", null, EdgeConnection.Version, Backlog(), Central.Report())
-            : null;
+        var own = Central.Report();
+        if (own is not null && _stuck is not null) own = own with { Rejected = null, Error = _stuck };
+        var status = identity.IsEdge(session.Stream) ? new AgentStatus("", null, EdgeConnection.Version, Backlog(), own) : null;
         AgentResponse response;
         for (var waits = 0; ;)
         {
             response = await session.PollAsync(new(domain.Current.Epoch, Status: status, Has: _group.Accepted), cancel);
-            if (response.Description is { } next) domain.Advance(Encoding.UTF8.GetBytes(next));
+            if (response.Description is { } next) Advance(next);
             else if (response.IsPending && waits++ < WaitsMax) await Task.Delay(Interval / 2, cancel);
             else break;
         }
 
         if (response.Error is { } error) throw PollSession.ErrorOf(Encoding.UTF8.GetBytes(error));
         identity.RequireEdge(session.Stream);
+        _stuck = null;
         if (response.Certificate is not { } offered) return;
         if (_group.Take(offered, response.Text ?? "", domain.Current) is { } reason)
             throw new IOException($"rejected a central configuration: {reason}");
         Central.Offer(_group.Accepted!.Revision, response.Text ?? "");
+    }
+
+    private void Advance(string description)
+    {
+        _stuck = "it cannot follow the domain's epochs, as after a recovery, and must join with a new token";
+        domain.Advance(Encoding.UTF8.GetBytes(description));
+        _stuck = null;
     }
 
     private CommandCertificate? Take(ReadOnlySpan<byte> response)

@@ -32,6 +32,7 @@ internal sealed partial class CentralService(
     CentralSlot slot, CentralLimits limits, ICentralHost host, HostWithInputs intake, string data, string? keyFile, ILogger logger)
 {
     private const int TickMs = 200, RetryMs = 10_000, RoomMs = 2_000, NumbersMax = 4_096, ErrorLengthMax = 300;
+    private const string FromEdge = "the edge has sent the group's";
 
     private readonly Func<string, string?> _guard = limits.Guard(data, keyFile);
     private readonly List<InputOptions> _numbered = [.. limits.Inputs];
@@ -43,6 +44,9 @@ internal sealed partial class CentralService(
 
     /// <summary>Gets the directory of an agent's enrollment. It holds the revision, because another one can have another group.</summary>
     public string? Enrollment { get; init; }
+
+    /// <summary>Gets whether this edge may replace one that had a configuration, for which it must then wait.</summary>
+    public bool IsSuccessor { get; init; }
 
     private StateFile Stored => new(Enrollment ?? data, "central.json");
 
@@ -69,8 +73,9 @@ internal sealed partial class CentralService(
             var bytes = Stored.Read();
             if (bytes is not null)
                 _wanted = ApiJson.TryRead<CentralRevision>(bytes) ?? throw new IOException("central.json is corrupt");
-            _isKnown = bytes is not null || Enrollment is null;
-            if (!_isKnown) intake.Hold("inputs paused until the edge has sent the group's central configuration");
+            _isKnown = bytes is not null || (Enrollment is null && !IsSuccessor);
+            if (!_isKnown)
+                intake.Hold($"inputs paused until {(host.IsEdge ? "the cores have sent the" : FromEdge)} central configuration");
             (Current, _revision, slot.Sha256) = (Read(), _wanted.Number, ConfigurationStatus.HashOf(_wanted.Text));
             host.Configure(Current, Number(), now);
         }

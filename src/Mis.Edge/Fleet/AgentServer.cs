@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text;
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Mis.Edge.Fleet;
 
@@ -21,6 +22,9 @@ internal sealed class AgentServer(FleetLink link, AgentInventory inventory, stri
     private Served? Current => link.View is not { } view ? null
         : _served is { } served && ReferenceEquals(served.View, view) ? served
         : _served = new(view, view.Roster.Agents.Where(one => one.Edge == edge).ToLookup(one => one.Key), []);
+
+    /// <summary>Gets the description with which the edge started. After a restore, no chain has it.</summary>
+    public DomainDescription? Installed { get; init; }
 
     public EnrolledAgent? Find(string key) => Current?.Agents[key].FirstOrDefault();
 
@@ -66,6 +70,7 @@ internal sealed class AgentServer(FleetLink link, AgentInventory inventory, stri
     private AgentResponse? Describe(AgentPoll poll, FleetManifest manifest)
     {
         if (!poll.WantsPinned && poll.Epoch >= manifest.Epoch) return null;
+        if (poll.WantsPinned && poll.Epoch == Installed?.Epoch) return new(Description: DomainText.Of(Installed));
         var epoch = poll.WantsPinned ? poll.Epoch : poll.Epoch + 1;
         return descriptionOf(epoch) is { } file
             ? new(Description: Encoding.UTF8.GetString(file.Span))

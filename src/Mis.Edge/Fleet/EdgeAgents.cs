@@ -18,7 +18,7 @@ internal sealed class EdgeAgents
     public EdgeAgents(FleetLink link, AgentInventory inventory, NodeConfig config)
     {
         (_link, _inventory, _first, _file) = (link, inventory, config, Path.Combine(config.Options.DataDirectory, "inventory.json"));
-        Server = new(link, inventory, config.Options.Id, DescriptionOf);
+        Server = new(link, inventory, config.Options.Id, DescriptionOf) { Installed = config.Domain };
         link.IsActive = true;
         foreach (var one in (File.Exists(_file) ? ApiJson.TryRead<AgentContact[]>(File.ReadAllBytes(_file)) : null) ?? [])
             inventory.Record(one.Status, one.IsEnrolled, one.Time);

@@ -16,11 +16,13 @@ public sealed class FleetOverviewTests
     [InlineData(1, null, "pending", "NotDone")]
     [InlineData(0, 1, "pending", "NotDone")]
     [InlineData(1, 2, "rejected: port in use", "Warning")]
+    [InlineData(2, null, "rejected: port in use", "Warning")]
     [InlineData(2, 2, "rejected: port in use", "Warning")]
     [InlineData(null, null, "local only", "Warning")]
     public void An_agent_is_compared_with_the_newest_revision(int? running, int? rejected, string text, string outcome)
     {
-        var fleet = Join(Report(Healthy with { Configuration = running is { } number ? new(number, rejected, "port in use") : null }));
+        var error = rejected is not null || text.Contains("port", StringComparison.Ordinal) ? "port in use" : null;
+        var fleet = Join(Report(Healthy with { Configuration = running is { } number ? new(number, rejected, error) : null }));
         Assert.Equal((text, outcome), (fleet.Agents[0].ConfigurationText(), FleetCheck.Judge(fleet).Single().Outcome.ToString()));
     }
 
