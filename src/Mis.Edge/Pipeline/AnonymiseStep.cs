@@ -28,7 +28,22 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
     private const string LabelPrefix = "labels.";
     private const string AllowedNames = "text or address fields taken from messages, labels.NAME";
 
-    private readonly Replacements _replacements = new() { Named = named, Excepted = excepted };
+    private static readonly FieldSet PodOrigin = new(
+        [EventField.Host, EventField.ContainerId, EventField.ContainerName, EventField.ContainerImage],
+        [.. PodLabels.Names.Select(Encoding.UTF8.GetBytes)]);
+
+    private readonly Replacements _usual = new() { Named = named, Excepted = excepted };
+
+    // A pod could otherwise hide its node or namespace by logging that as a user name.
+    private readonly Replacements _ofPods = new()
+    {
+        Named = named,
+        Excepted = PodOrigin.Fields.Any(field => named.Has(field)) || PodOrigin.Labels.Any(label => named.Has(label))
+            ? excepted
+            : FieldSet.Union(excepted, PodOrigin),
+    };
+
+    private Replacements _replacements = null!; // One of the two, for the current event.
 
     public static Func<PipelineStep> Read(YamlMap entry) => Read(entry, ReadKey);
 
@@ -63,6 +78,7 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
     /// <param name="isParsed">Whether a parser read its fields from its line. Those of a report come with it.</param>
     public StepResult Take(EventDraft draft, in EventView view, bool isParsed)
     {
+        _replacements = IsOfPod(view) ? _ofPods : _usual;
         _replacements.Clear();
         var isGeneric = view.Dataset.SequenceEqual(Datasets.Generic.Utf8);
         isParsed &= !isGeneric || !view.ParserName.IsEmpty; // Otherwise a shipper has sent the fields beside the line.
@@ -83,6 +99,14 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
         draft.Replace(_replacements);
         draft.Flags |= EventFlags.Anonymised;
         return StepResult.Changed;
+    }
+
+    private static bool IsOfPod(in EventView view)
+    {
+        if (view.Text(EventField.ContainerName).IsEmpty) return false;
+        for (var label = view.Attributes; label.MoveNext();)
+            if (label.Name.SequenceEqual("orchestrator.type"u8)) return true;
+        return false;
     }
 
     /// <summary>An input can know these fields, and labels, without the line. So it means nothing if the line does not have them.</summary>

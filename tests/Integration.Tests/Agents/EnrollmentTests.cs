@@ -108,6 +108,8 @@ public sealed class EnrollmentTests : IAsyncLifetime
         Configure("old", "plain", "name: Old-1");
         using (Start("old")) await It.InventoryAsync(agents => agents is [{ Name: "old-1", Version: not null, Backlog: not null }]);
         await It.StopHereAsync("edge1");
+        var options = Massif.Domain.NodeOptions.Load(It.NodeFile("edge1"), Mis.Edge.EdgeOptions.Read).Options!;
+        Assert.Contains("inventory.json", new Massif.Admin.NodeFiles(It.NodeFile("edge1"), options).Kept.Select(Path.GetFileName));
         await It.SucceedAsync("domain", "rotate", "--yes"); // The cores forget the report.
         It.ReadDescription();
         await It.StartHereAsync("edge1");

@@ -43,6 +43,21 @@ public sealed class PodMetadataTests
         }
     }
 
+    [Theory]
+    [InlineData("n1")]
+    [InlineData("shop")]
+    public async Task An_anonymized_user_name_hides_neither_node_nor_namespace(string user)
+    {
+        await using var it = new PodFixture();
+        var pipeline = new Pipeline.TestPipeline("pipeline: [{anonymise: {fields: [user.name], how: mask}}]")
+        {
+            Known = it.Options().FactsOf(new("shop", "web", "u", "sshd"), null),
+        };
+        var changed = pipeline.Take(Cri($"Invalid user {user} from 192.0.2.10 port 22"))!.Value;
+        string[] names = ["user.name", "host.name", "labels.orchestrator.namespace"];
+        Assert.Equal("*** n1 shop", string.Join(' ', names.Select(name => changed.GetProperty(name).GetString())));
+    }
+
     [Fact]
     public async Task Logs_flow_while_the_API_server_fails_and_get_their_pods_once_the_token_is_rotated()
     {
