@@ -1642,6 +1642,40 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/fleet:
+    get:
+      operationId: getFleet
+      summary: List the enrolled agents and central configurations
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FleetState'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/fleet/reports:
+    get:
+      operationId: getFleetReports
+      summary: Get the edges' latest reports on their agents
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FleetReports'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/attestations:
     get:
       operationId: getAttestations
@@ -2323,6 +2357,27 @@ components:
           items:
             type: string
           description: The kinds of fault or suspicion that f + 1 cores name. Empty if the accusers have different ones.
+    AgentInvitation:
+      type: object
+      description: The public part of a token for agents.
+      required: [key, edge, group, uses, expires]
+      properties:
+        key:
+          type: string
+          description: The Ed25519 public key whose private key is the token's secret, in hex.
+        edge:
+          type: string
+          description: The edge to which its agents send.
+        group:
+          type: string
+          description: The group that they join.
+        uses:
+          type: integer
+          description: How many more agents it can enroll.
+        expires:
+          type: string
+          format: date-time
+          description: When it expires.
     AlarmCase:
       type: object
       description: The triage state and history of one alarm.
@@ -3476,6 +3531,23 @@ components:
         reason:
           type: string
           description: The cause as reported by the edge.
+    EnrolledAgent:
+      type: object
+      description: An agent that has enrolled.
+      required: [name, edge, group, key]
+      properties:
+        name:
+          type: string
+          description: Its name, unique in the domain.
+        edge:
+          type: string
+          description: The edge that admits it.
+        group:
+          type: string
+          description: The group whose configuration it may read.
+        key:
+          type: string
+          description: The SHA-256 of the SubjectPublicKeyInfo of its TLS certificate, in hex.
     EventRecord:
       type: object
       description: An event. Field names follow the Elastic Common Schema, or start with `massif.`. Unset fields are omitted.
@@ -3932,6 +4004,90 @@ components:
           items:
             type: string
           description: The IDs of the worst.
+    FleetConfiguration:
+      type: object
+      description: One revision of a central configuration.
+      required: [target, revision, text, author, time]
+      properties:
+        target:
+          type: string
+          description: '`edge/ID` or `group/NAME`.'
+        revision:
+          type: integer
+          description: Its number within the target, from 1.
+        text:
+          type: string
+          description: YAML, which the cores do not interpret; empty if this revision removed the configuration.
+        author:
+          type: string
+          description: Who signed it.
+        time:
+          type: string
+          format: date-time
+          description: The agreed time of the decision.
+    FleetReport:
+      type: object
+      description: An edge's latest report on its agents.
+      required: [edge, machine, age_seconds, inventory]
+      properties:
+        edge:
+          type: string
+          description: The edge.
+        machine:
+          type: integer
+          description: 1 or 2 in a paired edge; otherwise 0.
+        age_seconds:
+          type: integer
+          description: How long ago this core received it.
+        inventory:
+          type: string
+          description: JSON, compressed with Brotli and in base64.
+    FleetReports:
+      type: object
+      description: The reports that a core has received in this epoch.
+      required: [reports]
+      properties:
+        reports:
+          type: array
+          items:
+            $ref: '#/components/schemas/FleetReport'
+          description: The latest of each machine of each edge.
+    FleetRoster:
+      type: object
+      description: The agents that edges admit, and the tokens with which more can enroll.
+      required: [invitations, agents, retired]
+      properties:
+        invitations:
+          type: array
+          items:
+            $ref: '#/components/schemas/AgentInvitation'
+          description: The tokens that are not revoked, oldest first.
+        agents:
+          type: array
+          items:
+            $ref: '#/components/schemas/EnrolledAgent'
+          description: The enrolled agents, in the ordinal order of their names.
+        retired:
+          type: array
+          items:
+            $ref: '#/components/schemas/RetiredAgent'
+          description: The most recently retired agents, oldest first.
+    FleetState:
+      type: object
+      description: The agreed state of the fleet.
+      required: [version, configurations, roster]
+      properties:
+        version:
+          type: integer
+          description: The number of changes so far.
+        configurations:
+          type: array
+          items:
+            $ref: '#/components/schemas/FleetConfiguration'
+          description: The current and recent revisions, oldest first.
+        roster:
+          $ref: '#/components/schemas/FleetRoster'
+          description: The agents and their tokens.
     FrequentValue:
       type: object
       description: A frequent value of a field.
@@ -4887,6 +5043,21 @@ components:
         cold_store:
           $ref: '#/components/schemas/ColdStoreReport'
           description: The settings of the cold tier. Absent if none is configured.
+    RetiredAgent:
+      type: object
+      description: An agent that was retired. A new agent may have enrolled under its name since.
+      required: [name, time]
+      properties:
+        name:
+          type: string
+          description: Its name.
+        time:
+          type: string
+          format: date-time
+          description: The agreed time of the decision.
+        key:
+          type: string
+          description: The key that it had; absent if it was not enrolled.
     RuleHistoryResponse:
       type: object
       description: The retained versions of the rules.
