@@ -15,7 +15,7 @@ internal sealed class ClusterCheck : StateCheck
         .Select(zone => zone == "" ? "cluster.local" : zone).FirstOrDefault(zone => zone is not null);
 
     protected override IEnumerable<Finding> Look(CheckedDomain domain) =>
-        from cluster in domain.Description.Replicas.GroupBy(ClusterOf)
+        from cluster in domain.Description.Replicas.ToLookup(ClusterOf)
         where cluster.Key is not null
         let fact = $"the cluster {cluster.Key} runs {string.Join(", ", cluster)}"
         select cluster.Count() <= domain.Description.Quorums.Faults
