@@ -56,7 +56,8 @@ rolloutSeconds: 1800
 networkPolicy:
   enabled: true
   peers: [{podSelector: {}}] # The bus.
-  clients: [{namespaceSelector: {}}] # Inputs, the cores' API and consoles.
+  clients: [{namespaceSelector: {}}] # Enrolled agents (port 2515), the cores' API, gateways and consoles.
+  senders: [{podSelector: {}}] # The edges' other inputs. A sender of plain syslog can claim any host name.
   monitors: [{namespaceSelector: {}}] # Health and metrics, which have no authentication.
 
 monitor:
@@ -72,6 +73,7 @@ agent:
     send_to: edge1.massif.svc.cluster.local:2515
     inputs:
       kubernetes: [{name: pods, directory: /var/log/pods, exclude: ["OWN_PODS"]}]
+  seLinuxOptions: {} # Where SELinux enforces: {type: spc_t}.
   resources: {requests: {cpu: 50m, memory: 128Mi}}
   podAnnotations: {}
   nodeSelector: {}

@@ -19,6 +19,7 @@ public sealed class ChartTests(Packages packages) : IDisposable
         if grep -rF -e PRIVATE -e "$(base64 -w0 d/ca.key)" -e "$(base64 -w0 d/clients/operator/key.pem)" k; then exit 1; fi
         helm lint --strict "$chart" -f k/values.yaml --set agent.enabled=true,agent.joinSecret=join,monitor.podMonitor=true
         [[ $(helm template "$chart" -f k/values.yaml | grep -c 'image: .*:{{Packages.Version}}"') == 9 ]]
+        helm template "$chart" -f k/values.yaml --set 'nodes.edge1.ports[0].port=5514' | grep '"port":5514.*from: .."podSelector'
         if helm template "$chart" -f k/values.yaml --set nodes.core1.storrage=1Gi; then exit 1; fi
         massif domain kubernetes --out k --domain d --node core2
         [[ $(grep -c 'kind: Secret' k/secrets.yaml) == 1 ]]

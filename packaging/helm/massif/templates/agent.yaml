@@ -36,11 +36,11 @@ spec:
       {{- include "massif.pod" (list . $agent) | nindent 6 }}
       serviceAccountName: {{ .Release.Name }}-pods
       # The logs and the host directory belong to root.
-      securityContext: {runAsUser: 0, runAsGroup: 0, seccompProfile: {type: RuntimeDefault}}
+      securityContext: {runAsUser: 0, runAsGroup: 0, seccompProfile: {type: RuntimeDefault}, seLinuxOptions: {{ toJson $agent.seLinuxOptions }}}
       {{- if $agent.joinSecret }}
       initContainers:
         - name: join
-          command: [sh, -c, exec massif agent join - --config /agent/agent.yaml --data /data </join/token]
+          command: [sh, -c, exec massif agent join - --config /agent/agent.yaml --data /data --if-absent </join/token]
           {{- include "massif.agent" . | nindent 10 }}
             - {name: join, mountPath: /join}
       {{- end }}

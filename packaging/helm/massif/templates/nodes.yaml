@@ -46,9 +46,12 @@ spec:
       {{- include "massif.restricted" $ | nindent 6 }}
       automountServiceAccountToken: {{ $node.watchPods }}
       serviceAccountName: {{ ternary (print $.Release.Name "-pods") "default" $node.watchPods }}
-      {{- if and $isCore $.Values.failureDomain }}
       affinity:
         podAntiAffinity:
+          # The constraints below ignore machines without a zone.
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - {weight: 100, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: { {{- $role -}} }}}}
+      {{- if and $isCore $.Values.failureDomain }}
           requiredDuringSchedulingIgnoredDuringExecution:
             - {topologyKey: {{ $.Values.failureDomain }}, labelSelector: {matchLabels: { {{- $role -}} }}}
       {{- end }}
@@ -132,7 +135,8 @@ spec:
   ingress:
     - {ports: [{port: {{ $.Values.monitor.port }}}], from: {{ toJson $.Values.networkPolicy.monitors }}}
     {{- range $node.ports }}
-    - {ports: [{{ omit . "bus" | toJson }}], from: {{ get $.Values.networkPolicy (ternary "clients" "peers" (not .bus)) | toJson }}}
+    {{- $users := ternary "senders" "clients" (and (eq $node.role "edge") (ne (int .port) 2515)) }}
+    - {ports: [{{ omit . "bus" | toJson }}], from: {{ get $.Values.networkPolicy (ternary $users "peers" (not .bus)) | toJson }}}
     {{- end }}
 {{- end }}
 {{- end }}
