@@ -78,8 +78,9 @@ public static class Incidents
         var hasMany = entities.Count(one => one.Role == EntityRole.Source) > few;
         var target = entities.Where(one => one.Role >= EntityRole.Destination).Select(one => one.Value).FirstOrDefault();
         var sources = hasMany ? FloodSources(timeline, worst, target) : 0;
-        // The most frequent names are those of the flood, which says nothing about an alarm outside it.
-        var named = entities.Where(one => !hasMany || sources > few || worst.Fields.Any(part => part.Value == one.Value)).ToList();
+        // The worst alarm's own names come first. One from another alarm is used only if no other name could take its place.
+        var named = sources > few ? entities : entities.Where(one => worst.Fields.Any(part => part.Value == one.Value)).Concat(
+            entities.GroupBy(one => one.Role).Where(same => !hasMany && same.Distinct().Count() == 1).Select(same => same.First()));
         var who = named.Where(one => one.Role < EntityRole.Destination).Select(one => one.Value).Take(1);
         var where = named.Where(one => one.Role >= EntityRole.Destination).Select(one => one.Value).Take(1);
         var names = sources > few

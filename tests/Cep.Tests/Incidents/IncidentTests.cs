@@ -34,6 +34,19 @@ public sealed class IncidentTests
         Assert.Equal((Start, Start + (4 * Hour) + Minute, 40), (incident.First, incident.Last, incident.Count));
     }
 
+    [Theory]
+    [InlineData("source.ip=203.0.113.9 host.name=web-1", "203.0.113.9 and web-1")]
+    [InlineData("source.ip=203.0.113.9", "203.0.113.9")]
+    public void The_title_does_not_move_the_worst_alarm_to_another_host(string key, string names)
+    {
+        var incident = Assert.Single(Join(
+            Alarm("guessing", 0, "source.ip=203.0.113.9 host.name=app-1"),
+            Alarm("guessing", Minute, "source.ip=203.0.113.9 host.name=app-1"),
+            Alarm("guessing", Minute, "source.ip=203.0.113.9 host.name=db-1"),
+            Alarm("login", AlarmSeverity.Critical, Hour, key)));
+        Assert.Equal($"{names}: login happened (and another kind of alarm)", incident.Title);
+    }
+
     [Fact]
     public void Scans_of_two_addresses_are_two_incidents() => Assert.Equal(
         2,
