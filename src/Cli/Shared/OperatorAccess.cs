@@ -73,6 +73,9 @@ internal static class OperatorAccess
         if (OperatorCertificate.Warning(IdIn(certificate), certificate, TimeProvider.System.GetUtcNow()) is { } warning)
             parse.InvocationConfiguration.Error.WriteLine($"WARNING: {warning}");
         var (id, slow) = (IdIn(certificate), 0);
+        var isOfLedger = parse.CommandResult.Command.Parents.Any(parent => parent.Name == "ledger");
+        if (!isOfLedger && domain.Operators.Any(one => one.Id == id && one.Role == OperatorRole.Holder))
+            parse.InvocationConfiguration.Error.WriteLine($"WARNING: {id} is a holder, so the cores answer only its ledger requests.");
         options = ClientOptions.For(domain, certificate) with
         {
             Follower = new(domain, certificate) { Remember = new DomainDirectory(directory).Follow },

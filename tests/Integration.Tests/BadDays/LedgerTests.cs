@@ -112,6 +112,8 @@ public sealed class LedgerTests : IAsyncLifetime
         await It.InEpochAsync();
         string[] KeepOf(string id) => ["ledger", "keep", It.At(id), "--once", "--domain", Path.Combine(It.Home, "clients", id)];
         Assert.Equal(2, (await TryAsync("ledger", "keep", It.At("bank"), "--once")).Code);
+        var refused = await CommandLineTests.Run("alarm", "ls", "--domain", Path.Combine(It.Home, "clients", "bank"));
+        Assert.Contains("bank is a holder", refused.Error, StringComparison.Ordinal);
         await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9"));
         var alarm = (await EntriesAsync("alarm", 1))[0];
         var (id, body) = (IdOf(alarm), JsonSerializer.Deserialize<JsonElement>(alarm.GetProperty("body").GetString()!));
