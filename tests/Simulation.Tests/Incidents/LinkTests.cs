@@ -127,6 +127,8 @@ public sealed class LinkTests
         Assert.All(_rig.Alarms, alarm => Assert.Equal("web-2.example.org had 10.0.1.12 (asset)", Assert.Single(alarm.Links).ToString()));
         _rig.Send(Lease(Web, "pc-1"), Lease("10.0.1.99", "web-2"), Account("pc-1"), Guess(Web), Scan("10.0.1.99"));
         Assert.Equal("AABAC", _rig.Groups);
+        _rig.Send(Lease(Web, "web-2"), Exploit(Web));
+        Assert.Equal("web-2.example.org had 10.0.1.12 (asset)", Assert.Single(_rig.Alarms[^1].Links).ToString());
     }
 
     [Fact]
