@@ -30,7 +30,10 @@ internal static class MutantCompiler
 
     private const string UsingsOfTests = "global using Massif.Tests.Support;\nglobal using Xunit;\n";
 
-    private static readonly CSharpParseOptions Parsing = new(LanguageVersion.Latest, DocumentationMode.None);
+    // Nullable analysis only produces warnings, which nobody reads here.
+    private static readonly CSharpParseOptions Parsing =
+        new CSharpParseOptions(LanguageVersion.Latest, DocumentationMode.None).WithFeatures([new("run-nullable-analysis", "never")]);
+
     private static readonly CSharpCompilationOptions Options = new(
         OutputKind.DynamicallyLinkedLibrary,
         optimizationLevel: OptimizationLevel.Release,
