@@ -158,7 +158,7 @@ public sealed class BenchCommandTests
         Assert.True(await CommandLine.RunAsync(command, output, error) == ExitCodes.Ok, error.ToString());
         return JsonElement.Parse(output.ToString()).EnumerateArray()
             .Select(row => (Name: row.GetProperty("name").GetString()!, Value: row.GetProperty("value").GetDouble()))
-            .Where(row => row.Name.StartsWith(name, StringComparison.Ordinal) || row.Name.StartsWith("peer ", StringComparison.Ordinal))
+            .Where(row => new[] { name, "peer ", "backup" }.Any(start => row.Name.StartsWith(start, StringComparison.Ordinal)))
             .ToDictionary();
     }
 }
