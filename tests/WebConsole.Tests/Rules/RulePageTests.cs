@@ -45,7 +45,8 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
         var page = open.Page;
         await page.GetByText("Did you mean login?").WaitForAsync();
         await page.GetByText("Left out: <img src=x>").WaitForAsync();
-        Assert.Contains("threshold: 5", await page.GetByLabel("Rule definition").InputValueAsync(), StringComparison.Ordinal);
+        var editor = page.GetByLabel("Rule definition").And(page.Locator(":enabled")); // A script fills it in, and then enables it.
+        Assert.Contains("threshold: 5", await editor.InputValueAsync(), StringComparison.Ordinal);
         await open.CheckBothAsync("rule-from-search");
         await page.GotoAsync(page.Url + Uri.EscapeDataString(" | top n"));
         await page.GetByText("A rule cannot express 'top n'").WaitForAsync();
