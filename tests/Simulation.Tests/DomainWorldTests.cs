@@ -96,6 +96,7 @@ public sealed class DomainWorldTests
     [InlineData(10024, 4, Scenario.Broker)] // A delayed takeover of a session undid an acknowledged subscription.
     [InlineData(7310085, 4, Scenario.Broker)] // A start wrote the index of a journal before another log had cut its torn end.
     [InlineData(10004, 4, Scenario.Custody)] // Cuts without batches kept the peers of a new core from making a checkpoint.
+    [InlineData(31, 8, null)] // An output left out events that only a core had which was still fetching older ones.
     [Trait(Tier.Name, Tier.Deep)]
     public void A_fault_that_was_found_stays_away(int seed, int replicas, Scenario? scenario) =>
         Assert.Null(DomainWorld.Run(new((ulong)seed, replicas, scenario)).Detail);

@@ -138,7 +138,8 @@ internal sealed class OutputSession : IForwardingSenderEffects
     /// <inheritdoc />
     public void SendLow(ulong position)
     {
-        if (!Make(position, _forItems, needsPayload: true, out var item) || item is null) SendGone(position);
+        // Also while fetching the position: the gateway already has f + 1 reports, and silence would only lengthen its gap (F10).
+        if (!Make(position, _forItems, needsPayload: true, out var item) || item is null) ReportLow(position);
     }
 
     /// <summary>Gets the position up to which everything is written, or before which the output does not begin.</summary>
@@ -172,7 +173,10 @@ internal sealed class OutputSession : IForwardingSenderEffects
     private bool SendGone(ulong position) =>
         (position > Sender.Acked + 1 && position != Wanted)
         || _feed.Await(position) // A liar needs only one more such report to cause a gap (F10).
-        || _kernel.Parts.Links.TrySend(_gateway, OutputFrames.Build(FrameType.OutputGone, Key, LowAbove(position)));
+        || ReportLow(position);
+
+    private bool ReportLow(ulong position) =>
+        _kernel.Parts.Links.TrySend(_gateway, OutputFrames.Build(FrameType.OutputGone, Key, LowAbove(position)));
 
     /// <summary>Returns the lowest position above one from which on this replica still has the entries.</summary>
     /// <remarks>

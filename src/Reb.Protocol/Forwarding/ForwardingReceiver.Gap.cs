@@ -13,6 +13,7 @@ public sealed partial class ForwardingReceiver
     private bool _allAsked; // For what f + 1 replicas have deleted.
     private ulong _probeAt;
     private ReplicaId _probed;
+    private bool _probesLowest; // The probe is at what that replica reported as its lowest position.
     private ReplicaSet _tried;
     private ReplicaSet _triedAgain;
 
@@ -23,9 +24,10 @@ public sealed partial class ForwardingReceiver
         _low[from.Index] = low;
         if (_probeAt > 0 && low > _probeAt && _steps[from.Index] < StepsMax) _above[from.Index] = low;
         if (_server == from) (_server, _itemDue) = (null, null);
-        if (_probeAt > 0 && from == _probed && low > _probeAt && !_triedAgain.Contains(from))
+        var hasChanged = low > _probeAt || (_probesLowest && low < _probeAt);
+        if (_probeAt > 0 && from == _probed && hasChanged && !_triedAgain.Contains(from))
         {
-            // It has deleted more since it last said so. Once, because a Byzantine replica could go on like that.
+            // It has deleted or fetched more since it last said so. Once, because a Byzantine replica could go on like that.
             (_tried, _triedAgain) = (_tried.Without(from), _triedAgain.With(from));
             (_probeAt, _gapDue) = (0, now);
         }
@@ -63,10 +65,11 @@ public sealed partial class ForwardingReceiver
             return;
         }
 
-        (_probed, _probeAt) = NextProbe(next);
+        (_probed, _probeAt, _probesLowest) = NextProbe(next);
         _gapDue = now.PlusMilliseconds(_options.TimeOutMaxMs);
         Array.Clear(_above);
         _probe.Clear();
+        if (_probesLowest) effects.SendFind(_probed, next); // A replica that is fetching entries corrects its report only when asked.
         effects.SendFetch(_probed, _probeAt);
         effects.SendQuestion(_probeAt);
     }
@@ -99,7 +102,7 @@ public sealed partial class ForwardingReceiver
     /// Returns the lowest position that was not probed yet, and who has it. Retention leaves holes, so f + 1 replicas may have a position
     /// that is not the lowest one of any of them.
     /// </summary>
-    private (ReplicaId Owner, ulong Position) NextProbe(ulong next)
+    private (ReplicaId Owner, ulong Position, bool IsLowest) NextProbe(ulong next)
     {
         var (above, at) = (default(ReplicaId?), ulong.MaxValue);
         for (byte i = 0; i < _above.Length; i++)
@@ -108,7 +111,7 @@ public sealed partial class ForwardingReceiver
         if (above is { } owner && (untried is null || _low[untried.Value.Index] > at))
         {
             _steps[owner.Index]++;
-            return (owner, at);
+            return (owner, at, false);
         }
 
         if (untried is null)
@@ -118,7 +121,7 @@ public sealed partial class ForwardingReceiver
         }
 
         _tried = _tried.With(untried!.Value);
-        return (untried.Value, _low[untried.Value.Index]);
+        return (untried.Value, _low[untried.Value.Index], true);
     }
 
     /// <summary>Returns who still has most of what comes after a position that it has deleted.</summary>

@@ -170,7 +170,8 @@ internal sealed class ForwardingReplica : IForwardingSenderEffects
     {
         if ((Lies & (Lies.Silence | Lies.NoItems)) != 0) return;
         var low = Math.Max(Low, position);
-        while (low <= Head && ForwardingWorld.ItemAt(low) == default) low++;
+        // For a deleted position, a core names the same lowest one whichever way it is asked.
+        while (position >= Low && low <= Head && ForwardingWorld.ItemAt(low) == default) low++;
         if (low > position) SendGone(low);
     }
 

@@ -169,4 +169,18 @@ public sealed class ForwardingTests
         Assert.Equal((1UL, 19UL), replicas.Gaps[0]);
         Assert.Equal([5UL, 6, 7, 8, 20], replicas.Tried); // Each one once.
     }
+
+    [Fact]
+    public void A_gap_ends_at_what_a_fetching_replica_has_and_not_at_what_it_reported_earlier()
+    {
+        foreach (var lowest in (ulong[])[5, 20])
+        {
+            ulong[][] kept = [[10, 30], [30], [30], []];
+            var replicas = new HoledReplicas(kept) { KeepsDigests = true };
+            replicas.Pass(5);
+            (kept[0], replicas.Fetching) = (lowest < 10 ? [lowest, 10, 30] : [lowest, 30], new(0));
+            replicas.Pass(60);
+            Assert.Equal((1UL, lowest - 1), replicas.Gaps[0]);
+        }
+    }
 }

@@ -16,6 +16,12 @@ internal sealed class HoledReplicas(ulong[][] kept) : IForwardingReceiverEffects
     /// <summary>Gets the positions that the gateway tried behind the first gap.</summary>
     public List<ulong> Tried { get; } = [];
 
+    /// <summary>Gets or sets the replica that is fetching skipped entries, and reports what it lacks only when asked for that.</summary>
+    public ReplicaId? Fetching { get; set; }
+
+    /// <summary>Gets whether all replicas can attest what they have deleted.</summary>
+    public bool KeepsDigests { get; init; }
+
     /// <summary>Lets time pass, in steps of 100 ms.</summary>
     public void Pass(int seconds)
     {
@@ -47,7 +53,8 @@ internal sealed class HoledReplicas(ulong[][] kept) : IForwardingReceiverEffects
         Answer(to, from, () => _receiver.OnItem(to, from, Item));
     }
 
-    void IForwardingReceiverEffects.SendFind(ReplicaId to, ulong from) => Answer(to, from, () => _receiver.OnItem(to, from, Item));
+    void IForwardingReceiverEffects.SendFind(ReplicaId to, ulong from) =>
+        Answer(to, from, () => _receiver.OnItem(to, from, Item), isFind: true);
 
     void IForwardingReceiverEffects.SendQuestion(ulong from) => Ask(from);
 
@@ -59,14 +66,16 @@ internal sealed class HoledReplicas(ulong[][] kept) : IForwardingReceiverEffects
         for (byte i = 0; i < kept.Length; i++)
         {
             var replica = new ReplicaId(i);
-            Answer(replica, from, () => _receiver.OnDigests(replica, from, [Item]));
+            void Attest() => _receiver.OnDigests(replica, from, [Item]);
+            if (KeepsDigests) _answers.Enqueue(Attest);
+            else Answer(replica, from, Attest);
         }
     }
 
-    private void Answer(ReplicaId replica, ulong position, Action has)
+    private void Answer(ReplicaId replica, ulong position, Action has, bool isFind = false)
     {
         var next = kept[replica.Index].FirstOrDefault(one => one >= position);
         if (next == position) _answers.Enqueue(has);
-        else if (next > 0) _answers.Enqueue(() => _receiver.OnGone(replica, next, _now));
+        else if (next > 0 && (isFind || replica != Fetching)) _answers.Enqueue(() => _receiver.OnGone(replica, next, _now));
     }
 }

@@ -18,6 +18,8 @@ public sealed class RefillMutants
             "NoGap|Progress"),
         Of("A core reports as gone what it is fetching (F10)", "Mis.Core/Feeds/OutputSession.cs", "_feed.Await(position)",
             "position == 0", "NoGap"),
+        new("A core that is fetching does not say what it has (F10)", "src/Mis.Core/Feeds/OutputSession.cs",
+            "item is null) ReportLow(", "item is null) SendGone(", Replicas: 8, KilledBy: "NoGap", From: 31, Seeds: 1),
         new("A restored core forks the ledger", "src/Replicated/Ledgers/AgreedLedger.cs", "read, new(salts));", "read, new(default));",
             Replicas: 4, KilledBy: "NoFork", From: 1, Seeds: 20, Scenario: nameof(Scenario.Chains)),
     ];
