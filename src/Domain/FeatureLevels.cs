@@ -17,8 +17,11 @@ public static class FeatureLevels
     /// <summary>Canonical stored records, and rights that the cores enforce for every kind of decision.</summary>
     public const int Level3 = 3;
 
+    /// <summary>A budget for patterns, and retention, the cold store and losses as matters of the whole domain.</summary>
+    public const int Level4 = 4;
+
     /// <summary>The highest level that this program supports, and the level of new domains.</summary>
-    public const int Newest = Level3;
+    public const int Newest = Level4;
 
     /// <summary>The key in <c>domain.yaml</c>.</summary>
     public const string Key = "feature_level";

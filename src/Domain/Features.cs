@@ -215,6 +215,18 @@ public enum Feature
 
     /// <summary>The cores keep retained MQTT messages, and brokers notice lost crash-tolerant ones.</summary>
     RetainedMessages,
+
+    /// <summary>Text tests share a budget of steps for each event, and a rule that exhausts it raises an alarm.</summary>
+    BoundedPatterns,
+
+    /// <summary>The description has the retention and the cold store of the domain's archives.</summary>
+    DomainArchive,
+
+    /// <summary>Cores sign their cold objects in the store, and a restore adopts those that are newer than its backup.</summary>
+    SignedColdObjects,
+
+    /// <summary>A signed decision accepts that a part of the history is lost.</summary>
+    WriteOffs,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>
@@ -224,7 +236,12 @@ public static class Features
     public const string UpgradeCommand = "massif domain upgrade";
 
     /// <summary>Returns the first level that has the feature. A member added at the end belongs to the newest level.</summary>
-    public static int Level(this Feature feature) => feature < Feature.StoredRecords ? FeatureLevels.Level2 : FeatureLevels.Level3;
+    public static int Level(this Feature feature) => feature switch
+    {
+        < Feature.StoredRecords => FeatureLevels.Level2,
+        < Feature.BoundedPatterns => FeatureLevels.Level3,
+        _ => FeatureLevels.Level4,
+    };
 
     /// <summary>Returns the error for a use of the feature below its level. Receipts contain it, so its bytes are fixed.</summary>
     /// <param name="feature">The missing feature.</param>
