@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Security.Cryptography;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
 
@@ -275,11 +274,10 @@ public sealed class ColdTier
     private IEnumerable<ColdObject> ScrubOrder()
     {
         if (_archive.View.Cold is not { First: { } first, Last: var last }) yield break;
-        var start = last - (BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) % (last - first + 1));
+        var start = last - (ulong)Reader.RandomBelow((long)(last - first + 1));
         for (; _archive.View.Cold.Objects > 0; start = ulong.MaxValue)
         {
-            string[] channels = [.. _archive.View.Cold.Channels];
-            RandomNumberGenerator.Shuffle<string>(channels);
+            string[] channels = [.. _archive.View.Cold.Channels.OrderBy(_ => Reader.RandomBelow(long.MaxValue))];
             foreach (var channel in channels)
                 for (var next = start; List(channel, next).FirstOrDefault() is { } entry; next = entry.First - 1) yield return entry;
         }

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+
 namespace Massif.Archive;
 
 /// <summary>The settings of a cold tier.</summary>
@@ -13,6 +15,12 @@ public sealed record ColdOptions(IColdStore Store, Func<IReadOnlyList<byte[]>> R
 
     /// <summary>Gets the length at which an object is full. Cores share objects only if it is equal.</summary>
     public long ObjectBytes { get; init; } = 32 * 1024 * 1024;
+
+    /// <summary>Gets the source of random numbers from 0 to below a bound. The simulation replaces it with a seeded one.</summary>
+    public Func<long, long> RandomBelow { get; init; } = UnpredictableBelow;
+
+    internal static long UnpredictableBelow(long bound) =>
+        (long)(BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) % (ulong)bound);
 }
 
 /// <summary>The state of a cold tier.</summary>

@@ -32,6 +32,9 @@ internal sealed class ColdReader(ColdOptions? options)
     public (long Fetched, long Requests, long Verified) Counts =>
         (Volatile.Read(ref _fetched), Volatile.Read(ref _requests), Volatile.Read(ref _verified));
 
+    /// <inheritdoc cref="ColdOptions.RandomBelow"/>
+    public long RandomBelow(long bound) => options?.RandomBelow(bound) ?? ColdOptions.UnpredictableBelow(bound);
+
     /// <summary>Returns a key.</summary>
     /// <exception cref="IOException">It is not configured.</exception>
     public ColdKey KeyOf(string id) => Keys.FirstOrDefault(key => key.Id == id) ?? throw new IOException(

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Massif.Archive.Blocks;
 
 namespace Massif.Archive;
@@ -21,7 +20,7 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     private static readonly TimeSpan LockMargin = TimeSpan.FromHours(1);
 
     // A faulty core can take all names that it can predict. This one changes hourly, which bounds the garbage in a broken store.
-    private readonly int _ownCopy = RandomNumberGenerator.GetInt32(SharedCopies, int.MaxValue / 2);
+    private readonly int _ownCopy = SharedCopies + (int)reader.RandomBelow(int.MaxValue / 2);
     private volatile bool _enforcesLocks;
 
     private IColdStore Store => reader.Options.Store;
@@ -92,8 +91,8 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
         return deleted;
     }
 
-    private static List<T> Choose<T>(List<T> all, ColdDepth depth) => depth == ColdDepth.Table ? []
-        : depth == ColdDepth.Whole || all.Count == 0 ? all : [all[RandomNumberGenerator.GetInt32(all.Count)]];
+    private List<T> Choose<T>(List<T> all, ColdDepth depth) => depth == ColdDepth.Table ? []
+        : depth == ColdDepth.Whole || all.Count == 0 ? all : [all[(int)reader.RandomBelow(all.Count)]];
 
     private async Task<string?> FindDamageAsync(
         ColdObject entry, StoredObject stored, ColdDepth depth, DateTimeOffset now, CancellationToken cancel)

@@ -13,6 +13,9 @@ internal sealed class ColdPeers(VotingClient client, DomainDescription domain)
 {
     private readonly Votes _votes = new(domain.Quorums.Faults);
 
+    /// <summary>Gets what requests a page from a core in place of the client; null except in the simulation.</summary>
+    public Func<string, ColdListRequest, Task<BackupResponse>>? Transport { get; init; }
+
     /// <summary>Merges the entries of f + 1 or more cores for one object.</summary>
     /// <remarks>Their names and versions can all differ. Whoever adopts the object then searches the store for it.</remarks>
     public static ColdObject Merge(Votes votes, List<ColdObject> alike)
@@ -81,7 +84,8 @@ internal sealed class ColdPeers(VotingClient client, DomainDescription domain)
     private Task<(ColdListResponse? Page, string? Error)[]> RequestAsync(ColdListRequest request, CancellationToken cancel) =>
         Task.WhenAll(domain.Replicas.Select(async core =>
         {
-            var response = await new BackupClient(client).GetAsync(core.Id, ColdApi.Objects.PathFor(request), cancel);
+            var response = await (Transport?.Invoke(core.Id, request)
+                ?? new BackupClient(client).GetAsync(core.Id, ColdApi.Objects.PathFor(request), cancel));
             var page = response.As<ColdListResponse>();
             var hasFailed = page is null && response.Status != HttpStatusCode.NotFound;
             return (page, hasFailed ? $"{core.Id}: {response.Error ?? "its response is malformed"}" : null);

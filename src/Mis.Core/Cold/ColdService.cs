@@ -16,13 +16,21 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     private const int HoldMilliseconds = 5_000;
 
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), LogInterval = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan FirstSweep = TimeSpan.FromMinutes(10), SweepInterval = TimeSpan.FromHours(6);
+    private static readonly TimeSpan SweepInterval = TimeSpan.FromHours(6);
 
-    private readonly TimeProvider _time = TimeProvider.System;
     private volatile ColdTier? _tier;
     private volatile string? _adoptionError;
     private volatile bool _isOffloading;
     private long _heldUntil, _adopted, _deleted;
+
+    /// <summary>Gets the time from the start to the first sweep.</summary>
+    public static TimeSpan FirstSweep { get; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>Gets the clock.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    /// <summary>Gets the function that connects to the store.</summary>
+    public Func<ColdSettings, IColdStore> OpenStore { get; init; } = static settings => ColdStores.Open(settings);
 
     /// <summary>Gets whether the archive must wait for the position of an offload.</summary>
     public bool IsHeld => Environment.TickCount64 < Volatile.Read(ref _heldUntil);
@@ -41,7 +49,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     {
         if (settings is null) return null;
         if (domain.Has(Feature.ColdTier))
-            return new(ColdStores.Open(settings), settings.ReadKeys) { Domain = domain.Name, ObjectLock = settings.ObjectLock };
+            return new(OpenStore(settings), settings.ReadKeys) { Domain = domain.Name, ObjectLock = settings.ObjectLock };
         LogUnused(logger, ColdApi.NeedsUpgrade);
         return null;
     }
@@ -89,7 +97,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
             try
             {
                 objects = peers!.ListAsync(channel ?? "", last, cancel).GetAwaiter().GetResult().Objects;
-                var (adopted, _) = tier.AdoptAsync(objects, _time.GetUtcNow(), cancel).GetAwaiter().GetResult();
+                var (adopted, _) = tier.AdoptAsync(objects, Time.GetUtcNow(), cancel).GetAwaiter().GetResult();
                 _adoptionError = null;
                 if (adopted == 0) break;
                 Interlocked.Add(ref _adopted, adopted);
@@ -117,23 +125,47 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
         ? Task.WhenAll(LowPriority.RunAsync("archive-cold", () => Run(archive, tidy, cancel)), SweepAsync(tier, cancel))
         : Task.CompletedTask;
 
+    /// <summary>Does a bounded piece of the work that is due. Returns whether there may be more.</summary>
+    public bool Step(EventArchive archive, CancellationToken cancel)
+    {
+        var hasWorked = archive.Cold!.Step(Time.GetUtcNow(), cancel);
+        if (_adoptionError is not null && archive.Repair.FindGaps().Count == 0) _adoptionError = null;
+        return hasWorked;
+    }
+
+    /// <summary>Deletes the objects that no core needs. Returns the time until the next sweep.</summary>
+    public async Task<TimeSpan> SweepOnceAsync(ColdTier tier, CancellationToken cancel)
+    {
+        try
+        {
+            var (needs, now) = (await peers!.GetNeedsAsync(cancel), Time.GetUtcNow());
+            foreach (var (core, _) in needs.Where(one => ColdPeers.HoldsBack(one.Value, tier.Needs(now)))) LogHeldBack(logger, core);
+            Interlocked.Add(ref _deleted, await tier.SweepAsync(needs.Values, now, cancel));
+            return SweepInterval;
+        }
+        catch (IOException failure)
+        {
+            LogNotSwept(logger, failure.Message);
+            return SweepInterval / 6;
+        }
+    }
+
     private void Run(EventArchive archive, Action tidy, CancellationToken cancel)
     {
         var (tier, logged) = (archive.Cold!, default(long?));
         for (var hasWorked = true; !cancel.WaitHandle.WaitOne(hasWorked ? TimeSpan.Zero : Tick);)
         {
             PackForOffload(archive, tidy);
-            hasWorked = tier.Step(_time.GetUtcNow(), cancel);
-            if (_adoptionError is not null && archive.Repair.FindGaps().Count == 0) _adoptionError = null;
+            hasWorked = Step(archive, cancel);
             if (Report(tier).Error is not { } error)
             {
                 if (logged is not null) LogRecovered(logger);
                 logged = null;
             }
-            else if (logged is null || _time.GetElapsedTime(logged.Value) >= LogInterval)
+            else if (logged is null || Time.GetElapsedTime(logged.Value) >= LogInterval)
             {
                 LogFailure(logger, error);
-                logged = _time.GetTimestamp();
+                logged = Time.GetTimestamp();
             }
         }
     }
@@ -153,22 +185,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
 
     private async Task SweepAsync(ColdTier tier, CancellationToken cancel)
     {
-        for (var interval = FirstSweep; ;)
-        {
-            await Task.Delay(interval, _time, cancel);
-            try
-            {
-                var (needs, now) = (await peers!.GetNeedsAsync(cancel), _time.GetUtcNow());
-                foreach (var (core, _) in needs.Where(one => ColdPeers.HoldsBack(one.Value, tier.Needs(now)))) LogHeldBack(logger, core);
-                Interlocked.Add(ref _deleted, await tier.SweepAsync(needs.Values, now, cancel));
-                interval = SweepInterval;
-            }
-            catch (IOException failure)
-            {
-                LogNotSwept(logger, failure.Message);
-                interval = SweepInterval / 6;
-            }
-        }
+        for (var interval = FirstSweep; ; interval = await SweepOnceAsync(tier, cancel)) await Task.Delay(interval, Time, cancel);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "core.archive.cold is not used, so limit_gib still deletes events: {Reason}")]
