@@ -77,6 +77,7 @@ public static class DecisionKinds
         {
             Operations = [new(["automatic"], Operator, "the rule leads to a reaction without approval, so this requires an operator")],
         },
+        new(Kind.WriteOff, Feature.WriteOffs, Administrator, Console: false, Approvals: ["domain"]),
     ];
 
     /// <summary>Returns the row of a wire name; null if there is no such kind.</summary>

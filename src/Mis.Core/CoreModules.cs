@@ -14,6 +14,7 @@ internal static class CoreModules
         [
             new FeedModule(ledger),
             new SearchModule(ledger, archive),
+            new LossModule(),
             ledger,
             evidence,
             new StatusModule(),

@@ -16,6 +16,7 @@ using Massif.Replicated.Fleet;
 using Massif.Replicated.Intel;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Level1;
+using Massif.Replicated.Losses;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Policies;
 using Massif.Replicated.Renewals;
@@ -77,6 +78,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedDiversity.Create(this));
         Add(ReplicatedScans.Create(this));
         Add(ReplicatedWorkspace.Create(this));
+        Add(ReplicatedLosses.Create(this, feed));
         Complete(
             authorizer, domain.Has(Feature.Receipts) ? null : new Level1ReplayCheck(Cases, Commands),
             context => Find<LedgerQuotas>()?.Check(context.Decision, context.Time));

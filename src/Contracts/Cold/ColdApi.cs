@@ -12,6 +12,9 @@ public static class ColdApi
     /// <summary>The number of the ledger's bundles that one response covers.</summary>
     public const int SealsPageSize = 64;
 
+    /// <summary>The number of hexadecimal digits that identify a comparison.</summary>
+    public const int RunDigits = 32;
+
     /// <summary>Gets the error below the feature level of the cold tier.</summary>
     public static string NeedsUpgrade => Feature.ColdTier.UpgradeMessage("the cold tier requires");
 
@@ -29,6 +32,17 @@ public static class ColdApi
         {
             Description = "Without `position`, the archive pauses for up to 5 s, so that all cores can be given a position that none has "
                 + "passed. Repeat the request with that position to follow the progress.",
+            Body = "Empty.",
+            Errors = [400, 404],
+            RequiresAdmin = true,
+        };
+
+    /// <summary>Gets <c>POST /v1/cold/confirm</c>.</summary>
+    public static ApiEndpoint<ColdConfirmRequest, ColdConfirmResponse> Confirm { get; } =
+        new("confirmColdObjects", "/v1/cold/confirm", "Compare the cold catalog with the store")
+        {
+            Description = "The first request with a `run` starts a comparison of the existence and length of every object, after the "
+                + "one that is under way. Repeat the request until `is_done` is true.",
             Body = "Empty.",
             Errors = [400, 404],
             RequiresAdmin = true,
@@ -54,6 +68,17 @@ public sealed record ColdListRequest([Range(0, int.MaxValue)] long Last, [MaxLen
 /// <param name="Objects">Up to 256 entries, newest first (docs/internals/cold-tier.md).</param>
 /// <param name="Needs">The agreed time from which the core needs the objects of each channel. The empty name stands for the others.</param>
 public sealed record ColdListResponse(IReadOnlyList<string> Objects, IReadOnlyDictionary<string, DateTimeOffset> Needs);
+
+/// <summary>Starts or follows a comparison with the store.</summary>
+/// <param name="Run">A random ID.</param>
+public sealed record ColdConfirmRequest([MaxLength(ColdApi.RunDigits)] string Run);
+
+/// <summary>The state of a comparison with the store.</summary>
+/// <param name="IsDone">Whether it has ended.</param>
+/// <param name="Error">Why it has failed. Lost objects are no failure; the core's listing flags them.</param>
+/// <param name="IsLocked">Whether the core has verified that the store enforces Object Lock.</param>
+/// <param name="LostSeals">The number of lost objects with seals, apart from those that are written off.</param>
+public sealed record ColdConfirmResponse(bool IsDone, string? Error = null, bool IsLocked = false, int LostSeals = 0);
 
 /// <summary>Selects 64 bundles of the ledger.</summary>
 /// <param name="First">The first bundle.</param>

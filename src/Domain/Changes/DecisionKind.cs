@@ -63,6 +63,9 @@ public static class DecisionKind
     /// <summary>Disables or enables rules, or adds or ends an exception with a condition.</summary>
     public const string Tuning = "tuning";
 
+    /// <summary>Accepts that parts of the history are lost.</summary>
+    public const string WriteOff = "write_off";
+
     /// <summary>An action on alarms.</summary>
     public const string Alarms = "alarms";
 

@@ -32,7 +32,16 @@ internal sealed class ColdPeers(VotingClient client, DomainDescription domain)
 
     /// <summary>Returns the next confirmed objects up to a position, newest first, and the position to continue at, or else 0.</summary>
     /// <exception cref="IOException">More than f cores do not respond.</exception>
-    public async Task<(List<ColdObject> Objects, ulong Next)> ListAsync(string channel, ulong last, CancellationToken cancel)
+    public Task<(List<ColdObject> Objects, ulong Next)> ListAsync(string channel, ulong last, CancellationToken cancel) =>
+        ListAsync(channel, last, null, cancel);
+
+    /// <inheritdoc cref="ColdComparison.RunAsync"/>
+    public Task<ColdConfirmation> ConfirmAsync(CancellationToken cancel) => new ColdComparison(client).RunAsync(cancel);
+
+    /// <summary>The same listing, but an object counts as damaged unless f + 1 cores of a confirmation list it as intact.</summary>
+    /// <exception cref="IOException">More than f cores do not respond.</exception>
+    public async Task<(List<ColdObject> Objects, ulong Next)> ListAsync(
+        string channel, ulong last, ColdConfirmation? confirmation, CancellationToken cancel)
     {
         var replies = await RequestAsync(new((long)last, channel.Length == 0 ? null : channel), cancel);
         if (replies.Count(one => one.Error is not null) > _votes.Faults)
@@ -42,6 +51,13 @@ internal sealed class ColdPeers(VotingClient client, DomainDescription domain)
         var objects = new List<ColdObject>();
         foreach (var alike in _votes.GroupItems(lists, entry => entry.Unplaced()).OrderByDescending(alike => alike.Key.Last))
             if (objects is not [.., var newer] || alike.Key.Last < newer.First) objects.Add(Merge(_votes, [.. alike]));
+
+        if (confirmation is not null)
+        {
+            var fresh = lists.Where((_, core) => confirmation.Cores.Contains(domain.Replicas[core].Id));
+            var intact = _votes.Items(fresh.Select(list => list.Where(entry => !entry.IsDamaged).Select(entry => entry.Hash))).ToHashSet();
+            objects = objects.ConvertAll(entry => intact.Contains(entry.Hash) ? entry : entry with { IsDamaged = true });
+        }
 
         var next = _votes.Highest(lists.Select(list => list.Count < ColdApi.PageSize ? 0 : list.Min(entry => entry.First) - 1));
         return (objects, objects is [.., var oldest] ? Math.Min(next, oldest.First - 1) : next);

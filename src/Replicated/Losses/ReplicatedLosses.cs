@@ -1,0 +1,20 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Replicated.Feeds;
+using Massif.Replicated.Ledgers;
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.Losses;
+
+internal static class ReplicatedLosses
+{
+    private const long MaxBytes = 4 * 1024L * LossApi.MaxWriteOffs;
+
+    public static StateModule Create(ModuleSet state, AgreedFeed feed)
+    {
+        var writeOffs = new AgreedWriteOffs(state.Domain);
+        var ledger = state.Get<AgreedLedger>();
+        var handler = new WriteOffHandler(writeOffs, () => feed.Position, () => (ulong)ledger.Size, retentionDays: null);
+        return new(Feature.WriteOffs, [writeOffs], [handler], [new("write-offs, with their copies", MaxBytes)]);
+    }
+}

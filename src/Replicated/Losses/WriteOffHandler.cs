@@ -1,0 +1,55 @@
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Replicated.Decisions;
+using static System.FormattableString;
+
+namespace Massif.Replicated.Losses;
+
+/// <summary>Records write-offs. It cannot know whether something is lost, which is safe because a write-off deletes nothing.</summary>
+/// <param name="writeOffs">The state.</param>
+/// <param name="position">Returns the last position of the feed.</param>
+/// <param name="ledgerSize">Returns the number of the ledger's entries.</param>
+/// <param name="retentionDays">The longest retention of the domain; null if only the cores know it, so that nothing expires.</param>
+internal sealed class WriteOffHandler(AgreedWriteOffs writeOffs, Func<ulong> position, Func<ulong> ledgerSize, int? retentionDays)
+    : DecisionHandler<WriteOffRequest>(DecisionKind.WriteOff, writeOffs.Name)
+{
+    // An archive deletes whole files, and its expiry lags after downtime. A write-off must outlast what it covers.
+    private const int RetentionFactor = 2;
+
+    protected override WriteOffRequest? Parse(string text, ConfigErrors errors) => WriteOffRequest.Parse(text, errors);
+
+    protected override Rejection? Validate(WriteOffRequest request, DecisionContext context)
+    {
+        // Otherwise one signature would silence every later loss.
+        if (request.Losses.Any(loss => loss.Last > LastPositionOf(loss)))
+            return Rejection.Invalid("a write-off cannot name positions that the domain has not reached");
+        var kept = Unexpired(context);
+        if (kept.Count + NewLosses(request, kept).Count > LossApi.MaxWriteOffs)
+            return Rejection.Invalid(Invariant($"a domain stores at most {LossApi.MaxWriteOffs} write-offs, until they expire"));
+        return null;
+    }
+
+    protected override IReadOnlyList<Change> Describe(WriteOffRequest request) => request.Describe();
+
+    protected override void Apply(WriteOffRequest request, DecisionContext context, PastDecision entry)
+    {
+        var kept = Unexpired(context);
+        var added = NewLosses(request, kept).Select(loss => new WriteOff(loss, request.Reason, entry.Signers(), entry.Time, entry.Number));
+        writeOffs.Current = new([.. kept, .. added], writeOffs.Current.Version + 1);
+    }
+
+    // A restore that is repeated signs the same losses again.
+    private static List<HistoryLoss> NewLosses(WriteOffRequest request, List<WriteOff> kept) =>
+        [.. request.Losses.Except(kept.Select(one => one.Loss))];
+
+    private ulong LastPositionOf(HistoryLoss loss) => loss.Channel == HistoryLoss.Seals ? ledgerSize() : position();
+
+    // Only a write-off removes others, so a wrong agreed time alone cannot erase the record of a missing period.
+    private List<WriteOff> Unexpired(DecisionContext context)
+    {
+        var now = DateTimeOffset.UnixEpoch.AddTicks(context.Time / TimeSpan.NanosecondsPerTick);
+        var lifetime = retentionDays is { } days ? TimeSpan.FromDays(RetentionFactor * days) : TimeSpan.MaxValue;
+        return [.. writeOffs.Current.WriteOffs.Where(one => now - one.Time <= lifetime)];
+    }
+}
