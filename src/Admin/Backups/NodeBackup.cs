@@ -2,19 +2,20 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using System.Reflection;
 using System.Security.Cryptography;
-using Massif.Configuration;
 using Massif.Domain;
 using Massif.Vault;
 using NSec.Cryptography;
 
 namespace Massif.Admin;
 
-/// <summary>Writes the backup of one node: a tar archive, packed with gzip, with the manifest as its last file.</summary>
-/// <param name="nodeFile">Path of <c>node.yaml</c>.</param>
-/// <param name="options">Its settings.</param>
+/// <summary>Writes the backup of a node or console: a tar archive, packed with gzip, with the manifest as its last file.</summary>
+/// <param name="files">Its files.</param>
 /// <param name="domain">The domain description that the node uses.</param>
-internal sealed class NodeBackup(string nodeFile, NodeOptions options, DomainDescription domain)
+internal sealed class NodeBackup(IBackupFiles files, DomainDescription domain)
 {
+    /// <summary>The folder in a backup for files outside the directory of the settings, with their full paths below it.</summary>
+    public const string Outside = "outside";
+
     /// <summary>Longest file in a backup, in bytes. The files of a spool have 16 MiB and one record.</summary>
     public const int FileBytesMax = 64 * 1024 * 1024;
 
@@ -35,16 +36,15 @@ internal sealed class NodeBackup(string nodeFile, NodeOptions options, DomainDes
 
     private BackupManifest WriteArchive(bool withSpool, Stream destination)
     {
-        var files = new NodeFiles(nodeFile, options);
         var written = new List<BackupFile>();
         using var packed = new GZipStream(destination, CompressionLevel.Fastest, leaveOpen: true);
         using var archive = new TarWriter(packed, TarEntryFormat.Ustar);
         // First how far the inputs have read, then the spool: what comes in between is read again. The other way round it would be lost.
         foreach (var path in files.Kept)
-            if (ReadIfThere(path) is { } contents) written.Add(Add(archive, files.NameOf(path), contents));
-        using (var spool = withSpool ? SpoolCopy.Take(options.DataDirectory) : null)
+            if (ReadIfThere(path) is { } contents) written.Add(Add(archive, NameOf(path), contents));
+        using (var spool = withSpool ? SpoolCopy.Take(files.DataDirectory) : null)
         {
-            foreach (var (path, _) in spool?.Files ?? []) written.Add(Add(archive, files.NameOf(path), spool!.Read(path)));
+            foreach (var (path, _) in spool?.Files ?? []) written.Add(Add(archive, NameOf(path), spool!.Read(path)));
         }
 
         foreach (var path in files.Paths)
@@ -52,7 +52,7 @@ internal sealed class NodeBackup(string nodeFile, NodeOptions options, DomainDes
             // A key that systemd has decrypted goes only into an encrypted backup.
             var source = Recipients.Count == 0 ? path : KeyCredential.ResolveMissing(path);
             var suffix = !File.Exists(source) && File.Exists(path + KeyCredential.Suffix) ? KeyCredential.Suffix : "";
-            written.Add(Add(archive, files.NameOf(path) + suffix, File.ReadAllBytes(source + suffix)));
+            written.Add(Add(archive, NameOf(path) + suffix, File.ReadAllBytes(source + suffix)));
         }
 
         var manifest = new BackupManifest
@@ -60,16 +60,22 @@ internal sealed class NodeBackup(string nodeFile, NodeOptions options, DomainDes
             Format = BackupManifest.FormatVersion,
             Program = typeof(NodeBackup).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion,
             Domain = domain.Name,
-            Node = options.Id,
-            Role = YamlMap.Word(options.Role),
+            Node = files.Id,
+            Role = files.Role,
             Epoch = domain.Epoch,
             Time = DateTimeOffset.UtcNow,
             Spool = withSpool,
-            NodeFile = files.NameOf(Path.GetFullPath(nodeFile)),
+            NodeFile = NameOf(files.SettingsFile),
             Files = written,
         };
         Add(archive, BackupManifest.EntryName, manifest.ToJson());
         return manifest;
+    }
+
+    private string NameOf(string path)
+    {
+        var relative = Path.GetRelativePath(Path.GetDirectoryName(files.SettingsFile) ?? "/", path);
+        return relative.StartsWith("..", StringComparison.Ordinal) || Path.IsPathRooted(relative) ? Outside + path : relative;
     }
 
     private static byte[]? ReadIfThere(string path)
@@ -78,9 +84,9 @@ internal sealed class NodeBackup(string nodeFile, NodeOptions options, DomainDes
         {
             return File.ReadAllBytes(path);
         }
-        catch (FileNotFoundException)
+        catch (IOException missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
         {
-            return null; // The edge has just deleted it.
+            return null; // It has just been deleted, or was never written.
         }
     }
 

@@ -1,17 +1,15 @@
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Enforcers.Decisions;
 
 namespace Massif.Admin;
 
-/// <summary>The files of a node that cannot be made again, with their names in a backup.</summary>
+/// <summary>The files of a node that cannot be made again.</summary>
 /// <param name="nodeFile">Path of <c>node.yaml</c>.</param>
 /// <param name="options">Its settings.</param>
-internal sealed class NodeFiles(string nodeFile, NodeOptions options)
+internal sealed class NodeFiles(string nodeFile, NodeOptions options) : IBackupFiles
 {
-    /// <summary>The folder in a backup for files outside the directory of <c>node.yaml</c>, with their full paths below it.</summary>
-    public const string Outside = "outside";
-
     // What a node has received since it was installed. A journal is not among it: with an old one a core would not know its own votes.
     private static readonly string[] Received = ["domain-*.yaml", "*.pem"];
     // What belongs to a node beside its settings, if it has it.
@@ -24,6 +22,14 @@ internal sealed class NodeFiles(string nodeFile, NodeOptions options)
 
     private readonly EdgeOptions? _edge = options.Edge as EdgeOptions; // Null for other nodes.
     private readonly string _home = Path.GetDirectoryName(Path.GetFullPath(nodeFile)) ?? "/";
+
+    public string Id => options.Id;
+
+    public string Role => YamlMap.Word(options.Role);
+
+    public string SettingsFile => Path.GetFullPath(nodeFile);
+
+    public string DataDirectory => options.DataDirectory;
 
     /// <summary>Gets the paths: first what the settings name, then what the node has received, and <c>node.yaml</c> last.</summary>
     public IReadOnlyList<string> Paths
@@ -57,11 +63,4 @@ internal sealed class NodeFiles(string nodeFile, NodeOptions options)
             .Order(StringComparer.Ordinal),
         .. OfFleet.Select(name => Path.Combine(options.DataDirectory, name)).Where(File.Exists),
     ];
-
-    /// <summary>Returns the name of a file in a backup: its path in the directory of the node.</summary>
-    public string NameOf(string path)
-    {
-        var relative = Path.GetRelativePath(_home, path);
-        return relative.StartsWith("..", StringComparison.Ordinal) || Path.IsPathRooted(relative) ? Outside + path : relative;
-    }
 }

@@ -50,6 +50,12 @@ internal static class RestoredNode
             "Records that a destination rejected are not in the backup, and neither are the password files that the outputs use.",
             "Unsent tickets and comments (NAME.tickets.json) are not in it either. A ticket output reports their loss in a ticket.",
         ],
+        (DomainTrust.ConsoleRole, _) =>
+        [
+            "A restored console has the passwords and passkeys of the time of the backup. Reset those that were changed because they " +
+            "had leaked: massif console link NAME",
+            "Users must sign in again, and need new one-time links. Roles and dashboards come from the cores.",
+        ],
         _ => ["A relay stores no events, so a restored one does everything that it did before."],
     };
 }

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Massif.Admin;
-using Massif.Configuration;
 using Massif.Domain;
 using Massif.Mis.Edge;
 using Massif.Storage;
@@ -19,7 +18,7 @@ internal static class BackupCommand
     {
         var node = new Option<string>("-c", "--config")
         {
-            Description = "Path to the node's node.yaml.",
+            Description = "Path to the node's node.yaml, or to the console.yaml of a team console.",
             HelpName = "FILE",
             Required = true,
         };
@@ -32,9 +31,10 @@ internal static class BackupCommand
         };
         var command = new Command(
             "backup",
-            "Back up a node to a single file. The backup contains the configuration, keys, certificates, rules, and received domain " +
-            "descriptions. The node can keep running. The file contains private keys, so use --encrypt-to. A core's journal is never " +
-            "included, because a core restored with an old journal would not know how it has voted.\n\n" +
+            "Back up a node or team console to a single file. The backup contains the configuration, keys, certificates, rules, and " +
+            "received domain descriptions, and a console's accounts and proposals. The node can keep running. The file contains private " +
+            "keys, so use --encrypt-to. A core's journal is never included, because a core restored with an old journal would not know " +
+            "how it has voted.\n\n" +
             "Exit status:\n0: The backup was written.\n1: A file could not be read or written.\n2: Invalid arguments or configuration.")
         {
             file, node, spool, recipients, json,
@@ -58,20 +58,17 @@ internal static class BackupCommand
 
     private static int Run(ParseResult parse, string nodeFile, string file, bool withSpool, bool json, PublicKey[] recipients)
     {
-        var (options, errors) = NodeOptions.Load(nodeFile, EdgeOptions.Read);
-        if (Report.Errors(errors, parse) is { } code) return code;
-        var (domain, failures) = NodeConfig.LoadDomain(options!);
-        if (Report.Errors(failures, parse) is { } wrong) return wrong;
+        var (files, domain) = ConsoleFiles.IsConsole(nodeFile) ? LoadConsole(nodeFile) : LoadNode(nodeFile);
         var console = parse.InvocationConfiguration;
-        if (withSpool && options!.Role != NodeRole.Edge)
-            throw Failure.Invalid($"--spool: {options.Id} is a {YamlMap.Word(options.Role)}, and only an edge has a spool");
-        if (domain!.Find(options!.Id) is { Role: NodeRole.Core, Warden: not null })
+        if (withSpool && files.Role != "edge")
+            throw Failure.Invalid($"--spool: {files.Id} is a {files.Role}, and only an edge has a spool");
+        if (domain.Find(files.Id) is { Role: NodeRole.Core, Warden: not null })
         {
             console.Error.WriteLine(
-                $"WARNING: this backup expires at the next renewal of {options.Id}. Back up its warden instead (docs/operate/backup.md).");
+                $"WARNING: this backup expires at the next renewal of {files.Id}. Back up its warden instead (docs/operate/backup.md).");
         }
 
-        var backup = new NodeBackup(nodeFile, options, domain) { Recipients = recipients };
+        var backup = new NodeBackup(files, domain) { Recipients = recipients };
         if (file == StandardOutput)
         {
             using var output = Console.OpenStandardOutput();
@@ -82,6 +79,22 @@ internal static class BackupCommand
         if (File.Exists(file) || Directory.Exists(file)) throw Failure.Invalid($"{file} exists; nothing was changed");
         Explain(WriteFile(backup, withSpool, file), file, json, recipients.Length > 0, console.Output);
         return ExitCodes.Ok;
+    }
+
+    private static (IBackupFiles Files, DomainDescription Domain) LoadNode(string file)
+    {
+        var (options, errors) = NodeOptions.Load(file, EdgeOptions.Read);
+        if (options is null || errors.Count > 0) throw Failure.Of(errors);
+        var (domain, failures) = NodeConfig.LoadDomain(options);
+        if (domain is null || failures.Count > 0) throw Failure.Of(failures);
+        return (new NodeFiles(file, options), domain);
+    }
+
+    private static (IBackupFiles Files, DomainDescription Domain) LoadConsole(string file)
+    {
+        var files = new ConsoleFiles(file);
+        var (domain, errors) = DomainDescription.Load(files.DomainFile);
+        return (files, domain ?? throw Failure.Of(errors));
     }
 
     private static BackupManifest WriteFile(NodeBackup backup, bool withSpool, string file)

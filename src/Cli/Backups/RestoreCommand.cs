@@ -28,9 +28,9 @@ internal static class RestoreCommand
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var command = new Command(
             "restore",
-            "Restore a node directory from a backup. The whole backup is verified before anything is written. Never run the restored " +
-            "node alongside the original: two nodes with the same keys contradict each other, which the other nodes treat as an " +
-            "attack.\n\n" +
+            "Restore the directory of a node or team console from a backup. The whole backup is verified before anything is written. " +
+            "Never run the restored node alongside the original: two nodes with the same keys contradict each other, which the other " +
+            "nodes treat as an attack.\n\n" +
             "Exit status:\n0: The node was restored.\n1: The backup is invalid or DIR is not writable; nothing is left behind.\n2: " +
             "Invalid arguments.")
         {
@@ -68,7 +68,7 @@ internal static class RestoreCommand
         {
             using var decrypted = Rewind(backup, identities);
             NodeRestore.Write(decrypted ?? backup, manifest, directory);
-            MakeDataDirectory(Path.Combine(directory, manifest.NodeFile));
+            MakeDataDirectory(Path.Combine(directory, manifest.NodeFile), manifest.Role);
         }
         catch
         {
@@ -109,9 +109,11 @@ internal static class RestoreCommand
     }
 
     /// <summary>Creates the empty data directory of a node without one in its backup: its systemd unit does not start without it.</summary>
-    private static void MakeDataDirectory(string nodeFile)
+    private static void MakeDataDirectory(string nodeFile, string role)
     {
-        var data = NodeOptions.Load(nodeFile, EdgeOptions.Read).Options?.DataDirectory;
+        var data = role == DomainTrust.ConsoleRole
+            ? new ConsoleFiles(nodeFile).DataDirectory
+            : NodeOptions.Load(nodeFile, EdgeOptions.Read).Options?.DataDirectory;
         if (data?.StartsWith(Path.GetDirectoryName(Path.GetFullPath(nodeFile))! + "/", StringComparison.Ordinal) == true)
             OwnerOnly.CreateDirectory(data);
     }
@@ -132,7 +134,7 @@ internal static class RestoreCommand
         }
 
         var nodeFile = Path.Combine(directory, backup.NodeFile);
-        var outside = Path.Combine(directory, NodeFiles.Outside);
+        var outside = Path.Combine(directory, NodeBackup.Outside);
         string[] lines =
         [
             $"Restored {backup.Node} of domain {backup.Domain} in {directory}, as it was on {backup.Time:yyyy-MM-dd HH:mm:ss} UTC.",
