@@ -1,3 +1,4 @@
+using Massif.Archive;
 using static System.FormattableString;
 
 namespace Massif.Backup;
@@ -23,8 +24,19 @@ internal static class Coverage
 
     /// <summary>Returns the parts with the events of a channel; for null, of the channels that no part names.</summary>
     public static IEnumerable<Part> EventsOf(IEnumerable<Part> parts, string? channel) =>
-        parts.Where(part => part.Kind is Part.Events or Part.Cold or Part.Expired
+        parts.Where(part => part.Kind is Part.Events or Part.Cold or Part.Expired or Part.WrittenOff
             && (channel is null ? part.Only is null : part.ToSpan().Channels.Has(channel)));
+
+    /// <summary>Returns whether the backup has copies of all events of a cold object.</summary>
+    /// <remarks>For many objects, use one <see cref="CopiedRanges"/>.</remarks>
+    public static bool IsCopied(IEnumerable<Part> parts, ColdObject entry) => new CopiedRanges(parts).Has(entry);
+
+    /// <summary>Returns the number of events that the backup only refers to, so that a restore needs their cold objects.</summary>
+    public static long CountReferred(IReadOnlyList<Part> parts)
+    {
+        var copies = new CopiedRanges(parts);
+        return parts.Where(part => part.Kind == Part.Cold && !copies.Has(part)).Sum(part => part.Uncopied ?? part.Count ?? 0);
+    }
 
     /// <summary>Returns a sentence for each channel that lacks events between the oldest in the backup and its state.</summary>
     public static IEnumerable<string> DescribeGaps(Manifest manifest)

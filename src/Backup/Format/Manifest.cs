@@ -27,6 +27,9 @@ internal sealed record Manifest(
     /// <summary>Gets the indexes of the leaves that an erasure names.</summary>
     public IReadOnlyList<long> Erased { get; init; } = [];
 
+    /// <summary>Gets the URL of the cold store; null unless f + 1 cores reported the same one.</summary>
+    public string? ColdStore { get; init; }
+
     /// <summary>Gets what the run could not fetch, one sentence each.</summary>
     public IReadOnlyList<string> Shortfalls { get; init; } = [];
 
@@ -62,6 +65,9 @@ internal sealed record Part(string Kind, long First = 0, long Last = 0)
     /// <summary>A list of cold objects, and the positions of those that have expired.</summary>
     public const string Cold = "cold", Expired = "expired";
 
+    /// <summary>A key of the cold tier, and positions whose loss an administrator has written off.</summary>
+    public const string ColdKey = "cold_key", WrittenOff = "written_off";
+
     /// <summary>The length at which a part is closed. Its last item may exceed it.</summary>
     public const int TargetBytes = 8 * 1024 * 1024;
 
@@ -71,7 +77,7 @@ internal sealed record Part(string Kind, long First = 0, long Last = 0)
     /// <summary>Gets the length of the file.</summary>
     public long Bytes { get; init; }
 
-    /// <summary>Gets the ID of its record or of its sharing of the evidence key, or how many of its bodies are erased.</summary>
+    /// <summary>Gets the ID of its record, cold key or sharing of the evidence key, or how many of its bodies are erased.</summary>
     public string? Id { get; init; }
 
     /// <summary>Gets the number of its events or shares, or of the bodies that it lacks.</summary>
@@ -82,6 +88,12 @@ internal sealed record Part(string Kind, long First = 0, long Last = 0)
 
     /// <summary>Gets the agreed time of the oldest cold object that it lists.</summary>
     public DateTimeOffset? Oldest { get; init; }
+
+    /// <summary>Gets the number of events in those of its cold objects that were not copied. Release 0.3.0 leaves it out.</summary>
+    public long? Uncopied { get; init; }
+
+    /// <summary>Gets the agreed time of its newest events. Release 0.3.0 leaves it out.</summary>
+    public DateTimeOffset? Newest { get; init; }
 
     /// <summary>Gets the only channel of its events.</summary>
     public string? Only { get; init; }

@@ -40,6 +40,8 @@ internal static class EventExport
             }
         }
 
-        return ([.. Coverage.DescribeGaps(manifest)], manifest.Parts.Any(part => part.Kind is Part.Cold or Part.Expired));
+        var copies = new CopiedRanges(manifest.Parts);
+        var refersToCold = Coverage.CountReferred(manifest.Parts) > 0 || !manifest.PartsOf(Part.Expired).All(copies.Has);
+        return ([.. Coverage.DescribeGaps(manifest)], refersToCold);
     }
 }

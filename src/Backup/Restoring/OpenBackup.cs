@@ -1,3 +1,5 @@
+using System.Text;
+using Massif.Archive;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
@@ -56,6 +58,9 @@ internal sealed class OpenBackup
     /// <summary>Gets the full tiles above level 0, from the top down.</summary>
     public IReadOnlyList<(Tile Tile, byte[] Bytes)> UpperTiles { get; }
 
+    /// <summary>Gets the keys of the cold tier. Only an encrypted backup has them, and none of release 0.3.0.</summary>
+    public IReadOnlyList<byte[]> ColdKeys => field ??= [.. Manifest.PartsOf(Part.ColdKey).Select(part => Read(part).ToArray())];
+
     /// <summary>Reads the manifest of a backup without checking who signed it, and returns it with the files.</summary>
     /// <exception cref="IOException">There is none, or the identity does not fit.</exception>
     public static (SignedManifest Manifest, PartFiles Files) Read(string directory, string? identityFile)
@@ -74,6 +79,11 @@ internal sealed class OpenBackup
 
     /// <summary>Returns the verified content of a part.</summary>
     public ReadOnlyMemory<byte> Read(Part part) => _files.Read(part);
+
+    /// <summary>Returns the cold objects that the backup lists, whether or not it also has copies of their events.</summary>
+    public IEnumerable<ColdObject> ReadColdObjects() => Manifest.PartsOf(Part.Cold).SelectMany(part =>
+        Encoding.UTF8.GetString(Read(part).Span).Split('\n')
+            .Select(line => ColdObject.Parse(line) ?? throw new BackupException($"the part {part.Sha256} is malformed")));
 
     /// <summary>Returns the signed descriptions that follow an epoch and the later ones, as far as the backup has them.</summary>
     public IEnumerable<SignedText> DescriptionsFrom(uint epoch) => Manifest.PartsOf(Part.Chain).Where(part => part.Last >= epoch)
