@@ -2,8 +2,13 @@
 image:
   repository: localhost/massif # Build it from packaging/Dockerfile, and push it to your registry.
   tag: "" # Default: the chart's appVersion.
+  digest: "" # Such as sha256:..., which takes precedence over the tag.
   pullPolicy: IfNotPresent
   pullSecrets: []
+
+commonLabels: {} # For all objects and pods. They never enter a selector.
+userId: 5514 # Of all pods but the agents'.
+groupId: 5514 # Also owns the volumes and may read the keys, so no other user may belong to it.
 
 # "massif domain kubernetes" writes these three.
 domain: massif
@@ -14,15 +19,23 @@ nodes: {}
 #    joinSecret: core1     # Join with the key "token" of this Secret, instead of using exported keys.
 #    settings: ""          # With joinSecret: a node.yaml that replaces the one received.
 
+# Fails if a node's size limits exceed its claim, or if its settings name a file or store that its pod lacks.
+checkSettings: true
+
 # A node's own values override those of its role, which override these.
 defaults:
   storage: 1Gi
   storageClass: ""
-  resources: {requests: {cpu: 100m, memory: 256Mi}}
+  # A node that reaches its memory limit is killed. Keep it above the bound that the node logs at its start.
+  resources: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 2Gi}}
   service: {} # Added to the Service's spec, such as {type: LoadBalancer, externalTrafficPolicy: Local}.
   serviceAnnotations: {}
+  # For a console, which must listen on port 443, or an edge's HTTP input. The controller must use HTTPS where the node does.
+  ingress: {} # {host: NAME, port: PORT, className: "", tlsSecret: "", annotations: {}}
+  podLabels: {}
   podAnnotations: {}
   nodeSelector: {}
+  affinity: {} # Its podAntiAffinity is added to the chart's.
   tolerations: []
   priorityClassName: ""
   env: []
@@ -34,7 +47,7 @@ defaults:
 roles:
   core:
     storage: 30Gi
-    resources: {requests: {cpu: 250m, memory: 1Gi}}
+    resources: {requests: {cpu: 250m, memory: 1Gi}, limits: {memory: 6Gi}}
     ports: [{port: 7400, bus: true}, {port: 7500}]
   edge:
     storage: 12Gi
@@ -45,6 +58,31 @@ roles:
     storage: 10Gi
   console:
     ports: [{port: 7700}]
+
+# What the cores need to reach the cold store.
+cold:
+  credentialsSecret: "" # For a bucket: a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, which become environment variables.
+  volume: {} # For a directory that all cores share, such as {persistentVolumeClaim: {claimName: cold}}.
+  path: /cold # Where that volume is mounted.
+  keySecret: "" # Only if node.yaml names a key_file: a Secret whose keys become the files in /etc/massif.
+
+# A CronJob that runs "massif domain backup". The restore shares these values.
+backup:
+  enabled: false
+  schedule: "17 * * * *"
+  operatorSecret: "" # A Secret with the files of an administrator's directory, clients/ID.
+  volume: {} # Storage that outlasts the cluster, such as {nfs: {server: NAME, path: /massif}}.
+  directory: main # The backup's directory on that volume.
+  recipients: [] # age public keys. Without any, nothing is encrypted, and kept evidence and the cold keys are left out.
+  args: [] # Further options, such as [--keep-days, "400"].
+  timeoutSeconds: 21600 # A run that hangs would suppress all later ones. The next one continues where it was stopped.
+  resources: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 2Gi}}
+
+# A Job that runs "massif domain restore". While this is enabled, cores with empty volumes wait for it, and backups pause.
+restore:
+  enabled: false
+  identitySecret: "" # For an encrypted backup: a Secret whose key "identity" is the file of age-keygen.
+  args: [] # Further options, such as [--skip-damaged].
 
 # No two cores share a value of this node label. Use topology.kubernetes.io/zone if you have a zone for each core, or "" for a trial.
 failureDomain: kubernetes.io/hostname
@@ -74,9 +112,11 @@ agent:
     inputs:
       kubernetes: [{name: pods, directory: /var/log/pods, exclude: ["OWN_PODS"]}]
   seLinuxOptions: {} # Where SELinux enforces: {type: spc_t}.
-  resources: {requests: {cpu: 50m, memory: 128Mi}}
+  resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {memory: 1Gi}}
+  podLabels: {}
   podAnnotations: {}
   nodeSelector: {}
+  affinity: {}
   tolerations: [{operator: Exists}]
   priorityClassName: ""
   env: []

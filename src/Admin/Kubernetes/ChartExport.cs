@@ -14,8 +14,12 @@ internal sealed class ChartExport(string directory, DomainDescription domain)
     private const int MaxObjectBytes = 1024 * 1024;
 
     private readonly Lines _values = new(), _secrets = new(), _configs = new();
+    private readonly List<(string Id, string Sentence)> _unusualNeeds = [];
 
     public List<string> Warnings { get; } = [];
+
+    /// <summary>Gets whether the public files go into the values, so that their ConfigMaps belong to the release.</summary>
+    public bool Inlines { get; init; }
 
     /// <summary>Writes the files for the chosen nodes and consoles, or for all whose keys are here, and returns their IDs.</summary>
     public List<string> Write(string target, IReadOnlyList<string> chosen)
@@ -41,9 +45,11 @@ internal sealed class ChartExport(string directory, DomainDescription domain)
             "pods cannot reach loopback addresses. Create the domain with --address ID=ID.NAMESPACE.svc.cluster.local");
         Warn(cores.Count > domain.Quorums.Faults ? cores : [], "one cluster with more than f cores is one point of compromise");
         Warn(cores.Where(core => ClusterCheck.ClusterOf(core) is null), "no cluster is declared (--cluster), so massif check ignores it");
+        foreach (var same in _unusualNeeds.GroupBy(need => need.Sentence, need => need.Id))
+            Warnings.Add($"{string.Join(", ", same)}: {same.Key}.");
         OwnerOnly.CreateDirectory(target);
         AtomicFile.Write(Path.Combine(target, "secrets.yaml"), _secrets.ToString(), isPrivate: true);
-        AtomicFile.Write(Path.Combine(target, "configmaps.yaml"), _configs.ToString());
+        if (!Inlines) AtomicFile.Write(Path.Combine(target, "configmaps.yaml"), _configs.ToString());
         AtomicFile.Write(Path.Combine(target, "values.yaml"), _values.ToString());
         return ids;
     }
@@ -79,6 +85,7 @@ internal sealed class ChartExport(string directory, DomainDescription domain)
         if (addAgents) ports.Add(new("agents", IsUdp: false, new(IPAddress.Any, PodSettings.AgentPort)));
         var settings = PodSettings.OfNode(file, ports.ConvertAll(port => port.Address), addAgents);
         Add(node.Id, YamlMap.Word(node.Role), ports, options.DataDirectory, settings);
+        AddNeeds(node.Id, YamlMap.Word(node.Role), PodNeeds.OfNode(options, options.Core?.Archive, settings));
     }
 
     private void AddConsole(string id)
@@ -87,7 +94,15 @@ internal sealed class ChartExport(string directory, DomainDescription domain)
         var map = YamlDocument.Load(file, errors) ?? throw Failure.Of(errors.Items);
         var (listen, data) = (map.Listen("listen"), Path.GetFullPath(map.Text("data", "data"), HomeOf(id)));
         errors.ThrowIfAny();
-        Add(id, "console", [new("https", IsUdp: false, listen)], data, PodSettings.OfConsole(file, listen));
+        var settings = PodSettings.OfConsole(file, listen);
+        Add(id, "console", [new("https", IsUdp: false, listen)], data, settings);
+        AddNeeds(id, "console", PodNeeds.OfConsole(settings));
+    }
+
+    private void AddNeeds(string id, string role, PodNeeds needs)
+    {
+        _values.Add($"    needs: {needs.ToYaml()}");
+        _unusualNeeds.AddRange(needs.ListUnusual(role).Select(sentence => (id, sentence)));
     }
 
     private void Add(string id, string role, List<ListenAddress> ports, string data, string settings)
@@ -114,6 +129,12 @@ internal sealed class ChartExport(string directory, DomainDescription domain)
         _values.Add($"  \"{id}\":\n    role: {role}\n    ports: [{string.Join(", ", items.Distinct())}]");
         _values.Add($"    secretFiles: [{string.Join(", ", secrets)}]");
         _values.Add($"    checksum: \"{Convert.ToHexStringLower(hash.GetHashAndReset(), 0, 8)}\"");
+        if (Inlines)
+        {
+            _values.Add($"    files:");
+            foreach (var (name, bytes) in files.Where(file => IsPublic(file.Name)))
+                _values.Add($"      {name}: {YamlText.Quoted(Encoding.UTF8.GetString(bytes))}");
+        }
 
         (string Name, byte[] Bytes) Read(string file, string name) =>
             new FileInfo(file).Length > MaxObjectBytes || !name.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_' or '/')

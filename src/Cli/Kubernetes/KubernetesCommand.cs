@@ -15,24 +15,29 @@ internal static class KubernetesCommand
             Description = "A node or team console for this cluster. Repeatable. Default: all whose keys are in the domain directory.",
             HelpName = "ID",
         };
+        var inline = new Option<bool>("--inline")
+        {
+            Description = "Put the public files into values.yaml instead of configmaps.yaml, so that the release has all but the Secrets.",
+        };
         var command = new Command(
             "kubernetes",
             "Write the files for the Helm chart. These are values.yaml, configmaps.yaml, and secrets.yaml, which alone contains private " +
             "keys. The CA's key and the operators' keys are left out. No node needs to be running.")
         {
-            target, nodes, OperatorAccess.DomainOption(),
+            target, nodes, inline, OperatorAccess.DomainOption(),
         };
         command.SetAction(parse =>
         {
             var (home, to, streams) = (DomainLocation.Of(parse), parse.GetValue(target)!, parse.InvocationConfiguration);
             if (to.Length == 0) throw Failure.Invalid("--out is empty.");
             var (domain, errors) = DomainDescription.Load(Path.Combine(home, "domain.yaml"));
-            var export = new ChartExport(home, domain ?? throw Failure.Of(errors));
+            var export = new ChartExport(home, domain ?? throw Failure.Of(errors)) { Inlines = parse.GetValue(inline) };
             var ids = export.Write(to, parse.GetValue(nodes) ?? []);
             foreach (var warning in export.Warnings) streams.Error.WriteLine($"Warning: {warning}");
+            var configMaps = export.Inlines ? "" : $" -f {Path.Combine(to, "configmaps.yaml")}";
             streams.Output.WriteLine($"""
                 Wrote the files of {string.Join(", ", ids)}. Next, run:
-                  kubectl apply --server-side -f {Path.Combine(to, "secrets.yaml")} -f {Path.Combine(to, "configmaps.yaml")}
+                  kubectl apply --server-side -f {Path.Combine(to, "secrets.yaml")}{configMaps}
                   helm upgrade --install massif packaging/helm/massif -f {Path.Combine(to, "values.yaml")}
                 """);
         });

@@ -26,6 +26,54 @@ public sealed class ChartTests(Packages packages) : IDisposable
         { massif domain kubernetes --out k --domain d --node operator 2>&1 || true; } | grep 'no keys of "operator"'
         """);
 
+    [ToolFact("helm")]
+    [Trait(Tier.Name, Tier.System)]
+    public async Task Settings_that_a_pod_cannot_meet_are_named_until_the_values_provide_for_them() => await RunAsync("""
+        chart=$PWD/packaging/helm/massif
+        cd "$1"
+        massif init d
+        archive='{limit_gib: 200, cold: {url: "s3://logs/cold", key_file: /etc/massif/cold.key}}'
+        sed -i "s|^core:$|&\n  archive: $archive|" d/nodes/core1/node.yaml
+        massif domain kubernetes --out k --domain d 2>warnings
+        if helm template "$chart" -f k/values.yaml 2>errors; then exit 1; fi
+        for file in warnings errors; do
+            [[ $(grep -cE 'core1: .*(size limits add up|/etc/massif/cold.key|credentials)' $file) == 3 ]]
+        done
+        helm template "$chart" -f k/values.yaml --set nodes.core1.storage=0.25Ti,cold.keySecret=key,cold.credentialsSecret=s3 >all
+        [[ $(grep -c 'mountPath":"/etc/massif"' all) == 4 && $(grep -c 'envFrom: .*"s3"' all) == 4 ]]
+        """);
+
+    [ToolFact("helm")]
+    [Trait(Tier.Name, Tier.System)]
+    public async Task The_usual_values_reach_every_object_and_pod_but_no_selector() => await RunAsync("""
+        chart=$PWD/packaging/helm/massif
+        cd "$1"
+        massif init d
+        massif domain kubernetes --out k --domain d --inline
+        [[ ! -e k/configmaps.yaml ]]
+        cat >own.yaml <<END
+        image: {digest: "sha256:$(printf '%064d' 7)"}
+        commonLabels: {team: security}
+        userId: 1000680000
+        defaults: {podLabels: {tier: pod}, affinity: {nodeAffinity: {}}}
+        nodes: {console1: {role: console, ports: [{port: 443}], ingress: {host: massif.example}}}
+        backup: {enabled: true, operatorSecret: operator, volume: {nfs: {server: nas, path: /massif}}}
+        END
+        helm lint --strict "$chart" -f k/values.yaml -f own.yaml --set restore.enabled=true
+        helm template "$chart" -f k/values.yaml -f own.yaml >all
+        pods=$(grep -cE '^kind: (StatefulSet|Job|CronJob)' all)
+        for text in 'image: .*@sha256:0*7"' 'runAsUser: 1000680000' '"tier":"pod"' nodeAffinity '"limits":{"memory"'; do
+            [[ $(grep -c "$text" all) == "$pods" ]]
+        done
+        [[ $(grep -cE '^(metadata|  labels):.*"team":"security"' all) == $(grep -c '^kind: ' all) ]]
+        if grep -iE 'selector.*(team|tier)|PRIVATE KEY' all; then exit 1; fi
+        grep -A2 'kind: ConfigMap' all | grep 'name: core1-files'
+        if helm template "$chart" -f k/values.yaml -f own.yaml --set 'nodes.console1.ports[0].port=7700'; then exit 1; fi
+        helm template "$chart" -f k/values.yaml -f own.yaml --set restore.enabled=true >all
+        grep 'suspend: true' all
+        if grep helm.sh/hook all; then exit 1; fi
+        """);
+
     [Fact]
     [Trait(Tier.Name, Tier.System)]
     public async Task Only_the_named_group_may_read_a_key() => await RunAsync("""

@@ -12,8 +12,16 @@
 app.kubernetes.io/name: massif, app.kubernetes.io/instance: {{ quote (first .).Release.Name }}, app.kubernetes.io/component: {{ last . }}
 {{- end }}
 
+{{/* Takes the root, the chart's own labels in flow style, and optionally the values of a pod. Selectors use only the chart's own. */}}
+{{- define "massif.allLabels" -}}
+{{- $pod := ternary (last .) dict (eq (len .) 3) }}
+{{- merge (printf "labels: %s" (index . 1) | fromYaml).labels ($pod.podLabels | default dict) (first .).Values.commonLabels | toJson }}
+{{- end }}
+
 {{- define "massif.container" -}}
-image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+{{- $image := .Values.image }}
+{{- $version := ternary (print "@" $image.digest) (print ":" ($image.tag | default .Chart.AppVersion)) (not (empty $image.digest)) -}}
+image: {{ print $image.repository $version | quote }}
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 terminationMessagePolicy: FallbackToLogsOnError
 securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
@@ -22,9 +30,9 @@ securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false,
 {{- define "massif.restricted" -}}
 securityContext:
   runAsNonRoot: true
-  runAsUser: 5514
-  runAsGroup: 5514
-  fsGroup: 5514
+  runAsUser: {{ int .Values.userId }}
+  runAsGroup: {{ int .Values.groupId }}
+  fsGroup: {{ int .Values.groupId }}
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile: {type: RuntimeDefault}
 {{- end }}
@@ -35,6 +43,48 @@ enableServiceLinks: false
 terminationGracePeriodSeconds: 60
 imagePullSecrets: {{ toJson (first .).Values.image.pullSecrets }}
 {{ pick (last .) "nodeSelector" "tolerations" "priorityClassName" | toYaml }}
+{{- end }}
+
+{{/* Takes the root and the values of a node. Returns the user's affinity, with the terms that keep the nodes of a role apart. */}}
+{{- define "massif.affinity" -}}
+{{- $root := first . }}
+{{- $node := last . }}
+{{- $selector := printf "matchLabels: {%s}" (include "massif.labels" (list $root $node.role)) | fromYaml }}
+{{- $affinity := deepCopy $node.affinity }}
+{{- $apart := $affinity.podAntiAffinity | default dict }}
+{{- /* The topology spread constraints ignore machines without a zone. */}}
+{{- $preferred := dict "weight" 100 "podAffinityTerm" (dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $selector) }}
+{{- $key := "preferredDuringSchedulingIgnoredDuringExecution" }}
+{{- $_ := set $apart $key (append (get $apart $key | default list) $preferred) }}
+{{- if and (eq $node.role "core") $root.Values.failureDomain }}
+{{- $required := dict "topologyKey" $root.Values.failureDomain "labelSelector" $selector }}
+{{- $key = "requiredDuringSchedulingIgnoredDuringExecution" }}
+{{- $_ = set $apart $key (append (get $apart $key | default list) $required) }}
+{{- end }}
+{{- set $affinity "podAntiAffinity" $apart | toJson }}
+{{- end }}
+
+{{/* Takes the root. Returns the volumes, mounts and variables with which a pod reaches the cold store. */}}
+{{- define "massif.cold" -}}
+{{- $cold := .Values.cold }}
+volumes:
+  {{- with $cold.volume }}
+  - {{ merge (dict "name" "cold") . | toJson }}
+  {{- end }}
+  {{- with $cold.keySecret }}
+  - {name: cold-key, secret: {secretName: {{ quote . }}, defaultMode: 288}}
+  {{- end }}
+volumeMounts:
+  {{- if $cold.volume }}
+  - {name: cold, mountPath: {{ quote $cold.path }}}
+  {{- end }}
+  {{- if $cold.keySecret }}
+  - {name: cold-key, mountPath: /etc/massif, readOnly: true}
+  {{- end }}
+envFrom:
+  {{- with $cold.credentialsSecret }}
+  - {secretRef: {name: {{ quote . }}}}
+  {{- end }}
 {{- end }}
 
 {{/* A start replays the journal, and overload hits all cores at once, so the probes that kill are slow to do so. */}}

@@ -16,7 +16,8 @@ volumeMounts:
 {{- if .Values.agent.enabled }}
 {{- $agent := .Values.agent }}
 {{- $name := print .Release.Name "-agent" }}
-{{- $labels := printf "{%s}" (include "massif.labels" (list . "agent")) }}
+{{- $selector := printf "{%s}" (include "massif.labels" (list . "agent")) }}
+{{- $labels := include "massif.allLabels" (list . $selector) }}
 {{- $settings := merge (dict "data" "/data") $agent.settings | toYaml | replace "OWN_PODS" (printf "%s/%s-*" .Release.Namespace $name) }}
 apiVersion: v1
 kind: ConfigMap
@@ -27,13 +28,14 @@ apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: {{ $name }}, labels: {{ $labels }}}
 spec:
-  selector: {matchLabels: {{ $labels }}}
+  selector: {matchLabels: {{ $selector }}}
   template:
     metadata:
-      labels: {{ $labels }}
+      labels: {{ include "massif.allLabels" (list . $selector $agent) }}
       annotations: {{ merge (dict "massif/checksum" (sha256sum $settings)) $agent.podAnnotations | toJson }}
     spec:
       {{- include "massif.pod" (list . $agent) | nindent 6 }}
+      affinity: {{ toJson $agent.affinity }}
       serviceAccountName: {{ .Release.Name }}-pods
       # The logs and the host directory belong to root.
       securityContext: {runAsUser: 0, runAsGroup: 0, seccompProfile: {type: RuntimeDefault}, seLinuxOptions: {{ toJson $agent.seLinuxOptions }}}
@@ -65,7 +67,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: {{ $name }}, labels: {{ $labels }}}
 spec:
-  podSelector: {matchLabels: {{ $labels }}}
+  podSelector: {matchLabels: {{ $selector }}}
   policyTypes: [Ingress]
   ingress: [{ports: [{port: {{ .Values.monitor.port }}}], from: {{ toJson .Values.networkPolicy.monitors }}}]
 {{- end }}

@@ -1,7 +1,7 @@
 {{- if .Values.monitor.podMonitor }}
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
-metadata: {name: {{ quote .Release.Name }}, labels: {{ toJson .Values.monitor.labels }}}
+metadata: {name: {{ quote .Release.Name }}, labels: {{ merge dict .Values.monitor.labels .Values.commonLabels | toJson }}}
 spec:
   selector: {matchLabels: {app.kubernetes.io/name: massif, app.kubernetes.io/instance: {{ quote .Release.Name }}}}
   podMetricsEndpoints:

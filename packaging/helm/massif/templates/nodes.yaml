@@ -1,7 +1,11 @@
 {{- range $id, $node := include "massif.nodes" . | fromYaml }}
 {{- $role := include "massif.labels" (list $ $node.role) }}
-{{- $labels := printf "{%s, massif/id: %q}" $role $id }}
+{{- $selector := printf "{%s, massif/id: %q}" $role $id }}
+{{- $labels := include "massif.allLabels" (list $ $selector) }}
 {{- $isCore := eq $node.role "core" }}
+{{- $cold := ternary (include "massif.cold" $ | fromYaml) dict $isCore }}
+{{- $lowestPort := 65535 }}
+{{- range $node.ports }}{{ $lowestPort = min $lowestPort .port }}{{ end }}
 {{- if and $node.settings (not $node.joinSecret) }}{{ fail (printf "nodes.%s.settings needs joinSecret" $id) }}{{ end }}
 {{- if and $node.joinSecret (eq $node.role "console") }}{{ fail (printf "nodes.%s: a console cannot join by token" $id) }}{{ end }}
 {{- with $node.ports }}
@@ -10,7 +14,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: {{ quote $id }}, labels: {{ $labels }}, annotations: {{ toJson $node.serviceAnnotations }}}
 spec:
-  selector: {{ $labels }}
+  selector: {{ $selector }}
   # Nodes become ready only by reaching each other, and an unready edge still spools.
   publishNotReadyAddresses: true
   ports:
@@ -18,6 +22,13 @@ spec:
     - {name: {{ .protocol | default "TCP" | lower }}-{{ .port }}, port: {{ .port }}, protocol: {{ .protocol | default "TCP" }}}
     {{- end }}
   {{- with $node.service }}{{ toYaml . | nindent 2 }}{{ end }}
+{{- end }}
+{{- with $node.files }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: {{ $id }}-files, labels: {{ $labels }}}
+data: {{ toJson . }}
 {{- end }}
 {{- with $node.settings }}
 ---
@@ -36,25 +47,20 @@ spec:
   serviceName: {{ quote $id }}
   podManagementPolicy: Parallel # Otherwise an unready pod never receives the upgrade that repairs it.
   updateStrategy: {type: {{ ternary "OnDelete" "RollingUpdate" $isCore }}}
-  selector: {matchLabels: {{ $labels }}}
+  selector: {matchLabels: {{ $selector }}}
   template:
     metadata:
-      labels: {{ $labels }}
+      labels: {{ include "massif.allLabels" (list $ $selector $node) }}
       annotations: {{ merge (dict "massif/checksum" (print $node.checksum $node.settings | sha256sum)) $node.podAnnotations | toJson }}
     spec:
       {{- include "massif.pod" (list $ $node) | nindent 6 }}
       {{- include "massif.restricted" $ | nindent 6 }}
+        {{- if lt (int $lowestPort) 1024 }}
+        sysctls: [{name: net.ipv4.ip_unprivileged_port_start, value: "0"}]
+        {{- end }}
       automountServiceAccountToken: {{ $node.watchPods }}
       serviceAccountName: {{ ternary (print $.Release.Name "-pods") "default" $node.watchPods }}
-      affinity:
-        podAntiAffinity:
-          # The constraints below ignore machines without a zone.
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - {weight: 100, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: { {{- $role -}} }}}}
-      {{- if and $isCore $.Values.failureDomain }}
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - {topologyKey: {{ $.Values.failureDomain }}, labelSelector: {matchLabels: { {{- $role -}} }}}
-      {{- end }}
+      affinity: {{ include "massif.affinity" (list $ $node) }}
       topologySpreadConstraints:
         {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
         - {topologyKey: {{ . }}, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: { {{- $role -}} }}}
@@ -64,7 +70,7 @@ spec:
         - name: join
           {{- include "massif.container" $ | nindent 10 }}
           command: [sh, -c, exec massif join - /data/node --confirmed </join/token]
-          env: [{name: MASSIF_KEY_GROUP, value: "5514"}]
+          env: [{name: MASSIF_KEY_GROUP, value: "{{ int $.Values.groupId }}"}]
           resources: {{ toJson $node.resources }}
           volumeMounts: [{name: data, mountPath: /data}, {name: tmp, mountPath: /tmp}, {name: join, mountPath: /join}]
       {{- end }}
@@ -81,9 +87,12 @@ spec:
           {{- end }}
           resources: {{ toJson $node.resources }}
           env:
-            - {name: MASSIF_KEY_GROUP, value: "5514"}
+            - {name: MASSIF_KEY_GROUP, value: "{{ int $.Values.groupId }}"}
             - {name: MASSIF_MONITOR_LISTEN, value: "0.0.0.0:{{ $.Values.monitor.port }}"}
             {{- include "massif.items" $node.env | indent 12 }}
+          {{- with $cold.envFrom }}
+          envFrom: {{ toJson . }}
+          {{- end }}
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: tmp, mountPath: /tmp}
@@ -92,7 +101,7 @@ spec:
             {{- else if not $node.joinSecret }}
             - {name: node, mountPath: /node, readOnly: true}
             {{- end }}
-            {{- include "massif.items" $node.volumeMounts | indent 12 }}
+            {{- include "massif.items" (concat ($cold.volumeMounts | default list) $node.volumeMounts) | indent 12 }}
       volumes:
         - {name: tmp, emptyDir: {}}
         {{- if $node.settings }}
@@ -105,7 +114,10 @@ spec:
           projected:
             defaultMode: 288 # 0440
             sources:
-              - configMap: {name: {{ quote $id }}}
+              - configMap: {name: "{{ $id }}{{ if $node.files }}-files{{ end }}"}
+              {{- if $isCore }}
+              - configMap: {name: {{ $.Release.Name }}-restore, optional: true} # It exists during a restore.
+              {{- end }}
               - secret:
                   name: {{ quote $id }}
                   items:
@@ -113,7 +125,7 @@ spec:
                     - {key: {{ replace "/" "__" . | quote }}, path: {{ quote . }}}
                     {{- end }}
         {{- end }}
-        {{- include "massif.items" $node.volumes | indent 8 }}
+        {{- include "massif.items" (concat ($cold.volumes | default list) $node.volumes) | indent 8 }}
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -130,13 +142,16 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: {{ quote $id }}, labels: {{ $labels }}}
 spec:
-  podSelector: {matchLabels: {{ $labels }}}
+  podSelector: {matchLabels: {{ $selector }}}
   policyTypes: [Ingress]
   ingress:
     - {ports: [{port: {{ $.Values.monitor.port }}}], from: {{ toJson $.Values.networkPolicy.monitors }}}
     {{- range $node.ports }}
     {{- $users := ternary "senders" "clients" (and (eq $node.role "edge") (ne (int .port) 2515)) }}
     - {ports: [{{ omit . "bus" | toJson }}], from: {{ get $.Values.networkPolicy (ternary $users "peers" (not .bus)) | toJson }}}
+    {{- if and $isCore (not .bus) (or $.Values.backup.enabled $.Values.restore.enabled) }}
+    - {ports: [{port: {{ .port }}}], from: [{podSelector: {matchLabels: { {{- include "massif.labels" (list $ "backup") -}} }}}]}
+    {{- end }}
     {{- end }}
 {{- end }}
 {{- end }}

@@ -1,0 +1,94 @@
+{{- /* Takes a dictionary with root, command and optionally identitySecret. */}}
+{{- define "massif.backupPod" -}}
+{{- $values := .root.Values }}
+{{- $cold := include "massif.cold" .root | fromYaml -}}
+metadata:
+  labels: {{ include "massif.allLabels" (list .root (printf "{%s}" (include "massif.labels" (list .root "backup"))) $values.defaults) }}
+  annotations: {{ toJson $values.defaults.podAnnotations }}
+spec:
+  {{- include "massif.pod" (list .root $values.defaults) | nindent 2 }}
+  {{- include "massif.restricted" .root | nindent 2 }}
+  affinity: {{ toJson $values.defaults.affinity }}
+  automountServiceAccountToken: false
+  restartPolicy: Never
+  containers:
+    - name: massif
+      {{- include "massif.container" .root | nindent 6 }}
+      command: {{ toJson .command }}
+      resources: {{ toJson $values.backup.resources }}
+      env: [{name: MASSIF_KEY_GROUP, value: "{{ int $values.groupId }}"}]
+      envFrom: {{ $cold.envFrom | default list | toJson }}
+      volumeMounts:
+        - {name: operator, mountPath: /operator, readOnly: true}
+        - {name: backup, mountPath: /backup}
+        - {name: tmp, mountPath: /tmp}
+        {{- include "massif.items" $cold.volumeMounts | indent 8 }}
+        {{- if .identitySecret }}
+        - {name: identity, mountPath: /identity, readOnly: true}
+        {{- end }}
+  volumes:
+    - {name: operator, secret: {secretName: {{ quote $values.backup.operatorSecret }}, defaultMode: 288}}
+    - {{ merge (dict "name" "backup") $values.backup.volume | toJson }}
+    - {name: tmp, emptyDir: {}}
+    {{- include "massif.items" $cold.volumes | indent 4 }}
+    {{- with .identitySecret }}
+    - {name: identity, secret: {secretName: {{ quote . }}, defaultMode: 288}}
+    {{- end }}
+{{- end }}
+
+{{- /* A restore writes to its directory, and a repeated one needs those files. The key stays in the Secret. */}}
+{{- define "massif.restoreScript" -}}
+set -eu
+mkdir -p "$0"
+ln -sf /operator/key.pem /operator/cert.pem "$0"
+for name in ca.pem domain.yaml; do [ -e "$0/$name" ] || { cat "/operator/$name" >"$0/new"; mv "$0/new" "$0/$name"; }; done
+exec massif domain restore "$@" --yes --domain "$0"
+{{- end }}
+
+{{- $backup := .Values.backup }}
+{{- $labels := include "massif.allLabels" (list . (printf "{%s}" (include "massif.labels" (list . "backup")))) }}
+{{- $directory := print "/backup/" $backup.directory }}
+{{- if and (or $backup.enabled .Values.restore.enabled) (not (and $backup.operatorSecret $backup.volume)) }}
+{{- fail "backup and restore need backup.operatorSecret and backup.volume" }}
+{{- end }}
+
+{{- if $backup.enabled }}
+{{- $command := list "massif" "domain" "backup" $directory "--domain" "/operator" }}
+{{- range $backup.recipients }}{{ $command = concat $command (list "--recipient" .) }}{{ end }}
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: {{ .Release.Name }}-backup, labels: {{ $labels }}}
+spec:
+  schedule: {{ quote $backup.schedule }}
+  concurrencyPolicy: Forbid
+  suspend: {{ .Values.restore.enabled }}
+  jobTemplate:
+    metadata: {labels: {{ $labels }}}
+    spec:
+      backoffLimit: 0 # The next run continues this one.
+      activeDeadlineSeconds: {{ int $backup.timeoutSeconds }}
+      template:
+        {{- include "massif.backupPod" (dict "root" . "command" (concat $command $backup.args)) | nindent 8 }}
+{{- end }}
+
+{{- with .Values.restore }}
+{{- if .enabled }}
+{{- $command := list "sh" "-c" (include "massif.restoreScript" $) (print $directory ".restore") $directory }}
+{{- if .identitySecret }}{{ $command = concat $command (list "--identity" "/identity/identity") }}{{ end }}
+---
+# Beside a core's node.yaml, this file keeps it from founding a new, empty domain.
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: {{ $.Release.Name }}-restore, labels: {{ $labels }}}
+data: {restored: ""}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: {{ $.Release.Name }}-restore, labels: {{ $labels }}}
+spec:
+  backoffLimit: 6 # It fails until the cores run, and each attempt continues the one before.
+  template:
+    {{- include "massif.backupPod" (dict "root" $ "command" (concat $command .args) "identitySecret" .identitySecret) | nindent 4 }}
+{{- end }}
+{{- end }}
