@@ -42,6 +42,7 @@ tests:
       - {series: 'massif_archive_needed_bytes{domain="d", instance="core1"}', values: 9x60}
       - {series: 'massif_archive_limit_bytes{domain="d", instance="core1"}', values: 10x60}
       - {series: 'massif_archive_last_eviction_timestamp_seconds{domain="d", instance="core1"}', values: 0x60}
+      - {series: 'massif_last_backup_timestamp_seconds{domain="d", instance="core1"}', values: 1x60}
       - {series: 'massif_disk_shortfall_bytes{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_journal_damage_total{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_ledger_incomplete_files{domain="d", instance="core1"}', values: 0x60}
@@ -420,6 +421,22 @@ tests:
         eval_time: 20m
         exp_samples:
           - {labels: '{alertname="MassifColdTierFailing", domain="d", instance="core1"}', value: 1}
+
+  - name: backup old, although one core claims a recent one
+    interval: 1m
+    input_series:
+      - {series: 'massif_last_backup_timestamp_seconds{domain="d", instance="core1"}', values: 60x1740}
+      - {series: 'massif_last_backup_timestamp_seconds{domain="d", instance="core2"}', values: 60x1740}
+      - {series: 'massif_last_backup_timestamp_seconds{domain="d", instance="core3"}', values: 60x1740}
+      - {series: 'massif_last_backup_timestamp_seconds{domain="d", instance="core4"}', values: 0+60x1740}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 25h
+        exp_samples: []
+      - expr: *firing
+        eval_time: 29h
+        exp_samples:
+          - {labels: '{alertname="MassifBackupOld", domain="d"}', value: 1}
 
   - name: archive too small
     interval: 1m

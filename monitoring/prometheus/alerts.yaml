@@ -292,6 +292,16 @@ groups:
           description: "During the last day, a size limit deleted events within their retention."
           runbook: docs/operate/runbook.md#massifarchiveevicting
 
+      - alert: MassifBackupOld
+        expr: time() - quantile by (domain) (0.5, massif_last_backup_timestamp_seconds) > 26 * 3600
+        for: 2h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The domain {{ $labels.domain }} has no recent backup"
+          description: "Half of its cores or more know of no complete backup in the last 26 hours."
+          runbook: docs/operate/runbook.md#massifbackupold
+
       - alert: MassifLimitsExceedDisk
         expr: massif_disk_shortfall_bytes > 0
         for: 15m

@@ -10,6 +10,7 @@ internal static class CoreModules
         var ledger = new LedgerModule();
         var evidence = new EvidenceModule(ledger);
         var custody = new CustodyModule();
+        var backup = new BackupModule(ledger, custody, evidence);
         return
         [
             new FeedModule(ledger),
@@ -17,7 +18,7 @@ internal static class CoreModules
             new LossModule(),
             ledger,
             evidence,
-            new StatusModule(),
+            new StatusModule(backup),
             new ProcessModule(),
             custody,
             new AlarmModule(ledger),
@@ -40,7 +41,7 @@ internal static class CoreModules
             new PolicyModule(),
             new TopicModule(),
             new EpochModule(),
-            new BackupModule(ledger, custody, evidence),
+            backup,
             new AuditModule(),
         ];
     }

@@ -93,6 +93,8 @@ internal static class StatusCommand
             Members(status).Print(parse);
         }
 
+        output.WriteLine();
+        output.WriteLine($"Last complete backup: {status.LastBackup?.ToString() ?? "none is known"}");
         foreach (var line in Errors(status)) output.WriteLine(Output.Printable(line));
         if (status.Error is not null || !status.Replicas.All(replica => replica.Report?.JournalBytes < NewJournalBytes)) return;
         foreach (var line in FirstSource.Steps(DomainLocation.Of(parse)).Prepend("")) output.WriteLine(Output.Printable(line));

@@ -77,6 +77,9 @@ public sealed record DomainStatus(
     /// <summary>Gets which edges do not block what they should, as f+1 replicas heard from them. The warnings have them, too.</summary>
     public IReadOnlyList<EdgeTroubleReport> EdgeTroubles { get; init; } = [];
 
+    /// <summary>Gets the last complete backup; null unless f + 1 cores know of one.</summary>
+    public LastBackup? LastBackup => LastBackup.Of(Replicas.Select(replica => replica.Report), new(Faults));
+
     /// <summary>Gets the members of the cores and edges.</summary>
     public IReadOnlyList<MemberStatus> Members { get; init; } = [];
 

@@ -45,6 +45,17 @@ public static class BackupApi
             RequiresAdmin = true,
         };
 
+    /// <summary>Gets <c>POST /v1/backup/completed</c>.</summary>
+    public static ApiEndpoint<BackupCompletion, Empty> Completed { get; } =
+        new("reportBackup", "/v1/backup/completed", "Report a complete backup of the domain")
+        {
+            Description = "The core stores its time, and reports it in /v1/status.",
+            Body = "Empty.",
+            MediaType = null,
+            Errors = [400, 404],
+            RequiresAdmin = true,
+        };
+
     /// <summary>Gets <c>POST /v1/restore/descriptions</c>.</summary>
     public static ApiEndpoint<Empty, Empty> RestoreChain { get; } = Upload<Empty, Empty>(
         "restoreDescriptions", "descriptions", "Bring a core without a state to a later epoch", "The JSON of /v1/domain/{epoch}/chain.");
@@ -124,6 +135,10 @@ public sealed record SignedSnapshot(DateTimeOffset Time, string State, int Bytes
 /// <summary>Names a snapshot.</summary>
 /// <param name="Sha256">Its SHA-256 in hex.</param>
 public sealed record StateRequest([MaxLength(64)] string Sha256);
+
+/// <summary>Describes a complete backup.</summary>
+/// <param name="Age">The seconds since its state was taken, which do not depend on the client's clock.</param>
+public sealed record BackupCompletion([Range(0, 366 * 86_400)] long Age);
 
 /// <summary>What an archive still lacks after an upload.</summary>
 /// <param name="Unfilled">The last missing position of the uploaded channels, unless it precedes the upload; otherwise 0.</param>

@@ -57,6 +57,9 @@ public sealed record ReplicaReport
     /// <summary>Gets the time that its journal and archive cover. Absent in release 0.2.0 and earlier.</summary>
     public RetentionReport? Retention { get; init; }
 
+    /// <summary>Gets the time of the last complete backup of the domain that was reported to it. Absent if it knows of none.</summary>
+    public DateTimeOffset? LastBackup { get; init; }
+
     /// <summary>Gets why correlation receives no events. Absent if healthy.</summary>
     public string? OrderTrouble { get; init; }
 

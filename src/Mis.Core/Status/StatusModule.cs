@@ -5,7 +5,7 @@ using Massif.Telemetry;
 
 namespace Massif.Mis.Core;
 
-internal sealed class StatusModule : CoreModule, IHostModule
+internal sealed class StatusModule(BackupModule backup) : CoreModule, IHostModule
 {
     private const int ChainPointBytes = 48;
 
@@ -21,7 +21,8 @@ internal sealed class StatusModule : CoreModule, IHostModule
 
     public override void Map(ApiRouter api)
     {
-        api.MapJson(StatusApi.Status, async call => await api.Model.GetStatusAsync(call.Cancel));
+        api.MapJson(
+            StatusApi.Status, async call => await api.Model.GetStatusAsync(call.Cancel) with { LastBackup = backup.LastBackup });
         api.MapJson(StatusApi.Features, async call => await api.Model.GetFeaturesAsync(call.Cancel));
         api.MapJson(StatusApi.Paths, async call => await api.Model.GetPathsAsync(call.Cancel));
         api.MapJson(StatusApi.Streams, async call => new((await api.Model.GetStatusAsync(call.Cancel)).Streams));

@@ -17,6 +17,7 @@ internal static class CheckList
         new DiskCheck(),
         new RetentionCheck(),
         new ColdStoreCheck(),
+        new BackupCheck(),
         new LinkCheck(),
         new PathCheck(),
         new MemberCheck(),
