@@ -125,6 +125,9 @@ public sealed class EventArchive : IDisposable
     public bool IsShortOfSpace => _options.Space().Room < 2L * Copies.ArchivePatch.BytesEnough
         || Locked(() => Range.MemberBytes > 0 && _offloader is { IsShortOfSpace: true });
 
+    /// <inheritdoc cref="ChannelStarts.ApartFrom"/>
+    internal ulong ApartFrom(string channel) => Locked(() => _starts.ApartFrom(channel));
+
     /// <inheritdoc cref="Retention.Cutoff"/>
     public DateTimeOffset Cutoff(DateTimeOffset now, int days) => _retention.Cutoff(now, days);
 

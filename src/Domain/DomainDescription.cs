@@ -239,6 +239,12 @@ public sealed class DomainDescription
     /// <summary>Gets which releases wardens may start; null if the description allows none.</summary>
     public ReleasePolicy? Releases { get; init; }
 
+    /// <summary>Gets the retention and the cold store of the archives; null if each core's <c>node.yaml</c> alone decides.</summary>
+    public DomainArchive? Archive { get; init; }
+
+    /// <summary>Gets what the archives gave up with this epoch (<see cref="ArchiveShortening"/>).</summary>
+    public IReadOnlyList<string> ArchiveShortened { get; init; } = [];
+
     /// <summary>Gets the CAs whose operator certificates count, newest first; empty until the first CA is replaced.</summary>
     public IReadOnlyList<DomainAuthority> Authorities { get; init; } = [];
 

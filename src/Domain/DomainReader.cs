@@ -65,6 +65,9 @@ internal static partial class DomainReader
         var recovery = RecoverySchedule.Read(Section(map, "recovery", Feature.Renewals, level));
         var releases = ReleasePolicy.Read(Section(map, "releases", Feature.Attestations, level));
         var authorities = Feature.OwnCertificates.IsAt(level) ? DomainAuthority.Read(map) : [];
+        var hasArchive = Feature.DomainArchive.IsAt(level); // Below it the keys are unknown, which is the released text of a receipt.
+        var archive = hasArchive ? DomainArchive.Read(map.Map(DomainArchive.Key, required: false)) : null;
+        var shortened = hasArchive ? ArchiveShortening.Read(map) : [];
         map.End();
 
         // If one of two values is already wrong, a check of their relation would only report the same mistake again.
@@ -95,6 +98,8 @@ internal static partial class DomainReader
                 Recovery = recovery,
                 Releases = releases,
                 Authorities = authorities,
+                Archive = archive,
+                ArchiveShortened = shortened,
             };
     }
 

@@ -51,6 +51,7 @@ public static class DomainText
             text.Add($"  - {{name: {channel.Name}, class: {streamClass}, paths: {paths}{deadline}{ledger}}}");
         }
 
+        AddArchive(text, domain);
         AddNodes(text, domain);
         if (domain.Operators.Count > 0) AddOperators(text, domain);
         if (domain.Approvals.Any) AddApprovals(text, domain.Approvals);
@@ -60,6 +61,20 @@ public static class DomainText
         foreach (var constant in ProtocolConstants.All)
             text.Add($"  {constant.Key}: {constant.Get(domain.Protocol)}   # {constant.Meaning} [{constant.Min} to {constant.Max}]");
         return text.ToString();
+    }
+
+    private static void AddArchive(Lines text, DomainDescription domain)
+    {
+        if (domain.Archive is { } archive)
+        {
+            text.Add($"");
+            text.Add($"# What the cores keep at least. Change it with \"massif archive set\". The keys are only fingerprints.");
+            text.Add($"{DomainArchive.Key}:");
+            foreach (var line in archive.ToLines()) text.Add($"  {line}");
+        }
+
+        if (domain.ArchiveShortened.Count > 0) text.Add($"{ArchiveShortening.Key}:   # what the archives gave up with this epoch");
+        foreach (var line in domain.ArchiveShortened) text.Add($"  - {YamlText.Value(line)}");
     }
 
     private static void AddApprovals(Lines text, ApprovalRules approvals)

@@ -17,6 +17,7 @@ internal static class CoreModules
             new SearchModule(ledger, archive),
             new LossModule(),
             ledger,
+            new ColdKeyModule(ledger),
             evidence,
             new StatusModule(backup),
             new ProcessModule(),

@@ -198,6 +198,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         return DomainDescription.Parse(next.Text).Domain is { RestartedBy: null } domain
             && domain.Epoch == present.Domain.Epoch + 1
             && domain.FeatureLevel == present.Domain.FeatureLevel
+            && domain.Archive == present.Domain.Archive // The open archive has its settings.
             && domain.Find(present.Self.Id) is { } self && NextDomain.IsSame(present.Self, self)
             && ReadFiles() == _files;
     }

@@ -45,6 +45,7 @@ internal sealed class NodeFiles(string nodeFile, NodeOptions options) : IBackupF
             // An edge at which an operator has stopped all commands must not begin with them again.
             var stop = _edge?.Commands.StopFile ?? Path.Combine(options.DataDirectory, "commands.stop");
             var beside = Beside.Select(name => Path.Combine(_home, name)).Concat(components ?? []).Append(stop)
+                .Append(ColdKeyring.In(options.DataDirectory).Path)
                 .Where(file => File.Exists(file) || File.Exists(file + KeyCredential.Suffix));
             return [.. named.Concat(rules).Concat(beside).Concat(received).Distinct(StringComparer.Ordinal), Path.GetFullPath(nodeFile)];
         }

@@ -12,9 +12,8 @@ internal sealed class ColdReader(ColdOptions? options)
     private const int MaxDamaged = 1_024, EntryBytes = 320;
 
     private readonly Lock _gate = new();
-    private readonly Lazy<ColdKey[]> _keys = new(
-        () => [.. (options ?? throw NotConfigured()).ReadKeys().Select(key => new ColdKey(key))], LazyThreadSafetyMode.PublicationOnly);
 
+    private volatile ColdKey[]? _keys;
     private Dictionary<string, Lazy<Task<byte[][]>>> _recent = [], _older = [];
     private long _recentBytes, _fetched, _requests, _verified;
 
@@ -24,7 +23,7 @@ internal sealed class ColdReader(ColdOptions? options)
 
     /// <summary>Gets the keys, the current one first.</summary>
     /// <exception cref="IOException">They cannot be read.</exception>
-    public IReadOnlyList<ColdKey> Keys => _keys.Value;
+    public IReadOnlyList<ColdKey> Keys => _keys ?? ReadKeys();
 
     /// <summary>Gets the lost and altered objects. Those beyond its limit are found again later.</summary>
     public ConcurrentDictionary<ColdObject, ColdDamage> Damaged { get; } = [];
@@ -37,7 +36,8 @@ internal sealed class ColdReader(ColdOptions? options)
 
     /// <summary>Returns a key.</summary>
     /// <exception cref="IOException">It is not configured.</exception>
-    public ColdKey KeyOf(string id) => Keys.FirstOrDefault(key => key.Id == id) ?? throw new IOException(
+    public ColdKey KeyOf(string id) => Keys.FirstOrDefault(key => key.Id == id)
+        ?? Array.Find(ReadKeys(), key => key.Id == id) ?? throw new IOException(
         $"the key with the ID {id} is missing: key_file has the key {Keys[0].Id}. Restore that file, or list the key in old_key_files");
 
     public void MarkDamaged(ColdObject entry, ColdDamage damage)
@@ -92,6 +92,10 @@ internal sealed class ColdReader(ColdOptions? options)
 
     private static IOException NotConfigured() =>
         new("part of the history is in a cold tier, but core.archive.cold is not configured. Restore that setting");
+
+    // A core can be given further keys while it runs. The current one stays the same.
+    private ColdKey[] ReadKeys() =>
+        _keys = [.. (_keys ?? []).Concat(Options.ReadKeys().Select(key => new ColdKey(key))).DistinctBy(key => key.Id)];
 
     private async Task<byte[][]> FetchAsync(ColdObject entry, IReadOnlyList<ColdPart> parts, CancellationToken cancel)
     {

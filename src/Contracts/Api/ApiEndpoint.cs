@@ -30,6 +30,9 @@ public abstract record ApiEndpoint(string Id, string Path, string Summary)
     /// <summary>Gets whether only an operator with the role admin may use it.</summary>
     public bool RequiresAdmin { get; init; }
 
+    /// <summary>Gets whether the cores may use it despite <see cref="RequiresAdmin"/>.</summary>
+    public bool AllowsCores { get; init; }
+
     /// <summary>Gets the HTTP method.</summary>
     public string Method => Body is null ? "GET" : "POST";
 

@@ -3,7 +3,7 @@ using Massif.Domain;
 
 namespace Massif.Contracts;
 
-/// <summary>The operations on the cold tier. A core without one returns 404.</summary>
+/// <summary>The operations on the cold tier. A core without one returns 404, except for keys and previews.</summary>
 public static class ColdApi
 {
     /// <summary>The number of objects in one response or upload.</summary>
@@ -45,6 +45,36 @@ public static class ColdApi
                 + "one that is under way. Repeat the request until `is_done` is true.",
             Body = "Empty.",
             Errors = [400, 404],
+            RequiresAdmin = true,
+        };
+
+    /// <summary>Gets <c>GET /v1/cold/keys</c>.</summary>
+    public static ApiEndpoint<Empty, ColdKeyList> Keys { get; } =
+        new("getColdKeys", "/v1/cold/keys", "Get this core's cold keys")
+        {
+            Description = "Other cores may request them too, and get only those that the description names.",
+            RequiresAdmin = true,
+            AllowsCores = true,
+        };
+
+    /// <summary>Gets <c>POST /v1/cold/keys</c>.</summary>
+    public static ApiEndpoint<Empty, Empty> AddKeys { get; } =
+        new("addColdKeys", "/v1/cold/keys", "Give cold keys to this core")
+        {
+            Description = "The core stores them and can read their objects. The description decides which key encrypts new ones.",
+            Body = "JSON, like the response of GET.",
+            MediaType = null,
+            Errors = [400],
+            RequiresAdmin = true,
+        };
+
+    /// <summary>Gets <c>POST /v1/archive/preview</c>.</summary>
+    public static ApiEndpoint<Empty, ArchivePreview> Preview { get; } =
+        new("previewArchive", "/v1/archive/preview", "Try a description's retention and cold store")
+        {
+            Description = "The core deletes nothing. It writes and deletes a test object in a store that is new to it.",
+            Body = "The text of the description.",
+            Errors = [400],
             RequiresAdmin = true,
         };
 

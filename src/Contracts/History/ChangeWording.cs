@@ -22,6 +22,7 @@ public static class ChangeWording
         "domain.restarted" => "the domain was restarted by a recovery or from a backup",
         "channel.added" or "channel.changed" => ReleasedWording.Of(c)
             + (c["deadline_ms"] is { } ms ? $", deadline_ms: {ms}" : "") + (c["ledger"] is { } ledger ? $", ledger: {ledger}" : ""),
+        "archive.shortened" => $"the archives give up: {c["loss"]}",
         "intel.removed" => $"indicator list {c["name"]} removed",
         "intel.added" or "intel.updated" => $"indicator list {c["name"]} {c.Code["intel.".Length..]} (entries: {c["indicators"]}"
             + (c["more"] is null ? "" : " so far") + (c["expires"] is { } expires ? $", expires: {expires})" : ")"),

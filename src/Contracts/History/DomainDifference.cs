@@ -35,6 +35,9 @@ public static class DomainDifference
         Setting("recovery", before.Recovery?.ToString(), after.Recovery?.ToString());
         Setting("releases", before.Releases?.ToString(), after.Releases?.ToString());
         Setting(DomainAuthority.Key, AuthoritiesOf(before), AuthoritiesOf(after));
+        Setting("retention", before.Archive?.DescribeDays(), after.Archive?.DescribeDays());
+        Setting("cold store", before.Archive?.Cold?.Describe(), after.Archive?.Cold?.Describe());
+        changes.AddRange(after.ArchiveShortened.Select(loss => Change.Of("archive.shortened", ("loss", loss))));
         foreach (var node in after.Members)
         {
             var known = before.Find(node.Id);

@@ -1,3 +1,5 @@
+using Massif.Domain;
+
 namespace Massif.Contracts;
 
 /// <summary>How far back the stores of one core reach, and whether their size limits and disks suffice.</summary>
@@ -21,6 +23,9 @@ public sealed record RetentionReport
     /// <summary>Gets the retention of the archive. Absent if it is disabled or not open.</summary>
     public ArchiveRetention? Archive { get; init; }
 
+    /// <summary>Gets the effective retention and store, with only the current key. Absent without an archive, and before 0.4.0.</summary>
+    public DomainArchive? Keeps { get; init; }
+
     /// <summary>Gets the settings of the cold tier. Absent if none is configured.</summary>
     public ColdStoreReport? ColdStore { get; init; }
 }
@@ -33,6 +38,9 @@ public sealed record ColdStoreReport
 
     /// <summary>Gets whether the core requests Object Lock.</summary>
     public bool ObjectLock { get; init; }
+
+    /// <summary>Gets whether it comes from the core's <c>node.yaml</c> instead of the description.</summary>
+    public bool IsOwn { get; init; }
 
     /// <summary>Gets whether it is a directory on the file system of the core's data or archive.</summary>
     public bool OnLocalDisk { get; init; }

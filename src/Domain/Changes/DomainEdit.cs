@@ -56,14 +56,19 @@ public static class DomainEdit
             wanted.Operators, policies: wanted);
     }
 
-    /// <summary>Returns the next description, which differs only in its feature level.</summary>
-    public static DomainDescription Upgrade(DomainDescription present, int level)
+    /// <summary>Returns the next description, which differs only in its feature level, and in a first section archive.</summary>
+    public static DomainDescription Upgrade(DomainDescription present, int level, DomainArchive? archive = null)
     {
         ArgumentNullException.ThrowIfNull(present);
         return Next(
             present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
-            present.Protocol, present.Operators, level: level);
+            present.Protocol, present.Operators, level: level, archive: archive, mayShorten: true);
     }
+
+    /// <summary>Returns the next description with another section archive. It states what that gives up.</summary>
+    public static DomainDescription Keep(DomainDescription present, DomainArchive archive) => Next(
+        present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
+        present.Protocol, present.Operators, archive: archive, mayShorten: true);
 
     /// <summary>Returns the next description, which only resets agreed time (T18).</summary>
     public static DomainDescription ResetTime(DomainDescription present) => Next(
@@ -137,7 +142,8 @@ public static class DomainEdit
     /// <summary>Returns the next description with the contents of one that was proposed earlier, and these nodes.</summary>
     internal static DomainDescription Carry(DomainDescription present, DomainDescription proposed, IReadOnlyList<DomainNode> nodes) => Next(
         present, nodes, proposed.Quorums.Faults, proposed.Quorums.Recovering, proposed.PathFaults, proposed.Channels, proposed.Protocol,
-        proposed.Operators, level: proposed.FeatureLevel, policies: proposed, resetsTime: proposed.ResetsTime);
+        proposed.Operators, level: proposed.FeatureLevel, policies: proposed, resetsTime: proposed.ResetsTime,
+        mayShorten: proposed.ArchiveShortened.Count > 0);
 
     private static DomainDescription Next(
         DomainDescription present,
@@ -156,7 +162,9 @@ public static class DomainEdit
         ReleasePolicy? releases = null,
         DomainDescription? policies = null,
         bool resetsTime = false,
-        IReadOnlyList<DomainAuthority>? authorities = null) =>
+        IReadOnlyList<DomainAuthority>? authorities = null,
+        DomainArchive? archive = null,
+        bool mayShorten = false) =>
         new(
             present.Name, faults, recovering, pathFaults, present.Epoch + 1, present.Demo, nodes, channels, protocol,
             level ?? present.FeatureLevel)
@@ -172,5 +180,7 @@ public static class DomainEdit
             Recovery = (policies ?? present).Recovery,
             Releases = releases ?? (policies ?? present).Releases,
             Authorities = authorities ?? (policies ?? present).Authorities,
+            Archive = archive ?? (policies ?? present).Archive,
+            ArchiveShortened = mayShorten ? ArchiveShortening.Between(present.Archive, archive ?? (policies ?? present).Archive) : [],
         };
 }

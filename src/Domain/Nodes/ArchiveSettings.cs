@@ -9,8 +9,6 @@ namespace Massif.Domain;
 public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes)
 {
     private const long Gibibyte = 1024 * 1024 * 1024;
-    private const int DaysMax = 36_500;
-    private const int ChannelsMax = 64; // More than a domain has, because removed ones may still have events.
 
     /// <summary>Gets the channels with settings of their own.</summary>
     public IReadOnlyList<ArchiveChannel> Channels { get; init; } = [];
@@ -21,22 +19,62 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
     /// <summary>Gets the cold tier, with which the size limits bound only the local part; null for none.</summary>
     public ColdSettings? Cold { get; init; }
 
+    /// <summary>Gets whether the file sets <see cref="Days"/>. Otherwise the default yields to the domain's retention.</summary>
+    public bool HasOwnDays { get; init; }
+
+    /// <summary>Gets the retention and the store, without the store's keys.</summary>
+    public DomainArchive Kept =>
+        new(Days) { Channels = Channels.ToDictionary(channel => channel.Name, channel => channel.Days), Cold = Cold?.ToStore() };
+
+    /// <summary>Gets the credentials and files with which this machine uses a store of the domain.</summary>
+    public ColdSettings Access { get; init; } = new("", "");
+
+    /// <summary>Returns what a core with these settings in its <c>node.yaml</c> does under the section of a description.</summary>
+    /// <remarks>It keeps the longer retention of each channel. Its own store overrides the domain's. Sizes stay as they are.</remarks>
+    public ArchiveSettings Within(DomainArchive? domain)
+    {
+        if (domain is null) return this;
+        var ownDays = HasOwnDays ? Days : 0;
+        var listed = Channels.Select(channel => channel with
+        {
+            Days = Math.Max(channel.HasOwnDays ? channel.Days : ownDays, domain.DaysOf(channel.Name)),
+        });
+        var added = domain.Channels.Keys.Except(Channels.Select(channel => channel.Name))
+            .Select(name => new ArchiveChannel(name, Math.Max(ownDays, domain.DaysOf(name)), null, null));
+        return this with
+        {
+            Days = Math.Max(ownDays, domain.Days),
+            Channels = [.. listed.Concat(added).OrderBy(channel => channel.Name, StringComparer.Ordinal)],
+            Cold = Cold is not null ? Cold with { OfDomain = domain.Cold } : domain.Cold is null ? null : Access.For(domain.Cold),
+        };
+    }
+
     /// <summary>Reads the section. Null if the core keeps no archive.</summary>
     /// <param name="map">The section; null if there is none, which means the defaults.</param>
     /// <param name="data">The directory for all files that the node writes.</param>
     /// <param name="directory">The directory of the file, to which paths are relative.</param>
     internal static ArchiveSettings? Read(YamlMap? map, string data, string directory)
     {
-        var usual = new ArchiveSettings(Path.Combine(data, "archive"), 30, 10 * Gibibyte);
+        var usual = new ArchiveSettings(Path.Combine(data, "archive"), DomainArchive.Default.Days, 10 * Gibibyte)
+        {
+            Access = ColdSettings.In(data),
+        };
         if (map is null) return usual;
         var keeps = map.Flag("enabled", true);
         var settings = new ArchiveSettings(
             Path.GetFullPath(map.Text("directory", usual.Directory), directory),
-            (int)map.Integer("days", 1, DaysMax, usual.Days),
+            (int)map.Integer("days", 1, DomainArchive.MaxDays, usual.Days),
             map.Integer("limit_gib", 1, 1024 * 1024, usual.LimitBytes / Gibibyte) * Gibibyte);
         var backup = map.Has("restore_from") ? Path.GetFullPath(map.Text("restore_from", ""), directory) : null;
         var cold = map.Map("cold", required: false) is { } section ? ColdSettings.Read(section, data, settings.Directory, directory) : null;
-        settings = settings with { Channels = ReadChannels(map, settings), RestoreFrom = backup, Cold = cold };
+        settings = settings with
+        {
+            HasOwnDays = map.Has("days"),
+            Channels = ReadChannels(map, settings),
+            RestoreFrom = backup,
+            Cold = cold is { Url.Length: > 0 } ? cold : null,
+            Access = cold ?? usual.Access,
+        };
         map.End();
         return keeps ? settings : null;
     }
@@ -44,12 +82,13 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
     private static List<ArchiveChannel> ReadChannels(YamlMap map, ArchiveSettings all)
     {
         var channels = new List<ArchiveChannel>();
-        foreach (var item in map.Has("channels") ? map.Maps("channels", 0, ChannelsMax) : [])
+        foreach (var item in map.Has("channels") ? map.Maps("channels", 0, DomainArchive.MaxChannels) : [])
         {
             var name = item.Name("name");
             if (channels.Exists(other => other.Name == name)) item.Error("name", $"\"{name}\" is listed twice");
             var limit = item.Has("limit_gib") ? item.Integer("limit_gib", 1, 1024 * 1024) * Gibibyte : default(long?);
-            channels.Add(new(name, (int)item.Integer("days", 1, DaysMax, all.Days), limit, item));
+            var days = (int)item.Integer("days", 1, DomainArchive.MaxDays, all.Days);
+            channels.Add(new(name, days, limit, item) { HasOwnDays = item.Has("days") });
             item.End();
         }
 
@@ -64,9 +103,12 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
 /// <param name="Name">The name of the channel.</param>
 /// <param name="Days">Events that were ordered earlier than so many days ago are deleted.</param>
 /// <param name="LimitBytes">How many bytes it has for itself; null if it shares the room of the others.</param>
-/// <param name="Entry">The part of the file that names it.</param>
-public sealed record ArchiveChannel(string Name, int Days, long? LimitBytes, YamlMap Entry)
+/// <param name="Entry">The part of the file that names it; null if only the domain does.</param>
+public sealed record ArchiveChannel(string Name, int Days, long? LimitBytes, YamlMap? Entry)
 {
+    /// <summary>Gets whether the file sets <see cref="Days"/> for this channel.</summary>
+    public bool HasOwnDays { get; init; }
+
     /// <summary>Returns a mistake for each that a domain does not have.</summary>
     /// <remarks>Only for people who check a file: events of a removed channel are still there, and a core must start again.</remarks>
     public static IEnumerable<ConfigError> Unknown(IEnumerable<ArchiveChannel> channels, DomainDescription domain)
@@ -75,6 +117,7 @@ public sealed record ArchiveChannel(string Name, int Days, long? LimitBytes, Yam
         var known = domain.Channels.Select(channel => channel.Name).Append("events").ToHashSet();
         foreach (var (name, _, _, entry) in channels.Where(channel => !known.Contains(channel.Name)))
         {
+            if (entry is null) continue;
             var message = $"\"{name}\" is not a channel of the domain; add it with: massif domain add channel {name}";
             yield return new(entry.File, entry.LineOf("name"), $"{entry.Path}.name", message, string.Join(", ", known));
         }

@@ -1,16 +1,13 @@
-using System.Text;
 using Massif.Configuration;
 
 namespace Massif.Domain;
 
-/// <summary>The section <c>core.archive.cold</c> of a <c>node.yaml</c>. All paths are full.</summary>
+/// <summary>The cold store of a core, from <c>core.archive.cold</c> in its <c>node.yaml</c> or from the domain. All paths are full.</summary>
 /// <param name="Url"><c>s3://BUCKET/PREFIX</c> or <c>file:///PATH</c>, without a trailing slash.</param>
-/// <param name="KeyFile">The file with the key that encrypts new objects.</param>
+/// <param name="KeyFile">The file with the key that encrypts new objects; empty for the domain's store.</param>
 public sealed record ColdSettings(string Url, string KeyFile)
 {
-    private const int KeyDigits = 64;
-    private const int MaxKeyFileBytes = 4096;
-    private const int MaxOldKeys = 64;
+    private static readonly string[] AccessKeys = ["ca_file", "credentials", "access_key_file", "secret_key_file", "session_token_file"];
 
     /// <summary>Gets the files with earlier keys, which only decrypt.</summary>
     public IReadOnlyList<string> OldKeyFiles { get; init; } = [];
@@ -41,31 +38,74 @@ public sealed record ColdSettings(string Url, string KeyFile)
         ? Path.GetFullPath(Uri.UnescapeDataString(Url["file://".Length..]))
         : null;
 
-    /// <summary>Reads the 32-byte keys, the current one first.</summary>
-    /// <exception cref="IOException">A file cannot be used. The message contains none of its text.</exception>
-    public IReadOnlyList<byte[]> ReadKeys() => [.. OldKeyFiles.Prepend(KeyFile).Select(ReadKey)];
+    /// <summary>Gets the keys that the core was given; null for none.</summary>
+    public ColdKeyring? Keyring { get; init; }
 
+    /// <summary>Gets the store that the description names; null for none.</summary>
+    public DomainColdStore? OfDomain { get; init; }
+
+    /// <summary>Returns the location and the lock, without keys.</summary>
+    public DomainColdStore ToStore() =>
+        new(Url, "") { ObjectLock = ObjectLock, Endpoint = Endpoint, Region = Region, PathStyle = PathStyle };
+
+    /// <summary>Reads the 32-byte keys: the current one first, then those in the key files and those that the core was given.</summary>
+    /// <exception cref="IOException">The current key is missing, or a file cannot be used. The message contains no key.</exception>
+    public IReadOnlyList<byte[]> ReadKeys()
+    {
+        var given = Keyring?.Read() ?? [];
+
+        // A new or restored machine may lack the key files, and needs none if the core was given the keys of its store.
+        var hasSubstitute = OfDomain is null ? given.Count > 0 : OfDomain.Url == Url;
+        var files = OldKeyFiles.Prepend(KeyFile).Where(file => file.Length > 0 && (!hasSubstitute || File.Exists(file))).ToList();
+        var keys = files.Select(ColdKeys.ReadFile).Concat(given).DistinctBy(ColdKeys.FingerprintOf).ToList();
+
+        // The key file stays in use until the domain retires its key.
+        if (files.Contains(KeyFile) && OfDomain?.OldKeys.Contains(ColdKeys.FingerprintOf(keys[0])) != true) return keys;
+        var wanted = OfDomain?.Key ?? ColdKeys.FingerprintOf(given[0]);
+        var current = keys.Find(key => ColdKeys.FingerprintOf(key) == wanted) ?? throw new IOException(
+            $"no other core has supplied the domain's key {ColdKeys.IdOf(wanted)} yet. If none has it, run: "
+            + "massif archive set --cold-key FILE");
+        return [current, .. keys.Where(key => key != current)];
+    }
+
+    /// <summary>Returns the settings with which this machine uses the domain's store.</summary>
+    internal ColdSettings For(DomainColdStore store) => this with
+    {
+        Url = store.Url,
+        ObjectLock = store.ObjectLock,
+        Endpoint = store.Endpoint,
+        Region = store.Region,
+        PathStyle = store.PathStyle,
+        OfDomain = store,
+    };
+
+    /// <summary>Returns the settings of a core whose file has no section. They have no URL.</summary>
+    internal static ColdSettings In(string data) =>
+        new("", "") { SeenFile = Path.Combine(data, "cold-store"), Keyring = ColdKeyring.In(data) };
+
+    /// <summary>Reads the section. It has no URL if it only says how this machine gets access to the domain's store.</summary>
     internal static ColdSettings Read(YamlMap map, string data, string archive, string directory)
     {
-        var settings = new ColdSettings(ReadUrl(map), FileOf("key_file", required: true) ?? "")
+        var settings = In(data);
+        if (map.Entries.Count == 0 || map.Entries.Keys.Except(AccessKeys).Any())
         {
-            OldKeyFiles = [.. map.List("old_key_files", 0, MaxOldKeys).Select(item => PathOf("old_key_files", (item as YamlScalar)?.Text))],
-            ObjectLock = map.Flag("object_lock", false),
-            Endpoint = map.Value("endpoint", S3Syntax.EndpointOf, S3Syntax.EndpointFormat, required: false),
-            Region = map.Value("region", S3Syntax.RegionOf, "a region such as eu-central-1", required: false),
-            PathStyle = map.Flag("path_style", false) is var pathStyle && map.Has("path_style") ? pathStyle : null,
-            CaFile = FileOf("ca_file"),
-            SeenFile = Path.Combine(data, "cold-store"),
-        };
+            settings = settings.For(ReadLocation(map)) with
+            {
+                KeyFile = FileOf("key_file", required: true) ?? "",
+                OldKeyFiles =
+                    [.. map.List("old_key_files", 0, ColdKeys.MaxOld).Select(item => PathOf("old_key_files", (item as YamlScalar)?.Text))],
+                OfDomain = null,
+            };
+        }
+
+        settings = settings with { CaFile = FileOf("ca_file") };
         var (id, secret, token) = (FileOf("access_key_file"), FileOf("secret_key_file"), FileOf("session_token_file"));
         var implied = (id ?? secret ?? token) is null ? S3CredentialSource.Environment : S3CredentialSource.Files;
         S3Syntax.CheckCredentials(map, map.Enum<S3CredentialSource>("credentials", implied));
-        if (settings.Directory is { } store)
+        if (settings.Directory is not null)
         {
-            if (settings.ObjectLock) map.Error("object_lock", "requires an s3:// URL");
-            foreach (var key in (string[])["endpoint", "region", "path_style", "ca_file", "credentials", "access_key_file"])
-                map.Refuse(key, "requires an s3:// URL");
-            if (Array.Find([archive, data], own => $"{store}/".StartsWith($"{own.TrimEnd('/')}/", StringComparison.Ordinal)) is { } parent)
+            foreach (var key in (string[])["ca_file", "credentials", "access_key_file"]) map.Refuse(key, "requires an s3:// URL");
+            if (settings.FindParent(archive, data) is { } parent)
                 map.Error("url", $"is inside {parent}, and would be lost with this core's data", "a directory elsewhere");
         }
 
@@ -77,10 +117,32 @@ public sealed record ColdSettings(string Url, string KeyFile)
         string PathOf(string key, string? text)
         {
             if (string.IsNullOrEmpty(text) || text.Contains('\0')) map.Error(key, "must name a file");
-            else if (text.Length >= KeyDigits / 2 && text.All(char.IsAsciiHexDigit)) map.Error(key, "must name a file, not contain a key");
+            else if (text.Length >= ColdKeys.Digits / 2 && text.All(char.IsAsciiHexDigit))
+                map.Error(key, "must name a file, not contain a key");
             else return Path.GetFullPath(text, directory);
             return "";
         }
+    }
+
+    /// <summary>Returns the first of some directories that contains the store; null if none does.</summary>
+    public string? FindParent(params string[] directories) => Directory is { } store
+        ? Array.Find(directories, own => $"{store}/".StartsWith($"{own.TrimEnd('/')}/", StringComparison.Ordinal))
+        : null;
+
+    /// <summary>Reads the keys that a <c>node.yaml</c> and a description have in common. The result has no key.</summary>
+    internal static DomainColdStore ReadLocation(YamlMap map)
+    {
+        var store = new DomainColdStore(ReadUrl(map), "")
+        {
+            ObjectLock = map.Flag("object_lock", false),
+            Endpoint = map.Value("endpoint", S3Syntax.EndpointOf, S3Syntax.EndpointFormat, required: false),
+            Region = map.Value("region", S3Syntax.RegionOf, "a region such as eu-central-1", required: false),
+            PathStyle = map.Flag("path_style", false) is var pathStyle && map.Has("path_style") ? pathStyle : null,
+        };
+        if (!store.Url.StartsWith("file:", StringComparison.Ordinal)) return store;
+        if (store.ObjectLock) map.Error("object_lock", "requires an s3:// URL");
+        foreach (var key in (string[])["endpoint", "region", "path_style"]) map.Refuse(key, "requires an s3:// URL");
+        return store;
     }
 
     // The error does not repeat the text, which may contain credentials.
@@ -102,30 +164,5 @@ public sealed record ColdSettings(string Url, string KeyFile)
         };
         if (error is not null && text.Length > 0) map.Error("url", error, "s3://BUCKET/PREFIX, file:///PATH");
         return error is null ? url : "";
-    }
-
-    private static byte[] ReadKey(string file)
-    {
-        var bytes = new byte[MaxKeyFileBytes + 1];
-        try
-        {
-            using var stream = File.OpenRead(file);
-            bytes = bytes[..stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false)];
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            var isMissing = failure is FileNotFoundException or DirectoryNotFoundException;
-            throw new IOException($"the key file {file} {(isMissing ? "does not exist" : $"cannot be read: {failure.Message}")}", failure);
-        }
-
-        var text = (TextEncodings.Utf16Of(bytes) ?? Encoding.UTF8).GetString(bytes);
-        var digits = string.Concat(text.Where(c => !char.IsWhiteSpace(c) && c is not ('\uFEFF' or '\u200B' or '\u001A' or ':'))).Trim('"');
-        if (digits is ['0', 'x' or 'X', ..]) digits = digits[2..];
-        var error = bytes.Length > MaxKeyFileBytes ? "is too large"
-            : !digits.All(char.IsAsciiHexDigit) ? "has other characters"
-            : digits.Length != KeyDigits ? FormattableString.Invariant($"has {digits.Length}") : null;
-        return error is null
-            ? Convert.FromHexString(digits)
-            : throw new IOException($"the key file {file} must have 64 hexadecimal digits (openssl rand -hex 32), but {error}");
     }
 }

@@ -92,6 +92,9 @@ public sealed record NodeOptions
     /// <summary>Gets the settings of a gateway's MQTT broker; null if it has none.</summary>
     public MqttOptions? Mqtt { get; init; }
 
+    /// <summary>Returns the effective settings of a core's archive in a domain; null if it keeps none.</summary>
+    public ArchiveSettings? ArchiveIn(DomainDescription domain) => Core?.Archive?.Within(domain.Archive);
+
     /// <summary>Reads and checks only <c>node.yaml</c>. The options are null if and only if there are errors.</summary>
     /// <param name="path">Path of <c>node.yaml</c>.</param>
     /// <param name="edge">Reads the section of an edge; null to skip it.</param>

@@ -172,7 +172,8 @@ internal sealed class ApiRouter(
             return await ForbidAsync(context, "a holder may read only the ledger");
         if (ApiClients.Of(context).IsWarden && !WardenAccess.Allows(endpoint))
             return await ForbidAsync(context, "a warden may read only what it needs to supervise its node");
-        if (endpoint.RequiresAdmin && !Trust.IsAdmin(ApiClients.Of(context).Operator))
+        var isAllowedCore = endpoint.AllowsCores && ApiClients.Of(context).IsCore;
+        if (endpoint.RequiresAdmin && !isAllowedCore && !Trust.IsAdmin(ApiClients.Of(context).Operator))
             return await ForbidAsync(context, "this requires an operator with the role admin");
         var scope = ApiClients.Of(context).Operator is { } id ? ReadScope.All.Within(Trust.ChannelsOf(id)) : ReadScope.All;
         if (context.Request.Headers.TryGetValue(ApiEndpoint.UserHeader, out var name))

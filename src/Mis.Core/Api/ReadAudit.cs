@@ -14,7 +14,7 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
     private const int MaxSearches = 1_024;
 
     // What a core reads from the others to repair its copies.
-    private static readonly ApiEndpoint[] Replication = [SearchApi.Copy, EvidenceApi.Piece, LedgerApi.Bodies];
+    private static readonly ApiEndpoint[] Replication = [SearchApi.Copy, EvidenceApi.Piece, LedgerApi.Bodies, ColdApi.Keys];
 
     // With these, a search that counts reveals no value of any field.
     private static readonly string[] CountParameters =

@@ -39,7 +39,7 @@ public sealed class CoreLedger : IDisposable
         };
         _keeper = new(staging, Scrubber);
         Holders = new(config.Domain, Scrubber.Files);
-        if (!config.Domain.Has(Feature.ColdTier) || config.Options.Core!.Archive is not { Cold: { } cold } archive) return;
+        if (!config.Domain.Has(Feature.ColdTier) || config.Options.ArchiveIn(config.Domain) is not { Cold: { } cold } archive) return;
         _coldStore = ColdStores.Open(cold);
         var shelf = new ColdShelf(
             new(_coldStore, cold.ReadKeys) { Domain = $"{config.Domain.Name}/seals", ObjectLock = cold.ObjectLock },
@@ -136,7 +136,7 @@ public sealed class CoreLedger : IDisposable
 
     private SealRetention FindNeededSeals()
     {
-        var (settings, archive) = (_config.Options.Core!.Archive, Archive());
+        var (settings, archive) = (_config.Options.ArchiveIn(_config.Domain), Archive());
         var now = TimeProvider.System.GetUtcNow();
         var cutoffs = SealRetention.CutoffsOf(settings, archive?.Evicted, days => _expiry.Cutoff(now, TimeSpan.FromDays(days)));
         // If the journal begins in the future, its later batches may have earlier times.

@@ -10,15 +10,17 @@ namespace Massif.Mis.Core.Search;
 
 /// <summary>Describes the retention of a core's journal and archive, for its status and its metrics. For any thread.</summary>
 /// <param name="options">The settings of the core.</param>
+/// <param name="effective">The effective settings of its archive; null if it keeps none.</param>
 /// <param name="journal">Its journal.</param>
 /// <param name="findArchive">Returns its archive; null if that is disabled or not open.</param>
 /// <param name="hasMembers">Returns whether members store the archive, so that its limit does not apply to the core's disk.</param>
-internal sealed class RetentionReporter(NodeOptions options, Journal journal, Func<EventArchive?> findArchive, Func<bool> hasMembers)
+internal sealed class RetentionReporter(
+    NodeOptions options, ArchiveSettings? effective, Journal journal, Func<EventArchive?> findArchive, Func<bool> hasMembers)
 {
     private const int LedgerForecastDays = 90;
 
     private readonly CoreOptions _core = options.Core!;
-    private readonly ColdStoreReporter _coldStore = new(options);
+    private readonly ColdStoreReporter _coldStore = new(options, effective);
 
     /// <summary>Gets whether the level of the domain allows a cold tier.</summary>
     public bool AllowsColdTier { get; init; }
@@ -39,7 +41,8 @@ internal sealed class RetentionReporter(NodeOptions options, Journal journal, Fu
             JournalOldest = oldest,
             JournalSpanSeconds = SecondsOf(now - oldest),
             DiskShortfallBytes = DiskBudget.Shortfall(_core.StopAtFreePercent, stores),
-            Archive = archive is null ? null : Describe(archive, _core.Archive!, seals, now),
+            Archive = archive is null ? null : Describe(archive, effective!, seals, now),
+            Keeps = _coldStore.Keeps(),
             ColdStore = _coldStore.Report(),
             LedgerBytes = Ledger?.Bytes.Permanent + seals,
             LedgerGrowthBytes = Ledger?.BytesPerDay * LedgerForecastDays,

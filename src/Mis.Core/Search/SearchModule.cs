@@ -13,6 +13,7 @@ namespace Massif.Mis.Core;
 internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? shared) : CoreModule, IHostModule
 {
     private ColdService? _cold;
+    private NodeConfig? _config;
 
     /// <summary>Gets or sets the function that returns the archive, or null while it is not open. Null for a core without one.</summary>
     public Func<EventArchive?>? Archive { get; set; }
@@ -21,21 +22,25 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
 
     public override void Open(CoreContext core)
     {
+        _config = core.Config;
         var searches = new CoreApiLimits().Searches;
         core.Memory.Add("large searches", searches.Large, EventArchive.SearchBytesMax);
         core.Memory.Add("other searches", searches.Total - searches.Large, EventArchive.SmallSearchBytesMax);
         core.Memory.Add("cached search results", EventArchive.CacheBytesMax);
         core.Memory.Add("new blocks of the archive", 1, EventArchive.WriteBytesMax);
         core.Memory.Add("blocks that are being back-filled or verified", 1, ArchiveRepair.BytesMax);
-        if (core.Config.Options.Core!.Archive?.Cold is not null) core.Memory.Add("parts of cold objects", ColdTier.MaxBytes);
+        if (core.Config.Options.ArchiveIn(core.Domain)?.Cold is not null)
+            core.Memory.Add("parts of cold objects", ColdTier.MaxBytes);
     }
 
     public void Connect(CoreContext core, CoreHost host, CoreReadModel model, NodeMembers members)
     {
         var options = core.Config.Options.Core!;
+        var settings = core.Config.Options.ArchiveIn(core.Domain);
         var isColumnar = core.Domain.Has(Feature.ColumnarArchive);
         var retention = new RetentionReporter(
-            core.Config.Options, host.Replica.Kernel.Journal, () => Archive?.Invoke(), () => isColumnar && !members.Listed.IsEmpty)
+            core.Config.Options, settings, host.Replica.Kernel.Journal, () => Archive?.Invoke(),
+            () => isColumnar && !members.Listed.IsEmpty)
         {
             Ledger = ledger.Ledger?.Scrubber,
             AllowsColdTier = core.Domain.Has(Feature.ColdTier),
@@ -43,7 +48,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         ledger.Ledger?.OldestInJournal = () => host.Replica.Kernel.Journal.OldestBatchTime;
         model.Retention = () => retention.Report(TimeProvider.System.GetUtcNow());
         core.Metrics.Add(() => retention.Metrics(TimeProvider.System.GetUtcNow()));
-        if (options.Archive is not { } settings || host.Pacer is not { } pacer) return;
+        if (settings is null || host.Pacer is not { } pacer) return;
         if (options.JournalLimitBytes < pacer.Budget.SafeJournalBytes)
             LogSmallJournal(core.Logger, (long)Math.Ceiling(pacer.Budget.SafeJournalBytes / (1024.0 * 1024)));
         _cold = new(settings.Cold, core.Domain, ledger.Ledger is { } own ? new(own.Client, core.Domain) : null, core.Logger);
@@ -79,6 +84,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
     {
         new SearchRoutes(api, Archive).Map();
         new ColdRoutes(api, Archive, _cold).Map();
+        new ArchivePreviewRoute(api, _config, Archive).Map();
     }
 
     private static IEnumerable<Metric> LagMetrics(ArchiveReport archive)

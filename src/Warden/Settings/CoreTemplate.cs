@@ -44,7 +44,7 @@ internal static class CoreTemplate
 
         if (node.Core?.Archive is { } archive && !WardenOptions.Contains(node.DataDirectory, archive.Directory))
             errors.Add(node.File, 0, "core.archive.directory", "must be below data, because the new instance must not trust old files");
-        if (node.Core?.Archive?.Cold is { } cold) CheckCold(warden, node.File, cold, errors);
+        if ((node.Core?.Archive?.Cold ?? node.Core?.Archive?.Access) is { } cold) CheckCold(warden, node.File, cold, errors);
         return errors.None ? node : null;
     }
 
@@ -64,7 +64,7 @@ internal static class CoreTemplate
             cold.Directory, cold.KeyFile, .. cold.OldKeyFiles, cold.CaFile,
             cold.CredentialFiles?.AccessKey, cold.CredentialFiles?.SecretKey, cold.CredentialFiles?.SessionToken,
         ];
-        foreach (var path in paths.OfType<string>())
+        foreach (var path in paths.OfType<string>().Where(path => path.Length > 0))
         {
             var home = Array.Find([warden.Template, warden.NodeDirectory], one => WardenOptions.Contains(one, path));
             if (home is null || File.Exists(Path.Combine(warden.Template, Path.GetRelativePath(home, path)))) continue;

@@ -70,14 +70,14 @@ public sealed class ColdSettingsTests : IDisposable
     [Fact]
     public void The_status_identifies_the_key_and_the_disk()
     {
-        var reporter = new ColdStoreReporter(Load("url: 'file:///srv/cold', key_file: k").Options!);
+        var reporter = ReporterOf("url: 'file:///srv/cold', key_file: k");
         AssertError("does not exist", reporter.Report()!.KeyError!);
         File.WriteAllText(At("k"), Key);
         var first = reporter.Report()!;
         AssertError("OnLocalDisk = True", first.ToString());
         File.WriteAllText(At("k"), Key[..^1] + "0");
         Assert.NotEqual(first.KeyId, reporter.Report()!.KeyId);
-        Assert.False(new ColdStoreReporter(Load("url: 'file:///proc/cold', key_file: k").Options!).Report()!.OnLocalDisk);
+        Assert.False(ReporterOf("url: 'file:///proc/cold', key_file: k").Report()!.OnLocalDisk);
     }
 
     private static void AssertError(string cause, string message)
@@ -87,6 +87,12 @@ public sealed class ColdSettingsTests : IDisposable
     }
 
     private string At(string name) => Path.Combine(_root, name);
+
+    private ColdStoreReporter ReporterOf(string section)
+    {
+        var options = Load(section).Options!;
+        return new(options, options.Core!.Archive);
+    }
 
     private ColdSettings Read(string section) => Load(section).Options!.Core!.Archive!.Cold!;
 

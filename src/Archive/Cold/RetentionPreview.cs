@@ -1,0 +1,60 @@
+namespace Massif.Archive;
+
+/// <summary>A block or cold object that an archive would lose.</summary>
+/// <param name="Events">The number of its events.</param>
+/// <param name="IsObject">Whether it is a cold object.</param>
+/// <param name="Since">The earliest time of an event.</param>
+/// <param name="Until">The latest time of an event.</param>
+public readonly record struct LostPiece(long Events, bool IsObject, DateTimeOffset Since, DateTimeOffset Until);
+
+/// <summary>Finds what an archive would lose with another retention, store or set of keys. It changes nothing.</summary>
+/// <param name="archive">The archive.</param>
+/// <param name="cutoffOf">Returns the time before which the files of a channel would expire; null if its retention is not shorter.</param>
+public sealed class RetentionPreview(EventArchive archive, Func<string, DateTimeOffset?> cutoffOf)
+{
+    private readonly ArchiveView _view = archive.View;
+
+    /// <summary>Returns the blocks and objects that are older than their cutoff.</summary>
+    /// <exception cref="IOException">The catalog cannot be read.</exception>
+    public IEnumerable<LostPiece> FindExpired()
+    {
+        var local = from block in _view.Blocks
+                    let head = block.Head
+                    where head.Events > 0 && IsExpired(block.File.Channel, head.Ordered) && !_view.Cold.Covers(block)
+                    select new LostPiece(head.Events, IsObject: false, ColdObject.TimeOf(head.FirstTime), ColdObject.TimeOf(head.LastTime));
+        return local.Concat(ListObjects().Where(entry => IsExpired(entry.Channel, entry.Ordered)).Select(PieceOf));
+    }
+
+    /// <summary>Returns the objects that would not expire, but whose key or whose copy in a store is missing.</summary>
+    /// <param name="store">The store; null if there would be none.</param>
+    /// <param name="isMoved">Whether it is another store than now. Only then is it listed.</param>
+    /// <param name="hasKey">Returns whether there would be the key with an ID.</param>
+    /// <param name="cancel">Ends it.</param>
+    /// <exception cref="IOException">The catalog or the store cannot be read.</exception>
+    public async Task<IEnumerable<LostPiece>> FindUnreachableAsync(
+        IColdStore? store, bool isMoved, Func<string, bool> hasKey, CancellationToken cancel)
+    {
+        var needed = ListObjects().Where(entry => !IsExpired(entry.Channel, entry.Ordered));
+        if (store is null) return needed.Select(PieceOf);
+
+        // Only names of the catalog are held in memory, however many the store lists. Any copy of an object will do.
+        var missing = isMoved ? needed.Select(entry => entry.Stem).ToHashSet() : [];
+        foreach (var prefix in missing.Select(stem => stem[..(stem.IndexOf('/', StringComparison.Ordinal) + 1)]).Distinct().ToList())
+        {
+            await foreach (var name in store.ListAsync(prefix, cancel)) missing.Remove(name[..(name.LastIndexOf('-') + 1)]);
+        }
+
+        return needed.Where(entry => missing.Contains(entry.Stem) || !hasKey(entry.KeyId)).Select(PieceOf);
+    }
+
+    /// <summary>Returns whether the shared files may have events of a channel, which then expire with those of the others.</summary>
+    public bool IsInSharedFiles(string channel) =>
+        !_view.Apart.ContainsKey(channel) || archive.ApartFrom(channel) > _view.Range.First;
+
+    private static LostPiece PieceOf(ColdObject entry) =>
+        new(entry.Events, IsObject: true, ColdObject.TimeOf(entry.FirstTime), ColdObject.TimeOf(entry.LastTime));
+
+    private IEnumerable<ColdObject> ListObjects() => _view.Cold.FindEvents(0, ulong.MaxValue);
+
+    private bool IsExpired(string channel, long ordered) => ColdObject.TimeOf(ordered) < cutoffOf(channel);
+}

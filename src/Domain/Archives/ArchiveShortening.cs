@@ -1,0 +1,56 @@
+using Massif.Configuration;
+using static System.FormattableString;
+
+namespace Massif.Domain;
+
+/// <summary>Lists what a change of the section <c>archive</c> gives up. The next description must state exactly that.</summary>
+/// <remarks>So neither a stale nor a hand-edited description deletes events by accident. The cores compare the wording.</remarks>
+public static class ArchiveShortening
+{
+    /// <summary>The key of the statement in a description.</summary>
+    public const string Key = "archive_shortened";
+
+    // The days of both sections' channels, all keys, and the few other lines.
+    private const int MaxLines = (2 * DomainArchive.MaxChannels) + ColdKeys.MaxOld + 8;
+
+    /// <summary>Returns one line for each loss; empty if the cores keep at least as much as before.</summary>
+    /// <param name="before">The section of the current description; null if it has none.</param>
+    /// <param name="after">The section of the next one; null if it has none.</param>
+    public static IReadOnlyList<string> Between(DomainArchive? before, DomainArchive? after)
+    {
+        // Without the section a node.yaml alone counts, and it may keep a single day.
+        if (after is null) return before is null ? [] : ["the section archive is removed"];
+        before ??= DomainArchive.Default;
+        var lines = new List<string>();
+        foreach (var (channel, days, shorter) in before.ShorterIn(after))
+            lines.Add(Invariant($"{(channel is null ? "days" : $"days of {channel}")} from {days} to {shorter}"));
+        if (before.Cold is not { } store) return lines;
+        if (after.Cold is not { } next) return [.. lines, "the cold store is removed"];
+        if (store.Location() != next.Location()) lines.Add("the cold store is moved");
+        if (store.ObjectLock && !next.ObjectLock) lines.Add("Object Lock is turned off");
+        lines.AddRange(store.AllKeys().Except(next.AllKeys()).Select(key => $"the key {ColdKeys.IdOf(key)} is removed"));
+        return lines;
+    }
+
+    /// <summary>Returns why the next description does not state what it gives up; null if it does.</summary>
+    internal static string? Error(DomainDescription present, DomainDescription next)
+    {
+        var losses = Between(present.Archive, next.Archive);
+        if (losses.SequenceEqual(next.ArchiveShortened)) return null;
+        return losses.Count == 0
+            ? $"has {Key}, but shortens nothing"
+            : $"would give up archived events ({string.Join("; ", losses)}). If that is intended, use: massif archive set";
+    }
+
+    internal static List<string> Read(YamlMap map)
+    {
+        var lines = new List<string>();
+        foreach (var item in map.List(Key, 0, MaxLines))
+        {
+            if (item is YamlScalar { Text: { Length: <= 100 } text } && text.All(c => c is >= ' ' and <= '~')) lines.Add(text);
+            else map.Error(item, "is not a line of text", "up to 100 printable characters");
+        }
+
+        return lines;
+    }
+}

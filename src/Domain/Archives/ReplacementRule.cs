@@ -1,0 +1,96 @@
+using static System.FormattableString;
+
+namespace Massif.Domain;
+
+/// <summary>What one core keeps, and how far back it can search.</summary>
+/// <param name="Core">Its ID.</param>
+/// <param name="Keeps">Its effective settings; null if it has no archive.</param>
+/// <param name="Oldest">When the oldest event that it can search was ordered; null if it has none.</param>
+public sealed record ArchiveCoverage(string Core, DomainArchive? Keeps, DateTimeOffset? Oldest)
+{
+    /// <summary>Gets whether it knows that it lacks events within its retention.</summary>
+    public bool HasGap { get; init; }
+}
+
+/// <summary>Decides whether a core can leave without shortening the span that a search covers, which needs f + 1 cores.</summary>
+public static class ReplacementRule
+{
+    // Cores that have the same events can begin their blocks at slightly different times.
+    private static readonly TimeSpan BlockTolerance = TimeSpan.FromMinutes(1);
+
+    // Files expire whole and span up to a tenth of the retention, so complete archives differ by that much.
+    private const int FilesPerSpan = 10;
+
+    /// <summary>Returns why a core must not be replaced or removed; null if it can be.</summary>
+    /// <param name="leaving">The core; see <see cref="Assume"/> if it does not respond.</param>
+    /// <param name="successor">What its successor will keep; null if the core is removed.</param>
+    /// <param name="remaining">The other cores that respond.</param>
+    /// <param name="faults">f.</param>
+    /// <param name="now">The time.</param>
+    public static ReplacementRefusal? Refusal(
+        ArchiveCoverage leaving, ArchiveCoverage? successor, IReadOnlyList<ArchiveCoverage> remaining, int faults, DateTimeOffset now)
+    {
+        ArgumentNullException.ThrowIfNull(leaving);
+        ArgumentNullException.ThrowIfNull(remaining);
+        if (leaving.Keeps is not { } keeps) return null;
+        if (successor is not null && Shortfall(keeps, successor.Keeps) is { } less)
+            return new($"the new {leaving.Core} would keep {less}", IsAboutSettings: true);
+
+        var lacking = remaining.Where(core => Shortfall(keeps, core.Keeps) is not null).ToList();
+        if (successor is null && lacking.Count > 0 && remaining.Count - lacking.Count <= faults)
+            return new($"without {leaving.Core}, a search would depend on {lacking[0].Core}, which keeps "
+                + Shortfall(keeps, lacking[0].Keeps), IsAboutSettings: true);
+
+        if (leaving.Oldest is not { } oldest) return null;
+        var cutoff = now.AddDays(-keeps.Days);
+        var needed = oldest > cutoff ? oldest : cutoff;
+        var covering = remaining.Count(core => Covers(core, needed, now));
+        return covering > faults ? null : new(
+            Invariant($"a search needs {faults + 1} cores, but without {leaving.Core} only {covering} would have the events ")
+            + Invariant($"since {needed:u}"), IsAboutSettings: false);
+    }
+
+    /// <summary>Returns what a core that does not respond is taken to keep: whatever f others do, for it may be the one more.</summary>
+    public static ArchiveCoverage Assume(string core, IReadOnlyList<ArchiveCoverage> remaining, int faults)
+    {
+        var archives = remaining.Select(one => one.Keeps).OfType<DomainArchive>().ToList();
+        var rank = Math.Max(1, faults);
+        if (archives.Count < rank) return new(core, null, null);
+        var channels = archives.SelectMany(one => one.Channels.Keys).Distinct();
+        var keeps = new DomainArchive(Longest(one => one.Days))
+        {
+            Channels = channels.ToDictionary(channel => channel, channel => Longest(one => one.DaysOf(channel))),
+            Cold = archives.Where(one => one.Cold is not null).Take(rank).ToList() is var stores && stores.Count == rank
+                ? stores[^1].Cold
+                : null,
+        };
+        var oldest = remaining.Select(one => one.Oldest).Where(time => time is not null).Order().ElementAtOrDefault(rank - 1);
+        return new(core, keeps, oldest);
+
+        int Longest(Func<DomainArchive, int> days) => archives.Select(days).OrderDescending().ElementAt(rank - 1);
+    }
+
+    /// <summary>Returns in which way other settings keep less; null if they do not.</summary>
+    private static string? Shortfall(DomainArchive keeps, DomainArchive? other)
+    {
+        if (other is null) return "no archive";
+        var parts = keeps.ShorterIn(other)
+            .Select(one => Invariant($"{(one.Channel is null ? "" : $"{one.Channel} for ")}{one.Shorter} days instead of {one.Days}"))
+            .ToList();
+
+        // Another store will do, because a core copies the events that its own store lacks.
+        if (keeps.Cold is { } store && other.Cold is null) parts.Add($"no cold store instead of {store.Location()}");
+        return parts.Count == 0 ? null : string.Join(", and ", parts);
+    }
+
+    private static bool Covers(ArchiveCoverage core, DateTimeOffset needed, DateTimeOffset now)
+    {
+        var tolerance = core.HasGap ? BlockTolerance : BlockTolerance + ((now - needed).Duration() / FilesPerSpan);
+        return core.Keeps is not null && (core.Oldest ?? now) - needed <= tolerance;
+    }
+}
+
+/// <summary>Why a core must not leave.</summary>
+/// <param name="Reason">What would be lost.</param>
+/// <param name="IsAboutSettings">Whether other settings are the remedy. Otherwise the remaining cores must copy the events first.</param>
+public sealed record ReplacementRefusal(string Reason, bool IsAboutSettings);

@@ -1,0 +1,114 @@
+using System.Security.Cryptography;
+using System.Text;
+using Massif.Archive;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Mis.Core.Api;
+using Microsoft.AspNetCore.Http;
+
+namespace Massif.Mis.Core.Cold;
+
+/// <summary>Serves <see cref="ColdApi.Preview"/>: tries the store of a description, and counts what it would delete here.</summary>
+/// <param name="api">The router.</param>
+/// <param name="config">The core's configuration in this epoch; null for a core without an archive.</param>
+/// <param name="find">Returns the archive, or null while it is not open.</param>
+internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Func<EventArchive?>? find)
+{
+    private const int TestBytes = 64;
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(100); // Less than a client waits, and enough to list a year.
+
+    public void Map() => api.Map(ColdApi.Preview, async call =>
+    {
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(call.Context.RequestAborted);
+        timeout.CancelAfter(Timeout);
+        var body = await RequestBody.TryReadAsync(call.Context, SignedText.BytesMax, timeout.Token);
+        if (DomainDescription.Parse(Encoding.UTF8.GetString(body.GetValueOrDefault().Span)).Domain is not { } next)
+        {
+            await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status400BadRequest, "the body is not a valid description");
+            return;
+        }
+
+        try
+        {
+            await api.SendJsonAsync(call.Context, await PreviewAsync(next, timeout.Token), timeout.Token);
+        }
+        catch (IOException failure) when (!call.Context.Response.HasStarted)
+        {
+            await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status503ServiceUnavailable, failure.Message);
+        }
+    });
+
+    private static ArchiveLoss? Sum(IEnumerable<LostPiece> pieces)
+    {
+        ArchiveLoss? sum = null;
+        foreach (var (events, isObject, since, until) in pieces)
+        {
+            sum ??= new(0, 0, since, until);
+            sum = new(
+                sum.Events + events,
+                sum.Objects + (isObject ? 1 : 0),
+                since < sum.Since ? since : sum.Since,
+                until > sum.Until ? until : sum.Until);
+        }
+
+        return sum;
+    }
+
+    /// <summary>Writes, reads, lists and deletes a small object. Returns what does not work; null if all does.</summary>
+    private static async Task<string?> TestAsync(IColdStore store, bool locks, CancellationToken cancel)
+    {
+        var name = $"access-test/{Guid.NewGuid():N}";
+        var content = RandomNumberGenerator.GetBytes(TestBytes);
+        var read = new byte[TestBytes];
+        try
+        {
+            var stored = await store.CreateAsync(name, new MemoryStream(content), null, cancel);
+            await store.ReadAsync(name, stored.Version, 0, read, cancel);
+            var isListed = await store.ListAsync(name, cancel).AnyAsync(cancel);
+
+            // A bucket's default retention may have locked it.
+            if (stored.LockedUntil is null) await store.DeleteAsync(name, stored.Version, cancel);
+            if (!isListed || !read.SequenceEqual(content)) return $"{store.Url} did not return a test object as it was written";
+            return locks ? await store.TestLockAsync(cancel) : null;
+        }
+        catch (ColdStoreException failure)
+        {
+            return failure.Message;
+        }
+    }
+
+    private async Task<ArchivePreview> PreviewAsync(DomainDescription next, CancellationToken cancel)
+    {
+        if (config?.Options.ArchiveIn(config.Domain) is not { } present) return new();
+        var archive = find?.Invoke() ?? throw new IOException("its archive is not open");
+        var wanted = config.Options.ArchiveIn(next)!;
+        var now = TimeProvider.System.GetUtcNow();
+        var (before, after) = (present.Kept, wanted.Kept);
+        var losses = new RetentionPreview(
+            archive, channel => after.DaysOf(channel) < before.DaysOf(channel) ? archive.Cutoff(now, after.DaysOf(channel)) : null);
+        var preview = new ArchivePreview
+        {
+            Keeps = after,
+            HasOwnStore = config.Options.Core!.Archive!.Cold is not null,
+            Expired = Sum(losses.FindExpired()),
+            SharedChannels = [.. after.Channels.Keys.Where(name => after.DaysOf(name) > after.Days && losses.IsInSharedFiles(name))],
+        };
+
+        // The record of a directory's existence belongs to the store in use.
+        var isMoved = after.Cold?.Location() != before.Cold?.Location();
+        using var store = wanted.Cold is { } cold ? ColdStores.Open(isMoved ? cold with { SeenFile = null } : cold) : null;
+        if (store is not null && after.Cold != before.Cold)
+        {
+            var error = wanted.Cold!.FindParent(wanted.Directory, config.Options.DataDirectory) is { } parent
+                ? $"{store.Url} is inside {parent}, and would be lost with this core's data"
+                : await TestAsync(store, wanted.Cold.ObjectLock, cancel);
+            if (error is not null) return preview with { StoreError = error };
+        }
+
+        // A core retains the keys that the description no longer names, but its successor would not get them.
+        var removed = (config.Domain.Archive?.Cold?.AllKeys() ?? []).Except(next.Archive?.Cold?.AllKeys() ?? []).Select(ColdKeys.IdOf);
+        var lostKeys = preview.HasOwnStore ? [] : removed.ToHashSet();
+        return preview with { Unreachable = Sum(await losses.FindUnreachableAsync(store, isMoved, id => !lostKeys.Contains(id), cancel)) };
+    }
+}
