@@ -46,6 +46,14 @@ public sealed record DomainColdStore(string Url, string Key)
         return string.Join(", ", parts.OfType<string>());
     }
 
+    /// <summary>Returns why a description cannot have these settings; empty if it can.</summary>
+    public IReadOnlyList<string> FindErrors()
+    {
+        var errors = new ConfigErrors();
+        if (YamlDocument.Parse("cold", ToYaml(), errors) is { } map) Read(map);
+        return [.. errors.Items.Select(error => $"{error.Key} {error.Message}")];
+    }
+
     /// <inheritdoc />
     public bool Equals(DomainColdStore? other) => other is not null && ToYaml() == other.ToYaml();
 

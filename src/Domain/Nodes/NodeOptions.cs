@@ -107,6 +107,15 @@ public sealed record NodeOptions
         return (errors.None ? options : null, errors.Items);
     }
 
+    /// <summary>Like <see cref="Load"/>, for a text that is not at its path yet. It skips the section of an edge.</summary>
+    public static (NodeOptions? Options, IReadOnlyList<ConfigError> Errors) Parse(string path, string text)
+    {
+        var errors = new ConfigErrors();
+        var map = YamlDocument.Parse(path, text, errors);
+        var options = map is null ? null : NodeOptionsReader.Read(map, edge: null, errors);
+        return (errors.None ? options : null, errors.Items);
+    }
+
     /// <summary>
     /// Returns the rule file that a <c>node.yaml</c> names, even if there are other mistakes in it; null if it names none.
     /// </summary>

@@ -132,7 +132,8 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
     [Fact]
     public async Task Only_an_administrator_may_get_the_state_or_restore()
     {
-        var guarded = core.Endpoints.Where(one => Regex.IsMatch(one.Path, "^/v1/(backup/|restore/|restart$|restart-state)")).ToList();
+        const string Paths = "^/v1/(backup/|restore/|restart$|restart-state|cold/keys|archive/preview)";
+        var guarded = core.Endpoints.Where(one => Regex.IsMatch(one.Path, Paths)).ToList();
         Assert.Contains(RestartApi.State, guarded);
         foreach (var endpoint in guarded)
         {

@@ -1,0 +1,29 @@
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Client;
+
+/// <summary>Reads from a status what the cores' archives keep. Each entry is the word of one core.</summary>
+public static class ArchiveCoverages
+{
+    /// <summary>Returns an entry for each core that has reported valid settings, or that it has no archive.</summary>
+    public static IReadOnlyList<ArchiveCoverage> Of(DomainStatus status)
+    {
+        ArgumentNullException.ThrowIfNull(status);
+        return [.. status.Replicas.Select(core => Of(core.Id, core.Report)).OfType<ArchiveCoverage>()];
+    }
+
+    private static ArchiveCoverage? Of(string core, ReplicaReport? report)
+    {
+        if (report?.Retention is not { } retention) return null;
+        var keeps = retention.Keeps ?? OfEarlierVersion(retention);
+        var hasArchive = report.Archive is not null;
+        if (keeps is null ? hasArchive : !keeps.HasValidDays()) return null;
+        return new(core, keeps, retention.Archive?.Oldest) { HasGap = report.Archive is { Gaps.Count: > 0 } };
+    }
+
+    // Before 0.4.0, a core reports neither all channels nor the store's settings, and nothing while its archive is closed.
+    private static DomainArchive? OfEarlierVersion(RetentionReport retention) => retention.Archive is { } archive
+        ? new(archive.Days) { Cold = retention.ColdStore is { } cold ? new(cold.Store, "") : null }
+        : null;
+}
