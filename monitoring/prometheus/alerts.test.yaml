@@ -38,6 +38,7 @@ tests:
       - {series: 'massif_archive_lag_limit_bytes{domain="d", instance="core1"}', values: 5000000000x60}
       - {series: 'massif_archive_skipped_positions_total{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_archive_damaged_blocks{domain="d", instance="core1"}', values: 0x60}
+      - {series: 'massif_archive_losses{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_cold_failing{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_archive_needed_bytes{domain="d", instance="core1"}', values: 9x60}
       - {series: 'massif_archive_limit_bytes{domain="d", instance="core1"}', values: 10x60}
@@ -410,6 +411,22 @@ tests:
         eval_time: 35m
         exp_samples:
           - {labels: '{alertname="MassifArchiveDamaged", domain="d", instance="core1"}', value: 1}
+
+  - name: history lost
+    interval: 1m
+    input_series:
+      - {series: 'massif_archive_losses{domain="d", instance="core1"}', values: 9x20 0x20}
+      - {series: 'massif_archive_losses{domain="d", instance="core2"}', values: 0x20 1x20}
+      - {series: 'massif_archive_losses{domain="d", instance="core3"}', values: 0x20 1x20}
+      - {series: 'massif_archive_losses{domain="d", instance="core4"}', values: 0x20 1x20}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 15m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 35m
+        exp_samples:
+          - {labels: '{alertname="MassifHistoryLost", domain="d"}', value: 1}
 
   - name: cold tier failing
     interval: 1m

@@ -263,6 +263,17 @@ groups:
           description: "For 30 minutes, it has had blocks that are corrupt or lost and that it has not replaced."
           runbook: docs/operate/runbook.md#massifarchivedamaged
 
+      # The median, so that one faulty core can neither raise nor suppress it.
+      - alert: MassifHistoryLost
+        expr: quantile by (domain) (0.5, massif_archive_losses) > 0
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The domain {{ $labels.domain }} has lost history"
+          description: "For 10 minutes, at least half of its cores have lacked events or seals that they cannot restore."
+          runbook: docs/operate/runbook.md#massifhistorylost
+
       - alert: MassifColdTierFailing
         expr: massif_cold_failing > 0
         for: 15m

@@ -27,7 +27,7 @@ internal sealed class ArchiveFiles : IDisposable
         (_options, _retention) = (options, retention);
         _packer = options.IsColumnar ? IBlockPacker.Columnar(options.HasSegments) : new Level1Packer();
         _splitter = new(options.Channels.Select(channel => channel.Name));
-        (Cold, ColdReader) = (ColdCatalog.Open(options.Directory), new(options.Cold));
+        (Cold, ColdReader) = (ColdCatalog.Open(options.Directory), new(options.Cold, options.Directory));
         Catalog = new(options.Directory, options.Members);
         List<BlockFile> packed = [.. BlockFile.OpenAll(options.Directory, arePacked: true)];
         _fresh = [.. BlockFile.OpenAll(options.Directory, arePacked: false)];
@@ -80,6 +80,7 @@ internal sealed class ArchiveFiles : IDisposable
     public void ChangeCold(string channel, ColdRun? removed, params IReadOnlyList<ColdObject> added)
     {
         Cold = Cold.Change(channel, removed, added);
+        if (removed is { } run) ColdReader.Damages.Remove(channel, run);
         Cold.DeleteObsolete();
     }
 
@@ -159,7 +160,6 @@ internal sealed class ArchiveFiles : IDisposable
         foreach (var entry in files.OfType<ColdFile>().Select(file => file.Entry))
         {
             ChangeCold(entry.Channel, new(entry.First, entry.Last));
-            ColdReader.Damaged.TryRemove(entry, out _);
             Discarded.Enqueue(entry.Hash);
             if (Discarded.Count > MaxDiscarded) Discarded.Dequeue();
         }
@@ -181,16 +181,12 @@ internal sealed class ArchiveFiles : IDisposable
         }
     }
 
-    /// <summary>Returns the first position from which the shared channels have no gap before another position.</summary>
-    public static ulong FirstOfShared(IEnumerable<ArchiveFile> files, ColdCatalog cold, ulong next)
-    {
-        // A file that fills a gap can lie between the runs of another.
-        var runs = files.Where(file => file.Channel == ChannelSplitter.Others).SelectMany(file => file.Runs)
-            .Concat(cold.RunsOf(ChannelSplitter.Others).Select(run => (run.First, run.Last)));
-        foreach (var (first, last) in runs.OrderByDescending(run => run.Last))
-            if (last + 1 >= next) next = Math.Min(next, first);
-        return next;
-    }
+    /// <summary>Returns the positions at which the shared channels are complete, including all from a position on.</summary>
+    public static PositionSet RunsOfShared(IEnumerable<ArchiveFile> files, ColdCatalog cold, ulong next) => new(
+        files.Where(file => file.Channel == ChannelSplitter.Others).SelectMany(file => file.Runs)
+            .Select(run => new ColdRun(run.First, run.Last))
+            .Concat(cold.RunsOf(ChannelSplitter.Others))
+            .Append(new(next, ulong.MaxValue)));
 
     public void Dispose()
     {

@@ -27,6 +27,7 @@ public sealed class ArchiveRepair
     private readonly Lock _gate;
     private readonly Func<ArchiveView> _current, _publish;
     private readonly Dictionary<string, DateTimeOffset> _lastSeen = [];
+    private readonly DamagedBlocksFile _damagedBlocks;
 
     internal ArchiveRepair(
         ArchiveOptions options, ArchiveFiles files, ChannelStarts starts, Retention retention, Lock gate,
@@ -34,25 +35,18 @@ public sealed class ArchiveRepair
     {
         (_options, _files, _starts, _retention, _gate, (_current, _publish)) = (options, files, starts, retention, gate, views);
         SingleCoreUntil = ReadSingleCoreUntil(options.Directory);
+        _damagedBlocks = new(options.Directory, files.All);
     }
 
     /// <inheritdoc cref="ArchiveView.SingleCoreUntil"/>
     public ulong SingleCoreUntil { get; private set; }
 
     /// <summary>Returns the last missing position of each group of channels that lacks one, unless retention has deleted it.</summary>
-    public IReadOnlyList<(ChannelSelection Channels, ulong Last)> FindGaps()
-    {
-        lock (_gate)
-        {
-            var view = _current();
-            return
-            [
-                .. view.Apart.Keys.Select(name => (Channels: new ChannelSelection(name, []), Last: Math.Max(_starts.FirstOf(name), 1) - 1))
-                    .Prepend((Channels: view.Shared, Last: view.Range.First - 1))
-                    .Where(gap => gap.Last > _retention.DeletedUpTo(gap.Channels.FileChannel) && gap.Last <= view.Range.Last),
-            ];
-        }
-    }
+    /// <remarks>It steps over what is written off.</remarks>
+    public IReadOnlyList<(ChannelSelection Channels, ulong Last)> FindGaps() => FindEnds(reach => [reach.GapEnd]);
+
+    /// <summary>Returns the last position of each written-off hole that <see cref="FindGaps"/> has stepped over.</summary>
+    public IReadOnlyList<(ChannelSelection Channels, ulong Last)> FindWrittenOffHoles() => FindEnds(reach => reach.HoleEnds);
 
     /// <summary>Starts a patch for the newest gap of some channels; null if there is none, or if it has to wait for compaction.</summary>
     /// <param name="channels">The channels.</param>
@@ -63,36 +57,16 @@ public sealed class ArchiveRepair
     {
         ArgumentNullException.ThrowIfNull(channels);
         while (FindGaps().FirstOrDefault(gap => gap.Channels.Only == channels.Only) is var gap && gap.Last > awaited)
-        {
-            ArchiveView view;
-            ulong floor, apart;
-            int adoptions;
-            lock (_gate)
-            {
-                // Packed files must precede the fresh ones.
-                if (_files.Open?.First <= gap.Last) _files.Close();
-                if (_files.Fresh is [var oldest, ..] && oldest.First <= gap.Last) return null;
-                (view, floor, adoptions) = (_current(), Math.Max(awaited, _retention.DeletedUpTo(channels.FileChannel)), _files.Adoptions);
-                apart = channels.Only is null ? 0 : _starts.ApartFrom(channels.Only);
-            }
-
-            var (first, last) = PreviousRun(view, channels, gap.Last, apart);
-            if (last < gap.Last)
-            {
-                var patch = Begin(new(gap.Channels, Math.Max(last, floor) + 1, gap.Last), [], Retention.TimeOf(now));
-                patch.Adoptions = adoptions;
-                return patch;
-            }
-
-            if (channels.Only is not { } name) break;
-            lock (_gate)
-            {
-                _starts.Complete(name, first, gap.Last);
-                _publish();
-            }
-        }
-
+            if (!TryComplete(gap, now, awaited, out var patch)) return patch;
         return null;
+    }
+
+    /// <summary>Starts a patch for a written-off hole, in case its events are available again; null if it needs none now.</summary>
+    /// <exception cref="IOException">The disk or a member cannot be read.</exception>
+    public ArchivePatch? BeginWrittenOffHole((ChannelSelection Channels, ulong Last) hole, DateTimeOffset now)
+    {
+        var isOpen = FindWrittenOffHoles().Any(one => one.Channels.Only == hole.Channels.Only && one.Last == hole.Last);
+        return isOpen && !TryComplete(hole, now, 0, out var patch) ? patch : null;
     }
 
     /// <summary>Starts a patch for each damaged block, and for each file that a member has lost or that is gone with its member.</summary>
@@ -108,8 +82,8 @@ public sealed class ArchiveRepair
         }
     }
 
-    /// <summary>Returns the number of patches that <see cref="BeginDamaged"/> would start.</summary>
-    public int CountDamaged(DateTimeOffset now) => FindDamaged(now).Count;
+    /// <summary>Returns the number of patches that <see cref="BeginDamaged"/> would start, apart from written-off ones.</summary>
+    public int CountDamaged(DateTimeOffset now) => FindDamaged(now).Count(blocks => !blocks.All(_current().WriteOffs.Covers));
 
     /// <summary>Lists what the archive claims to have, for verification: its blocks, and the spans between those of one channel.</summary>
     public IReadOnlyList<StoredSpan> ListStored()
@@ -204,6 +178,57 @@ public sealed class ArchiveRepair
         return known;
     }
 
+    private List<(ChannelSelection Channels, ulong Last)> FindEnds(Func<ChannelReach, IEnumerable<ulong>> endsOf)
+    {
+        lock (_gate)
+        {
+            var view = _current();
+            var groups = view.Apart.Keys.Select(name => new ChannelSelection(name, [])).Prepend(view.Shared);
+            return
+            [
+                .. from channels in groups
+                   from last in endsOf(view.Reaches[channels.FileChannel])
+                   where last > _retention.DeletedUpTo(channels.FileChannel) && last <= view.Range.Last
+                   select (channels, last),
+            ];
+        }
+    }
+
+    /// <summary>Closes the end of a channel's gap if the archive already has its events. Otherwise it starts a patch, if it can.</summary>
+    private bool TryComplete((ChannelSelection Channels, ulong Last) gap, DateTimeOffset now, ulong awaited, out ArchivePatch? patch)
+    {
+        patch = null;
+        var channels = gap.Channels;
+        ArchiveView view;
+        ulong floor, apart;
+        int adoptions;
+        lock (_gate)
+        {
+            // Packed files must precede the fresh ones.
+            if (_files.Open?.First <= gap.Last) _files.Close();
+            if (_files.Fresh is [var oldest, ..] && oldest.First <= gap.Last) return false;
+            (view, floor, adoptions) = (_current(), Math.Max(awaited, _retention.DeletedUpTo(channels.FileChannel)), _files.Adoptions);
+            apart = channels.Only is null ? 0 : _starts.ApartFrom(channels.Only);
+        }
+
+        var (first, last) = PreviousRun(view, channels, gap.Last, apart);
+        if (last < gap.Last)
+        {
+            patch = Begin(new(channels, Math.Max(last, floor) + 1, gap.Last), [], Retention.TimeOf(now));
+            patch.Adoptions = adoptions;
+            return false;
+        }
+
+        if (channels.Only is not { } name) return false;
+        lock (_gate)
+        {
+            _starts.Complete(name, first, gap.Last);
+            _publish();
+        }
+
+        return true;
+    }
+
     private List<IReadOnlyList<ArchiveBlock>> FindDamaged(DateTimeOffset now)
     {
         var listed = _options.Members?.Listed ?? [];
@@ -219,8 +244,10 @@ public sealed class ArchiveRepair
             }
         }
 
-        // A false object goes first, because after a restart only its local block would reveal it.
-        foreach (var (entry, damage) in _files.ColdReader.Damaged.Where(one => one.Value.Attempts > 0))
+        _damagedBlocks.Save(damaged.SelectMany(blocks => blocks));
+
+        // A false object goes first, because searches get its events as soon as the local block is gone.
+        foreach (var (entry, damage) in _files.ColdReader.Damages.Repairs.Where(one => one.Value.Attempts > 0))
             damaged.Insert(damage.IsFalse ? 0 : damaged.Count, ColdFile.Unreadable(_files.ColdReader, entry, new(damage.Cause)).Blocks);
         return damaged;
     }
@@ -263,7 +290,7 @@ public sealed class ArchiveRepair
         lock (_gate)
         {
             foreach (var entry in _files.Cold.Find(block.File.Channel, block.Head.First, block.Head.Last))
-                _files.ColdReader.MarkFalse(entry);
+                _files.ColdReader.Damages.AddFalse(entry);
             block.File.MarkDamaged(block.Offset); // Under the lock, so that an upload in progress is not recorded.
         }
     }

@@ -21,23 +21,26 @@ public sealed class ArchiveView
     /// <param name="starts">Where the channels with files of their own are complete.</param>
     /// <param name="tail">The position from which nothing is missing although no block covers it, and the next one to be added.</param>
     /// <param name="cold">The cold objects, and what reads them.</param>
+    /// <param name="writeOffs">The losses that do not count as gaps.</param>
     internal ArchiveView(
         IEnumerable<ArchiveFile> packed, IEnumerable<ArchiveFile> fresh, ChannelStarts starts, (ulong From, ulong Next) tail,
-        (ColdCatalog Catalog, ColdReader Reader)? cold = null)
+        (ColdCatalog Catalog, ColdReader Reader)? cold = null, WriteOffSet? writeOffs = null)
     {
         (Cold, _reader) = (cold?.Catalog ?? ColdCatalog.Empty, cold?.Reader);
         List<ArchiveFile> files = [.. packed, .. fresh];
         (_packed, _fresh, Unwritten) = ([.. packed.Select(file => file.Blocks)], [.. fresh.Select(file => file.Blocks)], tail.From);
-        var first = ArchiveFiles.FirstOfShared(files, Cold, tail.From);
+        WriteOffs = writeOffs ?? WriteOffSet.Empty;
+        Apart = starts.Runs(tail.Next - 1);
+        Reaches = FindReaches(ArchiveFiles.RunsOfShared(files, Cold, tail.From), starts);
+        var first = Reaches[ChannelSplitter.Others].First;
         var events = Cold.Events + files.Sum(file => Cold.Overlaps(file.Channel, file.First, file.Last)
             ? Cold.Uncovered(file.Blocks).Sum(block => (long)block.Head.Events)
             : file.Events);
         Range = new(first, tail.Next - 1, events, files.Sum(file => file.Length))
         {
-            Channels = starts.Firsts(first),
+            Channels = starts.Firsts(first, name => Reaches[name].First),
             MemberBytes = files.OfType<Members.MemberFile>().Sum(file => file.Length),
         };
-        Apart = starts.Runs(Range.Last);
         Shared = new(null, [.. Apart.Keys.Union(files.Select(file => file.Channel)).Union(Cold.Channels)
             .Except([ChannelSplitter.Others]).Order(StringComparer.Ordinal)]);
     }
@@ -72,6 +75,16 @@ public sealed class ArchiveView
 
     /// <summary>Gets its cold objects.</summary>
     internal ColdCatalog Cold { get; }
+
+    /// <summary>Gets the positions that are written off.</summary>
+    internal WriteOffSet WriteOffs { get; }
+
+    /// <summary>Gets how far back each channel with its own files reaches, and the others under an empty name.</summary>
+    internal IReadOnlyDictionary<string, ChannelReach> Reaches { get; }
+
+    /// <summary>Gets the local blocks that have been found damaged.</summary>
+    internal IEnumerable<ArchiveBlock> DamagedBlocks =>
+        _packed.Concat(_fresh).Where(blocks => !blocks.IsEmpty).SelectMany(blocks => blocks[0].File.DamagedBlocks);
 
     /// <summary>Gets the first position that the next block will cover.</summary>
     internal ulong Unwritten { get; }
@@ -169,7 +182,24 @@ public sealed class ArchiveView
         }
 
         if (count > SmallColdBlocks) question.Turn?.ReserveMemory();
-        return [.. WithCold(LocalAt(first, question.Last), entries, question, cancel).OrderBy(block => block.Head.First)];
+        entries.RemoveAll(IsWrittenOffAndAltered);
+        var blocks = WithCold(LocalAt(first, question.Last), entries, question, cancel);
+        return [.. blocks.Where(block => !IsWrittenOffAndLost(block)).OrderBy(block => block.Head.First)];
+    }
+
+    /// <summary>Returns whether a block cannot be read, and that has been accepted. A write-off never hides one that can be read.</summary>
+    internal bool IsWrittenOffAndLost(ArchiveBlock block) =>
+        !WriteOffs.IsEmpty && (block.File is ColdFile cold ? cold.IsLost : block.IsDamaged) && WriteOffs.Covers(block);
+
+    /// <summary>Returns an agreed time before which no batch at a position was ordered; null if no shared block shows one.</summary>
+    internal long? TimeBefore(ulong position) => SharedAt(position - 1) is not var (last, firstTime, ordered) ? null
+        : last < position ? ordered : Math.Min(firstTime, ordered);
+
+    /// <summary>Returns the agreed time of the next shared block after a position; null if there is none yet.</summary>
+    internal long? TimeAfter(ulong position)
+    {
+        var run = Reaches[ChannelSplitter.Others].Stored.Runs.First(run => run.Last > position);
+        return SharedAt(Math.Max(run.First, position + 1))?.Ordered;
     }
 
     /// <summary>Returns the local blocks of an object; null unless all are there and seem intact.</summary>
@@ -183,6 +213,38 @@ public sealed class ArchiveView
     /// <summary>Returns the cold blocks of the shared channels at some positions, newest first. It opens objects as it goes.</summary>
     internal IEnumerable<ArchiveBlock> SharedColdBlocks(ulong first, ulong last) => Cold.Find(ChannelSplitter.Others, first, last)
         .SelectMany(entry => WithCold([], [entry]).Reverse()).Where(block => block.Head.First <= last);
+
+    // Where a channel's events were in the shared files, the write-offs of those apply to it.
+    private Dictionary<string, ChannelReach> FindReaches(PositionSet shared, ChannelStarts starts)
+    {
+        var ofShared = WriteOffs.Of(ChannelSplitter.Others);
+        var reaches = new Dictionary<string, ChannelReach>
+        {
+            [ChannelSplitter.Others] = ChannelReach.Of(shared, shared.Runs[^1].First, ofShared),
+        };
+        foreach (var (name, runs) in Apart)
+        {
+            var first = starts.FirstOf(name);
+            var stored = new PositionSet(runs.Select(run => new ColdRun(run.First, run.Last)).Append(new(first, ulong.MaxValue)));
+            var lastShared = Math.Max(starts.ApartFrom(name), 1) - 1;
+            var inherited = ofShared.Runs.Select(run => run with { Last = Math.Min(run.Last, lastShared) });
+            reaches[name] = ChannelReach.Of(stored, first, new(WriteOffs.Of(name).Runs.Concat(inherited)));
+        }
+
+        return reaches;
+    }
+
+    // A search would fail only in the middle of such an object, so it cannot simply try it like a missing one.
+    private bool IsWrittenOffAndAltered(ColdObject entry) => WriteOffs.Covers(entry)
+        && _reader!.Damages.Marks.KindOf(entry) is DamageKind.Unreadable or DamageKind.False && LocalCopyOf(entry) is null;
+
+    private (ulong Last, long FirstTime, long Ordered)? SharedAt(ulong position)
+    {
+        if (LocalAt(position, position).FirstOrDefault(block => block.File.Channel == ChannelSplitter.Others) is { Head: var head })
+            return (head.Last, head.FirstTime, head.Ordered);
+        var entry = Cold.Find(ChannelSplitter.Others, position, position).FirstOrDefault();
+        return entry is null ? null : (entry.Last, entry.FirstTime, entry.Ordered);
+    }
 
     private IEnumerable<ArchiveBlock> LocalAt(ulong first, ulong last) => _packed.Concat(_fresh)
         .Where(blocks => !blocks.IsEmpty && blocks[0].Head.First <= last && blocks[^1].Head.Last >= first).SelectMany(blocks => blocks)

@@ -57,10 +57,11 @@ internal sealed class ChannelStarts
 
     /// <summary>Returns the first position of each channel from which the archive has everything.</summary>
     /// <param name="first">The same for the other channels.</param>
-    public IReadOnlyDictionary<string, ulong> Firsts(ulong first)
+    /// <param name="firstOf">Returns that position for a channel alone.</param>
+    public IReadOnlyDictionary<string, ulong> Firsts(ulong first, Func<string, ulong> firstOf)
     {
         var firsts = _starts.ToDictionary(
-            one => one.Key, one => one.Value.Apart == ulong.MaxValue ? Math.Max(one.Value.First, first) : one.Value.First);
+            one => one.Key, one => one.Value.Apart == ulong.MaxValue ? Math.Max(firstOf(one.Key), first) : firstOf(one.Key));
         foreach (var (name, own) in firsts.ToList())
             if (own == first) firsts.Remove(name);
         return firsts.Count > 0 ? firsts : ReadOnlyDictionary<string, ulong>.Empty;

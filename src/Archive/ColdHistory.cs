@@ -17,9 +17,9 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
     /// <summary>Replaces a damaged object with another one for the same positions, unless it has proved false meanwhile.</summary>
     public void Replace(ColdObject damaged, ColdObject entry)
     {
-        if (files.ColdReader.Damaged.GetValueOrDefault(damaged) is { IsFalse: true } && files.Cold.Contains(damaged)) return;
+        if (files.ColdReader.Damages.Marks.KindOf(damaged) == DamageKind.False && files.Cold.Contains(damaged)) return;
         if (entry != damaged && files.Cold.Contains(damaged)) files.ChangeCold(entry.Channel, new(entry.First, entry.Last), entry);
-        files.ColdReader.Damaged.TryRemove(damaged, out _);
+        files.ColdReader.Damages.Remove(damaged);
     }
 
     /// <summary>Returns whether an object of other cores lies within a gap, so that no event would be stored twice.</summary>
@@ -51,7 +51,7 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
     }
 
     /// <summary>Removes expired objects from the catalog. One stays as long as a local file has its blocks, or earlier ones.</summary>
-    public void Expire(DateTimeOffset now)
+    public void Expire(DateTimeOffset now, FutureObjects future)
     {
         foreach (var channel in files.Cold.Channels)
         {
@@ -60,6 +60,9 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
             var old = files.Cold.Find(channel, 0, local, page => page.Oldest < cutoff)
                 .FirstOrDefault(entry => entry.Ordered < cutoff && entry.Last < local);
             if (old is null) continue;
+            var present = Retention.TimeOf(now);
+            var ahead = files.Cold.Find(channel, 0, old.Last, page => page.Newest > present).Where(entry => entry.Ordered > present);
+            future.Add(ahead, old.Ordered);
             if (channel == ChannelSplitter.Others) starts.DeleteShared(old.Last);
             else starts.Delete(channel, old.Last);
             retention.NoteDeleted(channel, old.Last);

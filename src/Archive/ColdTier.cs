@@ -10,11 +10,12 @@ public sealed class ColdTier
 {
     /// <summary>Memory for cached parts, read-ahead and the block that is being uploaded or verified, in bytes.</summary>
     public const long MaxBytes =
-        ColdReader.CacheBytes + (ColdThreads.Count * (ReadMeter.MaxBytes + ISearchTurn.SmallBytes)) + (3 * BlockBuilder.BytesMax);
+        ColdReader.CacheBytes + (ColdThreads.Count * (ReadMeter.MaxBytes + ISearchTurn.SmallBytes)) + (3 * BlockBuilder.BytesMax)
+        + StoreListing.MaxBytes;
 
     private const int Concurrency = 16, MaxGroupsPerStep = 8;
 
-    private static readonly TimeSpan ScrubInterval = TimeSpan.FromSeconds(15), Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     private readonly EventArchive _archive;
     private readonly ArchiveOptions _options;
@@ -22,17 +23,25 @@ public sealed class ColdTier
     private readonly Retention _retention;
     private readonly ColdHistory _history;
     private readonly ColdWriter _writer;
+    private readonly CatalogComparison _comparison;
+    private readonly FutureObjects _future;
     private readonly Job[] _jobs;
     private readonly ConcurrentDictionary<ColdObject, long> _verified = []; // Read completely at that monotonic time.
     private readonly Queue<(long Search, long Time, BlockFile File)> _dropped = [];
     private IEnumerator<ColdObject>? _scrubbing;
-    private int _offloads;
+    private int _offloads; // Comparisons on request count too. Either makes the failing jobs try again at once.
 
     internal ColdTier(EventArchive archive, ArchiveOptions options, ArchiveFiles files, Retention retention, ColdHistory history)
     {
         (_archive, _options, _files, _retention, _history) = (archive, options, files, retention, history);
         _writer = new(files.ColdReader, retention.DaysOf);
-        _jobs = [new(CheckKeys), new(Upload), new(Drop), new(Repair), new(Expire, Minute), new(Scrub, ScrubInterval)];
+        _comparison = new(() => archive.View.Cold, files.ColdReader, _writer, options.Time);
+        _future = new(options.Directory);
+        _jobs =
+        [
+            new(CheckKeys), new(Upload), new(Drop), new(_comparison.Step), new(Repair), new(Expire, Minute),
+            new(Scrub, options.Cold?.ScrubInterval ?? Minute), new(SaveDamage),
+        ];
     }
 
     /// <summary>Gets its state.</summary>
@@ -41,11 +50,12 @@ public sealed class ColdTier
         get
         {
             var (view, (fetched, requests, verified)) = (_archive.View, Reader.Counts);
-            var error = _jobs.Select(job => job.Error).Concat(Reader.Damaged.Select(one => $"{one.Key.Describe()}: {one.Value.Cause}"))
-                .FirstOrDefault(text => text is not null);
-            return new(
-                view.Cold.Objects, view.Cold.Bytes, view.Cold.Events, view.Range.Bytes, view.PendingBytes, Reader.Damaged.Count, error)
+            var damaged = Damages.Marks.CountOpen(view.WriteOffs);
+            var error = _jobs.Select(job => job.Error).FirstOrDefault(text => text is not null);
+            if (damaged > 0) error ??= DescribeDamage(view.WriteOffs);
+            return new(view.Cold.Objects, view.Cold.Bytes, view.Cold.Events, view.Range.Bytes, view.PendingBytes, damaged, error)
             {
+                WrittenOff = Math.Max(0, Damages.Marks.Count - damaged),
                 FetchedBytes = fetched,
                 Requests = requests,
                 VerifiedBytes = verified,
@@ -53,7 +63,12 @@ public sealed class ColdTier
         }
     }
 
+    /// <inheritdoc cref="ColdWriter.EnforcesLocks"/>
+    public bool EnforcesLocks => _writer.EnforcesLocks;
+
     private ColdReader Reader => _files.ColdReader;
+
+    private ColdDamages Damages => Reader.Damages;
 
     private TimeProvider Time => _options.Time;
 
@@ -93,6 +108,14 @@ public sealed class ColdTier
         return _archive.CutAfter(position);
     }
 
+    /// <summary>Has the next steps compare the catalog with the store. The result is why that has failed, or null.</summary>
+    public Task<string?> RequestComparison()
+    {
+        var result = _comparison.Request();
+        Interlocked.Increment(ref _offloads);
+        return result;
+    }
+
     /// <summary>Returns the objects of a channel that end up to a position, newest first.</summary>
     /// <exception cref="IOException">The catalog cannot be read.</exception>
     public IEnumerable<ColdObject> List(string channel, ulong last) =>
@@ -100,7 +123,7 @@ public sealed class ColdTier
 
     /// <summary>Like <see cref="List"/>, but sets <see cref="ColdObject.IsDamaged"/>.</summary>
     public IEnumerable<ColdObject> ListWithDamage(string channel, ulong last) =>
-        List(channel, last).Select(entry => entry with { IsDamaged = Reader.Damaged.ContainsKey(entry) });
+        List(channel, last).Select(entry => entry with { IsDamaged = Damages.Contains(entry) });
 
     /// <summary>Returns the agreed time from which this core needs each channel's objects. The empty name stands for the others.</summary>
     public IReadOnlyDictionary<string, DateTimeOffset> Needs(DateTimeOffset now)
@@ -114,9 +137,13 @@ public sealed class ColdTier
 
     /// <summary>Deletes the objects that no core needs, given the <see cref="Needs"/> of all other cores. Returns their number.</summary>
     /// <exception cref="IOException">The store does not work.</exception>
-    public Task<int> SweepAsync(
-        IEnumerable<IReadOnlyDictionary<string, DateTimeOffset>> others, DateTimeOffset now, CancellationToken cancel) =>
-        _writer.SweepAsync(others.Append(Needs(now)), now, cancel);
+    public async Task<int> SweepAsync(
+        IEnumerable<IReadOnlyDictionary<string, DateTimeOffset>> others, DateTimeOffset now, CancellationToken cancel)
+    {
+        var needs = others.Append(Needs(now)).ToList();
+        var deleted = await _writer.SweepAsync(needs, now, cancel);
+        return deleted + await _future.SweepAsync(Reader.Options.Store, needs, now, cancel);
+    }
 
     /// <summary>Adds trusted objects that fill gaps, unless this core has another store. It reads only their tables.</summary>
     /// <remarks>A lost object among intact ones is added as damaged, because a gap would hide all history before it.</remarks>
@@ -145,7 +172,7 @@ public sealed class ColdTier
             if (found.Count > 0) _history.Adopt(found.ConvertAll(one => one.Entry), _archive.View.Shared);
         });
         var lost = found.Where(one => !one.IsThere).Select(one => one.Entry).ToList();
-        foreach (var entry in lost) Reader.MarkDamaged(entry, new($"it is missing from {Reader.Options.Store.Url}, or altered"));
+        foreach (var entry in lost) Damages.Add(entry, $"it is missing from {Reader.Options.Store.Url}, or altered");
         return (found.Count, lost.FirstOrDefault());
 
         Task<ColdObject?> LocateAsync(ColdObject entry) => _writer.LocateAsync(entry, ColdDepth.Table, now, cancel);
@@ -153,10 +180,19 @@ public sealed class ColdTier
         bool CanAdopt(ColdObject entry) => _history.CanAdopt(entry, _archive.View);
     }
 
+    /// <summary>Returns whether a file stays local because a part of it, or of an object with its blocks, is written off.</summary>
+    internal bool IsHeldByWriteOff(ArchiveFile file) => _archive.View is { WriteOffs.IsEmpty: false } view
+        && (file.DamagedBlocks.Any(view.WriteOffs.Covers)
+            || DamagedObjectsOf(file).Any(entry => view.WriteOffs.Covers(entry) && view.LocalCopyOf(entry) is null));
+
     private static TimeSpan Backoff(int failures, TimeSpan longest) =>
         TimeSpan.FromSeconds(Math.Min(longest.TotalSeconds, Math.Pow(2, failures - 1)));
 
     private static T Wait<T>(Task<T> task) => task.GetAwaiter().GetResult();
+
+    private string DescribeDamage(WriteOffSet writeOffs) =>
+        Damages.Repairs.Where(one => !writeOffs.Covers(one.Key)).Select(one => $"{one.Key.Describe()}: {one.Value.Cause}").FirstOrDefault()
+        ?? "cold objects are lost or altered";
 
     private bool CheckKeys(DateTimeOffset now, CancellationToken cancel)
     {
@@ -206,7 +242,7 @@ public sealed class ColdTier
         {
             if (Wait(_writer.FindDamageAsync(entry, ColdDepth.Whole, now, cancel)) is { } damage)
             {
-                Reader.Damaged.TryAdd(entry, new(damage));
+                Damages.Add(entry, damage);
                 return true;
             }
 
@@ -221,8 +257,10 @@ public sealed class ColdTier
         return true;
     }
 
-    private bool IsSafe(ArchiveFile file) => !_files.Cold.Uncovered(file.Blocks).Any()
-        && !Reader.Damaged.Any(one => one.Key.Channel == file.Channel && one.Key.First <= file.Last && one.Key.Last >= file.First);
+    private bool IsSafe(ArchiveFile file) => !_files.Cold.Uncovered(file.Blocks).Any() && !DamagedObjectsOf(file).Any();
+
+    private IEnumerable<ColdObject> DamagedObjectsOf(ArchiveFile file) =>
+        Damages.Marks.Count == 0 ? [] : _files.Cold.Find(file.Channel, file.First, file.Last).Where(Damages.Contains);
 
     private ArchiveFile? FindDroppable()
     {
@@ -237,11 +275,12 @@ public sealed class ColdTier
     // What fails here is left to the repair of the archive, which asks the other cores.
     private bool Repair(DateTimeOffset now, CancellationToken cancel)
     {
-        var (entry, damage) = Reader.Damaged.FirstOrDefault(one =>
+        Damages.Refill(() => _archive.View.Cold);
+        var (entry, damage) = Damages.Repairs.Find(one =>
             one.Value.Attempts == 0 || Time.GetElapsedTime(one.Value.Attempted) >= Backoff(one.Value.Attempts, 60 * Minute));
         if (entry is null) return false;
         _verified.TryRemove(entry, out _);
-        Reader.Damaged.TryUpdate(entry, damage with { Attempts = damage.Attempts + 1, Attempted = Time.GetTimestamp() }, damage);
+        Damages.NoteAttempt(entry, Time.GetTimestamp());
         var intact = !_archive.View.Cold.Contains(entry) ? entry
             : damage.IsFalse ? null
             : Wait(_writer.LocateAsync(entry, ColdDepth.Whole, now, cancel));
@@ -252,12 +291,29 @@ public sealed class ColdTier
         }
 
         if (intact is not null) _archive.Change(() => _history.Replace(entry, intact));
+        else if (!damage.IsFalse) Classify(entry, cancel);
         return true;
+    }
+
+    // Searches try a written-off object only if it is absent, and a comparison needs no download to see that such a one is back.
+    private void Classify(ColdObject entry, CancellationToken cancel)
+    {
+        var kind = Wait(Reader.FindAsync(entry, cancel)) is null ? DamageKind.Absent : DamageKind.Unreadable;
+        _archive.Change(() =>
+        {
+            if (_files.Cold.Contains(entry)) Damages.Marks.Set(entry, kind);
+        });
+    }
+
+    private bool SaveDamage(DateTimeOffset now, CancellationToken cancel)
+    {
+        Damages.Marks.Save();
+        return false;
     }
 
     private bool Expire(DateTimeOffset now, CancellationToken cancel)
     {
-        _archive.Change(() => _history.Expire(now));
+        _archive.Change(() => _history.Expire(now, _future));
         return false;
     }
 
@@ -267,7 +323,7 @@ public sealed class ColdTier
         _scrubbing ??= ScrubOrder().GetEnumerator();
         if (!_scrubbing.MoveNext()) _scrubbing = null;
         else if (Wait(_writer.FindDamageAsync(_scrubbing.Current, ColdDepth.Sample, now, cancel)) is { } damage)
-            Reader.MarkDamaged(_scrubbing.Current, new(damage));
+            Damages.Add(_scrubbing.Current, damage);
         return false;
     }
 

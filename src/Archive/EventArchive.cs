@@ -46,6 +46,7 @@ public sealed class EventArchive : IDisposable
     private readonly ColdHistory _history;
     private readonly Lock _gate = new();
     private volatile ArchiveView _view;
+    private volatile WriteOffSet _writeOffs = WriteOffSet.Empty;
     private volatile int _closed;
     private long? _unnoted; // The time of the newest block at the start. The archive may be older than the file of its clock.
     private ulong _requestedCut;
@@ -64,10 +65,11 @@ public sealed class EventArchive : IDisposable
         _files = new(options, _retention);
         _from = Next = _files.All.Select(file => file.Last).Append(_files.Cold.Last).Max() + 1;
         var unpacked = _files.Fresh is [var oldest, ..] ? oldest.First : Next;
-        var first = ArchiveFiles.FirstOfShared(_files.All, _files.Cold, _from);
+        var first = ArchiveFiles.RunsOfShared(_files.All, _files.Cold, _from).Runs[^1].First;
         _starts = new(options.Directory, [.. options.Channels.Select(channel => channel.Name)], first, unpacked);
         if (options is { Members: { } members, IsColumnar: true }) _offloader = new(options, members, _files, Searches);
         Repair = new(options, _files, _starts, _retention, _gate, (() => View, Publish));
+        Losses = new(this, _files.ColdReader.Damages.Marks, _retention);
         _history = new(_files, _starts, _retention);
         if (HasColdHistory) Cold = new(this, options, _files, _retention, _history);
         if (options.HasSegments) _cutter = new(options);
@@ -78,6 +80,9 @@ public sealed class EventArchive : IDisposable
 
     /// <summary>Gets the cold tier; null if none is configured and the archive has no cold history.</summary>
     public ColdTier? Cold { get; }
+
+    /// <summary>Gets what it lacks within its retention. For any thread.</summary>
+    public ArchiveLosses Losses { get; }
 
     /// <summary>Gets the searches that may still read a removed file.</summary>
     internal RunningSearches Searches { get; } = new();
@@ -141,6 +146,28 @@ public sealed class EventArchive : IDisposable
 
     /// <summary>Returns the members that were removed without a drain, with the bytes that they held. For any thread.</summary>
     public IReadOnlyList<KeyValuePair<string, long>> RemovedHolders() => _offloader?.RemovedHolders() ?? [];
+
+    /// <summary>Replaces the accepted losses. Searches then skip those that cannot be read. For any thread.</summary>
+    /// <remarks>It does not wait for a compaction, which applies them when it ends. Nothing is stored.</remarks>
+    public void SetWriteOffs(IReadOnlyList<LostSpan> spans)
+    {
+        _writeOffs = new(spans);
+        ApplyWriteOffs();
+    }
+
+    /// <summary>Applies the write-offs, if the archive was busy when they were set. For any thread.</summary>
+    public void ApplyWriteOffs()
+    {
+        if (_view.WriteOffs == _writeOffs || !_gate.TryEnter()) return;
+        try
+        {
+            Publish();
+        }
+        finally
+        {
+            _gate.Exit();
+        }
+    }
 
     /// <summary>Adds a batch. It can be searched after <see cref="Commit"/>.</summary>
     /// <exception cref="IOException">The disk does not take it.</exception>
@@ -306,7 +333,8 @@ public sealed class EventArchive : IDisposable
         try
         {
             Change(() => CutIfBefore(Next));
-            return position > CutPosition ? null : _files.All.Where(file => file.First <= _files.Cut).Sum(file => file.Length);
+            var remaining = _files.All.Where(file => file.First <= _files.Cut && Cold?.IsHeldByWriteOff(file) is not true);
+            return position > CutPosition ? null : remaining.Sum(file => file.Length);
         }
         finally
         {
@@ -404,7 +432,7 @@ public sealed class EventArchive : IDisposable
     private ArchiveView Publish()
     {
         _closed = _files.Closed;
-        return _view = new(_files.Packed, _files.Fresh, _starts, (_from, Next), (_files.Cold, _files.ColdReader))
+        return _view = new(_files.Packed, _files.Fresh, _starts, (_from, Next), (_files.Cold, _files.ColdReader), _writeOffs)
         {
             SingleCoreUntil = Repair.SingleCoreUntil,
         };

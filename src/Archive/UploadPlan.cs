@@ -13,8 +13,10 @@ internal sealed record UploadPlan(ArchiveView View, Dictionary<string, ulong> Ap
     private const int MaxEvents = 1 << 24;
 
     /// <summary>Returns the groups that no later block can join, oldest first, with the first position that each covers.</summary>
-    public IEnumerable<(ulong First, List<ArchiveBlock> Blocks)> Groups() =>
-        View.Pending.GroupBy(block => block.File.Channel).SelectMany(GroupsOf).OrderBy(group => group.Blocks[0].Head.First);
+    /// <remarks>A damaged shared block that is written off stays local, and the groups end at it.</remarks>
+    public IEnumerable<(ulong First, List<ArchiveBlock> Blocks)> Groups() => View.Pending
+        .Where(block => block.File.Channel != ChannelSplitter.Others || !View.IsWrittenOffAndLost(block))
+        .GroupBy(block => block.File.Channel).SelectMany(GroupsOf).OrderBy(group => group.Blocks[0].Head.First);
 
     /// <summary>Adds to the entry of an uploaded group what its blocks do not show.</summary>
     public ColdObject Describe(ColdObject entry, ulong first) => entry.Channel != ChannelSplitter.Others

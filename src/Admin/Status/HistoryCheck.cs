@@ -1,8 +1,9 @@
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Admin;
 
-/// <summary>Checks that f + 1 cores have the replicated state, and archives without a gap.</summary>
+/// <summary>Checks that f + 1 cores have the replicated state, and that no history is lost.</summary>
 internal sealed class HistoryCheck : StateCheck
 {
     private const string Restore = "massif domain restore DIR";
@@ -27,6 +28,14 @@ internal sealed class HistoryCheck : StateCheck
             yield break;
         }
 
+        if (domain.Status.LossError is { } loss)
+        {
+            yield return Finding.Problem(loss, Remedy(domain.Description, LossApi.Remedy));
+            yield break;
+        }
+
+        if (domain.Status is { Agreed: true, Losses: null })
+            yield return Finding.NotDone("too few cores have listed what their archives lack", "see their errors with: massif status");
         var incomplete = domain.Answers.Where(core => core.Report.Archive is { Gaps.Count: > 0 }).Select(core => core.Id).ToList();
         if (domain.Description.Replicas.Count - incomplete.Count >= domain.Description.Quorums.OneCorrect) yield break;
         yield return Finding.Warning(

@@ -31,6 +31,9 @@ internal sealed class ColdFile : ArchiveFile
 
     public override bool IsCold => true;
 
+    /// <summary>Gets whether the store works, but has not provided the object's table.</summary>
+    public bool IsLost => _failure is ColdStoreException { IsLost: true };
+
     /// <summary>Fetches the tables of objects. If that fails, the error is raised by the first read that depends on it.</summary>
     public static IEnumerable<ColdFile> Open(
         ColdReader reader, IEnumerable<ColdObject> entries, SearchQuestion? question, CancellationToken cancel)
@@ -38,11 +41,14 @@ internal sealed class ColdFile : ArchiveFile
         var outage = default(ColdStoreException); // Each further request would wait for its timeout.
         foreach (var chunk in entries.Chunk(Concurrency))
         {
-            var tables = Array.ConvertAll(chunk, entry => outage is null
-                ? reader.ReadCachedAsync(entry, ObjectFormat.TableOf(entry))
-                : Task.FromException<byte[][]>(outage));
+            var tables = Array.ConvertAll(chunk, entry => outage is null ? ReadTableAsync(entry) : Task.FromException<byte[][]>(outage));
             foreach (var (entry, table) in chunk.Zip(tables)) yield return OpenOne(entry, table);
         }
+
+        // The cache would hide whether an object that was missing is back.
+        Task<byte[][]> ReadTableAsync(ColdObject entry) => reader.Damages.Marks.KindOf(entry) == DamageKind.Absent
+            ? reader.ReadAsync(entry, [ObjectFormat.TableOf(entry)], cancel)
+            : reader.ReadCachedAsync(entry, ObjectFormat.TableOf(entry));
 
         ColdFile OpenOne(ColdObject entry, Task<byte[][]> table)
         {
@@ -72,7 +78,7 @@ internal sealed class ColdFile : ArchiveFile
     public override bool IsPermanent(IOException failure) => false; // The reader has recorded a loss.
 
     /// <summary>Records that its events contradict the ledger or the other cores.</summary>
-    public void MarkFalse() => _reader.MarkFalse(Entry);
+    public void MarkFalse() => _reader.Damages.AddFalse(Entry);
 
     public override void Read(long offset, Span<byte> bytes)
     {

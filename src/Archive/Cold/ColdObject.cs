@@ -79,7 +79,9 @@ public sealed partial record ColdObject(
 
     internal static string TagOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 4);
 
-    internal static string PrefixOf(ColdKey key, string domain) => $"{key.Id}-{TagOf(domain)}/";
+    internal static string PrefixOf(ColdKey key, string domain) => PrefixOf(key.Id, domain);
+
+    internal static string PrefixOf(string keyId, string domain) => $"{keyId}-{TagOf(domain)}/";
 
     internal static string NameOf(ColdKey key, string domain, string channel, long ordered, string hash) => FormattableString.Invariant(
         $"{PrefixOf(key, domain)}{TimeOf(ordered):yyyy-MM-dd}/{Math.Max(0, ordered / Second)}-{TagOf(channel)}-{key.DigestOf(hash)}-0");

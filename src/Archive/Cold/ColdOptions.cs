@@ -16,6 +16,9 @@ public sealed record ColdOptions(IColdStore Store, Func<IReadOnlyList<byte[]>> R
     /// <summary>Gets the length at which an object is full. Cores share objects only if it is equal.</summary>
     public long ObjectBytes { get; init; } = 32 * 1024 * 1024;
 
+    /// <summary>Gets the time between two objects of which the scrub reads a sample.</summary>
+    public TimeSpan ScrubInterval { get; init; } = TimeSpan.FromSeconds(15);
+
     /// <summary>Gets the source of random numbers from 0 to below a bound. The simulation replaces it with a seeded one.</summary>
     public Func<long, long> RandomBelow { get; init; } = UnpredictableBelow;
 
@@ -29,10 +32,13 @@ public sealed record ColdOptions(IColdStore Store, Func<IReadOnlyList<byte[]>> R
 /// <param name="Events">The number of their events.</param>
 /// <param name="LocalBytes">The size of the files on the core and its members.</param>
 /// <param name="PendingBytes">The part of that which is not in the store.</param>
-/// <param name="Damaged">The number of objects that are known to be lost or altered.</param>
+/// <param name="Damaged">The number of objects that are known to be lost or altered, and are not written off.</param>
 /// <param name="Error">What does not work; null if nothing is known.</param>
 public sealed record ColdStatus(long Objects, long Bytes, long Events, long LocalBytes, long PendingBytes, int Damaged, string? Error)
 {
+    /// <summary>Gets the number of lost or altered objects that are written off.</summary>
+    public int WrittenOff { get; init; }
+
     /// <summary>Gets the bytes that searches, proofs and copies have fetched.</summary>
     public long FetchedBytes { get; init; }
 

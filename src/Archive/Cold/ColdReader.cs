@@ -1,15 +1,15 @@
 using System.Buffers;
-using System.Collections.Concurrent;
 
 namespace Massif.Archive;
 
 /// <summary>Fetches, decrypts and verifies parts of objects, and remembers which objects have failed that. Thread-safe.</summary>
 /// <param name="options">The settings; null if they have been removed although the catalog has objects.</param>
-internal sealed class ColdReader(ColdOptions? options)
+/// <param name="directory">The archive, in which the damage is recorded; null to keep it in memory.</param>
+internal sealed class ColdReader(ColdOptions? options, string? directory = null)
 {
     public const int CacheBytes = 8 * 1024 * 1024;
 
-    private const int MaxDamaged = 1_024, EntryBytes = 320;
+    private const int EntryBytes = 320;
 
     private readonly Lock _gate = new();
 
@@ -25,8 +25,8 @@ internal sealed class ColdReader(ColdOptions? options)
     /// <exception cref="IOException">They cannot be read.</exception>
     public IReadOnlyList<ColdKey> Keys => _keys ?? ReadKeys();
 
-    /// <summary>Gets the lost and altered objects. Those beyond its limit are found again later.</summary>
-    public ConcurrentDictionary<ColdObject, ColdDamage> Damaged { get; } = [];
+    /// <summary>Gets the lost and altered objects.</summary>
+    public ColdDamages Damages { get; } = new(directory);
 
     public (long Fetched, long Requests, long Verified) Counts =>
         (Volatile.Read(ref _fetched), Volatile.Read(ref _requests), Volatile.Read(ref _verified));
@@ -40,14 +40,10 @@ internal sealed class ColdReader(ColdOptions? options)
         ?? Array.Find(ReadKeys(), key => key.Id == id) ?? throw new IOException(
         $"the key with the ID {id} is missing: key_file has the key {Keys[0].Id}. Restore that file, or list the key in old_key_files");
 
-    public void MarkDamaged(ColdObject entry, ColdDamage damage)
-    {
-        if (Damaged.Count < MaxDamaged) Damaged.TryAdd(entry, damage);
-    }
-
-    /// <summary>Records that an object contradicts the ledger or the other cores. No limit applies, as no scrub finds that.</summary>
-    public void MarkFalse(ColdObject entry) =>
-        Damaged[entry] = new("its events are not those that the cores ordered", IsFalse: true, Attempts: 1);
+    /// <summary>Describes an object in the store; null if it is missing. A copy of a bucket has other version IDs.</summary>
+    public async Task<StoredObject?> FindAsync(ColdObject entry, CancellationToken cancel) =>
+        await Options.Store.FindAsync(entry.Name, entry.Version, cancel)
+        ?? (entry.Version is null ? null : await Options.Store.FindAsync(entry.Name, null, cancel));
 
     /// <summary>Reads one part through the cache. Readers share the request, so none of them can cancel it.</summary>
     public Task<byte[][]> ReadCachedAsync(ColdObject entry, ColdPart part)
@@ -73,13 +69,13 @@ internal sealed class ColdReader(ColdOptions? options)
         {
             Interlocked.Increment(ref _requests);
             Interlocked.Add(ref _fetched, parts[^1].End - parts[0].Offset);
-            return await FetchAsync(entry, parts, cancel);
+            return await FetchAnyVersionAsync(entry, parts, cancel);
         }
         catch (ColdStoreException lost) when (lost.IsLost)
         {
-            MarkDamaged(entry, new(lost.Message));
-            if (entry.Version is null) throw;
-            return await FetchAsync(entry with { Version = null }, parts, cancel); // A copy of a bucket has other version IDs.
+            Damages.Add(entry, lost.Message, DamageKind.Absent);
+            if (lost.IsAltered) Damages.Marks.Set(entry, DamageKind.Unreadable);
+            throw;
         }
     }
 
@@ -97,6 +93,20 @@ internal sealed class ColdReader(ColdOptions? options)
     private ColdKey[] ReadKeys() =>
         _keys = [.. (_keys ?? []).Concat(Options.ReadKeys().Select(key => new ColdKey(key))).DistinctBy(key => key.Id)];
 
+    private async Task<byte[][]> FetchAnyVersionAsync(ColdObject entry, IReadOnlyList<ColdPart> parts, CancellationToken cancel)
+    {
+        try
+        {
+            return await FetchAsync(entry, parts, cancel);
+        }
+        catch (ColdStoreException lost) when (lost.IsLost && entry.Version is not null)
+        {
+            var plain = await FetchAsync(entry with { Version = null }, parts, cancel); // A copy of a bucket has other version IDs.
+            Damages.Add(entry, lost.Message, DamageKind.Moved);
+            return plain;
+        }
+    }
+
     private async Task<byte[][]> FetchAsync(ColdObject entry, IReadOnlyList<ColdPart> parts, CancellationToken cancel)
     {
         var (key, start, length) = (KeyOf(entry.KeyId), parts[0].Offset, (int)(parts[^1].End - parts[0].Offset));
@@ -107,13 +117,6 @@ internal sealed class ColdReader(ColdOptions? options)
         return plain;
 
         byte[] Decrypt(ColdPart part) => key.Decrypt(stored.AsSpan((int)(part.Offset - start), part.Length + ColdKey.Overhead), part.Hash)
-            ?? throw new ColdStoreException($"it has been altered in {Options.Store.Url}") { IsLost = true };
+            ?? throw new ColdStoreException($"it has been altered in {Options.Store.Url}") { IsLost = true, IsAltered = true };
     }
 }
-
-/// <summary>What is wrong with an object.</summary>
-/// <param name="Cause">The error.</param>
-/// <param name="IsFalse">Whether it is what was uploaded, but not what the cores ordered.</param>
-/// <param name="Attempts">How often this core has failed to repair it alone.</param>
-/// <param name="Attempted">The monotonic time of the last attempt.</param>
-internal sealed record ColdDamage(string Cause, bool IsFalse = false, int Attempts = 0, long Attempted = 0);

@@ -81,6 +81,19 @@ public sealed class ColdShelf(ColdOptions options, int days)
         bool IsLocked(StoredObject found) => found.Version is not null && found.LockedUntil >= until - LockMargin;
     }
 
+    /// <summary>Lists the files of all keys.</summary>
+    public async Task<StoreListing> ListAsync(CancellationToken cancel)
+    {
+        var listing = new StoreListing();
+        foreach (var key in _reader.Keys)
+        {
+            var entries = Store.ListLengthsAsync(ColdObject.PrefixOf(key, options.Domain), cancel);
+            await foreach (var (name, _, length) in entries.TakeWhile(_ => !listing.IsFull)) listing.Add(name, length);
+        }
+
+        return listing;
+    }
+
     /// <summary>Returns a file; null if the store works, but has lost or altered it.</summary>
     public async Task<byte[]?> ReadAsync(ShelvedFile file, CancellationToken cancel) =>
         await LocateAsync(file, cancel) is { } stored ? await DownloadAsync(file.Name, stored, file.Hash, cancel) : null;

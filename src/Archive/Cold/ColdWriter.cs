@@ -23,6 +23,9 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     private readonly int _ownCopy = SharedCopies + (int)reader.RandomBelow(int.MaxValue / 2);
     private volatile bool _enforcesLocks;
 
+    /// <summary>Gets whether a test has shown that the store enforces Object Lock.</summary>
+    public bool EnforcesLocks => _enforcesLocks;
+
     private IColdStore Store => reader.Options.Store;
 
     /// <summary>Returns an object with some blocks that has been read back completely. Another core may have uploaded it.</summary>
@@ -65,6 +68,15 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
         await Store.FindAsync(entry.Name, entry.Version, cancel) is { } stored
             ? await FindDamageAsync(entry, stored, depth, now, cancel)
             : $"it is missing from {Store.Url}";
+
+    /// <summary>Tests once that the store enforces locks, if the settings ask for them.</summary>
+    /// <exception cref="IOException">It does not, or does not work.</exception>
+    public async Task RequireLocksAsync(CancellationToken cancel)
+    {
+        if (!reader.Options.ObjectLock || _enforcesLocks) return;
+        if (await Store.TestLockAsync(cancel) is { } error) throw new ColdStoreException($"Object Lock does not work: {error}");
+        _enforcesLocks = true;
+    }
 
     /// <summary>Deletes the unlocked objects of this domain that no core needs, also those in no catalog. Returns their number.</summary>
     /// <param name="needs">For every core, the time from which it needs each channel. The empty name stands for the others.</param>
@@ -119,13 +131,6 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
             : throw new ColdStoreException($"{Store.Url} has ignored the lock on {entry.Name}");
 
         bool IsLocked(StoredObject found) => found.Version is not null && found.LockedUntil >= until - LockMargin;
-    }
-
-    private async Task RequireLocksAsync(CancellationToken cancel)
-    {
-        if (!reader.Options.ObjectLock || _enforcesLocks) return;
-        if (await Store.TestLockAsync(cancel) is { } error) throw new ColdStoreException($"Object Lock does not work: {error}");
-        _enforcesLocks = true;
     }
 
     // Nobody can shorten a lock, so neither a wrong agreed time nor a wrong clock alone may lengthen it.

@@ -22,8 +22,11 @@ internal static class ArchiveCommand
         "Select the time range with --since and --until.", "To aggregate, pipe the output into another program.");
 
     /// <summary>Creates the command.</summary>
-    public static Command Create() =>
-        new("archive", "Back up or offload the stored events, or read a backup.") { CreateBackup(), CreateExport(), CreateOffload() };
+    public static Command Create() => new("archive", "Back up or offload the stored events, read a backup, or handle lost history.")
+    {
+        CreateBackup(), CreateExport(), CreateOffload(),
+        LossCommands.CreateLosses(), LossCommands.CreateWriteOff(),
+    };
 
     private static Command CreateOffload()
     {

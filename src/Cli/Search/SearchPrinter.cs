@@ -6,6 +6,7 @@ using Massif.Admin;
 using Massif.Archive.Sql;
 using Massif.Client;
 using Massif.Client.Queries;
+using Massif.Contracts;
 using Massif.Events;
 
 namespace Massif.Cli;
@@ -46,6 +47,9 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         await _warnings.CheckFieldsAsync(form.Query, cancel);
         _warnings.Print();
         foreach (var kept in _warnings.Limits.Where(kept => form.Json && kept.IsIncomplete)) await Text.WriteLineAsync(JsonOf(kept));
+        // The search has succeeded, so standard output has nothing but its result.
+        foreach (var loss in _warnings.Limits.Where(_ => form.Json).Select(kept => kept.Loss).OfType<HistoryLoss>())
+            await Error.WriteLineAsync($$"""{"written_off":{{ApiJson.Write(loss)}}}""");
         return _warnings.IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
     }
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Cli;
@@ -23,8 +24,8 @@ internal static class StatusCommand
             "are writing. If not, it prints the cause and a command that helps. It also reports each replica that is behind, differs, " +
             "or is silent, and the feature level. Streams and the replicated state are compared at the latest point that f + 1 replicas " +
             "report. Process IDs, counters, and similar values come from a single replica and are not confirmed by the others.\n\n" +
-            "Exit status:\n0: The domain is operational; there may be warnings.\n1: The domain is not operational.\n2: Invalid " +
-            "arguments or configuration.")
+            "Exit status:\n0: The domain is operational; there may be warnings.\n1: The domain is not operational, or history is " +
+            "lost and not written off.\n2: Invalid arguments or configuration.")
         {
             domain, timeout, json,
         };
@@ -45,10 +46,13 @@ internal static class StatusCommand
     {
         var output = parse.InvocationConfiguration.Output;
         var verdict = !status.Agreed ? "NOT AGREED" : status.Replicas.Count == 1 ? "healthy, but nothing checks a single core" : "agreed";
-        if (status is { Agreed: true, Error: not null }) verdict += ", but AN OUTPUT STANDS STILL";
+        var hasOtherError = status.LossError is null || !status.Error!.StartsWith(status.LossError, StringComparison.Ordinal);
+        if (status is { Agreed: true, Error: not null })
+            verdict += hasOtherError ? ", but AN OUTPUT STANDS STILL" : ", but HISTORY IS LOST";
         var replicas = status.Replicas.Count == 1 ? "1 replica" : $"{status.Replicas.Count} replicas";
         output.WriteLine(Output.Printable($"Domain {status.Domain}: {replicas}, f = {status.Faults}: {verdict}"));
         if (status.Error is { } error) output.WriteLine(Output.Printable(error));
+        if (hasOtherError && status.LossError is { } loss) output.WriteLine(Output.Printable($"{loss}; {LossApi.Remedy}"));
         foreach (var warning in status.Warnings.Concat(status.Members.SelectMany(member => member.Warnings())))
             output.WriteLine(Output.Printable($"WARNING: {warning}"));
         foreach (var warning in status.RetentionWarnings) output.WriteLine(Output.Printable($"WARNING: {warning}; {warning.Remedy}"));

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Contracts;
 
 namespace Massif.Client;
 
@@ -24,6 +25,12 @@ public sealed record KeptSince(string? Channel, DateTimeOffset? Time, int Have, 
     /// <summary>Gets whether f + 1 cores report that a size limit deleted the earlier events within their retention.</summary>
     public bool IsEvicted { get; init; }
 
+    /// <summary>Gets whether it is a written-off period that ends at the time, instead of the start of the history.</summary>
+    public bool IsWrittenOff { get; init; }
+
+    /// <summary>Gets that period; null if the cores do not agree on it.</summary>
+    public HistoryLoss? Loss { get; init; }
+
     /// <summary>Returns whether the earlier events matter for a search from a time on; null for all times.</summary>
     public bool Concerns(DateTimeOffset? since) => !(since >= Time);
 
@@ -32,6 +39,13 @@ public sealed record KeptSince(string? Channel, DateTimeOffset? Time, int Have, 
     public string Sentence(Func<DateTimeOffset, string> format)
     {
         ArgumentNullException.ThrowIfNull(format);
+        if (IsWrittenOff)
+        {
+            var channel = Channel is null ? "" : $" in channel {Channel}";
+            var period = Loss is null ? "of some periods" : $"from {format(Loss.Since)} to {format(Loss.Until)}";
+            return $"Events{channel} {period} may be missing: their loss has been written off. See: massif archive losses";
+        }
+
         var events = Time is { } time ? $"{What} before {format(time)}" : "Earlier events";
         if (IsLost) return $"{events} were not searched: the archives of the cores have a gap there; see massif status.";
         if (Have + Silent == 0 && IsEvicted) return $"{events} were deleted early: the archives reached their size limit (limit_gib).";

@@ -48,6 +48,9 @@ public sealed record SearchScope(ulong First, ulong Last)
     /// <summary>Gets the positions up to which a core claims that a size limit deleted events. Equality ignores them.</summary>
     internal IReadOnlyDictionary<string, ulong>? Evicted { get; init; }
 
+    /// <summary>Gets whether a core claims that parts of the history are written off. Equality ignores it.</summary>
+    internal bool HasWriteOffs { get; init; }
+
     /// <summary>Gets the version of the indicator lists that the first page used, if any. Equality ignores it.</summary>
     internal long? Intel { get; init; }
 
@@ -224,6 +227,12 @@ public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnl
 
     /// <summary>Gets the positions that each replica with an archive claimed to have. Empty if the request named positions.</summary>
     internal IReadOnlyList<SearchScope> Claims { get; init; } = [];
+
+    /// <inheritdoc cref="SearchRequest.Since"/>
+    internal DateTimeOffset? Since { get; init; }
+
+    /// <inheritdoc cref="SearchRequest.Until"/>
+    internal DateTimeOffset? Until { get; init; }
 
     /// <summary>Gets when a search without a time limit chose its scope.</summary>
     internal DateTimeOffset? Began { get; init; }

@@ -22,7 +22,8 @@ public static class SearchClient
         if (error is not null) return new(null, new(0, 0), [], error);
         var answer = await client.InSearchSlotAsync(() => AskAsync(client, request, cancel), cancel);
         var dependsOnLevel = request.Where is { } where && EventFilter.UntypedWarning(where, foundNothing: true) is not null;
-        return answer with { IsUntyped = dependsOnLevel && await client.IsUntypedAsync(cancel) };
+        var isUntyped = dependsOnLevel && await client.IsUntypedAsync(cancel);
+        return answer with { IsUntyped = isUntyped, Since = request.Since, Until = request.Until };
     }
 
     /// <summary>Returns an error if the domain's feature level cannot evaluate a condition; otherwise null.</summary>
@@ -38,17 +39,18 @@ public static class SearchClient
 
     /// <summary>
     /// Returns since when a search had events to look at, if older ones were deleted or too few replicas answered for them. So a reader
-    /// knows that an answer about an earlier time is not complete. Of a search with pages, pass the first.
+    /// knows that an answer about an earlier time is not complete. Written-off periods follow. Of a search with pages, pass the first.
     /// </summary>
     public static async Task<IReadOnlyList<KeptSince>> KeptSinceAsync(
         this VotingClient client, SearchAnswer answer, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(answer);
         var kept = await client.FindLimitsAsync(answer, cancel);
-        if (!kept.Exists(one => one.Have + one.Silent == 0)) return kept;
+        if (!kept.Exists(one => one.Have + one.Silent == 0)) return await client.AddWriteOffsAsync(answer, kept, cancel);
         var gaps = (await client.GetStatusAsync(cancel)).Replicas.Select(core => core.Report?.Archive?.Gaps ?? []).ToList();
-        return kept.ConvertAll(one =>
+        kept = kept.ConvertAll(one =>
             one with { IsLost = one.Have + one.Silent == 0 && EndsInGap(answer.Scope.FirstOf(one.Channel ?? "")) });
+        return await client.AddWriteOffsAsync(answer, kept, cancel);
 
         bool EndsInGap(ulong first) => gaps.Count(own => own.Any(gap => gap.Last + 1 >= first)) >= client.Options.OneCorrect;
     }

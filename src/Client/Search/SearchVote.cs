@@ -231,6 +231,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
             Channels = channels,
             SingleCoreUntil = range.SingleCoreUntil ?? 0,
             Evicted = range.Evicted,
+            HasWriteOffs = range.HasWriteOffs ?? false,
             Cuts = range.Cuts,
         };
     }

@@ -55,12 +55,19 @@ public sealed record DomainStatus(
     IReadOnlyList<ReplicaStatus> Replicas,
     IReadOnlyList<StreamAgreement> Streams)
 {
-    /// <summary>Gets why it would not, or why an output stands still, and what helps; null if nothing is wrong.</summary>
+    /// <summary>Gets why it would not, why an output stands still, or what is lost, and what helps; null if nothing is wrong.</summary>
     [JsonPropertyName("trouble")]
     public string? Error { get; init; }
 
     /// <summary>Gets the active feature level. Null if fewer than f + 1 cores confirm one, or if it was not requested.</summary>
     public int? FeatureLevel { get; init; }
+
+    /// <summary>Gets the lost history that is not written off. Null if that is unknown, or if it was not requested.</summary>
+    public IReadOnlyList<HistoryLoss>? Losses { get; init; }
+
+    /// <summary>Gets the error about lost history; null if none is known.</summary>
+    [JsonIgnore]
+    public string? LossError { get; init; }
 
     /// <summary>Gets the outputs that f+1 replicas know.</summary>
     public IReadOnlyList<OutputReport> Outputs { get; init; } = [];
@@ -85,4 +92,18 @@ public sealed record DomainStatus(
 
     /// <summary>Returns the status as one JSON object with snake_case names.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, ClientJsonContext.Readable.DomainStatus);
+
+    /// <summary>Returns the status with lost history as its error, unless it has a more urgent one.</summary>
+    internal DomainStatus With(DomainLosses losses)
+    {
+        var error = losses.Describe();
+        var isDamaged = Replicas.Count(core => core.Report?.Archive?.Cold?.Damaged > 0) > Faults;
+        if (!losses.IsKnown && isDamaged) error ??= "history is lost: cold objects are missing or altered";
+        return this with
+        {
+            Losses = losses is { IsKnown: false, Open: [] } ? null : losses.Open,
+            LossError = error,
+            Error = Error ?? (error is null ? null : $"{error}; {LossApi.Remedy}"),
+        };
+    }
 }

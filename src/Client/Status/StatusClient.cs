@@ -11,9 +11,13 @@ public static class StatusClient
     /// <summary>Returns the state of the domain and of each replica.</summary>
     public static Task<DomainStatus> GetStatusAsync(this VotingClient client, CancellationToken cancel) => client.StatusAsync(null, cancel);
 
-    /// <summary>Returns the status with the feature level, and compares the cores' state digests. Too costly for polling.</summary>
-    public static Task<DomainStatus> GetFullStatusAsync(this VotingClient client, CancellationToken cancel) =>
-        client.StatusAsync(client.GetFeaturesAsync(cancel), cancel);
+    /// <summary>Returns the status with the feature level and lost history, and compares the state. Too costly for polling.</summary>
+    public static async Task<DomainStatus> GetFullStatusAsync(this VotingClient client, CancellationToken cancel)
+    {
+        var losses = client.GetLossesAsync(cancel);
+        var status = await client.StatusAsync(client.GetFeaturesAsync(cancel), cancel);
+        return status.With(await losses);
+    }
 
     /// <summary>Returns what the cores report about feature levels and their state.</summary>
     public static async Task<DomainFeatures> GetFeaturesAsync(this VotingClient client, CancellationToken cancel)

@@ -25,7 +25,7 @@ public sealed record HistoryLoss(string Channel, ulong First, ulong Last, DateTi
     {
         if (Channel is not ("" or AllChannels or Seals) && !Person.IsChannel(Channel)) return "a channel name is invalid";
         if (First > Last || Last >= long.MaxValue) return "a range of positions is invalid";
-        if (Since > Until) return "a period ends before it begins";
+        if (Since > Until || Until == DateTimeOffset.MaxValue) return "a period is invalid";
         return Events < 0 ? "a number of events is negative" : null;
     }
 

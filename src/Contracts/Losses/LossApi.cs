@@ -8,6 +8,9 @@ public static class LossApi
     /// <summary>The most losses in one decision, which keeps it far below the size limit of a signed text.</summary>
     public const int MaxLossesPerDecision = 256;
 
+    /// <summary>The number of ranges into which a core merges its lost objects, and its gaps.</summary>
+    public const int MaxRanges = 256;
+
     /// <summary>The most write-offs that a domain stores. With the longest reasons, they take less than 2 MiB.</summary>
     public const int MaxWriteOffs = 2_048;
 

@@ -144,7 +144,11 @@ public sealed record ArchiveCuts(long Events, IReadOnlyList<ulong> Positions);
 /// <param name="Cuts">Present if the request has <c>shares</c>.</param>
 public sealed record ArchiveResponse(
     ulong First, ulong Last, long Events = 0, long Bytes = 0, IReadOnlyDictionary<string, ulong>? Channels = null,
-    ulong? SingleCoreUntil = null, IReadOnlyDictionary<string, ulong>? Evicted = null, ArchiveCuts? Cuts = null);
+    ulong? SingleCoreUntil = null, IReadOnlyDictionary<string, ulong>? Evicted = null, ArchiveCuts? Cuts = null)
+{
+    /// <summary>Gets whether parts of the history have been written off, so that the range may have holes. Absent if not.</summary>
+    public bool? HasWriteOffs { get; init; }
+}
 
 /// <summary>Selects the batches to copy.</summary>
 /// <param name="First">The first position.</param>

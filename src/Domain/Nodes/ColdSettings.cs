@@ -7,13 +7,19 @@ namespace Massif.Domain;
 /// <param name="KeyFile">The file with the key that encrypts new objects; empty for the domain's store.</param>
 public sealed record ColdSettings(string Url, string KeyFile)
 {
-    private static readonly string[] AccessKeys = ["ca_file", "credentials", "access_key_file", "secret_key_file", "session_token_file"];
+    private const int DefaultScrubSeconds = 15, MaxScrubSeconds = 365 * 86_400;
+
+    private static readonly string[] AccessKeys =
+        ["ca_file", "credentials", "access_key_file", "secret_key_file", "session_token_file", "scrub_seconds"];
 
     /// <summary>Gets the files with earlier keys, which only decrypt.</summary>
     public IReadOnlyList<string> OldKeyFiles { get; init; } = [];
 
     /// <summary>Gets whether objects are locked in compliance mode.</summary>
     public bool ObjectLock { get; init; }
+
+    /// <summary>Gets the time between two objects of which a core reads a sample.</summary>
+    public TimeSpan ScrubInterval { get; init; } = TimeSpan.FromSeconds(DefaultScrubSeconds);
 
     /// <summary>Gets the URL of the S3 server; null for that of the environment.</summary>
     public Uri? Endpoint { get; init; }
@@ -98,7 +104,8 @@ public sealed record ColdSettings(string Url, string KeyFile)
             };
         }
 
-        settings = settings with { CaFile = FileOf("ca_file") };
+        var scrubSeconds = map.Integer("scrub_seconds", 1, MaxScrubSeconds, DefaultScrubSeconds);
+        settings = settings with { CaFile = FileOf("ca_file"), ScrubInterval = TimeSpan.FromSeconds(scrubSeconds) };
         var (id, secret, token) = (FileOf("access_key_file"), FileOf("secret_key_file"), FileOf("session_token_file"));
         var implied = (id ?? secret ?? token) is null ? S3CredentialSource.Environment : S3CredentialSource.Files;
         S3Syntax.CheckCredentials(map, map.Enum<S3CredentialSource>("credentials", implied));

@@ -30,6 +30,8 @@ internal sealed class ColdRoutes(ApiRouter api, Func<EventArchive?>? find, ColdS
             var response = new OffloadResponse((long)next - 1, service.Report(archive.Cold!), remaining);
             await api.SendJsonAsync(call.Context, response, call.Cancel);
         });
+        Map(ColdApi.Confirm, (call, archive) =>
+            api.SendJsonAsync(call.Context, service!.Confirm(archive.Cold!, call.Request.Run), call.Cancel));
         Map(ColdApi.Restore, (call, archive) => RestoreAsync(call.Context, archive));
     }
 

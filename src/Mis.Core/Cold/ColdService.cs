@@ -14,10 +14,12 @@ namespace Massif.Mis.Core.Cold;
 internal sealed partial class ColdService(ColdSettings? settings, DomainDescription domain, ColdPeers? peers, ILogger logger)
 {
     private const int HoldMilliseconds = 5_000;
+    private const int MaxComparisons = 16; // The results that clients can still fetch.
 
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), LogInterval = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan SweepInterval = TimeSpan.FromHours(6);
 
+    private readonly OrderedDictionary<string, Task<string?>> _comparisons = [];
     private volatile ColdTier? _tier;
     private volatile string? _adoptionError;
     private volatile bool _isOffloading;
@@ -44,12 +46,23 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     /// <summary>Gets or sets the function that counts their lost and altered objects.</summary>
     public Func<int> LostSeals { get; set; } = static () => 0;
 
+    /// <summary>Gets or sets the function that compares them with the store, and returns why that has failed, or null.</summary>
+    public Func<Task<string?>> CompareSeals { get; set; } = static () => Task.FromResult<string?>(null);
+
     /// <summary>Returns the options for a new archive; null without a cold tier.</summary>
     public ColdOptions? CreateOptions()
     {
         if (settings is null) return null;
         if (domain.Has(Feature.ColdTier))
-            return new(OpenStore(settings), settings.ReadKeys) { Domain = domain.Name, ObjectLock = settings.ObjectLock };
+        {
+            return new(OpenStore(settings), settings.ReadKeys)
+            {
+                Domain = domain.Name,
+                ObjectLock = settings.ObjectLock,
+                ScrubInterval = settings.ScrubInterval,
+            };
+        }
+
         LogUnused(logger, ColdApi.NeedsUpgrade);
         return null;
     }
@@ -70,6 +83,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
         Metric.Of("massif_cold_bytes", status.Bytes),
         Metric.Of("massif_cold_pending_bytes", status.PendingBytes),
         Metric.Of("massif_cold_damaged_objects", status.Damaged),
+        Metric.Of("massif_cold_written_off_objects", status.WrittenOff),
         Metric.Of("massif_cold_failing", (status.Error ?? _adoptionError ?? SealError()) is null ? 0 : 1),
         Metric.Of("massif_cold_fetched_bytes_total", status.FetchedBytes),
         Metric.Of("massif_cold_requests_total", status.Requests),
@@ -85,6 +99,40 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
         Interlocked.Exchange(ref _heldUntil, position is null ? Environment.TickCount64 + HoldMilliseconds : 0);
         _isOffloading = true;
         return remaining;
+    }
+
+    /// <summary>Handles <see cref="ColdApi.Confirm"/>. All runs that wait for the next comparison share it.</summary>
+    public ColdConfirmResponse Confirm(ColdTier tier, string run)
+    {
+        Task<string?>? comparison;
+        lock (_comparisons)
+        {
+            if (!_comparisons.TryGetValue(run, out comparison))
+            {
+                if (_comparisons.Count == MaxComparisons) _comparisons.RemoveAt(0);
+                _comparisons[run] = comparison = CompareAsync();
+            }
+        }
+
+        return comparison.IsCompleted ? new(true, comparison.GetAwaiter().GetResult(), tier.EnforcesLocks, LostSeals()) : new(false);
+
+        async Task<string?> CompareAsync() =>
+            (await Task.WhenAll(tier.RequestComparison(), CompareSeals())).OfType<string>().FirstOrDefault();
+    }
+
+    /// <summary>Adopts what other cores have of a written-off hole, if the store provides it.</summary>
+    public void AdoptHole(EventArchive archive, string? channel, ulong last, CancellationToken cancel)
+    {
+        if (archive.Cold is not { } tier || settings is null) return;
+        try
+        {
+            var objects = peers!.ListAsync(channel ?? "", last, cancel).GetAwaiter().GetResult().Objects;
+            Interlocked.Add(ref _adopted, tier.AdoptAsync(objects, Time.GetUtcNow(), cancel).GetAwaiter().GetResult().Adopted);
+        }
+        catch (IOException)
+        {
+            // The next pass tries again, and the tier reports an outage itself.
+        }
     }
 
     /// <summary>Adopts what other cores have of a gap, and returns the position up to which back-fill must wait for that.</summary>

@@ -83,26 +83,13 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
             ? await s3.DeleteObjectAsync(_bucket, _prefix + name, version ?? found.Version, limit)
             : null, cancel);
 
-    public async IAsyncEnumerable<string> ListAsync(string prefix, [EnumeratorCancellation] CancellationToken cancel)
-    {
-        var request = new ListObjectsV2Request { BucketName = _bucket, Prefix = _prefix + prefix };
-        for (var pages = 1; ; pages++)
-        {
-            var page = await connection.RunAsync(0, (s3, limit) => s3.ListObjectsV2Async(request, limit), cancel);
-            foreach (var one in page.S3Objects ?? [])
-            {
-                if (one.Key is [.., not '/'] key && key.StartsWith(request.Prefix, StringComparison.Ordinal))
-                    yield return key[_prefix.Length..];
-            }
+    public IAsyncEnumerable<string> ListAsync(string prefix, CancellationToken cancel) =>
+        ListCurrentAsync(prefix, cancel).Select(one => one.Name);
 
-            if (page.IsTruncated != true) yield break;
-            if (page.NextContinuationToken is not { Length: > 0 } next || next == request.ContinuationToken || pages == MaxPages)
-                throw connection.Error("returned a listing that does not end");
-            request.ContinuationToken = next;
-        }
-    }
+    public IAsyncEnumerable<(string Name, string? Version)> ListVersionsAsync(string prefix, CancellationToken cancel) =>
+        ListLengthsAsync(prefix, cancel).Select(one => (one.Name, one.Version));
 
-    public async IAsyncEnumerable<(string Name, string? Version)> ListVersionsAsync(
+    public async IAsyncEnumerable<(string Name, string? Version, long Length)> ListLengthsAsync(
         string prefix, [EnumeratorCancellation] CancellationToken cancel)
     {
         var request = new ListVersionsRequest { BucketName = _bucket, Prefix = _prefix + prefix, MaxKeys = VersionsPerPage };
@@ -111,7 +98,10 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
             foreach (var one in page.Versions ?? [])
             {
                 if (one is { IsDeleteMarker: not true, Key: [.., not '/'] key } && key.StartsWith(request.Prefix, StringComparison.Ordinal))
-                    yield return (key[_prefix.Length..], one is { VersionId: "null" or "", IsLatest: true } ? null : one.VersionId);
+                {
+                    var version = one is { VersionId: "null" or "", IsLatest: true } ? null : one.VersionId;
+                    yield return (key[_prefix.Length..], version, one.Size ?? -1);
+                }
             }
 
             if (page.IsTruncated != true) yield break;
@@ -121,7 +111,7 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
             (request.KeyMarker, request.VersionIdMarker) = next;
         }
 
-        await foreach (var name in ListAsync(prefix, cancel)) yield return (name, null);
+        await foreach (var current in ListCurrentAsync(prefix, cancel)) yield return current;
 
         async Task<ListVersionsResponse?> TryListAsync(AmazonS3Client s3, CancellationToken limit)
         {
@@ -237,4 +227,24 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
     }
 
     private ColdStoreException Lost(string name, string cause) => new($"{Url}: {name} {cause}") { IsLost = true };
+
+    private async IAsyncEnumerable<(string Name, string? Version, long Length)> ListCurrentAsync(
+        string prefix, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var request = new ListObjectsV2Request { BucketName = _bucket, Prefix = _prefix + prefix };
+        for (var pages = 1; ; pages++)
+        {
+            var page = await connection.RunAsync(0, (s3, limit) => s3.ListObjectsV2Async(request, limit), cancel);
+            foreach (var one in page.S3Objects ?? [])
+            {
+                if (one.Key is [.., not '/'] key && key.StartsWith(request.Prefix, StringComparison.Ordinal))
+                    yield return (key[_prefix.Length..], null, one.Size ?? -1);
+            }
+
+            if (page.IsTruncated != true) yield break;
+            if (page.NextContinuationToken is not { Length: > 0 } next || next == request.ContinuationToken || pages == MaxPages)
+                throw connection.Error("returned a listing that does not end");
+            request.ContinuationToken = next;
+        }
+    }
 }

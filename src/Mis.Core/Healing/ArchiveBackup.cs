@@ -54,18 +54,24 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         if (loss is not null) warn($"WARNING: {directory}: {loss}. They are fetched again if the cores still have them.");
         var before = archive.Range.Events;
         if (last >= archive.Next) archive.SkipTo(last + 1);
+        var writeOffs = await ReadWriteOffsAsync(cancel);
+        archive.SetWriteOffs(LossReporter.SpansOf(writeOffs));
         var copied = await Task.Run(() => Fill(archive, new(() => reader), verifies, cancel), cancel);
+        var lacksNothing = !archive.View.HasGaps && archive.Repair.CountDamaged(TimeProvider.System.GetUtcNow()) == 0
+            && Reaches("") && manifest.Channels.All(Reaches);
+        archive.SetWriteOffs([]); // Whoever reads the manifest later does not know them.
         var has = archive.Range;
         var isWhole = loss is null || (!archive.View.HasGaps && has.First <= manifest.First && has.Events >= manifest.Events);
         var expected = isWhole ? has.Events : manifest.Events + has.Events - before;
         (manifest with { Events = expected, First = Math.Min(manifest.First, has.First) }).Write(directory);
-        var isComplete = isWhole && !archive.View.HasGaps && archive.Repair.CountDamaged(TimeProvider.System.GetUtcNow()) == 0
-            && has.First <= Offered(range => range.First)
-            && manifest.Channels.All(name => has.Channels.GetValueOrDefault(name, has.First)
-                <= Offered(range => range.Channels?.GetValueOrDefault(name, range.First) ?? range.First));
-        return new(has.Events, copied, has.Bytes, has.First, has.Last, isComplete);
+        return new(has.Events, copied, has.Bytes, has.First, has.Last, isWhole && lacksNothing);
 
-        ulong Offered(Func<ArchiveResponse, ulong> first) => votes.Lowest(ranges.Select(first));
+        bool Reaches(string channel)
+        {
+            var own = archive.Range.Channels.GetValueOrDefault(channel, archive.Range.First);
+            var offered = votes.Lowest(ranges.Select(range => range.Channels?.GetValueOrDefault(channel, range.First) ?? range.First));
+            return own <= offered || writeOffs.Covers(channel, Math.Max(offered, 1), own - 1);
+        }
     }
 
     // Otherwise verification would replace events that an earlier run has verified.
@@ -90,6 +96,11 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
             throw new IOException($"{directory} cannot be locked; another backup may be running ({busy.Message})", busy);
         }
     }
+
+    private async Task<WriteOffsResponse> ReadWriteOffsAsync(CancellationToken cancel) => !domain.Has(Feature.WriteOffs)
+        ? new([], 0)
+        : await client.QueryAsync(LossApi.WriteOffs, Empty.Value, cancel)
+            ?? throw new IOException("fewer than f + 1 cores agree on the write-offs");
 
     private BackupDirectory Prepare(string directory, string origin, IReadOnlyList<ArchiveResponse> ranges)
     {

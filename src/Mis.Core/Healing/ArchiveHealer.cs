@@ -12,13 +12,16 @@ internal sealed class ArchiveHealer(EventArchive archive, CopyFetcher fetcher, A
 {
     private const int FailuresMax = 8; // Per pass. A member that is gone can leave thousands of files that no source has.
 
-    private int _skipped;
+    private int _skipped, _nextHole;
 
     /// <summary>Gets the callback for each patch that has been stored.</summary>
     public Action<ArchivePatch> OnStored { get; init; } = static _ => { };
 
     /// <summary>Gets the function that adopts cold objects for a channel, and returns the position up to which nothing is copied.</summary>
     public Func<string?, ulong> Adopt { get; init; } = static _ => 0;
+
+    /// <summary>Gets the action that adopts cold objects for a written-off hole, given its channel and last position.</summary>
+    public Action<string?, ulong> AdoptHole { get; init; } = static (_, _) => { };
 
     /// <summary>Fetches all that the sources have. Returns false if another pass should follow soon.</summary>
     /// <exception cref="IOException">The archive cannot be read or written.</exception>
@@ -42,7 +45,24 @@ internal sealed class ArchiveHealer(EventArchive archive, CopyFetcher fetcher, A
             stuck.Add(channels.Only);
         }
 
-        return !isWaiting && !fetcher.MayComeLater;
+        var isDone = !isWaiting && !fetcher.MayComeLater;
+        FillWrittenOffHoles(cancel);
+        return isDone;
+    }
+
+    // Nothing waits for these, but what another core or the store has of them must not stay hidden here.
+    private void FillWrittenOffHoles(CancellationToken cancel)
+    {
+        for (var failures = 0; archive.Repair.FindWrittenOffHoles() is var holes && failures < Math.Min(holes.Count, FailuresMax);)
+        {
+            var hole = holes[_nextHole %= holes.Count];
+            AdoptHole(hole.Channels.Only, hole.Last);
+            if (archive.Repair.BeginWrittenOffHole(hole, time.GetUtcNow()) is { } patch) TryStore(patch, cancel);
+            var left = archive.Repair.FindWrittenOffHoles();
+            if (!left.Any(one => one.Channels.Only == hole.Channels.Only && one.Last == hole.Last)) continue;
+            failures++;
+            _nextHole++;
+        }
     }
 
     private ArchivePatch? Begin(ChannelSelection channels)

@@ -84,6 +84,7 @@ internal sealed partial class HealingService(
         {
             OnStored = patch => OnStored(patch, onProgress),
             Adopt = channel => Cold?.Adopt(archive, channel, cancel) ?? 0,
+            AdoptHole = (channel, last) => Cold?.AdoptHole(archive, channel, last, cancel),
         };
         var scrubber = new ArchiveScrubber(archive, seals, OnDamaged);
         var suspectCheck = new SuspectCheck(archive, suspects, seals, new(peers, domain.Quorums.Faults, seals, OnRejected), OnDamaged)

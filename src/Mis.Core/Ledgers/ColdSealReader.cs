@@ -1,26 +1,17 @@
-using System.Collections.Concurrent;
 using Massif.Archive;
 using Massif.Ledger;
 
 namespace Massif.Mis.Core.Ledgers;
 
 /// <summary>Fetches cold seals, one file at a time, through a cache. Thread-safe.</summary>
-internal sealed class ColdSealReader(ColdShelf shelf)
+internal sealed class ColdSealReader(ColdShelf shelf, LostSeals lost)
 {
-    private const int CacheBytes = 4 * 1024 * 1024, MaxCached = 16, MaxLost = 1_024;
+    private const int CacheBytes = 4 * 1024 * 1024, MaxCached = 16;
 
     private readonly Lock _gate = new();
     private readonly List<(ShelvedFile File, Task<byte[]?> Bytes)> _cache = []; // Only the last one can be unfinished.
 
-    /// <summary>Gets the names of the lost and altered objects by bundle. Those beyond its limit are found again later.</summary>
-    public ConcurrentDictionary<long, string> Lost { get; } = [];
-
     public static ShelvedFile FileOf(MovedSeals moved) => new(moved.Name, moved.Version, moved.Length, moved.Hash);
-
-    public void MarkLost(MovedSeals moved)
-    {
-        if (Lost.Count < MaxLost) Lost[moved.Bundle] = moved.Name;
-    }
 
     /// <inheritdoc cref="LedgerFiles.FetchMoved"/>
     public async Task<byte[]?> ReadAsync(MovedSeals moved, CancellationToken cancel)
@@ -30,7 +21,7 @@ internal sealed class ColdSealReader(ColdShelf shelf)
             var (file, bytes) = Join(FileOf(moved));
             await Task.WhenAny(bytes).WaitAsync(cancel);
             if (file != FileOf(moved)) continue;
-            if (await bytes is null) MarkLost(moved);
+            if (await bytes is null) lost.Add(moved.Bundle);
             return await bytes;
         }
     }

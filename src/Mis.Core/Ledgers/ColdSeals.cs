@@ -18,15 +18,25 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
     private const int OutageMilliseconds = 30_000, MaxSkipped = 4_096;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(15), SweepInterval = TimeSpan.FromHours(6);
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), ComparisonInterval = TimeSpan.FromHours(1);
 
     private readonly Dictionary<long, long> _partial = []; // The lengths of local files that lack a list.
+    private TaskCompletionSource<string?>? _requested;
     private volatile string? _error;
     private long _scrubbed = RandomNumberGenerator.GetInt32(int.MaxValue), _downUntil;
 
-    public ColdSealReader Reader { get; } = new(shelf);
+    public ColdSealReader Reader => LazyInitializer.EnsureInitialized(ref field, () => new(shelf, Lost));
+
+    /// <summary>Gets the bundles whose objects are lost or altered.</summary>
+    public LostSeals Lost { get; init; } = new(null);
+
+    /// <summary>Gets or sets the function that returns the write-offs of the domain.</summary>
+    public Func<WriteOffsResponse> WriteOffs { get; set; } = static () => new([], 0);
 
     /// <summary>Gets what does not work; null if nothing is known.</summary>
-    public string? Error => _error ?? Reader.Lost.Values.Select(name => $"the cold seals {name} are lost or altered").FirstOrDefault();
+    public string? Error => _error ?? (Lost.Open(WriteOffs()) is [var bundle, ..]
+        ? FormattableString.Invariant($"the cold seals of the ledger's bundle {bundle} are lost or altered")
+        : null);
 
     private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
 
@@ -40,13 +50,90 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
         [.. Enumerable.Range(0, ColdApi.SealsPageSize).Select(step => MovedSeals.Read(Files, first + step)?.ToLine()).OfType<string>()],
         await FindNeedsAsync(cancel));
 
+    /// <summary>Returns the number of lost and altered objects that are not written off.</summary>
+    public int CountLost() => Lost.Open(WriteOffs()).Count;
+
+    /// <summary>Returns those objects as ranges of the ledger, with their periods.</summary>
+    /// <exception cref="IOException">The ledger is not available.</exception>
+    public async Task<List<HistoryLoss>> ListLossesAsync(CancellationToken cancel)
+    {
+        var bundles = Lost.Open(WriteOffs());
+        if (bundles.Count == 0) return [];
+        var ledger = new LedgerReader(scrubber.Tree ?? throw new IOException("the ledger is not checked yet"), new([]));
+        var losses = new List<HistoryLoss>();
+        foreach (var span in LostSpan.Condense(bundles.Select(LostSeals.EntriesOf), LostSeals.MaxRanges))
+        {
+            var first = (await ledger.ReadLeafAsync((long)span.First, cancel)).When;
+            var last = (await ledger.ReadLeafAsync((long)span.Last, cancel)).When;
+            losses.Add(new(HistoryLoss.Seals, span.First, span.Last, first < last ? first : last, last));
+        }
+
+        return losses;
+    }
+
+    /// <summary>Requests a comparison with the store that begins after this call. Its result is the error, or null.</summary>
+    public Task<string?> RequestComparison()
+    {
+        var created = new TaskCompletionSource<string?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        return (Interlocked.CompareExchange(ref _requested, created, null) ?? created).Task;
+    }
+
     /// <summary>Runs until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken cancel)
     {
-        using var timer = new PeriodicTimer(Interval);
+        using var timer = new PeriodicTimer(Tick);
+        var time = TimeProvider.System;
         var stepsPerSweep = (long)(SweepInterval / Interval);
-        for (var step = stepsPerSweep - 40; await timer.WaitForNextTickAsync(cancel); step++)
-            await StepAsync(step % stepsPerSweep == 0, cancel);
+        var step = stepsPerSweep - 40;
+        var stepped = time.GetTimestamp();
+        var compared = stepped;
+        var pause = TimeSpan.Zero;
+        while (await timer.WaitForNextTickAsync(cancel))
+        {
+            if (scrubber.Tree is not null && (Volatile.Read(ref _requested) is not null || time.GetElapsedTime(compared) >= pause))
+            {
+                var requested = Interlocked.Exchange(ref _requested, null);
+                compared = time.GetTimestamp();
+                var error = await CompareAsync(cancel);
+                requested?.SetResult(error);
+                pause = error is null ? ComparisonInterval : Interval;
+            }
+
+            Lost.Save();
+            if (time.GetElapsedTime(stepped) < Interval) continue;
+            stepped = time.GetTimestamp();
+            await StepAsync(step++ % stepsPerSweep == 0, cancel);
+        }
+    }
+
+    /// <summary>Compares the existence and length of every object with the store. Returns why that has failed, or null.</summary>
+    public async Task<string?> CompareAsync(CancellationToken cancel)
+    {
+        try
+        {
+            var listing = default(StoreListing);
+            for (var bundle = 0L; bundle < scrubber.Tree?.Bundles; bundle++)
+            {
+                cancel.ThrowIfCancellationRequested();
+                if (MovedSeals.Read(Files, bundle) is not { } moved)
+                {
+                    Lost.Remove(bundle);
+                    continue;
+                }
+
+                listing ??= await shelf.ListAsync(cancel);
+                var file = ColdSealReader.FileOf(moved);
+                var isListed = listing.Has(moved.Name, moved.Length);
+                if (!Lost.Contains(bundle) && !isListed && !await shelf.HasAsync(file, Now, cancel)) Lost.Add(bundle);
+                else if (Lost.Contains(bundle) && isListed && await shelf.ReadAsync(file, cancel) is not null) Lost.Remove(bundle);
+            }
+
+            return null;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return _error = $"the ledger's seals: {failure.Message}";
+        }
     }
 
     /// <summary>Moves what exceeds the local share, checks one object and repairs lost ones.</summary>
@@ -90,7 +177,7 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
             {
                 if (await TryAdoptAsync(seals, listed, cancel) || await fetch() == 0 || listed is null) return;
                 listed.Write(Files); // So that it counts as lost, and not as expired.
-                Reader.MarkLost(listed);
+                Lost.Add(listed.Bundle);
                 return;
             }
         }
@@ -166,7 +253,7 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
             if (MovedSeals.Read(Files, bundle) is not null) Files.KeepBodies(bundle, ofSeals: true, body => !seals.ValidOf([body]).Any());
         }
 
-        Reader.Lost.TryRemove(bundle, out _);
+        Lost.Remove(bundle);
         scrubber.RequestCheck(bundle - (bundle % Tile.FullWidth)); // It measures the files of that group again.
         return true;
     }
@@ -176,11 +263,11 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
         var next = default(MovedSeals);
         for (var i = 0; next is null && i < Math.Min(MaxSkipped, tree.Bundles); i++)
             next = MovedSeals.Read(Files, _scrubbed = (_scrubbed + 1) % tree.Bundles);
-        if (next is not null && !await shelf.HasAsync(ColdSealReader.FileOf(next), Now, cancel)) Reader.MarkLost(next);
-        foreach (var bundle in Reader.Lost.Keys.Shuffle())
+        if (next is not null && !await shelf.HasAsync(ColdSealReader.FileOf(next), Now, cancel)) Lost.Add(next.Bundle);
+        foreach (var bundle in Lost.All.Shuffle())
         {
             if (!await TryRepairAsync(tree, bundle, cancel)) return;
-            Reader.Lost.TryRemove(bundle, out _);
+            Lost.Remove(bundle);
         }
     }
 

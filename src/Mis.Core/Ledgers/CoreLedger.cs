@@ -44,7 +44,10 @@ public sealed class CoreLedger : IDisposable
         var shelf = new ColdShelf(
             new(_coldStore, cold.ReadKeys) { Domain = $"{config.Domain.Name}/seals", ObjectLock = cold.ObjectLock },
             archive.Channels.Select(channel => channel.Days).Append(archive.Days).Max());
-        Cold = new(Scrubber, shelf, ColdSealPeers.Of(_client, config.Domain, config.Self.Id), archive.LimitBytes / ColdSeals.LimitShares);
+        Cold = new(Scrubber, shelf, ColdSealPeers.Of(_client, config.Domain, config.Self.Id), archive.LimitBytes / ColdSeals.LimitShares)
+        {
+            Lost = new(Path.Combine(config.Options.DataDirectory, LostSeals.FileName)),
+        };
         Cold.Attach();
     }
 

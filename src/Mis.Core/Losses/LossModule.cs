@@ -8,15 +8,22 @@ internal sealed class LossModule : CoreModule
 {
     public override IEnumerable<ApiEndpoint> Polls => [LossApi.WriteOffs];
 
+    /// <summary>Returns what a reader may know of a loss; null if it is in another's channel.</summary>
+    public static HistoryLoss? Restrict(HistoryLoss loss, ReadScope scope)
+    {
+        if (!scope.IsRestricted) return loss;
+        var mayBeOwn = loss.Channel is "" or HistoryLoss.AllChannels or HistoryLoss.Seals || scope.AllowsChannel(loss.Channel);
+        return mayBeOwn ? loss with { Events = null } : null;
+    }
+
     public override void Map(ApiRouter api) => api.MapJson(LossApi.WriteOffs, async call =>
     {
         var all = await api.Model.QueryAsync(state => state.Get<AgreedWriteOffs>().Current, call.Cancel);
         if (!call.Scope.IsRestricted) return all;
-        var readable = all.WriteOffs.Where(one => IsReadable(one.Loss, call.Scope))
-            .Select(one => one with { Loss = one.Loss with { Events = null }, Reason = "", By = "" });
+        var readable = from one in all.WriteOffs
+                       let loss = Restrict(one.Loss, call.Scope)
+                       where loss is not null
+                       select one with { Loss = loss, Reason = "", By = "" };
         return all with { WriteOffs = [.. readable] };
     });
-
-    private static bool IsReadable(HistoryLoss loss, ReadScope scope) =>
-        loss.Channel is "" or HistoryLoss.AllChannels or HistoryLoss.Seals || scope.AllowsChannel(loss.Channel);
 }

@@ -78,14 +78,19 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets what runs the cold tier; null for none.</summary>
     internal ColdService? Cold { get; init; }
 
+    /// <summary>Gets what knows the write-offs; null for none.</summary>
+    internal LossReporter? Losses { get; init; }
+
     /// <summary>Gets the gaps, oldest first.</summary>
     public IReadOnlyList<ArchiveGap> Gaps => Open.Gaps?.All ?? [];
 
     /// <summary>Gets the archive; null while it is being opened.</summary>
-    public EventArchive? Archive => Open.Archive;
+    public EventArchive? Archive => Losses is null ? Open.Archive : Losses.WithWriteOffs(Open.Archive);
 
     /// <summary>Gets why it does not work; null if it does.</summary>
     public string? Error { get; private set; }
+
+    private List<ArchiveGap> OpenGaps => [.. Gaps.Where(gap => Losses?.IsWrittenOff(gap) is not true)];
 
     private OpenArchive Open { get => Shared ?? field; } = new();
 
@@ -107,7 +112,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Adds to a report what the archive lacks.</summary>
     internal ArchiveReport Complete(ArchiveReport report) => report with
     {
-        Gaps = Gaps,
+        Gaps = OpenGaps,
         Backfilling = Healing?.IsBackfilling,
         Damaged = Healing?.Damaged,
         RestoreError = Healing?.BackupError,
@@ -150,6 +155,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             var gaps = Open.Gaps = new(settings.Directory);
             if (Open.Archive is null) Rewind(archive, cancel);
             var suspects = _suspects = new(settings.Directory, archive.Next);
+            Losses?.WithWriteOffs(archive);
             Open.Archive = archive;
             cold = Cold?.RunAsync(archive, () => Tidy(archive), closing.Token);
             Keep(archive, gaps, suspects, () => healing ??= HealAsync(archive, gaps, suspects, closing.Token), cancel);
@@ -198,10 +204,11 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets the metrics.</summary>
     public IEnumerable<Metric> Metrics()
     {
-        yield return Metric.Of("massif_archive_gaps", Gaps.Count);
-        yield return Metric.Of("massif_archive_gap_events", Gaps.Sum(gap => gap.Events ?? 0));
+        yield return Metric.Of("massif_archive_gaps", OpenGaps.Count);
+        yield return Metric.Of("massif_archive_gap_events", OpenGaps.Sum(gap => gap.Events ?? 0));
         yield return Metric.Of("massif_archive_skipped_positions_total", Interlocked.Read(ref _skipped));
         foreach (var metric in Healing?.Metrics() ?? []) yield return metric;
+        foreach (var metric in Losses?.Metrics() ?? []) yield return metric;
         foreach (var metric in Cold?.Metrics() ?? []) yield return metric;
         if (Archive is not { Range: var range } archive) yield break;
         yield return Metric.Of("massif_archive_position", range.Last);
@@ -230,6 +237,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         Wait(OnProgress(next, last, cancel));
         while (true)
         {
+            Losses?.WithWriteOffs(archive);
             if (Exchange(archive)) tidied = null;
             if (reading is null && (archive.HasFullFile || tidied is null || time.GetElapsedTime(tidied.Value) >= TidyPause))
             {

@@ -5,6 +5,7 @@ using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Search;
+using Massif.Replicated.Losses;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
@@ -14,11 +15,12 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
 {
     private ColdService? _cold;
     private NodeConfig? _config;
+    private LossReporter? _losses;
 
     /// <summary>Gets or sets the function that returns the archive, or null while it is not open. Null for a core without one.</summary>
     public Func<EventArchive?>? Archive { get; set; }
 
-    public override IEnumerable<ApiEndpoint> Polls => [ColdApi.Objects, SearchApi.Archive];
+    public override IEnumerable<ApiEndpoint> Polls => [ColdApi.Objects, SearchApi.Archive, LossApi.Losses];
 
     public override void Open(CoreContext core)
     {
@@ -52,7 +54,16 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         if (options.JournalLimitBytes < pacer.Budget.SafeJournalBytes)
             LogSmallJournal(core.Logger, (long)Math.Ceiling(pacer.Budget.SafeJournalBytes / (1024.0 * 1024)));
         _cold = new(settings.Cold, core.Domain, ledger.Ledger is { } own ? new(own.Client, core.Domain) : null, core.Logger);
-        if (ledger.Ledger?.Cold is { } seals) (_cold.SealError, _cold.LostSeals) = (() => seals.Error, () => seals.Reader.Lost.Count);
+        var losses = _losses = new(() => host.State.Get<AgreedWriteOffs>().Current);
+        if (ledger.Ledger?.Cold is { } seals)
+        {
+            seals.WriteOffs = () => losses.WriteOffs;
+            _cold.SealError = () => seals.Error;
+            _cold.LostSeals = losses.CountSeals = seals.CountLost;
+            _cold.CompareSeals = seals.RequestComparison;
+            losses.Seals = seals.ListLossesAsync;
+        }
+
         var keeper = new ArchiveKeeper(model, settings, TimeProvider.System, core.Logger)
         {
             Shared = shared,
@@ -61,6 +72,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             HasSegments = core.Domain.Has(Feature.Segments),
             Members = members,
             Cold = _cold,
+            Losses = losses,
             OnProgress = model.ReportArchivedAsync,
             IsLimiting = () => pacer.IsLimiting,
             OnOutOfSpace = isOut => pacer.IsOutOfSpace = isOut,
@@ -76,13 +88,15 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         // Whether events are agreed on does not depend on it, so it is told in the status of the replica.
         core.Services.Add(new("archive", keeper.RunAsync) { ShowsInHealth = false, MayOutlastEpoch = true });
         core.Metrics.Add(() => keeper.Metrics().Concat(LagMetrics(Report())));
+        losses.Keeper = keeper;
 
         ArchiveReport Report() => keeper.Complete(pacer.Report(TimeProvider.System.GetUtcNow()));
     }
 
     public override void Map(ApiRouter api)
     {
-        new SearchRoutes(api, Archive).Map();
+        new SearchRoutes(api, Archive) { WriteOffVersion = () => _losses?.WriteOffs.Version ?? 0 }.Map();
+        api.Map(LossApi.Losses, call => LossReporter.RespondAsync(_losses, api, call));
         new ColdRoutes(api, Archive, _cold).Map();
         new ArchivePreviewRoute(api, _config, Archive).Map();
     }

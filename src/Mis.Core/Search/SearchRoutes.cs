@@ -20,6 +20,9 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
 {
     private static readonly byte[] Heartbeat = [(byte)'\n'];
 
+    /// <summary>Gets the function that returns how many write-offs the domain has decided.</summary>
+    public Func<long> WriteOffVersion { get; init; } = static () => 0;
+
     public void Map()
     {
         api.Map(SearchApi.Archive, call => RangeAsync(call.Context, call.Request));
@@ -34,6 +37,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
         var evicted = archive.Evicted is { Count: > 0 } positions ? positions : null;
         var response = new ArchiveResponse(
             range.First, range.Last, range.Events, range.Bytes, channels, single > 0 ? single : null, evicted);
+        if (WriteOffVersion() > 0) response = response with { HasWriteOffs = true };
         if (request.Shares is { } shares && api.Trust.Has(Feature.Slices))
         {
             // The search itself rejects an invalid time.

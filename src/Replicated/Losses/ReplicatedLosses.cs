@@ -14,7 +14,8 @@ internal static class ReplicatedLosses
     {
         var writeOffs = new AgreedWriteOffs(state.Domain);
         var ledger = state.Get<AgreedLedger>();
-        var handler = new WriteOffHandler(writeOffs, () => feed.Position, () => (ulong)ledger.Size, retentionDays: null);
+        var longestDays = state.Domain.Archive is { } archive ? archive.Channels.Values.Append(archive.Days).Max() : (int?)null;
+        var handler = new WriteOffHandler(writeOffs, () => feed.Position, () => (ulong)ledger.Size, longestDays);
         return new(Feature.WriteOffs, [writeOffs], [handler], [new("write-offs, with their copies", MaxBytes)]);
     }
 }

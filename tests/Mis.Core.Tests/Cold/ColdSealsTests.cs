@@ -100,6 +100,30 @@ public sealed class ColdSealsTests : IDisposable
     }
 
     [Fact]
+    public async Task A_comparison_finds_lost_seals_which_stay_known_until_they_are_written_off_or_back()
+    {
+        var core = await MovedAsync();
+        var name = MovedSeals.Read(core.Files, 1)!.Name;
+        _store.IsDown = true;
+        Assert.NotNull(await core.Cold.CompareAsync(default));
+        Assert.Equal(0, core.Cold.CountLost());
+
+        _store.IsDown = false;
+        Assert.True(_store.Objects.TryRemove(name, out var bytes));
+        Assert.Null(await core.Cold.CompareAsync(default));
+        var loss = Assert.Single(await core.Cold.ListLossesAsync(default));
+        Assert.Equal((256UL, 511UL, TimeSpan.FromSeconds(510)), (loss.First, loss.Last, loss.Until - loss.Since));
+        core.Cold.Lost.Save();
+        Assert.Equal([1], new LostSeals($"{core.Files.Name}.lost").All);
+
+        core.Cold.WriteOffs = () => new([new(loss, "gone", "ann", default, 1)], 1);
+        Assert.Equal(0, core.Cold.CountLost());
+        _store.Objects[name] = bytes;
+        Assert.Null(await core.Cold.CompareAsync(default));
+        Assert.Empty(core.Cold.Lost.All);
+    }
+
+    [Fact]
     public async Task A_recovery_into_a_cold_bundle_brings_its_lists_back()
     {
         var core = await MovedAsync();
@@ -140,7 +164,7 @@ public sealed class ColdSealsTests : IDisposable
             Retention = () => new([(now, 0)], firstArchived, now),
         };
         var shelf = new ColdShelf(new(_store, () => [new byte[32]]) { ObjectLock = true }, 30);
-        var cold = new ColdSeals(scrubber, shelf, new(ListAsync, 1), localBytes);
+        var cold = new ColdSeals(scrubber, shelf, new(ListAsync, 1), localBytes) { Lost = new($"{home}.lost") };
         cold.Attach();
         Follow(scrubber, Size, isEmpty);
         return new(scrubber, cold);

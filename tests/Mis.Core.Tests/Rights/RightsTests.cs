@@ -15,7 +15,10 @@ public sealed class RightsTests
         ["rules", "alarms", "commands", "contexts", "workspace", "intel", "scans", "evidence", "incidents", "tuning"];
     private static readonly string[] OfConsoles = [.. OfAnalysts, "outputs", "people", "policy", "fleet"];
     private static readonly string[] All =
-        [.. OfConsoles, "domain", "ledger", "topics", "renewal", "retention", "signing", "assets", "diversity", "tokens", "groups"];
+    [
+        .. OfConsoles, "domain", "ledger", "topics", "renewal", "retention", "signing", "assets", "diversity", "tokens", "groups",
+        "write_off",
+    ];
 
     // The last column has what release 0.2.0 parses in addition, if a faulty core gets it ordered.
     private static readonly (string Who, string[] Kinds, string[] AlsoAtLevel2)[] Signers =
@@ -44,13 +47,15 @@ public sealed class RightsTests
     [Theory]
     [InlineData(2)]
     [InlineData(3)]
+    [InlineData(4)]
     public void Every_kind_is_tried_by_every_signer(int level)
     {
         using var rig = new RightsRig(level);
         foreach (var (who, kinds, alsoAtLevel2) in Signers)
         {
             var denied = who is "stranger" or "warden/core1" ? Unauthenticated : Forbidden;
-            foreach (var kind in All.Where(kind => level > 2 || kind is not ("tokens" or "groups" or "fleet" or "incidents" or "tuning")))
+            var known = All.Where(kind => level > 3 || kind != "write_off");
+            foreach (var kind in known.Where(kind => level > 2 || kind is not ("tokens" or "groups" or "fleet" or "incidents" or "tuning")))
             {
                 var admitted = kinds.Contains(kind) ? Invalid : denied;
                 var ordered = level == 2 && alsoAtLevel2.Contains(kind) ? Invalid : admitted;

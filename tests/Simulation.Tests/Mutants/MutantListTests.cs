@@ -24,6 +24,7 @@ public sealed class MutantListTests
             .. ApprovalMutants.Mutants, .. ClockMutants.Mutants, .. PathMutants.OfChoice, .. PathMutants.OfCoding,
             .. CaseworkMutants.Mutants,
             .. GroupMutants.Mutants,
+            .. WriteOffMutants.Mutants,
             .. AssetMutants.Mutants, .. RightsMutants.Mutants, .. TokenMutants.Mutants, .. FleetMutants.Mutants,
             .. PolicyMutants.Mutants, .. EvidenceMutants.Mutants,
             .. CustodyMutants.Mutants,

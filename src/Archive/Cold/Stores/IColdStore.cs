@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Massif.Archive;
 
 /// <summary>A bucket or directory with the objects of a cold tier. Nothing that it returns is trusted. Thread-safe.</summary>
@@ -32,6 +34,14 @@ public interface IColdStore : IDisposable
     IAsyncEnumerable<(string Name, string? Version)> ListVersionsAsync(string prefix, CancellationToken cancel) =>
         ListAsync(prefix, cancel).Select(name => (name, default(string)));
 
+    /// <summary>Lists all versions with their lengths. By default, that takes a request for each.</summary>
+    async IAsyncEnumerable<(string Name, string? Version, long Length)> ListLengthsAsync(
+        string prefix, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        await foreach (var (name, version) in ListVersionsAsync(prefix, cancel))
+            if (await FindAsync(name, version, cancel) is { } stored) yield return (name, version, stored.Length);
+    }
+
     /// <summary>Locks a small test object and tries to delete it. Returns null if the store refuses, and otherwise what is wrong.</summary>
     Task<string?> TestLockAsync(CancellationToken cancel);
 }
@@ -47,4 +57,7 @@ public sealed class ColdStoreException(string message) : IOException(message)
 {
     /// <summary>Gets whether the store works, but the object is missing, too short or archived.</summary>
     public bool IsLost { get; init; }
+
+    /// <summary>Gets whether it is lost because the store has returned other bytes.</summary>
+    internal bool IsAltered { get; init; }
 }

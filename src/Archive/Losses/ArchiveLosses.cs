@@ -1,0 +1,127 @@
+using Massif.Archive.Blocks;
+
+namespace Massif.Archive;
+
+/// <summary>Lists what an archive lacks within its retention, apart from what is written off. Thread-safe.</summary>
+public sealed class ArchiveLosses
+{
+    // With damage on more pages of a channel, whole pages are reported, so that a listing takes about a second at most.
+    private const int MaxPagesRead = 256;
+
+    private readonly EventArchive _archive;
+    private readonly DamageMarks _marks;
+    private readonly Retention _retention;
+    private readonly Lock _gate = new();
+    private (long Version, WriteOffSet? WriteOffs, int MaxSpans) _listed;
+    private List<LostSpan> _objects = [];
+
+    internal ArchiveLosses(EventArchive archive, DamageMarks marks, Retention retention)
+    {
+        _archive = archive;
+        _marks = marks;
+        _retention = retention;
+    }
+
+    /// <summary>Returns the cold objects that cannot be read and have no local copy, as at most about a number of spans.</summary>
+    /// <exception cref="IOException">The catalog cannot be read.</exception>
+    public IReadOnlyList<LostSpan> ListObjects(int maxSpans)
+    {
+        lock (_gate)
+        {
+            var version = _marks.Version;
+            var view = _archive.View;
+            if (_listed == (version, view.WriteOffs, maxSpans)) return _objects;
+            _objects = LostSpan.Condense(view.Cold.Channels.SelectMany(channel => LostObjects(view, channel)), maxSpans);
+            _listed = (version, view.WriteOffs, maxSpans);
+            return _objects;
+        }
+    }
+
+    /// <summary>Returns the gaps, and the damaged blocks that are in no cold object, as at most about a number of spans.</summary>
+    /// <param name="skipped">The positions that the core has skipped. Before its oldest block, only these tell a gap from expiry.</param>
+    /// <param name="now">The time.</param>
+    /// <param name="maxSpans">The number.</param>
+    /// <exception cref="IOException">The catalog cannot be read.</exception>
+    public IReadOnlyList<LostSpan> ListGaps(IEnumerable<(ulong First, ulong Last)> skipped, DateTimeOffset now, int maxSpans)
+    {
+        var view = _archive.View;
+        var holes = view.Reaches.Keys.SelectMany(channel => Holes(view, channel, now));
+        return LostSpan.Condense(holes.Concat(LeadingGap(view, skipped, now)).Concat(DamagedBlocks(view)), maxSpans);
+    }
+
+    private static IEnumerable<LostSpan> DamagedBlocks(ArchiveView view) =>
+        from block in view.DamagedBlocks
+        where !view.Cold.Covers(block) && !view.WriteOffs.Covers(block)
+        let head = block.Head
+        select new LostSpan(block.File.Channel, head.First, head.Last)
+        {
+            Since = head.Events > 0 ? head.FirstTime : head.Ordered,
+            Until = head.Events > 0 ? head.LastTime : head.Ordered,
+            Events = head.Events,
+        };
+
+    private static LostSpan SpanOf(ColdObject entry) => new(entry.Channel, entry.First, entry.Last)
+    {
+        Since = entry.Events > 0 ? entry.FirstTime : entry.Ordered,
+        Until = entry.Events > 0 ? entry.LastTime : entry.Ordered,
+        Events = entry.Events,
+    };
+
+    private IEnumerable<LostSpan> LostObjects(ArchiveView view, string channel)
+    {
+        var lost = _marks.Lost(channel, view.WriteOffs);
+        var pagesRead = 0;
+        foreach (var page in view.Cold.Pages[channel].Reverse())
+        {
+            var count = CountBelow(page.Last + 1) - CountBelow(page.First);
+            if (count == 0) continue;
+            if (++pagesRead > MaxPagesRead)
+            {
+                yield return new(channel, page.First, page.Last)
+                {
+                    Since = page.Events > 0 ? Math.Min(page.Oldest, page.FirstTime) : page.Oldest,
+                    Until = page.Events > 0 ? Math.Max(page.Newest, page.LastTime) : page.Newest,
+                    Events = count == page.Objects ? page.Events : null,
+                };
+                continue;
+            }
+
+            foreach (var entry in view.Cold.Find(channel, page.First, page.Last))
+                if (lost.BinarySearch(entry.Last) >= 0 && view.LocalCopyOf(entry) is null) yield return SpanOf(entry);
+        }
+
+        int CountBelow(ulong position) => lost.BinarySearch(position) is var index && index < 0 ? ~index : index;
+    }
+
+    private IEnumerable<LostSpan> Holes(ArchiveView view, string channel, DateTimeOffset now)
+    {
+        var runs = view.Reaches[channel].Stored.Runs;
+        var cutoff = CutoffOf(channel, now);
+        foreach (var (before, after) in runs.Zip(runs.Skip(1)))
+        {
+            var open = view.WriteOffs.Of(channel).Lacking(before.Last + 1, after.First - 1).ToList();
+            if (open.Count == 0) continue;
+            var until = view.TimeAfter(after.First - 1) ?? Retention.TimeOf(now);
+            if (until <= cutoff) continue;
+            var since = Math.Min(view.TimeBefore(before.Last + 1) ?? cutoff, until);
+            foreach (var (first, last) in open) yield return new(channel, first, last) { Since = since, Until = until };
+        }
+    }
+
+    private IEnumerable<LostSpan> LeadingGap(ArchiveView view, IEnumerable<(ulong First, ulong Last)> skipped, DateTimeOffset now)
+    {
+        const string Shared = ChannelSplitter.Others;
+        var last = view.Reaches[Shared].Stored.Runs[0].First - 1;
+        var gap = skipped.FirstOrDefault(one => one.First <= last && one.Last >= last);
+        if (gap.Last == 0 || _archive.Evicted.GetValueOrDefault(Shared) >= last) return [];
+
+        // A new core also lacks what has expired on the others, and their oldest file can begin somewhat after the cutoff.
+        var cutoff = CutoffOf(Shared, now);
+        var until = view.TimeAfter(last) ?? Retention.TimeOf(now);
+        if (until <= cutoff + _retention.FileTimeOf(Shared)) return [];
+        return view.WriteOffs.Of(Shared).Lacking(gap.First, last)
+            .Select(run => new LostSpan(Shared, run.First, run.Last) { Since = cutoff, Until = until });
+    }
+
+    private long CutoffOf(string channel, DateTimeOffset now) => Retention.TimeOf(_retention.Cutoff(now, _retention.DaysOf(channel)));
+}

@@ -1,0 +1,103 @@
+using System.CommandLine;
+using System.Globalization;
+using Massif.Admin;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif archive losses</c> and <c>massif archive write-off</c>.</summary>
+internal static class LossCommands
+{
+    public static Command CreateLosses()
+    {
+        var compare = new Option<bool>("--compare")
+        {
+            Description = "First have the cores compare their cold objects with the store, as they do every hour. Requires the role admin.",
+        };
+        var json = new Option<bool>("--json") { Description = "Print one JSON object." };
+        var command = new Command(
+            "losses",
+            "List the history that is lost within its retention: cold objects and seals that are missing or altered, and gaps and " +
+            "damaged blocks that fewer than f + 1 cores can fill. It also lists the losses that have been written off.\n\n" +
+            "Exit status:\n0: No loss is open.\n1: A loss is open, or too few cores responded.\n2: Invalid arguments or configuration.")
+        {
+            compare, json,
+        };
+        command.Bind(async (parse, session, cancel) =>
+        {
+            if (parse.GetValue(compare)) await session.CompareColdStoreAsync(cancel);
+            var open = await session.ReadLossesAsync(cancel);
+            var writeOffs = await session.ReadWriteOffsAsync(cancel);
+            if (parse.GetValue(json)) session.Show(ApiJson.Write(new Listing(open, writeOffs)));
+            else if (open.Count + writeOffs.Count == 0) session.Show("No history is lost.");
+            else Print(parse, open, writeOffs);
+            return open.Count == 0 ? ExitCodes.Ok : ExitCodes.Failed;
+        });
+        return command.WithExamples("massif archive losses", "massif archive losses --compare --json");
+    }
+
+    public static Command CreateWriteOff()
+    {
+        var reason = new Option<string>("--reason")
+        {
+            Description = "Why the history is lost. The decision records it.",
+            HelpName = "TEXT",
+            Required = true,
+        };
+        reason.Validators.Add(result =>
+        {
+            if (result.Tokens is [{ Value: var text }] && WriteOffRequest.CheckReason(text) is { } error)
+                result.AddError($"--reason: {error}.");
+        });
+        var yes = Help.YesOption();
+        var command = new Command(
+            "write-off",
+            "Accept that the history which \"massif archive losses\" lists as open is lost, so that status, check and backups succeed " +
+            "again. The cores first compare their cold objects with the store. Searches then skip what cannot be read, and name its " +
+            "period. Nothing is deleted, and events that come back are found again. It requires the role admin.")
+        {
+            reason, yes,
+        };
+        command.Bind(async (parse, session, cancel) =>
+        {
+            session.Require(Feature.WriteOffs, LossApi.Requires);
+            await session.CompareColdStoreAsync(cancel);
+            var open = await session.ReadLossesAsync(cancel);
+            if (open.Count == 0)
+            {
+                session.Show("No loss is open, so nothing was written off.");
+                return;
+            }
+
+            Print(parse, open, []);
+            session.Confirm(parse.GetValue(yes));
+            await session.WriteOffAsync(open, parse.GetValue(reason)!, cancel);
+            await session.AwaitWrittenOffAsync(cancel);
+            session.Show(string.Create(CultureInfo.InvariantCulture, $"Losses written off: {open.Count}."));
+        });
+        return command.WithExamples(
+            "massif archive write-off --reason 'A lifecycle rule deleted them' --dry-run",
+            "massif archive write-off --reason 'A lifecycle rule deleted them'");
+    }
+
+    private static void Print(ParseResult parse, IReadOnlyList<HistoryLoss> open, IReadOnlyList<WriteOff> writeOffs)
+    {
+        var table = new TextTable("STATE", "CHANNEL", "EVENTS", "FROM", "TO", "POSITIONS", "REASON");
+        foreach (var loss in open) Add("lost", loss, "");
+        foreach (var one in writeOffs) Add("written off", one.Loss, one.By.Length == 0 ? "" : $"{one.Reason} ({one.By})");
+        table.Print(parse);
+
+        void Add(string state, HistoryLoss loss, string reason) => table.Row(
+            state,
+            loss.Channel switch { "" => "(shared)", HistoryLoss.AllChannels => "(all)", HistoryLoss.Seals => "(seals)", var name => name },
+            loss.Events?.ToString(CultureInfo.InvariantCulture) ?? "-",
+            loss.Since.ToString("u", CultureInfo.InvariantCulture),
+            loss.Until.ToString("u", CultureInfo.InvariantCulture),
+            loss.Last == 0 ? "-" : string.Create(CultureInfo.InvariantCulture, $"{loss.First}-{loss.Last}"),
+            reason);
+    }
+
+    private sealed record Listing(IReadOnlyList<HistoryLoss> Open, IReadOnlyList<WriteOff> WrittenOff);
+}

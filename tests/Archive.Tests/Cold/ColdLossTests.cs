@@ -1,0 +1,240 @@
+namespace Massif.Archive.Tests;
+
+/// <summary>A loss is found without a search, stays known, and is skipped only while it is written off and cannot be read.</summary>
+public sealed class ColdLossTests : IDisposable
+{
+    private const int Batches = 45, MaxSpans = 256;
+
+    private readonly MemoryStore _store = new();
+    private readonly ColdCore _core;
+
+    public ColdLossTests()
+    {
+        _core = new(_store);
+        _core.Configure(cold => cold with { ScrubInterval = TimeSpan.FromDays(365) });
+        _core.Add(Batches);
+    }
+
+    private IReadOnlyList<LostSpan> Lost => _core.Open.Losses.ListObjects(MaxSpans);
+
+    public void Dispose()
+    {
+        _core.Dispose();
+        _store.Dispose();
+    }
+
+    [Fact]
+    public void A_loss_is_found_within_an_hour_outlasts_a_restart_and_clears_when_the_object_is_back()
+    {
+        _core.Offload();
+        var (entry, bytes) = Lose(1);
+        Assert.Equal(0, Pass(TimeSpan.FromMinutes(59)).Damaged);
+        Assert.Equal(1, Pass(TimeSpan.FromMinutes(1)).Damaged);
+
+        _core.Archive.Reopen();
+        Assert.Equal(1, _core.Tier.Status.Damaged);
+        var expected = new LostSpan("", entry.First, entry.Last) { Since = entry.FirstTime, Until = entry.LastTime, Events = entry.Events };
+        Assert.Equal([expected], Lost);
+
+        _core.Settle();
+        _store.Objects[entry.Name] = bytes;
+        Assert.Null(Compare());
+        Assert.True(_core.Tier.Status is { Damaged: 0, Error: null });
+        _core.Archive.Reopen();
+        Assert.Empty(Lost);
+    }
+
+    [Fact]
+    public void A_comparison_downloads_nothing_and_sees_a_wrong_length()
+    {
+        var verified = _core.Offload().VerifiedBytes;
+        Assert.Null(Compare());
+        Assert.Equal(verified, _core.Tier.Status.VerifiedBytes);
+        _store.Objects[_core.Objects[1].Name] = [1, 2, 3];
+        Assert.Null(Compare());
+        Assert.Equal(_core.Objects[1].Last, Assert.Single(Lost).Last);
+    }
+
+    [Fact]
+    public void An_outage_is_no_loss_and_confirms_nothing()
+    {
+        _core.Offload();
+        _store.IsDown = true;
+        Assert.Equal("the store is down", Compare());
+        Assert.Equal(0, _core.Tier.Status.Damaged);
+    }
+
+    [Fact]
+    public void The_count_is_right_when_more_objects_are_gone_than_are_repaired_at_a_time()
+    {
+        const int Objects = 3 * ColdDamages.MaxRepairs;
+        _core.Offload();
+        var sample = _core.Objects[0];
+        var known = _core.Objects.Count;
+        var more = Enumerable.Range(Batches + 1, Objects).Select(i => sample.AsCopy(i) with { First = (ulong)i, Last = (ulong)i });
+        ColdCatalog.Open(_core.Archive.Directory).Change("", null, [.. more]);
+        _core.Archive.Reopen();
+        _store.Objects.Clear();
+        var comparison = _core.Tier.RequestComparison();
+        while (!comparison.IsCompleted) _core.Tier.Step(_core.Now, default);
+
+        _core.Archive.Reopen();
+        Assert.Equal(Objects + known, _core.Tier.Status.Damaged);
+        Assert.All(_core.Tier.ListWithDamage("", long.MaxValue), entry => Assert.True(entry.IsDamaged));
+        Assert.Equal(_core.Tier.Status.Events, Lost.Sum(span => span.Events));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_written_off_object_is_skipped_until_it_can_be_read_again(bool isAltered)
+    {
+        _core.Offload();
+        var (entry, bytes) = Lose(1);
+        if (isAltered) _store.Objects[entry.Name] = [.. bytes[..^20], (byte)(bytes[^20] ^ 1), .. bytes[^19..]];
+        Assert.Throws<IOException>(() => _core.Open.View.Read(entry.Last));
+        _core.Settle();
+
+        _core.Open.SetWriteOffs([new(null, 1, Batches)]);
+        Assert.Equal(_core.Archive.Expected().Count - entry.Events, _core.Events().Count);
+        Assert.True(_core.Offload() is { Damaged: 0, WrittenOff: 1, Error: null });
+        Assert.Equal(0, _core.Open.Repair.CountDamaged(_core.Now));
+        Assert.Empty(Lost);
+
+        _store.Objects[entry.Name] = bytes;
+        if (isAltered) Assert.Null(Compare());
+        _core.AssertComplete();
+    }
+
+    [Fact]
+    public void A_write_off_hides_neither_an_outage_nor_another_loss()
+    {
+        _core.Offload();
+        var (entry, _) = Lose(1);
+        _core.Open.SetWriteOffs([new("", entry.First, entry.Last), new("payments", 1, Batches)]);
+        Compare();
+        _store.IsDown = true;
+        Assert.Throws<IOException>(() => _core.Archive.Events(_core.Archive.All() with { First = entry.First, Last = entry.Last }));
+        _store.IsDown = false;
+        var (other, _) = Lose(0);
+        Assert.Null(Compare());
+        Assert.Equal((other.First, other.Last), Lost.Select(span => (span.First, span.Last)).Single());
+    }
+
+    [Fact]
+    public void A_written_off_gap_does_not_hide_the_history_before_it_from_a_core_or_from_its_successor()
+    {
+        _core.Open.SkipTo(Batches + 11);
+        var reported = _core.Open.Losses.ListGaps([], _core.Now, MaxSpans);
+        Assert.Equal([("", 46UL, 55UL), ("payments", 46UL, 55UL)], reported.Select(span => (span.Channel!, span.First, span.Last)));
+        Assert.All(reported, span => Assert.Equal(_core.Archive.Ordered, span.Since));
+
+        _core.Open.SetWriteOffs([new(null, 47, 55)]);
+        Assert.Equal(56UL, _core.Open.Range.First);
+        _core.Open.SetWriteOffs(reported);
+        Assert.Equal((1UL, 0), (_core.Open.Range.First, _core.Open.Range.Channels.Count));
+        Assert.Empty(_core.Open.Losses.ListGaps([], _core.Now, MaxSpans));
+        _core.AssertComplete();
+
+        using var added = new ColdCore(_store);
+        added.Open.SkipTo(Batches + 11);
+        added.Open.SetWriteOffs(reported);
+        added.HealFrom(_core);
+        Assert.Equal(_core.Archive.Expected(), added.Events());
+    }
+
+    [Fact]
+    public void A_written_off_hole_is_filled_when_its_events_are_available()
+    {
+        using var added = new ColdCore(_store, keepsApart: false);
+        added.Open.SkipTo(Batches + 1);
+        added.Open.SetWriteOffs([new(null, 1, Batches)]);
+        Assert.Empty(added.Open.Repair.FindGaps());
+        var patch = added.Open.Repair.BeginWrittenOffHole(Assert.Single(added.Open.Repair.FindWrittenOffHoles()), added.Now)!;
+        while (patch.Wanted is { } span) patch.Prepend(_core.Open.View.Copy(span)!);
+        Assert.True(added.Open.Repair.Store(patch));
+        Assert.Equal(_core.Archive.Expected(), added.Events());
+    }
+
+    [Fact]
+    public void What_a_core_has_skipped_before_its_oldest_block_is_lost_only_within_the_retention()
+    {
+        using var added = new ColdCore(_store, keepsApart: false);
+        added.Open.SkipTo(11);
+        added.Open.Add(new(11, TestArchive.Received, "edge1", 7, 11, TestArchive.Packed(TestArchive.Received, "first")));
+        added.Open.Commit(12);
+        Assert.Empty(added.Open.Losses.ListGaps([], added.Now, MaxSpans));
+        Assert.Equal(10UL, Assert.Single(added.Open.Losses.ListGaps([(1, 10)], added.Now, MaxSpans)).Last);
+        added.Archive.Time.Pass(TimeSpan.FromDays(29));
+        Assert.Empty(added.Open.Losses.ListGaps([(1, 10)], added.Now, MaxSpans));
+    }
+
+    [Fact]
+    public void A_damaged_block_stays_known_after_a_restart_and_its_write_off_lets_an_offload_end()
+    {
+        _core.Open.Tidy(_core.Now, long.MaxValue);
+        var damaged = _core.Open.Blocks.First(block => block.File.Channel == "");
+        damaged.File.MarkDamaged(damaged.Offset);
+        Assert.Equal(1, _core.Open.Repair.CountDamaged(_core.Now));
+        _core.Archive.Reopen();
+        var reported = _core.Open.Losses.ListGaps([], _core.Now, MaxSpans);
+        Assert.Equal(damaged.Head.Events, Assert.Single(reported).Events);
+
+        _core.Open.SetWriteOffs(reported);
+        Assert.Null(_core.Offload().Error);
+        Assert.Equal(0, _core.Tier.Offload(Batches));
+        Assert.Equal(_core.Archive.Expected().Count - damaged.Head.Events, _core.Events().Count);
+    }
+
+    [Fact]
+    public void Too_many_spans_are_joined_where_they_are_closest()
+    {
+        LostSpan[] spans = [new("", 1, 2), new("", 3, 4), new("", 6, 6), new("", 20, 21)];
+        Assert.Equal([new("", 1, 4), new("", 6, 6), new("", 20, 21)], LostSpan.Condense(spans, 8));
+        Assert.Equal([new("", 1, 6), new("", 20, 21)], LostSpan.Condense(spans, 2));
+    }
+
+    [Fact]
+    public async Task An_object_that_a_wrong_time_has_named_in_the_future_is_deleted_with_the_objects_after_it()
+    {
+        _core.Offload();
+        _core.Archive.Time.Wall += TimeSpan.FromDays(365);
+        _core.Add(1);
+        _core.Archive.Time.Wall -= TimeSpan.FromDays(365);
+        _core.Offload();
+        var future = _core.Objects[0];
+        _core.Add(1);
+        _core.Offload();
+        var slower = _core.Tier.Needs(_core.Now);
+
+        _core.Archive.Time.Pass(TimeSpan.FromDays(31));
+        _core.Settle();
+        Assert.DoesNotContain(future, _core.Objects);
+        _core.Archive.Reopen();
+        await _core.Tier.SweepAsync([slower], _core.Now, default);
+        Assert.Contains(future.Name, _store.Objects.Keys);
+        await _core.Tier.SweepAsync([], _core.Now, default);
+        Assert.DoesNotContain(future.Name, _store.Objects.Keys);
+    }
+
+    private (ColdObject Entry, byte[] Bytes) Lose(int index)
+    {
+        var entry = _core.Objects[index];
+        Assert.True(_store.Objects.TryRemove(entry.Name, out var bytes));
+        return (entry, bytes);
+    }
+
+    private ColdStatus Pass(TimeSpan time)
+    {
+        _core.Archive.Time.Pass(time);
+        return _core.Settle();
+    }
+
+    private string? Compare()
+    {
+        var comparison = _core.Tier.RequestComparison();
+        _core.Settle();
+        Assert.True(comparison.IsCompleted);
+        return comparison.GetAwaiter().GetResult();
+    }
+}

@@ -1,0 +1,95 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Replicated.Losses;
+
+namespace Massif.Mis.Core.Tests.Decisions;
+
+public sealed class WriteOffTests
+{
+    private static readonly DateTimeOffset Start = DateTimeOffset.UnixEpoch;
+    private static readonly HistoryLoss Period = new(HistoryLoss.AllChannels, 0, 0, Start, Start.AddHours(1));
+
+    private DecisionRig _rig = new(FeatureLevels.Level4);
+
+    private WriteOffsResponse Current => _rig.State.Get<AgreedWriteOffs>().Current;
+
+    [Fact]
+    public void A_write_off_is_recorded_once_and_survives_a_restart()
+    {
+        var loss = Period with { Channel = "events", First = 1, Last = 1, Events = 7 };
+        Assert.Null(Order(Period));
+        Assert.Null(Order(Period, loss, loss));
+        var snapshot = _rig.Test.Snapshot();
+        _rig = new(FeatureLevels.Level4) { Second = _rig.Second };
+        _rig.Test.Restore(snapshot);
+
+        Assert.Equal([Period, loss], Current.WriteOffs.Select(one => one.Loss));
+        Assert.Equal(("gone", "operator", 2L), (Current.WriteOffs[1].Reason, Current.WriteOffs[1].By, Current.Version));
+        Assert.True(Current.Covers("events", 1, 1));
+        Assert.False(Current.Covers("events", 1, 2) || Current.Covers("", 1, 1));
+    }
+
+    [Fact]
+    public void Positions_that_the_domain_has_not_reached_cannot_be_written_off()
+    {
+        Assert.Equal(RejectionCodes.Invalid, Order(Period with { First = 1, Last = 1_000 }));
+        Assert.Equal(RejectionCodes.Invalid, Order(Period with { Channel = HistoryLoss.Seals, Last = 255 }));
+    }
+
+    [Fact]
+    public void Invalid_texts_are_rejected()
+    {
+        HistoryLoss[] invalid =
+        [
+            Period with { Channel = "A B" }, Period with { First = 1 }, Period with { Until = Start.AddHours(-1) },
+            Period with { Events = -1 },
+        ];
+        Assert.All(invalid, loss => Assert.Equal(RejectionCodes.Invalid, Order(loss)));
+        string[] texts =
+        [
+            new WriteOffRequest("gone", []).ToText(), new WriteOffRequest(" ", [Period]).ToText(),
+            new WriteOffRequest("two\nlines", [Period]).ToText(), """{"reason":"gone","losses":[null]}""", "{",
+        ];
+        Assert.All(texts, text => Assert.Equal(RejectionCodes.Invalid, _rig.Order(DecisionKind.WriteOff, "operator", text)));
+    }
+
+    [Fact]
+    public void Their_number_is_bounded()
+    {
+        var all = Enumerable.Range(0, LossApi.MaxWriteOffs).Select(i => Period with { Events = i });
+        foreach (var some in all.Chunk(LossApi.MaxLossesPerDecision)) Assert.Null(Order(some));
+        Assert.Equal(RejectionCodes.Invalid, Order(Period));
+    }
+
+    [Fact]
+    public void A_write_off_expires_after_twice_the_longest_retention()
+    {
+        _rig = new(FeatureLevels.Level4, new(1) { Channels = new Dictionary<string, int> { ["events"] = 5 } });
+        Assert.Null(Order(Period));
+        _rig.Second += 9 * 86_400;
+        Assert.Null(Order(Period with { Events = 1 }));
+        Assert.Equal(2, Current.WriteOffs.Count);
+        _rig.Second += 2 * 86_400;
+        Assert.Null(Order(Period with { Events = 2 }));
+        Assert.Equal([1, 2], Current.WriteOffs.Select(one => one.Loss.Events));
+    }
+
+    [Fact]
+    public void Only_an_administrator_signs_it_under_the_approval_rule_of_the_domain()
+    {
+        Assert.Equal(RejectionCodes.Forbidden, _rig.Order(DecisionKind.WriteOff, "guest", new WriteOffRequest("gone", [Period]).ToText()));
+        var rules = new ApprovalRules(new Dictionary<string, ApprovalRule> { ["domain"] = new(2, 0) });
+        Assert.Equal(2, rules.For(DecisionKind.WriteOff)?.Admins);
+    }
+
+    [Fact]
+    public void Level_3_has_neither_the_decision_nor_the_state()
+    {
+        _rig = new(FeatureLevels.Level3);
+        Assert.Equal(RejectionCodes.Unsupported, Order(Period));
+        Assert.DoesNotContain(_rig.State.Applications, application => application.Name == "write-offs");
+    }
+
+    private string? Order(params HistoryLoss[] losses) =>
+        _rig.Order(DecisionKind.WriteOff, "operator", new WriteOffRequest("gone", losses).ToText());
+}
