@@ -85,7 +85,7 @@ internal sealed class ChartExport(string directory, DomainDescription domain)
         if (addAgents) ports.Add(new("agents", IsUdp: false, new(IPAddress.Any, PodSettings.AgentPort)));
         var settings = PodSettings.OfNode(file, ports.ConvertAll(port => port.Address), addAgents);
         Add(node.Id, YamlMap.Word(node.Role), ports, options.DataDirectory, settings);
-        AddNeeds(node.Id, YamlMap.Word(node.Role), PodNeeds.OfNode(options, options.Core?.Archive, settings));
+        AddNeeds(node.Id, YamlMap.Word(node.Role), PodNeeds.OfNode(options, options.ArchiveIn(domain), settings));
     }
 
     private void AddConsole(string id)

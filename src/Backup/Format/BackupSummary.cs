@@ -22,8 +22,11 @@ internal sealed record BackupSummary(
     /// <summary>Gets the number of events that a run has added; null if nothing was written.</summary>
     public long? Copied { get; init; }
 
-    /// <summary>Gets the number of events in the cold objects that it refers to; null if there are none.</summary>
+    /// <summary>Gets the number of events in the cold objects that it only refers to; null if there are none.</summary>
     public long? ColdEvents { get; init; }
+
+    /// <summary>Gets the number of the cold tier's keys in it; null without a cold tier.</summary>
+    public int? ColdKeys { get; init; }
 
     /// <summary>Summarizes a manifest.</summary>
     public static BackupSummary Of(Manifest manifest) => new(
@@ -31,14 +34,18 @@ internal sealed record BackupSummary(
         manifest.Point.LedgerSize, manifest.PartsOf(Part.Record).Count(), manifest.Parts.Sum(part => part.Bytes),
         manifest.Recipients.Count > 0, manifest.Gaps())
     {
-        ColdEvents = manifest.PartsOf(Part.Cold).Sum(part => part.Count) is > 0 and var cold ? cold : null,
+        ColdEvents = Coverage.CountReferred(manifest.Parts) is > 0 and var cold ? cold : null,
+        ColdKeys = manifest.ColdStore is not null || manifest.Parts.Any(part => part.Kind is Part.Cold or Part.ColdKey)
+            ? manifest.PartsOf(Part.ColdKey).Count()
+            : null,
     };
 
     /// <summary>Returns the contents as a phrase.</summary>
     public string Contents() => Invariant($"the state of {Time:u} (epoch {Epoch}), {Count(Events, "event", "events")}, ")
         + $"{Count(LedgerEntries, "ledger entry", "ledger entries")} and {Count(Records, "kept record", "kept records")}"
         + Invariant($" in {Bytes / 1048576.0:N1} MiB{(Encrypted ? ", encrypted" : "")}")
-        + (ColdEvents is { } cold ? $", and refers to {Count(cold, "event", "events")} in the cold tier, which was not read" : "");
+        + (ColdKeys is { } keys ? $", {(keys == 0 ? "without" : "with")} the keys of the cold tier" : "")
+        + (ColdEvents is { } cold ? $", and refers to {Count(cold, "event", "events")} in the cold tier" : "");
 
     /// <summary>Returns a number with its noun.</summary>
     public static string Count(long number, string one, string several) => Invariant($"{number:N0} {(number == 1 ? one : several)}");

@@ -30,6 +30,9 @@ internal sealed record Manifest(
     /// <summary>Gets the URL of the cold store; null unless f + 1 cores reported the same one.</summary>
     public string? ColdStore { get; init; }
 
+    /// <summary>Gets whether that store enforced Object Lock when the cores last compared their catalogs with it.</summary>
+    public bool IsColdStoreLocked { get; init; }
+
     /// <summary>Gets what the run could not fetch, one sentence each.</summary>
     public IReadOnlyList<string> Shortfalls { get; init; } = [];
 
@@ -71,6 +74,9 @@ internal sealed record Part(string Kind, long First = 0, long Last = 0)
     /// <summary>The length at which a part is closed. Its last item may exceed it.</summary>
     public const int TargetBytes = 8 * 1024 * 1024;
 
+    /// <summary>Gets the content of a part that only marks a range.</summary>
+    public static ReadOnlySpan<byte> NoContent => "\n"u8;
+
     /// <summary>Gets the SHA-256 of the file in hex, which is also its name.</summary>
     public string Sha256 { get; init; } = "";
 
@@ -80,7 +86,7 @@ internal sealed record Part(string Kind, long First = 0, long Last = 0)
     /// <summary>Gets the ID of its record, cold key or sharing of the evidence key, or how many of its bodies are erased.</summary>
     public string? Id { get; init; }
 
-    /// <summary>Gets the number of its events or shares, or of the bodies that it lacks.</summary>
+    /// <summary>Gets the number of its events or shares, or of the bodies or seals that it lacks.</summary>
     public long? Count { get; init; }
 
     /// <summary>Gets the sum of the indexes of the bodies that it lacks, which tells two such sets apart.</summary>
@@ -100,6 +106,9 @@ internal sealed record Part(string Kind, long First = 0, long Last = 0)
 
     /// <summary>Gets the channels whose events it lacks.</summary>
     public IReadOnlyList<string>? Except { get; init; }
+
+    /// <summary>Converts an agreed time.</summary>
+    public static DateTimeOffset TimeOf(long nanoseconds) => DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / TimeSpan.NanosecondsPerTick);
 
     /// <summary>Returns the channels and positions of its events.</summary>
     public ArchiveSpan ToSpan() => new(new(Only, Except ?? []), (ulong)First, (ulong)Last);

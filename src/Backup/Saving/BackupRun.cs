@@ -25,6 +25,15 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
 
     public bool StartsAtGap { get; set; } = start.StartsAtGap;
 
+    public string? ColdStore { get; set; } = start.ColdStore;
+
+    public bool IsColdStoreLocked { get; set; } = start.IsColdStoreLocked;
+
+    public bool IsEncrypted => start.Recipients.Count > 0;
+
+    /// <summary>Gets whether the cores lacked a seal when it was to be copied, because it had expired or was lost.</summary>
+    public bool HasSkippedSeals => PartsOf(Part.Seals).Any(part => part.Count != 0);
+
     public long CopiedEvents { get; private set; }
 
     private Manifest Current => start with
@@ -33,6 +42,8 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
         Erased = [.. Erased],
         FirstPosition = FirstPosition,
         StartsAtGap = StartsAtGap,
+        ColdStore = ColdStore,
+        IsColdStoreLocked = IsColdStoreLocked,
         Shortfalls = _shortfalls,
     };
 
@@ -48,6 +59,16 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
 
     /// <summary>Removes parts from the manifest. Their files stay until the commit.</summary>
     public void Remove(Predicate<Part> isObsolete) => _parts.RemoveAll(isObsolete);
+
+    /// <summary>Removes old events, except those that the cores still have, which the next run would copy again.</summary>
+    public void RemoveEventsOlderThan(int days, long firstOnCores)
+    {
+        var cutoff = start.Attestation.Time.AddDays(-days);
+        var lastOld = PartsOf(Part.Events).Where(part => part.Newest < cutoff).Select(part => part.Last).DefaultIfEmpty().Max();
+        var last = Math.Min(lastOld, firstOnCores - 1);
+        Remove(part => part.Kind is Part.Events or Part.Expired or Part.WrittenOff && part.Last <= last);
+        FirstPosition = Math.Max(FirstPosition, last + 1);
+    }
 
     /// <summary>Records something that could not be fetched.</summary>
     public void AddShortfall(string sentence) => _shortfalls.Add(sentence);

@@ -1,83 +1,163 @@
-using System.Text;
 using Massif.Archive;
 using Massif.Archive.Copies;
+using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Mis.Core.Cold;
 
 namespace Massif.Backup;
 
-/// <summary>Lists the cold objects that f + 1 cores have, so that their events need not be copied.</summary>
-/// <remarks>Each run replaces the lists, because objects expire and are repaired.</remarks>
-/// <param name="run">The backup.</param>
-/// <param name="cores">The cores.</param>
-/// <param name="copy">Copies as much of the end of a span as the cores can deliver.</param>
-internal sealed class ColdSaver(BackupRun run, ColdPeers cores, Action<ArchiveSpan> copy)
+/// <summary>Whether a backup copies the events of cold objects.</summary>
+internal enum ColdEvents
 {
-    /// <summary>Saves the lists.</summary>
+    /// <summary>It does unless Object Lock protects them.</summary>
+    Auto,
+
+    /// <summary>It does.</summary>
+    Copy,
+
+    /// <summary>It only refers to their objects, unless those are damaged.</summary>
+    Refer,
+}
+
+/// <summary>Saves the cold tier: the objects that f + 1 cores list, their keys, and their events unless a reference will do.</summary>
+/// <param name="run">The backup.</param>
+/// <param name="client">The connections to the cores.</param>
+/// <param name="domain">The domain.</param>
+/// <param name="options">The user's choices.</param>
+/// <param name="warn">Reports a line to the user.</param>
+internal sealed class ColdSaver(BackupRun run, VotingClient client, DomainDescription domain, BackupOptions options, Action<string> warn)
+{
+    // After so many intact objects in a row, the store is down, and each further one would only wait for its timeouts.
+    private const int MaxFailedCopies = 3;
+
+    private readonly ColdPeers _cores = new(client, domain);
+    private readonly List<ColdObject> _lost = [];
+    private readonly HashSet<string> _listedKeys = [];
+    private readonly HashSet<string> _referredKeys = [];
+    private long _referredEvents;
+    private int _failedCopies;
+    private ColdReferences? _references;
+
+    /// <summary>Gets the function that copies what the cores can deliver of the end of a span. It returns whether that is all.</summary>
+    public required Func<ArchiveSpan, bool> Copy { get; init; }
+
+    /// <summary>Gets the losses that an administrator has accepted.</summary>
+    public required WriteOffsResponse WriteOffs { get; init; }
+
+    /// <summary>Saves it. Whatever is neither copied nor confirmed in the store by this run becomes a shortfall.</summary>
     /// <param name="firstOf">Returns the position from which the cores have a channel. Null stands for the shared ones.</param>
     /// <param name="cancel">Ends it.</param>
     public async Task SaveAsync(Func<string?, long> firstOf, CancellationToken cancel)
     {
-        var earlier = run.Parts.Where(part => part.Kind is Part.Cold or Part.Expired).ToHashSet<Part>(ReferenceEqualityComparer.Instance);
-        var needs = await cores.ListChannelsAsync(cancel);
-        var lost = new List<ColdObject>();
-        foreach (var channel in needs.Keys)
+        var lists = new ColdLists(run);
+        var needs = await _cores.ListChannelsAsync(cancel);
+        if (needs.Count > 0) await SaveObjectsAsync(lists, needs.Keys, cancel);
+        if (lists.RemoveEarlier(needs, firstOf))
+            run.AddShortfall(ColdReferences.DescribeUnconfirmed("the cores no longer list some of them. See: massif status"));
+    }
+
+    private static ArchiveSpan SpanOf(ColdObject entry, (long First, long Last) range) =>
+        new(new(entry.Channel.Length == 0 ? null : entry.Channel, entry.ListExcept()), (ulong)range.First, (ulong)range.Last);
+
+    private async Task SaveObjectsAsync(ColdLists lists, IEnumerable<string> channels, CancellationToken cancel)
+    {
+        var confirmation = await _cores.ConfirmAsync(cancel);
+
+        // A comparison that fails once must not make a backup of a locked store copy the whole history.
+        if (confirmation.IsConfirmed) run.IsColdStoreLocked = confirmation.IsLocked;
+        var copiesAll = options.ColdEvents == ColdEvents.Copy || (options.ColdEvents == ColdEvents.Auto && !run.IsColdStoreLocked);
+        var keys = run.IsEncrypted || options.Verifies ? await new ColdKeyClient(client).GetAsync(cancel) : [];
+        run.ColdStore = await FindStoreAsync(cancel) ?? run.ColdStore;
+        if (options.Verifies)
+        {
+            var store = options.Store ?? ColdReferences.FindStore(domain, run.ColdStore);
+            _references = new(store, [.. options.StoreKeys, .. keys.SelectMany(core => core.Keys)]);
+        }
+
+        foreach (var channel in channels)
         {
             for (var last = (ulong)run.Point.Position; last > 0;)
             {
-                (var objects, last) = await cores.ListAsync(channel, last, cancel);
-                await Task.Run(() => objects.RemoveAll(entry => entry.IsDamaged && TryCopy(entry)), cancel);
-                lost.AddRange(objects.Where(entry => entry.IsDamaged));
-                Save(objects); // With the lost ones, because after a restore a gap would hide all history before it.
+                var page = await _cores.ListAsync(channel, last, confirmation.IsConfirmed ? confirmation : null, cancel);
+                if (copiesAll) await Task.Run(() => CopyIntact(page.Objects), cancel);
+                await SavePageAsync(lists, page.Objects, cancel);
+                last = page.Next;
             }
         }
 
-        if (lost.Count > 0)
+        ReportShortfalls(confirmation, copiesAll);
+        if (run.IsEncrypted) new ColdKeySaver(run, domain, warn).Save(keys, _listedKeys, _referredKeys);
+        else warn("WARNING: the backup is not encrypted, so the keys of the cold tier are left out. Keep a copy of them elsewhere.");
+    }
+
+    private async Task<string?> FindStoreAsync(CancellationToken cancel)
+    {
+        var stores = (await client.GetStatusAsync(cancel)).Replicas.Select(core => core.Report?.Retention?.ColdStore?.Store);
+        return client.Options.Votes.Identical(stores).FirstOrDefault()?.Split(" at ")[0]; // What follows is not a whole endpoint.
+    }
+
+    private void CopyIntact(List<ColdObject> objects)
+    {
+        // Adjacent objects share parts, so that a quiet domain does not get a file for every quarter of an hour.
+        var copies = new CopiedRanges(run.Parts);
+        foreach (var adjacent in ColdLists.SplitIntoRuns(objects.Where(entry => !entry.IsDamaged)))
         {
-            run.AddShortfall(FormattableString.Invariant(
-                $"Cold objects with {lost.Sum(entry => entry.Events):N0} events are lost or altered, such as {lost[0].Name}."));
+            foreach (var hole in copies.FindHoles(adjacent[0].Channel, (long)adjacent[^1].First, (long)adjacent[0].Last))
+                if (_failedCopies < MaxFailedCopies) Copy(SpanOf(adjacent[0], hole));
         }
 
-        // A list stays if the cores have lost its objects from their catalogs, because a restore can bring them back.
-        var current = run.PartsOf(Part.Cold).Where(part => !earlier.Contains(part)).ToLookup(part => part.Only);
-        foreach (var parts in earlier.GroupBy(part => part.Only))
+        // A copy ends at the first object that it cannot read. That must not keep the older ones out.
+        copies = new(run.Parts);
+        foreach (var entry in objects.Where(entry => !entry.IsDamaged && !copies.Has(entry)))
+            if (_failedCopies < MaxFailedCopies) _failedCopies = TryCopy(entry, copies) ? 0 : _failedCopies + 1;
+    }
+
+    private bool TryCopy(ColdObject entry, CopiedRanges copies) =>
+        copies.FindHoles(entry.Channel, (long)entry.First, (long)entry.Last).All(hole => Copy(SpanOf(entry, hole)));
+
+    private async Task SavePageAsync(ColdLists lists, List<ColdObject> objects, CancellationToken cancel)
+    {
+        var copies = new CopiedRanges(run.Parts);
+        var altered = await FindAlteredAsync(objects.FindAll(entry => !entry.IsDamaged && !copies.Has(entry)), cancel);
+        objects = objects.ConvertAll(entry => altered.Contains(entry) ? entry with { IsDamaged = true } : entry);
+
+        // The cores may still have the events of a damaged object on their own disks.
+        await Task.Run(() => objects.RemoveAll(entry => entry.IsDamaged && TryCopy(entry, copies)), cancel);
+        _lost.AddRange(objects.Where(entry => entry.IsDamaged && !WriteOffs.Covers(entry.Channel, entry.First, entry.Last)));
+        foreach (var entry in objects.Where(entry => !entry.IsDamaged))
         {
-            var (first, since) = (firstOf(parts.Key), needs.GetValueOrDefault(parts.Key ?? "", needs.GetValueOrDefault("")));
-            var expired = parts.Where(part => part.Kind == Part.Expired || (part.First < first && part.Oldest < since)).ToHashSet();
-            run.Remove(part => part.Only == parts.Key && earlier.Contains(part)
-                && (expired.Contains(part) || part.First >= first || Coverage.Holes(current[part.Only], part.First, part.Last) is []));
-            if (expired.MaxBy(part => part.Last) is not { } newest) continue;
-            var range = new Part(Part.Expired, expired.Min(part => part.First), Math.Min(newest.Last, first - 1));
-            run.Add(range with { Only = parts.Key, Except = newest.Except }, "\n"u8);
+            _listedKeys.Add(ColdKeys.IdOf(entry.Name));
+            if (copies.Has(entry)) continue;
+            _referredKeys.Add(ColdKeys.IdOf(entry.Name));
+            _referredEvents += entry.Events;
+        }
+
+        lists.Add(objects, copies); // With the lost ones, because after a restore a gap would hide all history before it.
+    }
+
+    private async Task<List<ColdObject>> FindAlteredAsync(List<ColdObject> referred, CancellationToken cancel)
+    {
+        try
+        {
+            return _references is null ? [] : await _references.FindLostAsync(referred, cancel);
+        }
+        catch (IOException failure)
+        {
+            run.AddShortfall(ColdReferences.DescribeUnconfirmed(failure.Message));
+            _references = null;
+            return [];
         }
     }
 
-    private bool TryCopy(ColdObject entry)
+    private void ReportShortfalls(ColdConfirmation confirmation, bool copiesAll)
     {
-        var only = entry.Channel.Length == 0 ? null : entry.Channel;
-        foreach (var (first, last) in Holes()) copy(new(new(only, entry.ListExcept()), (ulong)first, (ulong)last));
-        return Holes() is [];
-
-        List<(long First, long Last)> Holes() =>
-            Coverage.Holes(Coverage.EventsOf(run.PartsOf(Part.Events), only), (long)entry.First, (long)entry.Last);
-    }
-
-    private void Save(List<ColdObject> objects)
-    {
-        for (int start = 0, end = 1; start < objects.Count; end++)
-        {
-            var (newest, oldest) = (objects[start], objects[end - 1]);
-            if (end < objects.Count && end - start < ColdApi.PageSize && objects[end].Last + 1 == oldest.First
-                && objects[end].Except == oldest.Except) continue;
-            var part = new Part(Part.Cold, (long)oldest.First, (long)newest.Last)
-            {
-                Count = objects[start..end].Sum(entry => entry.IsDamaged ? 0 : entry.Events),
-                Oldest = DateTimeOffset.UnixEpoch.AddTicks(oldest.Ordered / TimeSpan.NanosecondsPerTick),
-                Only = newest.Channel.Length == 0 ? null : newest.Channel,
-                Except = newest.Except.Length == 0 ? null : newest.ListExcept(),
-            };
-            run.Add(part, Encoding.UTF8.GetBytes(string.Join('\n', objects[start..end].Select(entry => entry.ToLine()))));
-            start = end;
-        }
+        if (_lost.Count > 0) run.AddShortfall(ColdReferences.DescribeLoss(_lost));
+        if (_referredEvents > 0 && copiesAll)
+            run.AddShortfall($"Of the cold events, {BackupSummary.Count(_referredEvents, "was", "were")} not copied. See: massif status");
+        if (_referredEvents > 0 && !confirmation.IsConfirmed)
+            run.AddShortfall(ColdReferences.DescribeUnconfirmed(string.Join("; ", confirmation.Errors)));
+        if (confirmation.LostSeals > 0 && run.HasSkippedSeals)
+            run.AddShortfall("Cold objects with seals are lost or altered, so some events cannot be proved. See: massif status");
     }
 }

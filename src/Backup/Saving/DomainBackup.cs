@@ -1,5 +1,7 @@
 using Massif.Admin;
 using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
 using Massif.Ledger;
 using Massif.Vault;
 using NSec.Cryptography;
@@ -9,8 +11,21 @@ namespace Massif.Backup;
 /// <summary>The options of <c>massif domain backup</c>.</summary>
 /// <param name="Directory">The full path of the backup.</param>
 /// <param name="Recipients">The age keys to encrypt to. If there are none, those of the existing backup are used.</param>
-/// <param name="Verifies">Whether to read the existing files, to replace damaged ones.</param>
-internal sealed record BackupOptions(string Directory, IReadOnlyList<string> Recipients, bool Verifies);
+/// <param name="Verifies">Whether to read the existing files, to replace damaged ones, and the cold objects that it refers to.</param>
+internal sealed record BackupOptions(string Directory, IReadOnlyList<string> Recipients, bool Verifies)
+{
+    /// <summary>Gets whether the events of cold objects are copied.</summary>
+    public ColdEvents ColdEvents { get; init; }
+
+    /// <summary>Gets the age in days at which copied events are removed; null for never.</summary>
+    public int? KeepDays { get; init; }
+
+    /// <summary>Gets the store in which objects are verified; null for that of the cores.</summary>
+    public ColdSettings? Store { get; init; }
+
+    /// <summary>Gets keys for that, besides those of the cores.</summary>
+    public IReadOnlyList<byte[]> StoreKeys { get; init; } = [];
+}
 
 /// <summary>Creates or extends the backup of a running domain.</summary>
 /// <param name="session">The domain.</param>
@@ -34,6 +49,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         var recipients = ChooseRecipients(committed ?? progress);
         files = new(options.Directory) { Recipients = [.. recipients.Select(Age.ParseRecipient)] };
 
+        var began = TimeProvider.System.GetTimestamp();
         var attested = await StateFetcher.FetchAsync(session, cancel);
         var (domain, state) = (session.Domain, new SavedState(session.Domain, attested.Bytes));
         RequireCurrentTime(attested.Attestation.Time);
@@ -54,19 +70,25 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
             FirstPosition = earlier?.FirstPosition ?? long.MaxValue,
             StartsAtGap = earlier?.StartsAtGap ?? true,
             Erased = earlier?.Erased ?? [],
+            ColdStore = earlier?.ColdStore,
+            IsColdStoreLocked = earlier?.IsColdStoreLocked ?? false,
         });
+        BackupSummary summary;
         try
         {
             if (earlier is null) run.SaveProgress(); // Parts without any manifest would look like a damaged backup.
             await SaveAsync(run, state, client, ledger, isEncrypted: recipients.Count > 0, cancel);
             run.Add(new(Part.State), attested.Bytes);
-            return BackupSummary.Of(run.Commit()) with { Copied = run.CopiedEvents };
+            summary = BackupSummary.Of(run.Commit()) with { Copied = run.CopiedEvents };
         }
         catch (Exception failure) when (failure is IOException or OperationCanceledException)
         {
             TrySaveProgress(run);
             throw;
         }
+
+        if (summary.Complete) await ReportCompletionAsync(client, TimeProvider.System.GetElapsedTime(began), cancel);
+        return summary;
 
         async Task<bool> ContinuesAsync(Manifest manifest) => manifest.Point.LedgerSize <= state.Point.LedgerSize
             && manifest.Point.Position <= state.Point.Position && await LedgerSaver.ExtendsAsync(ledger, manifest.Point, cancel);
@@ -100,7 +122,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         var saver = new LedgerSaver(run, ledger, client, session.Domain);
         await saver.SaveChainAsync(cancel);
         await saver.SaveAsync(cancel);
-        await new EventSaver(run, client, session.Domain, ledger, session.Say).SaveAsync(cancel);
+        await new EventSaver(run, client, session.Domain, ledger, options, session.Say).SaveAsync(cancel);
         if (isEncrypted)
         {
             await evidence.SaveRecordsAsync(cancel);
@@ -110,6 +132,16 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         var records = BackupSummary.Count(state.Records.Count, "record", "records");
         session.Say($"WARNING: the backup is not encrypted, so kept evidence ({records}) and its key are left out. "
             + "To include them, use a new directory with --recipient.");
+    }
+
+    private async Task ReportCompletionAsync(VotingClient client, TimeSpan age, CancellationToken cancel)
+    {
+        var path = BackupApi.Completed.PathFor(new((long)age.TotalSeconds));
+        var cores = new BackupClient(client);
+        var responses = await Task.WhenAll(session.Domain.Replicas.Select(core => cores.PostAsync(core.Id, path, default, cancel)));
+        var failed = Array.FindAll(responses, response => response.Bytes is null);
+        if (responses.Length - failed.Length >= client.Options.OneCorrect) return;
+        session.Say($"WARNING: too few cores have recorded this backup, so massif status does not show it ({failed[0].Error}).");
     }
 
     private async Task<LedgerReader> OpenLedgerAsync(VotingClient client, BackupPoint point, CancellationToken cancel)

@@ -10,7 +10,8 @@ using Massif.Mis.Core.Healing;
 namespace Massif.Backup;
 
 /// <summary>Copies the archived events up to the state's position that a backup lacks, and verifies them as a core would.</summary>
-internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescription domain, LedgerReader ledger, Action<string> warn)
+internal sealed class EventSaver(
+    BackupRun run, VotingClient client, DomainDescription domain, LedgerReader ledger, BackupOptions options, Action<string> warn)
 {
     private const int Passes = 3, MaxChannels = 64;
 
@@ -30,15 +31,17 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
         {
             if (pass == 0 && domain.Has(Feature.ColdTier))
             {
-                await new ColdSaver(run, new(client, domain), Copy).SaveAsync(channel => Offered(ranges, channel), cancel);
-                var cores = run.PartsOf(Part.Cold).Any() ? (await client.GetStatusAsync(cancel)).Replicas : [];
-                if (cores.Count(core => core.Report?.Archive?.Cold?.Damaged > 0) > Faults)
-                    run.AddShortfall("The cores report lost or altered objects of events or seals in the cold tier. See: massif status");
+                var writeOffs = await ReadWriteOffsAsync(cancel);
+                await Task.Run(() => SkipWrittenOff(writeOffs, ChannelsIn(ranges), Copy), cancel);
+                var cold = new ColdSaver(run, client, domain, options, warn) { Copy = Copy, WriteOffs = writeOffs };
+                await cold.SaveAsync(channel => Offered(ranges, channel), cancel);
             }
 
             var (first, spans) = Plan(ranges);
             if (spans.Count == 0 || pass == Passes)
             {
+                var firstOnCores = ChannelsIn(ranges).Select(channel => Offered(ranges, channel)).Append(first).Min();
+                if (options.KeepDays is { } days) run.RemoveEventsOlderThan(days, firstOnCores);
                 var saved = Coverage.EventsOf(run.Parts, null).Select(part => part.First);
                 run.FirstPosition = saved.Append(first).Append(run.FirstPosition).Min();
                 run.StartsAtGap = run.StartsAtGap && run.FirstPosition > 1 && await ReportsGapAsync(cancel);
@@ -53,13 +56,45 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
         run.StartsAtGap = false;
         warn("WARNING: the cores have no archive, so the backup has no events.");
 
-        void Copy(ArchiveSpan span)
+        bool Copy(ArchiveSpan span)
         {
             if (needsHistory) fetcher.ReadHistory(cancel);
             needsHistory = false;
-            Save(fetcher, span, cancel);
+            return Save(fetcher, span, cancel);
         }
     }
+
+    private async Task<WriteOffsResponse> ReadWriteOffsAsync(CancellationToken cancel) => domain.Has(Feature.WriteOffs)
+        ? await client.QueryAsync(LossApi.WriteOffs, Empty.Value, cancel)
+            ?? throw new BackupException("fewer than f + 1 cores report the same write-offs. See: massif status")
+        : new([], 0);
+
+    /// <summary>Marks the written-off positions that the backup lacks, so that they are no gap, and no later copy ends at them.</summary>
+    private void SkipWrittenOff(WriteOffsResponse writeOffs, List<string> channels, Func<ArchiveSpan, bool> copy)
+    {
+        foreach (var loss in writeOffs.WriteOffs.Select(one => one.Loss).Where(loss => loss.Last > 0))
+        {
+            var only = loss.Channel is "" or HistoryLoss.AllChannels ? null : loss.Channel;
+            var end = Math.Min((long)loss.Last, run.Point.Position);
+            var settled = run.Parts.Where(part => part.Kind is Part.Events or Part.WrittenOff);
+            foreach (var (first, last) in Coverage.Holes(Coverage.EventsOf(settled, only), (long)loss.First, end))
+            {
+                // Other channels may have lost nothing, and a restore may have brought the events back.
+                foreach (var channel in only is null ? channels.Append("") : [only])
+                {
+                    foreach (var hole in new CopiedRanges(run.Parts).FindHoles(channel, first, last))
+                        copy(new(channel.Length == 0 ? new(null, channels) : new(channel, []), (ulong)hole.First, (ulong)hole.Last));
+                }
+
+                run.Add(new(Part.WrittenOff, first, last) { Only = only }, Part.NoContent);
+            }
+        }
+    }
+
+    /// <summary>Returns the channels with a retention of their own, which begin at other positions.</summary>
+    private List<string> ChannelsIn(IReadOnlyList<ArchiveResponse> ranges) =>
+        [.. new Votes(Faults).Items(ranges.Select(range => range.Channels?.Keys.Where(Person.IsChannel))).Take(MaxChannels)
+            .Order(StringComparer.Ordinal)];
 
     // An archive begins after its newest gap, just as it would after expiry. Only the status tells the two apart.
     private async Task<bool> ReportsGapAsync(CancellationToken cancel) => (await client.GetStatusAsync(cancel)).Replicas
@@ -84,8 +119,7 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
     private (long First, List<ArchiveSpan> Spans) Plan(IReadOnlyList<ArchiveResponse> ranges)
     {
         var (first, last, spans) = (Offered(ranges, null), run.Point.Position, new List<ArchiveSpan>());
-        // A channel with a retention of its own begins at another position.
-        var starts = new Votes(Faults).Items(ranges.Select(range => range.Channels?.Keys.Where(Person.IsChannel))).Take(MaxChannels)
+        var starts = ChannelsIn(ranges)
             .Union(run.PartsOf(Part.Cold).SelectMany(part => part.Only is { } only ? [only] : part.Except ?? []))
             .ToDictionary(name => name, name => Offered(ranges, name));
         // Where an earlier run has saved a channel alone, the shared parts leave it out.
@@ -116,7 +150,7 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
     private long Offered(IReadOnlyList<ArchiveResponse> ranges, string? channel) => Math.Max(1, long.CreateSaturating(
         new Votes(Faults).Lowest(ranges.Select(range => range.Channels?.GetValueOrDefault(channel ?? "", range.First) ?? range.First))));
 
-    private void Save(CopyFetcher fetcher, ArchiveSpan span, CancellationToken cancel)
+    private bool Save(CopyFetcher fetcher, ArchiveSpan span, CancellationToken cancel)
     {
         var (batches, first, last) = (new List<PlacedBatch>(), span.Last + 1, span.Last);
         var (bytes, unpacked, singleCore) = (0L, 0L, 0UL);
@@ -130,6 +164,7 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
         }
 
         Close();
+        return first <= span.First;
 
         void Close()
         {
@@ -139,6 +174,7 @@ internal sealed class EventSaver(BackupRun run, VotingClient client, DomainDescr
             var part = new Part(Part.Events, (long)first, (long)last)
             {
                 Count = batches.Sum(batch => (long)batch.Batch.Count),
+                Newest = batches.Count == 0 ? null : Part.TimeOf(batches.Max(batch => batch.Time)),
                 Only = span.Channels.Only,
                 Except = span.Channels.Except is [] ? null : span.Channels.Except,
             };

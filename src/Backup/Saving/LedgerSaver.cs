@@ -114,7 +114,7 @@ internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger, VotingClie
             if (index > last) break;
             if (leaf.Commitment is null || (leaf.IsErasable && run.Erased.Contains(index))) continue;
             if ((body ?? (ofSeals ? await FindSealAsync(index, leaf, cancel) : null)) is { } present) present.Write(content);
-            else if (!ofSeals) missing = (missing.Count + 1, missing.Sum + index);
+            else missing = (missing.Count + 1, missing.Sum + index);
             if (content.WrittenCount < Part.TargetBytes || index == last) continue;
             yield return Close(index);
             (content, missing, first) = (new(), default, index + 1);
@@ -123,7 +123,7 @@ internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger, VotingClie
         yield return Close(last);
 
         (Part, ReadOnlyMemory<byte>) Close(long end) => (
-            ofSeals ? new(kind, first, end)
+            ofSeals ? new(kind, first, end) { Count = missing.Count }
                 : new(kind, first, end) { Count = missing.Count, Lacking = missing.Sum, Id = ErasuresIn(first, end) },
             content.WrittenMemory);
     }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using Massif.Admin;
 using Massif.Backup;
 using Massif.Contracts;
@@ -9,24 +10,54 @@ namespace Massif.Cli;
 /// <summary><c>massif domain backup</c> and <c>massif domain restore</c>.</summary>
 internal static class DomainBackupCommands
 {
+    private const int MaxKeepDays = 36_500; // As for the archive.
+
     public static Command CreateBackup()
     {
         var directory = new Argument<string>("DIR") { Description = "A new or empty directory, or an earlier backup of this domain." };
         var recipients = RecipientOption.Create("--recipient");
-        var verify = new Option<bool>("--verify") { Description = "Also read the existing files, and replace damaged ones." };
+        var verify = new Option<bool>("--verify")
+        {
+            Description = "Also replace damaged files, and check the cold objects that the backup refers to in their store.",
+        };
+        var coldEvents = new Option<string?>("--cold-events")
+        {
+            Description = "Copy the cold events, or only refer to their objects. Default: copy, unless Object Lock protects them.",
+        };
+        coldEvents.AcceptOnlyFromAmong("copy", "refer");
+        var keepDays = new Option<int?>("--keep-days")
+        {
+            Description = "Remove events that are older than this from the backup, once the cores no longer have them. Default: never.",
+            HelpName = "N",
+        };
+        var store = new ColdStoreOptions(isRequired: false);
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var command = new Command(
             "backup",
             "Back up the replicated state, the events, the ledger and kept evidence of a running domain. A later run copies only what " +
-            "is new. Kept evidence is included only with --recipient. This requires the role admin.\n\n" +
+            "is new. Kept evidence and the cold keys are included only with --recipient. This requires the role admin.\n\n" +
             "Exit status:\n0: The backup is complete.\n1: It has a gap, or the run failed and left the previous backup as it was.\n" +
             "2: Invalid arguments or configuration.")
         {
-            directory, recipients, verify, json,
+            directory, recipients, verify, coldEvents, keepDays, json,
         };
+        store.AddTo(command);
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(keepDays)?.Tokens is [{ Value: var text }] && !IsDays(text))
+                result.AddError($"--keep-days is {text}; allowed: 1 to {MaxKeepDays}.");
+        });
         command.Bind(async (parse, session, cancel) =>
         {
-            var options = new BackupOptions(FullPath(parse.GetValue(directory)!), parse.GetValue(recipients)!, parse.GetValue(verify));
+            var options = new BackupOptions(FullPath(parse.GetValue(directory)!), parse.GetValue(recipients)!, parse.GetValue(verify))
+            {
+                ColdEvents = parse.GetValue(coldEvents) is { } choice ? Enum.Parse<ColdEvents>(choice, ignoreCase: true) : ColdEvents.Auto,
+                KeepDays = parse.GetValue(keepDays),
+                Store = store.Read(parse),
+                StoreKeys = store.ReadKeys(parse),
+            };
+            if (!options.Verifies && (options.Store is not null || options.StoreKeys.Count > 0))
+                throw Failure.Invalid("--store and --key apply only with --verify.");
             return await GuardAsync("The backup failed", async () =>
             {
                 RequireAdmin(session);
@@ -46,11 +77,15 @@ internal static class DomainBackupCommands
     {
         var directory = new Argument<string>("DIR") { Description = "A directory that \"massif domain backup\" wrote." };
         var identity = IdentityOption();
-        var verify = new Option<bool>("--verify") { Description = "Only check the backup. This needs no running node." };
+        var verify = new Option<bool>("--verify")
+        {
+            Description = "Only check the backup, and the cold objects that it refers to in their store. This needs no running node.",
+        };
         var json = new Option<bool>("--json") { Description = "With --verify, print one JSON object." };
         var lost = new Option<string[]>("--lost") { Description = "A node that gets new keys. Repeatable.", HelpName = "ID" };
         var newKeys = new Option<bool>("--new-keys") { Description = "Give all nodes new keys." };
         var skip = new Option<bool>("--skip-damaged") { Description = "Restore what is intact of a damaged backup." };
+        var store = new ColdStoreOptions(isRequired: false);
         var domain = OperatorAccess.DomainOption();
         var command = new Command(
             "restore",
@@ -62,6 +97,7 @@ internal static class DomainBackupCommands
         {
             directory, identity, verify, json, lost, newKeys, skip, domain, yes,
         };
+        store.AddTo(command);
         command.Validators.Add(result =>
         {
             if (result.GetValue(json) && !result.GetValue(verify)) result.AddError("--json applies only with --verify.");
@@ -77,8 +113,9 @@ internal static class DomainBackupCommands
                 Yes = parse.GetValue(yes),
             };
             if (!parse.GetValue(verify)) return await RestoreAsync(session, options, cancel);
-            var summary = BackupSummary.Of(Open(session, options).Manifest);
-            return Print(parse, session, summary, parse.GetValue(json), $"Verified {options.Directory}. It has {summary.Contents()}.");
+            var summary = await VerifyAsync(session, Open(session, options), store.Read(parse), store.ReadKeys(parse), cancel);
+            var verdict = summary.Complete ? $"Verified {options.Directory}" : $"{options.Directory} is incomplete";
+            return Print(parse, session, summary, parse.GetValue(json), $"{verdict}. It has {summary.Contents()}.");
         });
         return command.WithExamples(
             "massif domain restore /mnt/backup/massif --identity backup.key --verify",
@@ -103,6 +140,17 @@ internal static class DomainBackupCommands
             RequireAdmin(session, backup.Later is [.., var last] && last.Domain.Epoch > session.Domain.Epoch ? last.Domain : null);
             return await new DomainRestore(session, backup, options).RunAsync(cancel) ? ExitCodes.Ok : ExitCodes.Failed;
         });
+    }
+
+    private static async Task<BackupSummary> VerifyAsync(
+        DomainSession session, OpenBackup backup, ColdSettings? store, IReadOnlyList<byte[]> keys, CancellationToken cancel)
+    {
+        // The store may have moved, so the newest description counts.
+        var domain = backup.Later is [.., var newest] ? newest.Domain : session.Domain;
+        store ??= ColdReferences.FindStore(domain, backup.Manifest.ColdStore);
+        var errors = await new ColdReferences(store, [.. keys, .. backup.ColdKeys]).VerifyAsync(backup, cancel);
+        var summary = BackupSummary.Of(backup.Manifest);
+        return summary with { Gaps = [.. summary.Gaps, .. errors] };
     }
 
     private static OpenBackup Open(DomainSession session, RestoreOptions options)
@@ -144,6 +192,9 @@ internal static class DomainBackupCommands
             throw Failure.NotDone($"{what}: {failure.Message.TrimEnd('.')}.");
         }
     }
+
+    private static bool IsDays(string text) =>
+        int.TryParse(text, CultureInfo.InvariantCulture, out var days) && days is > 0 and <= MaxKeepDays;
 
     private static string FullPath(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
 }

@@ -23,6 +23,20 @@ public sealed class CoverageTests
         Assert.Single(GapsOf(5, Events(5, 9), Events(10, 14) with { Except = ["short"] }, Events(15, 20))),
         StringComparison.Ordinal);
 
+    [Fact]
+    public void Only_cold_events_without_a_copy_count_as_referred()
+    {
+        Part[] lists = [new(Part.Cold, 1, 9) { Count = 90 }, new(Part.Cold, 10, 19) { Count = 100, Uncopied = 30 }];
+        Assert.Equal(120, Coverage.CountReferred(lists));
+        Assert.Equal(30, Coverage.CountReferred([.. lists, Events(1, 4), Events(5, 12), Events(14, 20)]));
+        Assert.Equal(0, Coverage.CountReferred([.. lists, Events(1, 20)]));
+        Assert.Equal(90, Coverage.CountReferred([lists[0] with { Only = "own" }, Events(1, 20) with { Except = ["own"] }]));
+    }
+
+    [Fact]
+    public void The_holes_between_copies_are_cut_to_the_range() => Assert.Equal(
+        [(6L, 7L), (10L, 11L), (15L, 16L)], new CopiedRanges([Events(2, 3), Events(8, 9), Events(12, 14)]).FindHoles("", 6, 16));
+
     private static Part Events(long first, long last) => new(Part.Events, first, last);
 
     private static IReadOnlyList<string> GapsOf(long first, params Part[] parts)
