@@ -14,6 +14,8 @@ public sealed partial class DomainTests
 {
     public static TheoryData<string> Releases => [.. Corpus.Releases];
 
+    public static TheoryData<string> ReleasesWithBackup => [.. Corpus.ReleasesWith("restored.tsv")];
+
     // One test with several stages, because starting the nodes is what takes the time.
     [Theory]
     [MemberData(nameof(Releases))]
@@ -41,14 +43,37 @@ public sealed partial class DomainTests
         await domain.StartAsync(
             "dom/nodes/core3", "dom/nodes/relay1", "dom/nodes/gateway1", "dom/nodes/edge1", "dom/partners/edge1", "dom/nodes/edge2");
         await domain.StartAgentAsync("agent/agent.yaml");
+        if (File.Exists("enrolled/agent.yaml")) await domain.StartAgentAsync("enrolled/agent.yaml");
 
         var sent = await File.ReadAllLinesAsync("lines.txt");
         await domain.WaitAsync(
             () => Task.FromResult(!sent.Except(Written()).Any()), () => $"Not delivered: {string.Join(' ', sent.Except(Written()))}");
         await WaitForSearchAsync(domain, sent.Length);
+        await WaitForContentsAsync(domain, release, "contents.tsv");
         await RecordedDomain.SucceedAsync("people", "set", "carol", "analyst", "--domain", "dom");
         await SignInAsync(domain);
         Assert.Equal(sent.Order(StringComparer.Ordinal), Written().Order(StringComparer.Ordinal));
+    }
+
+    [Theory]
+    [Trait(Tier.Name, Tier.System)]
+    [MemberData(nameof(ReleasesWithBackup))]
+    public async Task Cores_that_lost_their_data_are_restored_from_the_recorded_backup_and_cold_store(string release)
+    {
+        await using var domain = new RecordedDomain(release);
+        var cores = Directory.GetDirectories("dom/nodes", "core*");
+        foreach (var core in cores) Directory.Delete($"{core}/data", recursive: true);
+        await domain.StartMembersAsync();
+        await domain.StartAsync(cores);
+        await WaitForSuccessAsync(domain, "domain restore domain-backup --identity backup.key --yes --domain dom");
+        await WaitForContentsAsync(domain, release, "restored.tsv");
+    }
+
+    private static async Task WaitForContentsAsync(RecordedDomain domain, string release, string file)
+    {
+        if (!Corpus.ReleasesWith(file).Contains(release)) return;
+        foreach (var row in Corpus.Lines(release, file).Select(line => line.Split('\t')))
+            await WaitForSuccessAsync(domain, command: row[1], expected: row[0]);
     }
 
     private static string[] NodeFilesIn(string directory) => Directory.GetFiles(directory, "node.yaml");
@@ -145,7 +170,7 @@ public sealed partial class DomainTests
             () => $"A search should count {count} events: {last}");
     }
 
-    private static async Task WaitForSuccessAsync(RecordedDomain domain, string command)
+    private static async Task WaitForSuccessAsync(RecordedDomain domain, string command, string expected = "")
     {
         (int Code, string Output, string Error) last = default;
         await domain.WaitAsync(
@@ -155,9 +180,10 @@ public sealed partial class DomainTests
                 var arguments = command.Split(' ');
                 if (arguments.SkipWhile(one => one != "--out").ElementAtOrDefault(1) is { } written && Directory.Exists(written))
                     Directory.Delete(written, recursive: true);
-                return (last = await RecordedDomain.RunAsync(arguments)).Code == 0;
+                last = await RecordedDomain.RunAsync(arguments);
+                return last.Code == 0 && last.Output.Contains(expected, StringComparison.Ordinal);
             },
-            () => $"massif {command}: {last}");
+            () => $"massif {command} should succeed and print \"{expected}\": {last}");
     }
 
     /// <summary>Returns the marker of each recorded line in the gateway's output file.</summary>

@@ -6,6 +6,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Massif.Cli;
 using Massif.Configuration;
 using Massif.Domain;
@@ -23,7 +24,7 @@ namespace Massif.Compatibility.Tests.Data;
 /// The directories of a release, unpacked into a temporary directory, with nodes of this version running on them in this process. That
 /// directory becomes the working directory, because the recorded outputs write below it.
 /// </summary>
-internal sealed class RecordedDomain : IAsyncDisposable
+internal sealed partial class RecordedDomain : IAsyncDisposable
 {
     private const string RecordedHost = "127.28.0.1", RecordedPartner = "127.28.0.2";
 
@@ -54,11 +55,11 @@ internal sealed class RecordedDomain : IAsyncDisposable
     public static string WithOwnAddresses(string text) =>
         text.Replace(RecordedHost, Host, StringComparison.Ordinal).Replace(RecordedPartner, Partner, StringComparison.Ordinal);
 
-    /// <summary>Makes the files below a directory independent of the addresses and the date of the recording.</summary>
+    /// <summary>Makes the files below a directory independent of the addresses, the path and the date of the recording.</summary>
     public static void Relocate(string directory)
     {
         foreach (var file in Directory.GetFiles(directory, "*.yaml", SearchOption.AllDirectories))
-            File.WriteAllText(file, WithOwnAddresses(File.ReadAllText(file)));
+            File.WriteAllText(file, RecordedRoot().Replace(WithOwnAddresses(File.ReadAllText(file)), _ => Environment.CurrentDirectory));
 
         // Only the certificates of clients and of their CA can expire: those of nodes are pinned by key.
         var clients = Directory.GetFiles(directory, "cert.pem", SearchOption.AllDirectories)
@@ -192,6 +193,9 @@ internal sealed class RecordedDomain : IAsyncDisposable
             recorded.SerialNumberBytes.Span);
         File.WriteAllText(file, valid.ExportCertificatePem() + "\n");
     }
+
+    [GeneratedRegex(@"/tmp/massif-corpus\.\w+/files")]
+    private static partial Regex RecordedRoot();
 
     private sealed class Logger(string node, ConcurrentQueue<string> lines) : ILogger
     {

@@ -18,13 +18,36 @@ public sealed partial class MigrationTests
     private const int StatesPerLog = 6;
 
     private static readonly string Golden = Path.Combine(AppContext.BaseDirectory, "../../../Replay/level3.tsv");
+    private static readonly string[] ReleasesBelowLevel3 = ["0.1.0", "0.2.0"];
 
-    /// <remarks>Run it with <c>MASSIF_REWRITE=1</c> after an intended change. That is allowed only until level 3 is released.</remarks>
+    /// <remarks>Release 0.3.0 wrote these hashes, so they never change.</remarks>
     [Fact]
     public void Released_states_migrate_whole_and_to_the_recorded_bytes()
     {
         var migrated = new SortedDictionary<string, byte[]>(StringComparer.Ordinal); // A hash chain for each section.
-        foreach (var log in Corpus.Files("replay", "*.jsonl.gz"))
+        foreach (var (core, description, rules) in StatesOf(ReleasesBelowLevel3))
+        {
+            foreach (var (name, bytes) in Migrate(core, description, rules))
+                migrated[name] = SHA256.HashData([.. migrated.GetValueOrDefault(name, []), .. bytes]);
+        }
+
+        Assert.Equal(File.ReadAllLines(Golden), migrated.Select(section => $"{section.Key}\t{Convert.ToHexStringLower(section.Value)}"));
+    }
+
+    [Fact]
+    public void A_state_of_level_3_is_not_migrated_again()
+    {
+        foreach (var (core, description, rules) in StatesOf(["0.3.0"]).Where(state => state.Core.Domain.Has(Feature.StoredRecords)))
+        {
+            using var newest = Upgrade(core, description, rules, FeatureLevels.Newest);
+            AssertSameSections(core, newest);
+        }
+    }
+
+    /// <summary>Returns some of the states in each log of the releases. Each is valid until the next is requested.</summary>
+    private static IEnumerable<(CoreAdapter Core, string Description, string Rules)> StatesOf(string[] releases)
+    {
+        foreach (var log in Corpus.Files("replay", "*.jsonl.gz").Where(log => releases.Contains(log.Split('/')[0])))
         {
             using var core = new ReplayCore();
             var steps = ReplayStep.ReadAll(Corpus.PathOf(log)).ToList();
@@ -35,25 +58,37 @@ public sealed partial class MigrationTests
                 else if (step.Op != "restore") core.Execute(step);
                 if (step.Op == "rules") rules = step.Text!;
                 if (step.Op is "epoch" or "recover") description = step.Text!;
-                if (step.Op != "end" || (cuts - ++cut) % ((cuts / StatesPerLog) + 1) != 0) continue;
-                foreach (var (name, bytes) in Migrate(core.Core, description, rules))
-                    migrated[name] = SHA256.HashData([.. migrated.GetValueOrDefault(name, []), .. bytes]);
+                if (step.Op == "end" && (cuts - ++cut) % ((cuts / StatesPerLog) + 1) == 0) yield return (core.Core, description, rules);
             }
         }
+    }
 
-        string[] lines = [.. migrated.Select(section => $"{section.Key}\t{Convert.ToHexStringLower(section.Value)}")];
-        if (Environment.GetEnvironmentVariable("MASSIF_REWRITE") == "1") File.WriteAllLines(Golden, lines);
-        Assert.Equal(File.ReadAllLines(Golden), lines);
+    private static CoreAdapter Upgrade(CoreAdapter old, string description, string rules, int level)
+    {
+        var checkpoint = new ArrayBufferWriter<byte>();
+        old.Checkpoint(checkpoint);
+        var next = new CoreAdapter($"{Level().Replace(description, "")}\n{FeatureLevels.Key}: {level}\n", rules, new MemoryDisk());
+        Assert.True(next.TryRestore(checkpoint.WrittenSpan));
+        return next;
+    }
+
+    /// <summary>Compares the sections that the newest level stores in the same version as level 3.</summary>
+    private static void AssertSameSections(CoreAdapter level3, CoreAdapter newest)
+    {
+        foreach (var before in level3.Host.State.Applications)
+        {
+            var after = newest.Host.State.Applications.Single(one => one.Name == before.Name);
+            if (after.Version == before.Version) Assert.True(BytesOf(before).SequenceEqual(BytesOf(after)), $"{before.Name} differs");
+        }
     }
 
     /// <summary>Returns the sections at level 3, after checking that the old bytes can be rebuilt from them.</summary>
     private static List<(string Name, byte[] Bytes)> Migrate(CoreAdapter old, string description, string rules)
     {
-        var checkpoint = new ArrayBufferWriter<byte>();
-        old.Checkpoint(checkpoint);
-        using var next = new CoreAdapter($"{Level().Replace(description, "")}\n{FeatureLevels.Key}: 3\n", rules, new MemoryDisk());
+        using var next = Upgrade(old, description, rules, FeatureLevels.Level3);
+        using var newest = Upgrade(old, description, rules, FeatureLevels.Newest);
+        AssertSameSections(next, newest); // An upgrade may skip a level.
         using var back = new CoreAdapter(description, rules, new MemoryDisk());
-        Assert.True(next.TryRestore(checkpoint.WrittenSpan));
         var sections = new List<(string, byte[])>();
         foreach (var (before, after) in old.Host.State.Applications.Zip(back.Host.State.Applications))
         {

@@ -38,7 +38,7 @@ internal sealed class FrameSamples : IDisposable
 
     private delegate T? Reader<T>(ref WireReader reader);
 
-    public IEnumerable<FrameSample> All => [.. Ordering(), .. Outputs(), .. Registers(), .. Overlay()];
+    public IEnumerable<FrameSample> All => [.. Ordering(), .. Outputs(), .. Registers(), .. Overlay(), .. Level3()];
 
     public void Dispose()
     {
@@ -100,6 +100,26 @@ internal sealed class FrameSamples : IDisposable
             new(
                 "TopicDirect", DirectFrame.Build(new(new(8), 42), Body),
                 frame => DirectFrame.TryRead(frame, out var origin, out var bundle) ? DirectFrame.Build(origin, bundle) : []),
+        ];
+    }
+
+    private static List<FrameSample> Level3()
+    {
+        FrameSample Refill(FrameType type) => new(
+            $"{type}", RefillFrames.Build(type, 42, Body),
+            frame => RefillFrames.TryRead(BodyOf(frame), out var position, out var content)
+                ? RefillFrames.Build(type, position, content.Span)
+                : []);
+        return
+        [
+            Sample("a quiet request", new QuietRequest(true, One, 99), one => one.ToBytes(), body => QuietRequest.Read(body)!.Value),
+            Sample(
+                "a quiet notice", new QuietNotice(Digest.Of(Body), 99, Body), one => one.ToBytes(), body => QuietNotice.Read(body)!.Value),
+            Sample("a feed mark", new FeedMark(3, Edge, 7, 42), one => one.ToBytes(), body => FeedMark.Read(body)),
+            Sample(
+                "RefillRequest", new RefillRequest(5, 42, 7, true), one => RefillFrames.Build(one),
+                frame => RefillFrames.ReadRequest(BodyOf(frame))!.Value),
+            .. new[] { FrameType.RefillRecord, FrameType.RefillBatch, FrameType.RefillLack }.Select(Refill),
         ];
     }
 

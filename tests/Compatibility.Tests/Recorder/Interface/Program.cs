@@ -6,6 +6,7 @@ using Massif.Mis.Edge.Pipeline;
 using Massif.Outputs;
 
 // Usage: recorder CHECKOUT OUTPUT. Writes commands.txt and configuration-keys.tsv.
+const int KeysPerProbe = 80; // The program reports only its first errors.
 var (checkout, output) = (args[0], args[1]);
 File.WriteAllLines(Path.Combine(output, "commands.txt"), Commands(CommandLine.Create(), "massif"));
 
@@ -63,14 +64,17 @@ async Task<bool> ExploreAsync(string file, string template, IEnumerable<string> 
     if (await ConfigProbe.UnknownKeysAsync(directory.FullName, file, template, []) is not []) return false;
     var section = template[(template.LastIndexOf('{') + 1)..];
     var keys = words.Except(Regex.Matches(section, @"(\w+): ").Select(match => match.Groups[1].Value)).ToList();
-    var unknown = await ConfigProbe.UnknownKeysAsync(directory.FullName, file, template, keys);
-    if (unknown is null)
+    foreach (var some in keys.Chunk(KeysPerProbe).ToList())
     {
-        Console.Error.WriteLine($"Some candidate hides the unknown keys in {file}: {template}");
-        return false;
+        if (await ConfigProbe.UnknownKeysAsync(directory.FullName, file, template, some) is not { } unknown)
+        {
+            Console.Error.WriteLine($"Some candidate hides the unknown keys in {file}: {template}");
+            return false;
+        }
+
+        keys.RemoveAll(unknown.Contains);
     }
 
-    keys = [.. keys.Except(unknown)];
     lines.Add($"{file}\t{template}\t{string.Join(' ', keys)}");
     foreach (var key in keys)
     {

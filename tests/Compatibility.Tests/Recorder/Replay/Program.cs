@@ -4,15 +4,19 @@ using Massif.Compatibility.Recorder;
 var (checkout, output) = (args[0], args[1]);
 (string Name, Action<Scenario> Run)[] scenarios =
 [
+    ("access", AccessScenario.Run),
     ("alarms", AlarmScenario.Run),
     ("audit", AuditScenario.Run),
+    ("cases", CaseScenario.Run),
     ("commands", CommandScenario.Run),
     ("detection", scenario => DetectionScenario.Run(scenario, checkout)),
     ("domain", DomainScenario.Run),
     ("evidence", EvidenceScenario.Run),
+    ("fleet", FleetScenario.Run),
     ("inventories", InventoryScenario.Run),
     ("limits", LimitScenario.Run),
     ("outputs", OutputScenario.Run),
+    ("patterns", PatternScenario.Run),
     ("permissions", PermissionScenario.Run),
     ("policies", PolicyScenario.Run),
     ("proposals", ProposalScenario.Run),
@@ -20,7 +24,9 @@ var (checkout, output) = (args[0], args[1]);
     ("rules", RuleScenario.Run),
     ("signatures", SignatureScenario.Run),
     ("syntax", SyntaxScenario.Run),
+    ("time", TimeScenario.Run),
     ("topics", TopicScenario.Run),
+    ("tuning", TuningScenario.Run),
     ("upgrade", UpgradeScenario.Run),
 ];
 var (surprises, only) = (0, Environment.GetEnvironmentVariable("SCENARIOS")?.Split(','));

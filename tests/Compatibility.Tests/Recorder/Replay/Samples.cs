@@ -27,6 +27,17 @@ internal static class Samples
         yield return ("diversity", Pool(s).ToString());
     }
 
+    /// <summary>Returns a decision of each kind that feature level 3 added for administrators.</summary>
+    public static IEnumerable<(string Kind, string Text)> OfLevel3(Scenario s, int n)
+    {
+        var search = new CaseAttachment(null, $"user{n}", s.Now.AddHours(-1), s.Now, n);
+        yield return ("incidents", new IncidentEdit(IncidentEdit.Attach, s.LastAlarm, Attachments: [search]).ToString());
+        yield return ("tokens", AccessScenario.Create(AccessScenario.Token($"token-{n}")));
+        yield return ("groups", new GroupEdit($"group-{n}", PersonRole.Viewer).ToString());
+        yield return ("fleet", FleetScenario.Set($"group/g{n}", 0, "pipeline: []"));
+        yield return ("tuning", new TuningEdit(TuningEdit.Except, ["guess"], "ours", 60, $"user.name:user{n}").ToString());
+    }
+
     public static DomainDescription WithWardens(DomainDescription domain) =>
         DomainEdit.Next(domain, [.. domain.Nodes.Select(Fixture.WithWarden)]);
 

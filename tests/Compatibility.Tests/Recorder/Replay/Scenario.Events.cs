@@ -26,7 +26,8 @@ internal sealed partial class Scenario
         var builder = new BatchBuilder();
         foreach (var draft in events) Expect(builder.TryAdd(draft), "an event to fit into its batch");
         var batch = builder.Build();
-        Payload([.. new BatchPacker().Pack(batch, Domain.FeatureLevel > FeatureLevels.Level1)], batch.Length, edge, streamClass, age);
+        var packed = new BatchPacker().Pack(batch, Domain.Has(Feature.ColumnarBatches), allowsTypes: Domain.Has(Feature.Segments));
+        Payload([.. packed], batch.Length, edge, streamClass, age);
     }
 
     public void Payload(byte[] payload, int unpackedLength, string edge = "edge1", StreamClass streamClass = StreamClass.Bulk, long age = 0)

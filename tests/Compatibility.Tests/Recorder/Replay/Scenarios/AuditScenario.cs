@@ -36,7 +36,7 @@ internal static class AuditScenario
         s.Audit("core/core4", Line("poll"), Outcome.Rejected, -100);
 
         s.Apply("ann", "ledger", "erase: [0, 3, 3]");
-        s.Apply("web/ada", "ledger", $"erase: [{string.Join(", ", Enumerable.Range(1, 70))}]");
+        s.Apply("bob", "ledger", $"erase: [{string.Join(", ", Enumerable.Range(1, 70))}]");
         foreach (var text in new[] { "erase: []", "erase: [1000000]", "erase: [-1, x, [2]]", "erase: [1]\nreason: x", "erase: 1" })
             s.Reject("ann", "ledger", text);
         s.Cut("the block closes", 3);

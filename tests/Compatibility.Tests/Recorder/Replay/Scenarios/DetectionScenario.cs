@@ -3,7 +3,7 @@ using Massif.Events;
 using Massif.Get.Definitions;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Parsers;
-using Massif.Replicated.Rules;
+using Massif.RuleFiles;
 
 namespace Massif.Compatibility.Recorder;
 
@@ -47,7 +47,7 @@ internal static class DetectionScenario
         foreach (var seconds in new[] { 1, 700, 4 * 3600, 8 * 86_400 }) s.Cut("windows pass and alarms close", seconds);
     }
 
-    private static EventDraft Parse(Scenario s, string line, IReadOnlyDictionary<string, string>? fields = null)
+    public static EventDraft Parse(Scenario s, string line, IReadOnlyDictionary<string, string>? fields = null)
     {
         var (draft, values, now) = (new EventDraft(), new FieldValues { HasAnyTags = true }, s.Second * 1_000_000_000);
         var context = new ReceiveContext { Trusted = new(now, null, TimeQuality.Unsync, ClockStep: false), ReceivedWallNanoseconds = now };

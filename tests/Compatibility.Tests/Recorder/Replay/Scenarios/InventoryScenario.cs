@@ -89,7 +89,7 @@ internal static class InventoryScenario
         s.Reject("ann", "assets", "assets: []");
         var many =
             Enumerable.Range(1, 200).Select(i => $"  - {{name: H{i}, worth: 3, hosts: [h{i}.example.org], addresses: [10.0.0.{i}]}}\n");
-        s.Apply("web/ada", "assets", Assets(s, PackedText.Pack("assets:\n" + string.Concat(many))));
+        s.Apply("bob", "assets", Assets(s, PackedText.Pack("assets:\n" + string.Concat(many))));
         s.Restore();
         foreach (var asset in new[] { "{name: A, worth: 9}", "{worth: x, addresses: [y], colour: red}, 5", "{name: A}, {name: A}" })
             s.Reject("ann", "assets", Assets(s, $"assets: [{asset}]\n"));

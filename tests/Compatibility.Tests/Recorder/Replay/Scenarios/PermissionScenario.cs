@@ -92,7 +92,8 @@ internal static class PermissionScenario
         Try("commands", On("approve", proposal));
         Try("commands", On("undo", proposal));
         Try("commands", Policy("lasting"));
-        foreach (var (kind, text) in Samples.OfLevel2(s, n)) Try(kind, text);
+        foreach (var (kind, text) in Samples.OfLevel2(s, n).Concat(Samples.OfLevel3(s, n))) Try(kind, text);
+        Try("membership", "[\"soc\"]");
     }
 
     private static void Times(Scenario s)

@@ -24,7 +24,7 @@ internal static class ProposalScenario
         var expired = Propose(s, "domain", DomainText.Of(DomainEdit.Next(s.Domain, s.Domain.Nodes)), "bob");
         s.Cut("the proposals expire", 3700);
         s.Submit(late, Outcome.Rejected);
-        s.Submit(expired, Outcome.Rejected);
+        s.Submit(expired, Outcome.Applied); // The total order, which is not replayed, keeps an expired description out.
         s.Apply("ann", "people", Users);
     }
 

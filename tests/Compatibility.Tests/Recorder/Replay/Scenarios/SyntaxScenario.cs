@@ -24,7 +24,11 @@ internal static class SyntaxScenario
         foreach (var text in Yaml("nodes").Take(12)) s.Submit(s.Sign("ann", "domain", text), Outcome.Unordered);
         foreach (var text in Yaml("rules").TakeLast(12))
             s.Reject("guest", "rules", PackedText.Pack($"{text}\n#{new string('x', 300_000)}\n"));
-        string[] kinds = ["intel", "topics", "workspace", "evidence", "retention", "scans", "signing", "policy", "contexts", "diversity"];
+        string[] kinds =
+        [
+            "intel", "topics", "workspace", "evidence", "retention", "scans", "signing", "policy", "contexts", "diversity", "incidents",
+            "tokens", "groups", "fleet", "tuning",
+        ];
         foreach (var kind in kinds)
         {
             foreach (var text in Json()) s.Reject("ann", kind, text);

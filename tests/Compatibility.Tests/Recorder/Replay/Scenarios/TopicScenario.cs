@@ -24,7 +24,7 @@ internal static class TopicScenario
                 new(Add, Topic.Alarms, Subscribe: ["bob"]),
             ]).ToString());
         Publish(s);
-        s.Apply("web/ada", "topics", Topics(new TopicEdit(Revoke, "plant/#", ["alice"])));
+        s.Apply("bob", "topics", Topics(new TopicEdit(Revoke, "plant/#", ["alice"])));
         Publish(s);
         s.Restore();
         s.Cut("the grace period ends", 10);
@@ -48,6 +48,35 @@ internal static class TopicScenario
             return draft;
         })));
         s.Cut("the block closes", 3);
+        RetainedMessages(s);
+    }
+
+    private static void RetainedMessages(Scenario s)
+    {
+        s.Apply("ann", "topics", new TopicDecision([], [new(Add, "state/#", ["alice"], ["bob"])]).ToString());
+        Retain(s, "state/gate", "alice", "open");
+        Retain(s, "state/gate", "alice", "closed");
+        Retain(s, "state/gate", "bob", "may not publish");
+        Retain(s, "state/pump", "alice", "on", "{\"expiry_seconds\":60}");
+        Retain(s, "state/valve", "alice", "half");
+        s.Restore();
+        Retain(s, "state/valve", "alice", "");
+        s.Cut("a retained message expires", 120);
+        s.Apply("ann", "topics", new TopicDecision([], [new(Remove, "state/#")]).ToString());
+        s.Cut("the grace period ends", 10);
+    }
+
+    private static void Retain(Scenario s, string topic, string client, string payload, string properties = "")
+    {
+        var draft = new EventDraft();
+        draft.Reset(Encoding.UTF8.GetBytes(payload));
+        draft.TimeObserved = s.Time;
+        TopicEvent.Mark(draft, new PublishedMessage
+        {
+            Topic = Encoding.UTF8.GetBytes(topic), Client = Encoding.UTF8.GetBytes(client), ClientId = "id"u8, Address = new byte[4],
+            Retain = true, Properties = Encoding.UTF8.GetBytes(properties),
+        });
+        s.Cut($"{client} retains \"{payload}\" on {topic}", 1, () => s.Batch([draft]));
     }
 
     private static void Publish(Scenario s) => s.Cut("messages", 1, () =>

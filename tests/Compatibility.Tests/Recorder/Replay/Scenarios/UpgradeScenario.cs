@@ -2,7 +2,7 @@ using Massif.Domain;
 
 namespace Massif.Compatibility.Recorder;
 
-/// <summary>A domain that starts at feature level 1 and is upgraded with open alarms and commands.</summary>
+/// <summary>A domain that starts at feature level 1 and is upgraded twice, with open alarms and commands.</summary>
 internal static class UpgradeScenario
 {
     public static void Run(Scenario s)
@@ -26,6 +26,11 @@ internal static class UpgradeScenario
         s.Apply("ann", "rules", Fixture.Rules(Fixture.Rule(more: ", keep: 1y")));
         s.Attack("203.0.113.3");
         s.Submit(s.Sign("ann", "domain", DomainText.Of(DomainEdit.Upgrade(s.Domain, FeatureLevels.Level1))), Outcome.Unordered);
+        foreach (var (kind, text) in Samples.OfLevel3(s, 0)) s.Submit(s.Sign("ann", kind, text));
+
+        s.Change(DomainEdit.Upgrade(s.Domain, FeatureLevels.Level3));
+        foreach (var (kind, text) in Samples.OfLevel3(s, 1)) s.Apply("ann", kind, text);
+        s.Attack("203.0.113.3");
         s.Cut("the commands expire", 7200);
     }
 }
