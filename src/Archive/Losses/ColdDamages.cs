@@ -114,11 +114,18 @@ internal sealed class ColdDamages(string? directory)
             if (CountRepairs() >= MaxRepairs) return;
             var entry = catalog().Find(channel, last, last).FirstOrDefault(one => one.Last == last);
             if (entry is null) Marks.Clear(channel, last, last);
-            else if (Contains(entry)) Add(entry, kind == DamageKind.Absent ? "it is missing from the store" : "it is altered or lost");
+            else if (Contains(entry)) Add(entry, CauseOf(kind), kind);
         }
 
         if (marks.Count < MaxRepairs) _cursor = ulong.MaxValue;
     }
+
+    private static string CauseOf(DamageKind kind) => kind switch
+    {
+        DamageKind.Moved => "it has another version ID in the store",
+        DamageKind.Absent => "it is missing from the store",
+        _ => "it is altered or lost",
+    };
 
     private int CountRepairs()
     {

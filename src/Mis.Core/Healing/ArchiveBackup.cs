@@ -142,8 +142,12 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
             (core, reason) => warn($"WARNING: rejected a copy from {core}: {reason}."));
         if (domain.Quorums.Faults > 0) archive.Repair.MarkSingleCore(fetcher.ReadHistory(cancel));
         var copied = 0L;
-        new ArchiveHealer(archive, fetcher, static () => { }, TimeProvider.System) { OnStored = patch => copied += patch.Events }
-            .Heal(cancel);
+        var healer = new ArchiveHealer(archive, fetcher, static () => { }, TimeProvider.System)
+        {
+            OnStored = patch => copied += patch.Events,
+            TriesAllHoles = true,
+        };
+        healer.Heal(cancel);
         return copied;
     }
 }

@@ -23,6 +23,9 @@ internal sealed class ArchiveHealer(EventArchive archive, CopyFetcher fetcher, A
     /// <summary>Gets the action that adopts cold objects for a written-off hole, given its channel and last position.</summary>
     public Action<string?, ulong> AdoptHole { get; init; } = static (_, _) => { };
 
+    /// <summary>Gets whether a pass tries every written-off hole, because no other pass follows. Otherwise they take turns.</summary>
+    public bool TriesAllHoles { get; init; }
+
     /// <summary>Fetches all that the sources have. Returns false if another pass should follow soon.</summary>
     /// <exception cref="IOException">The archive cannot be read or written.</exception>
     /// <exception cref="Ledger.LedgerGapException">The ledger is not available.</exception>
@@ -33,6 +36,7 @@ internal sealed class ArchiveHealer(EventArchive archive, CopyFetcher fetcher, A
         foreach (var patch in archive.Repair.BeginDamaged(time.GetUtcNow()).Skip(_skipped))
             if (!TryStore(patch, cancel) && ++failures == FailuresMax) break;
         _skipped = failures == FailuresMax ? _skipped + failures : 0;
+        if (archive.Repair.CountDamaged(time.GetUtcNow()) == 0) fetcher.MayComeLater = false; // Nothing waits for what is written off.
 
         var (stuck, isWaiting) = (new HashSet<string?>(), false);
         // The channels take turns, newest gap first. If space is limited, retention then ends each at about the same time.
@@ -53,7 +57,8 @@ internal sealed class ArchiveHealer(EventArchive archive, CopyFetcher fetcher, A
     // Nothing waits for these, but what another core or the store has of them must not stay hidden here.
     private void FillWrittenOffHoles(CancellationToken cancel)
     {
-        for (var failures = 0; archive.Repair.FindWrittenOffHoles() is var holes && failures < Math.Min(holes.Count, FailuresMax);)
+        var maxFailures = TriesAllHoles ? int.MaxValue : FailuresMax;
+        for (var failures = 0; archive.Repair.FindWrittenOffHoles() is var holes && failures < Math.Min(holes.Count, maxFailures);)
         {
             var hole = holes[_nextHole %= holes.Count];
             AdoptHole(hole.Channels.Only, hole.Last);

@@ -38,8 +38,11 @@ internal sealed class ArchiveUploads
             heal(SourceOf(span, copy));
             var gaps = archive.Repair.FindGaps();
             var unfilled = gaps.Where(gap => gap.Last >= span.First && span.Channels.Includes(gap.Channels));
+
+            // The backup can have events that are written off. Its parts come newest first, so only earlier holes are still of interest.
+            var missing = gaps.Concat(archive.Repair.FindWrittenOffHoles().Where(hole => hole.Last <= span.Last));
             var restored = new RestoredEvents(
-                unfilled.Select(gap => gap.Last).DefaultIfEmpty().Max(), gaps.Select(gap => gap.Last).DefaultIfEmpty().Max());
+                unfilled.Select(gap => gap.Last).DefaultIfEmpty().Max(), missing.Select(gap => gap.Last).DefaultIfEmpty().Max());
             result.TrySetResult(restored);
             return restored;
         }

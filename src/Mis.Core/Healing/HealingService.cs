@@ -142,7 +142,7 @@ internal sealed partial class HealingService(
         void HealFrom(CopySource source)
         {
             var only = new CopyFetcher([source], domain.Quorums.Faults, seals, OnRejected) { Throws = true };
-            new ArchiveHealer(archive, only, tidy, _time) { OnStored = healer.OnStored }.Heal(cancel);
+            new ArchiveHealer(archive, only, tidy, _time) { OnStored = healer.OnStored, TriesAllHoles = true }.Heal(cancel);
         }
 
         void Heal()
