@@ -161,7 +161,7 @@ public sealed class ColdLossTests : IDisposable
     {
         using var added = new ColdCore(_store, keepsApart: false);
         added.Open.SkipTo(11);
-        added.Open.Add(new(11, TestArchive.Received, "edge1", 7, 11, TestArchive.Packed(TestArchive.Received, "first")));
+        added.Open.Add(new(11, TestArchive.Received, "edge1", 7, 11, Samples.Packed(TestArchive.Received, "first")));
         added.Open.Commit(12);
         Assert.Empty(added.Open.Losses.ListGaps([], added.Now, MaxSpans));
         Assert.Equal(10UL, Assert.Single(added.Open.Losses.ListGaps([(1, 10)], added.Now, MaxSpans)).Last);
