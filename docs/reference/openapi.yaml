@@ -500,6 +500,26 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/archive/losses:
+    get:
+      operationId: listLosses
+      summary: List the history that this core lacks
+      description: Leaves out what has been written off. Returns 404 if the core keeps no archive.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/LossesResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/cold/objects:
     get:
       operationId: listColdObjects
@@ -570,6 +590,41 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/cold/confirm:
+    post:
+      operationId: confirmColdObjects
+      summary: Compare the cold catalog with the store
+      description: The first request with a `run` starts a comparison of the existence and length of every object, after the
+        one that is under way. Repeat the request until `is_done` is true.
+      parameters:
+      - name: run
+        in: query
+        required: true
+        description: A random ID.
+        schema:
+          type: string
+          maxLength: 32
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: Empty.
+        content:
+          application/octet-stream: {}
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ColdConfirmResponse'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/restore/cold:
     post:
       operationId: restoreColdObjects
@@ -591,6 +646,48 @@ paths:
         "409":
           $ref: '#/components/responses/Error'
         "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/archive/preview:
+    post:
+      operationId: previewArchive
+      summary: Try a description's retention and cold store
+      description: The core deletes nothing. It writes and deletes a test object in a store that is new to it.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: The text of the description.
+        content:
+          application/octet-stream: {}
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ArchivePreview'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/archive/write-offs:
+    get:
+      operationId: listWriteOffs
+      summary: List the losses that were written off
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/WriteOffsResponse'
+        "403":
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
@@ -865,6 +962,44 @@ paths:
         "403":
           $ref: '#/components/responses/Error'
         "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/cold/keys:
+    get:
+      operationId: getColdKeys
+      summary: Get this core's cold keys
+      description: Other cores may request them too, and get only those that the description names.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ColdKeyList'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+    post:
+      operationId: addColdKeys
+      summary: Give cold keys to this core
+      description: The core stores them and can read their objects. The description decides which key encrypts new ones.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: JSON, like the response of GET.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
@@ -2126,6 +2261,37 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/backup/completed:
+    post:
+      operationId: reportBackup
+      summary: Report a complete backup of the domain
+      description: The core stores its time, and reports it in /v1/status.
+      parameters:
+      - name: age
+        in: query
+        required: true
+        description: The seconds since its state was taken, which do not depend on the client's clock.
+        schema:
+          type: integer
+          minimum: 0
+          maximum: 31622400
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: Empty.
+        content:
+          application/octet-stream: {}
+      responses:
+        "202":
+          description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/custody/transfer:
     get:
       operationId: getShareTransfer
@@ -2838,6 +3004,52 @@ components:
           type: string
           format: date-time
           description: When the archive skipped them.
+    ArchiveLoss:
+      type: object
+      description: Events that a core would lose.
+      required: [events, objects, since, until]
+      properties:
+        events:
+          type: integer
+          description: Their number.
+        objects:
+          type: integer
+          description: The number of cold objects among them.
+        since:
+          type: string
+          format: date-time
+          description: The time of the earliest.
+        until:
+          type: string
+          format: date-time
+          description: The time of the latest.
+    ArchivePreview:
+      type: object
+      description: What a description would mean for the archive of one core.
+      required: [has_own_store, shared_channels]
+      properties:
+        keeps:
+          $ref: '#/components/schemas/DomainArchive'
+          description: What the core would keep. Absent if it has no archive.
+        has_own_store:
+          type: boolean
+          description: Whether a store in its `node.yaml` overrides the domain's.
+        store_error:
+          type: string
+          description: Why it cannot write, read or lock objects in the domain's store. Absent if it can, or would not use
+            it.
+        expired:
+          $ref: '#/components/schemas/ArchiveLoss'
+          description: What the shorter retention would delete. Absent if nothing.
+        shared_channels:
+          type: array
+          items:
+            type: string
+          description: The channels with a longer retention whose earlier events are in shared files, and expire with those.
+        unreachable:
+          $ref: '#/components/schemas/ArchiveLoss'
+          description: The other cold objects that it could no longer read, because their store or key is gone. Absent if
+            none.
     ArchiveReport:
       type: object
       description: How far the search archive of a core lags behind its feed, and what it has missed.
@@ -2906,6 +3118,9 @@ components:
         cuts:
           $ref: '#/components/schemas/ArchiveCuts'
           description: Present if the request has `shares`.
+        has_write_offs:
+          type: boolean
+          description: Whether parts of the history have been written off, so that the range may have holes. Absent if not.
     ArchiveRetention:
       type: object
       description: The time that an archive covers, and what its size limits cost.
@@ -3163,6 +3378,33 @@ components:
           additionalProperties:
             type: string
           description: The arguments by name, in a fixed order. Absent ones are left out.
+    ColdConfirmResponse:
+      type: object
+      description: The state of a comparison with the store.
+      required: [is_done, is_locked, lost_seals]
+      properties:
+        is_done:
+          type: boolean
+          description: Whether it has ended.
+        error:
+          type: string
+          description: Why it has failed. Lost objects are no failure; the core's listing flags them.
+        is_locked:
+          type: boolean
+          description: Whether the core has verified that the store enforces Object Lock.
+        lost_seals:
+          type: integer
+          description: The number of lost objects with seals, apart from those that are written off.
+    ColdKeyList:
+      type: object
+      description: Secret keys of a cold tier.
+      required: [keys]
+      properties:
+        keys:
+          type: array
+          items:
+            type: string
+          description: The keys as 64 lowercase hexadecimal digits, the current one first.
     ColdListResponse:
       type: object
       description: A page of a core's cold catalog.
@@ -3220,7 +3462,7 @@ components:
     ColdStoreReport:
       type: object
       description: The cold store with which a core is configured.
-      required: [store, object_lock, on_local_disk]
+      required: [store, object_lock, is_own, on_local_disk]
       properties:
         store:
           type: string
@@ -3228,6 +3470,9 @@ components:
         object_lock:
           type: boolean
           description: Whether the core requests Object Lock.
+        is_own:
+          type: boolean
+          description: Whether it comes from the core's `node.yaml` instead of the description.
         on_local_disk:
           type: boolean
           description: Whether it is a directory on the file system of the core's data or archive.
@@ -3776,6 +4021,51 @@ components:
         last_grant:
           type: integer
           description: The number of the latest renewal grant that this state takes into account.
+    DomainArchive:
+      type: object
+      description: 'How long archives keep events, and their cold store: the section `archive` of a description.'
+      required: [days, channels]
+      properties:
+        days:
+          type: integer
+          description: The retention of the channels that are not listed.
+        channels:
+          type: object
+          additionalProperties:
+            type: integer
+          description: The days of the channels that have their own retention, and therefore their own files.
+        cold:
+          $ref: '#/components/schemas/DomainColdStore'
+          description: The cold store; null for none.
+    DomainColdStore:
+      type: object
+      description: 'A cold store as a description names it. It has no secrets: credentials stay on each machine.'
+      required: [url, key, old_keys, object_lock]
+      properties:
+        url:
+          type: string
+          description: '`s3://BUCKET/PREFIX` or `file:///PATH`, without a trailing slash.'
+        key:
+          type: string
+          description: The fingerprint of the key that encrypts new objects.
+        old_keys:
+          type: array
+          items:
+            type: string
+          description: The fingerprints of earlier keys, which only decrypt.
+        object_lock:
+          type: boolean
+          description: Whether objects are locked in compliance mode.
+        endpoint:
+          type: string
+          format: uri
+          description: The URL of the S3 server. Absent for that of each core's environment.
+        region:
+          type: string
+          description: The region. Absent for that of each core's environment.
+        path_style:
+          type: boolean
+          description: Whether the bucket is part of the path. Absent if it is so with a custom endpoint.
     EdgeMemberReport:
       type: object
       description: A member of an edge.
@@ -4440,6 +4730,31 @@ components:
         version:
           type: integer
           description: The number of changes so far.
+    HistoryLoss:
+      type: object
+      description: A part of the history that is missing.
+      required: [channel, first, last, since, until]
+      properties:
+        channel:
+          type: string
+          description: A channel with its own files, empty for the other channels, `*` for all, or `#seals`.
+        first:
+          type: integer
+          description: The first feed position; for seals, the first index in the ledger.
+        last:
+          type: integer
+          description: The last one. Both are 0 for a period that has no positions.
+        since:
+          type: string
+          format: date-time
+          description: The start of its period.
+        until:
+          type: string
+          format: date-time
+          description: The end of its period, inclusive.
+        events:
+          type: integer
+          description: The number of its events. Absent if unknown.
     HistoryResponse:
       type: object
       description: The most recent decisions, up to 1,000.
@@ -4685,6 +5000,24 @@ components:
         alarm:
           $ref: '#/components/schemas/AlarmRecord'
           description: The revision.
+    LossesResponse:
+      type: object
+      description: What one core lacks, and nobody has written off. If there are too many ranges, the closest ones are merged.
+      required: [objects, gaps, backfilling]
+      properties:
+        objects:
+          type: array
+          items:
+            $ref: '#/components/schemas/HistoryLoss'
+          description: Its cold objects that are lost or altered.
+        gaps:
+          type: array
+          items:
+            $ref: '#/components/schemas/HistoryLoss'
+          description: The gaps and damaged blocks of its archive within their retention.
+        backfilling:
+          type: boolean
+          description: Whether it is still trying to get those from elsewhere.
     MeasuredPath:
       type: object
       description: One path from an edge to a core, as the edge measures it.
@@ -5192,6 +5525,10 @@ components:
         retention:
           $ref: '#/components/schemas/RetentionReport'
           description: The time that its journal and archive cover. Absent in release 0.2.0 and earlier.
+        last_backup:
+          type: string
+          format: date-time
+          description: The time of the last complete backup of the domain that was reported to it. Absent if it knows of none.
         order_trouble:
           type: string
           description: Why correlation receives no events. Absent if healthy.
@@ -5361,6 +5698,10 @@ components:
         archive:
           $ref: '#/components/schemas/ArchiveRetention'
           description: The retention of the archive. Absent if it is disabled or not open.
+        keeps:
+          $ref: '#/components/schemas/DomainArchive'
+          description: The effective retention and store, with only the current key. Absent without an archive, and before
+            0.4.0.
         cold_store:
           $ref: '#/components/schemas/ColdStoreReport'
           description: The settings of the cold tier. Absent if none is configured.
@@ -5979,3 +6320,37 @@ components:
           items:
             $ref: '#/components/schemas/WorkspaceItem'
           description: The items, ordered by type and name.
+    WriteOff:
+      type: object
+      description: A loss that administrators have accepted.
+      required: [loss, reason, by, time, number]
+      properties:
+        loss:
+          $ref: '#/components/schemas/HistoryLoss'
+          description: What is lost.
+        reason:
+          type: string
+          description: Why. Empty for a restricted reader.
+        by:
+          type: string
+          description: Who signed the decision. Empty for a restricted reader.
+        time:
+          type: string
+          format: date-time
+          description: Its agreed time.
+        number:
+          type: integer
+          description: Its number in the history.
+    WriteOffsResponse:
+      type: object
+      description: The write-offs of a domain.
+      required: [write_offs, version]
+      properties:
+        write_offs:
+          type: array
+          items:
+            $ref: '#/components/schemas/WriteOff'
+          description: The entries, oldest first.
+        version:
+          type: integer
+          description: The number of such decisions so far.

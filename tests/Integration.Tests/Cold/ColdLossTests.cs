@@ -50,6 +50,13 @@ public sealed class ColdLossTests
         await rig.RunAsync("archive", "backup", it.At("events"));
         await rig.RunAsync("domain", "backup", rig.Backup);
 
+        await it.StopHereAsync("core1");
+        Directory.Delete(Path.Combine(it.DataOf("core1"), "archive"), recursive: true);
+        await it.StartHereAsync("core1");
+        await it.MetricAsync(
+            "core1", all => all.Sum("massif_cold_written_off_objects") > 0 && all.Sum("massif_archive_backfilling") == 0,
+            "a core with a new archive has not adopted the history around the loss");
+
         foreach (var (path, bytes) in lost) await File.WriteAllBytesAsync(path, bytes);
         Assert.Equal("60\n", await rig.RunAsync("search", "early or middle or late", "--count"));
 
