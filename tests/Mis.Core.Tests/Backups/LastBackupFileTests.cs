@@ -6,9 +6,9 @@ public sealed class LastBackupFileTests : IDisposable
 {
     private static readonly DateTimeOffset Now = new(2030, 1, 10, 0, 0, 0, TimeSpan.Zero);
 
-    private readonly TemporaryDirectory _directory = new();
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("massif-test-");
 
-    public void Dispose() => _directory.Dispose();
+    public void Dispose() => _directory.Delete(recursive: true);
 
     [Fact]
     public void The_newest_backup_outlasts_a_restart()
@@ -30,5 +30,5 @@ public sealed class LastBackupFileTests : IDisposable
         Assert.Equal(Now, file.Time);
     }
 
-    private LastBackupFile OpenAt(DateTimeOffset time) => new(_directory[""], new FakeTimeProvider(time));
+    private LastBackupFile OpenAt(DateTimeOffset time) => new(_directory.FullName, new FakeTimeProvider(time));
 }
