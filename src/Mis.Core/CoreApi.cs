@@ -86,14 +86,15 @@ public sealed class CoreApi : IAsyncDisposable
     }
 
     /// <summary>Adds the memory that clients can make the server use, apart from that of the features.</summary>
-    internal static void AddMemory(MemoryBound bound, long batchBytes)
+    internal static void AddMemory(MemoryBound bound, long batchBytes, int cores)
     {
         var limits = new CoreApiLimits();
         bound.Add("API connections without a certificate", limits.NewcomersMax, NodeLimits.NewcomerBytes);
-        bound.Add("API connections of clients", limits.ConnectionsMax, NodeLimits.WebConnectionBytes + ResponseLimiter.SmallBytes);
-        bound.Add("API responses being created", limits.AnswersAtOnce,
+        var connections = limits.ConnectionsMax + (cores * limits.ConnectionsPerClientMax);
+        bound.Add("API connections of clients", connections, NodeLimits.WebConnectionBytes + ResponseLimiter.SmallBytes);
+        bound.Add("API responses being created", limits.AnswersAtOnce + (cores * limits.AnswersPerClientAtOnce),
             (2 * (limits.AnswerBytesMax + (ApiAnswers.JsonOfBatch * batchBytes))) + (ApiAnswers.BatchesHeld * batchBytes));
-        bound.Add("unread API responses", limits.AnswersWaitingBytesMax);
+        bound.Add("unread API responses", limits.AnswersWaitingBytesMax + (cores * limits.AnswersWaitingBytesPerClientMax));
     }
 
     /// <summary>Listens, and serves the routes of the modules.</summary>

@@ -66,7 +66,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         };
         Host.Replica.Kernel.AddTo(_runtime.Memory);
         foreach (var (what, bytes) in Host.State.Memory) _runtime.Memory.Add(what, bytes);
-        CoreApi.AddMemory(_runtime.Memory, config.Domain.Protocol.BatchBytesMax);
+        CoreApi.AddMemory(_runtime.Memory, config.Domain.Protocol.BatchBytesMax, config.Domain.Replicas.Count);
     }
 
     private CoreHost Host => _epoch.Host;

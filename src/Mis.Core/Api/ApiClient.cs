@@ -9,6 +9,9 @@ namespace Massif.Mis.Core.Api;
 [SuppressMessage("Design", "CA1001:Types that own disposable fields should be disposable", Justification = "It has no wait handle.")]
 internal sealed class ApiClient(string name, CoreApiLimits limits)
 {
+    /// <summary>What precedes the ID in the name of a core.</summary>
+    public const string CoreName = "core/";
+
     private const string OperatorName = $"{DomainTrust.OperatorRole}/";
 
     /// <summary>Gets its name for people.</summary>
@@ -21,9 +24,9 @@ internal sealed class ApiClient(string name, CoreApiLimits limits)
     public string? Signer => name.Split('/') is [DomainTrust.ConsoleRole, var id] ? id : Operator;
 
     /// <summary>
-    /// Gets whether it stands for the cores. They need no search, and one that is taken over could load all others with it.
+    /// Gets whether it is a core. Only its own limits apply to a core, so that no other client can keep it from repairing itself.
     /// </summary>
-    public bool IsCore => name == ApiClients.Cores;
+    public bool IsCore => name.StartsWith(CoreName, StringComparison.Ordinal);
 
     /// <summary>Gets whether it is the warden of a node.</summary>
     public bool IsWarden => name.StartsWith($"{DomainTrust.WardenRole}/", StringComparison.Ordinal);

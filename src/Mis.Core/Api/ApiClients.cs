@@ -8,18 +8,15 @@ namespace Massif.Mis.Core.Api;
 
 /// <summary>Limits the connections of certified clients: all together, and those of each client.</summary>
 /// <remarks>
-/// Without a limit for each client, one could hold all connections, live streams and answers, and nobody else would get any. All cores
-/// count as one client: people read with certificates of operators, and f owned cores then hold no more than one of them. The web
-/// server's own limit is not used, because it would also count connections that have shown no certificate.
+/// Without a limit for each client, one could hold all connections, live streams and answers, and nobody else would get any. Each core
+/// has a dedicated share outside the common limits, so cores take nothing from operators or from each other. The web server's own limit
+/// is not used, because it would also count connections that have shown no certificate.
 /// </remarks>
 /// <param name="limits">The limits.</param>
 /// <param name="refused">Counts a refusal by its reason.</param>
 /// <param name="trust">Knows the operators and cores of the domain.</param>
 internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, DomainTrust trust)
 {
-    /// <summary>The name of all cores together.</summary>
-    public const string Cores = "the cores";
-
     /// <summary>
     /// The name of all operators together that are not in the domain description. Whoever has the key of the CA can invent any number.
     /// </summary>
@@ -28,7 +25,7 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
     private readonly Dictionary<string, ApiClient> _clients = new(StringComparer.Ordinal); // Those that have a connection.
     private readonly HashSet<Session> _sessions = [];
     private volatile DomainTrust _trust = trust;
-    private int _connections;
+    private int _connections; // Without those of cores.
 
     /// <summary>Gets who is trusted in the current epoch.</summary>
     public DomainTrust Trust => _trust;
@@ -77,8 +74,11 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
 
     private string NameOf(X509Certificate2 certificate)
     {
-        var name = DomainTrust.NameOf(certificate)!; // spiffe://domain/role/id, as the handshake has checked.
-        if (name.Split('/') is not [_, _, _, var role, var id] || !DomainTrust.MayOnlyRead(role)) return Cores;
+        // The handshake has checked that it is spiffe://domain/role/id, and that a core has the key that the description pins for its ID.
+        var parts = DomainTrust.NameOf(certificate)!.Split('/');
+        var role = parts[^2];
+        var id = parts[^1];
+        if (!DomainTrust.MayOnlyRead(role)) return ApiClient.CoreName + id;
         if (role == DomainTrust.WardenRole && !_trust.IsCore(id)) return $"{role}/*"; // Any number of these may be compromised.
         return role == DomainTrust.OperatorRole && !_trust.HasOperator(id) ? OtherOperators : $"{role}/{id}";
     }
@@ -88,11 +88,11 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
         lock (_clients)
         {
             var client = _clients.GetValueOrDefault(name) ?? new(name, limits);
-            if (_connections >= limits.ConnectionsMax) refused("too_many");
+            if (!client.IsCore && _connections >= limits.ConnectionsMax) refused("too_many");
             else if (client.Connections >= limits.ConnectionsPerClientMax) refused("client_connections");
             else
             {
-                _connections++;
+                if (!client.IsCore) _connections++;
                 client.Connections++;
                 _clients[name] = client;
                 return client;
@@ -106,7 +106,7 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
     {
         lock (_clients)
         {
-            _connections--;
+            if (!client.IsCore) _connections--;
             if (--client.Connections == 0) _clients.Remove(client.Name);
         }
     }

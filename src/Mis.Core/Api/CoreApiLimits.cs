@@ -3,15 +3,15 @@ using Massif.Contracts;
 
 namespace Massif.Mis.Core.Api;
 
-/// <summary>Limits of the read API.</summary>
+/// <summary>Limits of the read API. Cores count only toward the limits of one client, not toward those of all.</summary>
 public sealed record CoreApiLimits
 {
     /// <summary>Gets the most connections of authenticated clients; further ones are closed. Default 256.</summary>
     public int ConnectionsMax { get; init; } = 256;
 
     /// <summary>
-    /// Gets the most connections of one client. Default 64: a quarter, as of everything that clients share, so that an attacker who
-    /// owns cores and an operator's certificate leaves half to others.
+    /// Gets the most connections of one client. Default 64: a quarter, as of everything that clients share, so that an attacker with
+    /// two certificates leaves half to others.
     /// </summary>
     public int ConnectionsPerClientMax { get; init; } = 64;
 

@@ -12,6 +12,7 @@ namespace Massif.Mis.Core.Api;
 internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> polls, TimeProvider clock)
 {
     private const int MaxSearches = 1_024;
+    private const string Cores = "the cores"; // They poll each other all the time, so their counts are combined.
 
     // What a core reads from the others to repair its copies.
     private static readonly ApiEndpoint[] Replication = [SearchApi.Copy, EvidenceApi.Piece, LedgerApi.Bodies, ColdApi.Keys];
@@ -38,7 +39,7 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
     {
         if (endpoint.Body is not null) return; // Decisions have entries of their own, and a claim must not cause the next one.
         var (client, user) = (ApiClients.Of(context), (string?)context.Request.Headers[ApiEndpoint.UserHeader]);
-        var actor = new AuditActor(client.Name, isAllowed ? user : null);
+        var actor = new AuditActor(client.IsCore ? Cores : client.Name, isAllowed ? user : null);
         var isPoll = polls.Contains(endpoint) || (client.IsCore && Replication.Contains(endpoint)) || IsCount(endpoint, textOf);
         if (isPoll && client.IsWarden && isAllowed) return; // Wardens poll all the time, and see no events.
         // Followers repeat these while they wait. A record for each read of the ledger would also make them read it again.

@@ -11,7 +11,7 @@ namespace Massif.Mis.Core.Api;
 /// <remarks>
 /// Small answers do not count as waiting bytes. So a client that requests large answers and does not read them cannot block status
 /// requests. At most <see cref="CoreApiLimits.AnswersAtOnce"/> answers are being created, and <see
-/// cref="CoreApiLimits.AnswersWaitingBytesMax"/> bytes wait.
+/// cref="CoreApiLimits.AnswersWaitingBytesMax"/> bytes wait, apart from those in the dedicated shares of the cores.
 /// </remarks>
 [SuppressMessage("Design", "CA1001:Types that own disposable fields should be disposable", Justification = "It has no wait handle.")]
 internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refused)
@@ -48,14 +48,14 @@ internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refus
         try
         {
             var all = $"timed out: the core is at its limit of {limits.AnswersAtOnce} concurrent requests";
-            if (!await IsTurnAsync(context, _making, "answers_at_once", all, cancel)) return;
+            if (!client.IsCore && !await IsTurnAsync(context, _making, "answers_at_once", all, cancel)) return;
             try
             {
                 await write(body);
             }
             finally
             {
-                _making.Release();
+                if (!client.IsCore) _making.Release();
             }
         }
         finally
@@ -106,7 +106,8 @@ internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refus
 
         try
         {
-            if (_waitingBytes.TryTake(counted)) await WriteAsync(context, mediaType, body, counted);
+            var shared = client.IsCore ? 0 : counted;
+            if (_waitingBytes.TryTake(shared)) await WriteAsync(context, mediaType, body, shared);
             else await RefuseAsync(context, "answers_waiting", "too many unread responses");
         }
         finally

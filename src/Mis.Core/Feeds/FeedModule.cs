@@ -11,8 +11,9 @@ internal sealed class FeedModule(LedgerModule ledger) : CoreModule
     {
         long batch = core.Domain.Protocol.BatchBytesMax;
         core.Memory.Add("latest alarms and decisions of the feed", 1, FeedLog.RecentBytesMax);
-        core.Memory.Add(
-            "live streams", new CoreApiLimits().StreamsMax, FeedReader.PartBytesMax + batch + (2 * ApiAnswers.JsonOfBatch * batch));
+        var limits = new CoreApiLimits();
+        var streams = limits.StreamsMax + (core.Domain.Replicas.Count * limits.StreamsPerClientMax);
+        core.Memory.Add("live streams", streams, FeedReader.PartBytesMax + batch + (2 * ApiAnswers.JsonOfBatch * batch));
     }
 
     public override void Map(ApiRouter api)

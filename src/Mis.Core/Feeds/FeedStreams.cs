@@ -98,7 +98,7 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Us
             return false;
         }
 
-        if (open.TryTake(1)) return true;
+        if (client.IsCore || open.TryTake(1)) return true;
         client.Streams.Release(1);
         refused("streams_full");
         await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, $"{limits.StreamsMax} live streams are open already");
@@ -107,7 +107,8 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Us
 
     private void Leave(HttpContext context)
     {
-        open.Release(1);
-        ApiClients.Of(context).Streams.Release(1);
+        var client = ApiClients.Of(context);
+        if (!client.IsCore) open.Release(1);
+        client.Streams.Release(1);
     }
 }

@@ -32,11 +32,12 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
         var limits = PatientLimits.Value;
         await StartAsync(limits);
         var answers = new List<HttpResponseMessage>();
-        for (var i = 0; i < limits.StreamsMax; i++) answers.Add(await AskAsync(Core(2 + (i % 2)), "/v1/stream/feed"));
+        for (var i = 0; i < limits.StreamsMax; i++) answers.Add(await AskAsync(Core(2), "/v1/stream/feed"));
         Assert.Equal(limits.StreamsPerClientMax, answers.Count(answer => answer.IsSuccessStatusCode));
-        Assert.Equal("limit of 4 live streams per client reached by the cores", await ErrorOfAsync(answers[^1]));
+        Assert.Equal("limit of 4 live streams per client reached by core/core2", await ErrorOfAsync(answers[^1]));
         Assert.Equal(limits.StreamsMax - limits.StreamsPerClientMax, _api.Refused["client_streams"]);
         Assert.True((await AskAsync(_domain.Operator(), "/v1/stream/feed")).IsSuccessStatusCode);
+        Assert.True((await AskAsync(Core(3), "/v1/stream/feed")).IsSuccessStatusCode);
 
         answers[0].Dispose(); // A stream that ends gives its place back.
         await Wait.UntilAsync(async () => (await AskAsync(Core(2), "/v1/stream/feed")).IsSuccessStatusCode, () => "No place came back.");
@@ -105,8 +106,9 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
         var held = new List<HttpResponseMessage>();
         for (var i = 0; i < 2; i++) held.Add(await AskAsync(Core(2), "/v1/stream/feed"));
         Assert.All(held, answer => Assert.True(answer.IsSuccessStatusCode));
-        for (var i = 0; i < 6; i++) await Assert.ThrowsAsync<HttpRequestException>(() => AskAsync(Core(3), "/v1/status"));
+        for (var i = 0; i < 6; i++) await Assert.ThrowsAsync<HttpRequestException>(() => AskAsync(Core(2), "/v1/status"));
         Assert.InRange(_api.Refused["client_connections"], 6, long.MaxValue); // An HTTP client tries more than once.
+        Assert.True((await AskAsync(Core(3), "/v1/status")).IsSuccessStatusCode);
         Assert.True((await AskAsync(_domain.Operator(), "/v1/status")).IsSuccessStatusCode);
 
         held[0].Dispose(); // A connection that ends gives its place back.
@@ -126,6 +128,16 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Operators_and_cores_do_not_share_connections_and_streams()
+    {
+        await StartAsync(PatientLimits.Value with { ConnectionsMax = 2, StreamsMax = 2 });
+        for (var i = 0; i < 2; i++) Assert.True((await AskAsync(Core(2), "/v1/stream/feed")).IsSuccessStatusCode);
+        for (var i = 0; i < 2; i++) Assert.True((await AskAsync(_domain.Operator(), "/v1/stream/feed")).IsSuccessStatusCode);
+        await Assert.ThrowsAsync<HttpRequestException>(() => AskAsync(_domain.Operator(), "/v1/status"));
+        Assert.True((await AskAsync(Core(3), "/v1/stream/feed")).IsSuccessStatusCode);
+    }
+
+    [Fact]
     public async Task Turns_in_which_answers_are_made_are_left_for_others()
     {
         var limits = PatientLimits.Value;
@@ -139,6 +151,7 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
         var slow = Enumerable.Range(0, limits.AnswersAtOnce).Select(_ => AskAsync(Core(2), $"/v1/alarms/{id}/events")).ToArray();
         await Wait.UntilAsync(() => _replica.AlarmQuestions == slow.Length);
         Assert.True((await AskAsync(_domain.Operator(), "/v1/status")).IsSuccessStatusCode);
+        Assert.True((await AskAsync(Core(3), "/v1/status")).IsSuccessStatusCode);
         Assert.DoesNotContain(slow, answer => answer.IsCompleted);
         disk.SetResult();
         Assert.All(await Task.WhenAll(slow), answer => Assert.True(answer.IsSuccessStatusCode));

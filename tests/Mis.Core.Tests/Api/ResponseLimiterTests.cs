@@ -62,6 +62,27 @@ public sealed class ResponseLimiterTests
         Assert.Equal("", await ErrorAsync(one, Large, inTime: true));
     }
 
+    [Fact]
+    public async Task A_core_gets_its_response_while_operators_use_all_turns_and_bytes()
+    {
+        var options = new PipeOptions(pauseWriterThreshold: 1, resumeWriterThreshold: 0);
+        var unread = Enumerable.Range(0, 4).Select(_ => new Pipe(options)).ToList();
+        var waiting = unread.Select((pipe, i) => AnswerAsync(Client($"operator/{i}"), pipe.Writer.AsStream(), Large)).ToList();
+        Assert.Equal("too many unread responses", await ErrorAsync(Client("operator/a"), Large, inTime: true));
+        var disk = new TaskCompletionSource();
+        waiting.AddRange([MakeSlowly("operator/a"), MakeSlowly("operator/b")]);
+        Assert.StartsWith("timed out: the core", await ErrorAsync(Client("operator/c")), StringComparison.Ordinal);
+
+        Assert.Equal("", await ErrorAsync(Client("core/core2"), Large));
+
+        disk.SetResult();
+        foreach (var body in unread) await body.Reader.CompleteAsync();
+        await Task.WhenAll(waiting);
+
+        Task MakeSlowly(string name) =>
+            _answers.AnswerAsync(Request(Client(name), new MemoryStream()), _ => new ValueTask(disk.Task), default);
+    }
+
     private ApiClient Client(string name) => new(name, _limits);
 
     private static DefaultHttpContext Request(ApiClient client, Stream body)
