@@ -8,6 +8,7 @@ internal sealed class PieceScrubber(PieceStore store, TimeProvider clock)
 {
     private const double BytesPerSecond = 4 * 1024 * 1024;
     private static readonly TimeSpan PassPause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxPassPause = TimeSpan.FromHours(6); // A pass that a stalled disk has prolonged must not add days.
 
     private Queue<EvidenceRecord> _left = [];
     private long _passBegan, _lastStep;
@@ -26,7 +27,12 @@ internal sealed class PieceScrubber(PieceStore store, TimeProvider clock)
 
         if (!_left.TryDequeue(out var next)) return;
         _pause = TimeSpan.FromSeconds(store.Serve(next.Id, next.Header!).Length / BytesPerSecond);
-        if (_left.Count == 0) _pause += PassPause + (10 * clock.GetElapsedTime(_passBegan));
+        if (_left.Count == 0)
+        {
+            var pause = PassPause + (10 * clock.GetElapsedTime(_passBegan));
+            _pause += pause < MaxPassPause ? pause : MaxPassPause;
+        }
+
         _lastStep = clock.GetTimestamp();
     }
 }

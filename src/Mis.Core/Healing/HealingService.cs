@@ -24,6 +24,7 @@ internal sealed partial class HealingService(
     private static readonly TimeSpan UploadTick = TimeSpan.FromMilliseconds(10), UploadIdle = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan StallTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan ScrubPause = TimeSpan.FromMinutes(10), ScrubBurst = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxScrubDebt = ScrubPause / ScrubPauseFactor; // A step may have waited for a store or a disk.
 
     private readonly TimeProvider _time = TimeProvider.System;
     private volatile bool _isSettled;
@@ -199,6 +200,7 @@ internal sealed partial class HealingService(
             {
                 scrubber.Step(cancel);
                 credit -= _time.GetElapsedTime(credited);
+                if (credit < -MaxScrubDebt) credit = -MaxScrubDebt;
             }
         }
     }

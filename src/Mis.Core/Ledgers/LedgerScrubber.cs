@@ -17,6 +17,9 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), RetryPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan GrowthPause = TimeSpan.FromSeconds(30), PassPause = TimeSpan.FromMinutes(10);
 
+    // A round also waits for peers, and the first one can take hours. Neither may postpone the next repair by a multiple of that.
+    private static readonly TimeSpan MaxRoundPause = TimeSpan.FromSeconds(30);
+
     private readonly Lock _gate = new();
     private readonly ConcurrentDictionary<long, bool> _suspects = new();
     private readonly long _created = TimeProvider.System.GetTimestamp();
@@ -146,7 +149,7 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
         }
     }
 
-    /// <summary>Does what is due. New leaves and repairs take at most 10 % of the time each, and the rolling pass 1 %.</summary>
+    /// <summary>Does what is due. Short rounds of new leaves and repairs take 10 % of the time each, and the rolling pass 1 %.</summary>
     public async Task RunRoundAsync(Func<TimeSpan> now, CancellationToken cancel)
     {
         using var abort = CancellationTokenSource.CreateLinkedTokenSource(cancel);
@@ -171,14 +174,14 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
             if (grows || retries)
             {
                 await CheckNewAsync(tree, check, repair, abort.Token);
-                var pause = (now() - began) * 10;
+                var pause = Shorter((now() - began) * 10, MaxRoundPause);
                 (_growthDue, _retryDue) = (now() + GrowthPause + pause, now() + RetryPause + pause);
                 return;
             }
 
             var hasEnded = await check.StepAsync(tree, abort.Token);
             Publish(check, repair);
-            _stepDue = now() + ((now() - began) * 100) + (hasEnded ? PassPause : TimeSpan.Zero);
+            _stepDue = now() + Shorter((now() - began) * 100, PassPause) + (hasEnded ? PassPause : TimeSpan.Zero);
         }
         catch (OperationCanceledException) when (abort.IsCancellationRequested && !cancel.IsCancellationRequested)
         {
@@ -189,6 +192,8 @@ internal sealed partial class LedgerScrubber(LedgerFiles files, IReadOnlyList<IL
             lock (_gate) _abortPass = null;
         }
     }
+
+    private static TimeSpan Shorter(TimeSpan one, TimeSpan other) => one < other ? one : other;
 
     private async Task CheckNewAsync(TileTree tree, IncrementalCheck check, LedgerRepair repair, CancellationToken cancel)
     {
