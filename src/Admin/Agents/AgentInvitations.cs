@@ -27,7 +27,7 @@ internal static class AgentInvitations
             throw Failure.Invalid($"Choose an edge with --edge: {string.Join(", ", domain.Edges)}.");
         var paths = string.Concat(CheckPaths(request.Paths ?? []).Select(path => $" --allow-path '{path}'"));
         var token = new AgentToken(
-            RandomNumberGenerator.GetBytes(32), AgentToken.PinOf(domain), domain.Epoch, Since: long.MaxValue,
+            RandomNumberGenerator.GetBytes(32), AgentToken.PinOf(domain), domain.Epoch, AgentToken.UnknownVersion,
             TokenOperations.ParseExpiry(request.Expires, DateTimeOffset.UtcNow), edge.Id, request.Group, AddressOf(context, edge, request));
         var edit = new FleetEdit(Invite: token.ToInvitation(request.Uses));
         if (edit.Check() is { } error) throw Failure.Invalid($"Invalid token: {error}.");
@@ -35,16 +35,13 @@ internal static class AgentInvitations
         try
         {
             await context.DecideAsync(DecisionKind.Fleet, edit.ToString(), cancel);
-            for (var attempt = 0; attempt < 5 && token.Since == long.MaxValue; attempt++)
-            {
-                await Task.Delay(100 * attempt, cancel);
-                var state = await context.Cores.QueryAsync(FleetApi.Get, Empty.Value, cancel);
-                if (state?.Roster.Invitations.Contains(edit.Invite!) == true) token = token with { Since = state.Version };
-            }
+            token = token with { Since = await FindVersionAsync(context, edit.Invite!, cancel) };
         }
         catch (OperationException proposed) when (proposed.Kind == FailureKind.NeedsApproval)
         {
-            (proposal, token) = (proposed, token with { Since = 0 });
+            proposal = proposed;
+            var state = await context.Cores.QueryAsync(FleetApi.Get, Empty.Value, cancel);
+            token = token with { Since = state?.Version ?? 0 };
         }
 
         return new(token, $"sudo massif agent join {token.Encode()} --install{paths}", proposal);
@@ -55,6 +52,21 @@ internal static class AgentInvitations
         Array.Find(paths, path => !path.StartsWith('/') || path.Any(one => one is '\'' or '*' or '?' || char.IsControl(one))) is { } bad
             ? throw Failure.Invalid($"\"{bad}\" must be an absolute path without quotes or wildcards.")
             : paths;
+
+    /// <summary>Returns a version that has an applied invitation, or else the earliest version that can have it.</summary>
+    private static async Task<long> FindVersionAsync(OperationContext context, AgentInvitation invitation, CancellationToken cancel)
+    {
+        var earliest = AgentToken.UnknownVersion;
+        for (var attempt = 0; attempt < 5; attempt++)
+        {
+            await Task.Delay(100 * attempt, cancel);
+            if (await context.Cores.QueryAsync(FleetApi.Get, Empty.Value, cancel) is not { } state) continue;
+            if (state.Roster.Invitations.Contains(invitation)) return state.Version;
+            earliest = state.Version + 1;
+        }
+
+        return earliest;
+    }
 
     private static HostPort AddressOf(OperationContext context, DomainNode edge, InviteRequest request)
     {

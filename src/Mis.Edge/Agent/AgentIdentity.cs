@@ -8,7 +8,18 @@ using Massif.Domain;
 namespace Massif.Mis.Edge.Agent;
 
 /// <summary>The result of a join. <c>Token</c> is the token's ID, which names the folder of its domain descriptions.</summary>
-internal sealed record AgentEnrollment(string Name, string Edge, string Group, string Token);
+/// <remarks><c>Epoch</c> and <c>Version</c> are the fleet's state when the token was created; 0 if they are unknown.</remarks>
+internal sealed record AgentEnrollment(string Name, string Edge, string Group, string Token, uint Epoch = 0, long Version = 0)
+{
+    public static AgentEnrollment Of(string name, AgentToken token)
+    {
+        var version = token.Since == AgentToken.UnknownVersion ? 0 : token.Since;
+        return new(name, token.Edge, token.Group, token.ToInvitation().Id(), token.Epoch, version);
+    }
+
+    /// <summary>Returns whether the token is newer than a manifest. A recovery can lower the version, but raises the epoch.</summary>
+    public bool IsAfter(FleetManifest manifest) => (Epoch, Version).CompareTo((manifest.Epoch, manifest.Version)) > 0;
+}
 
 /// <summary>The key of an enrolled agent, and the descriptions by which it recognizes its edge. Files are read on first use.</summary>
 internal sealed class AgentIdentity(string dataDirectory, AgentEnrollment enrollment)

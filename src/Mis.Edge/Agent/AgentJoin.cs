@@ -16,7 +16,7 @@ public sealed class AgentJoin(AgentToken token, string name, string data)
 {
     private const int PauseMs = 1_000;
 
-    private AgentIdentity _identity = new(data, new(name, token.Edge, token.Group, token.ToInvitation().Id()));
+    private AgentIdentity _identity = new(data, AgentEnrollment.Of(name, token));
     private volatile string _state = $"{token.Address} does not respond";
 
     /// <summary>Gets the reason for waiting. The text is not trusted.</summary>

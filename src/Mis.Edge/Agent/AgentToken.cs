@@ -11,7 +11,10 @@ namespace Massif.Mis.Edge.Agent;
 /// <param name="Secret">32 random bytes, which never leave the machine.</param>
 /// <param name="Pin">The result of <see cref="PinOf"/> for the description of one epoch.</param>
 /// <param name="Epoch">That epoch.</param>
-/// <param name="Since">A version of the fleet's state that has this token, by which an edge tells a fresh one from a revoked one.</param>
+/// <param name="Since">
+/// The version of the fleet's state at its creation. An edge tells a fresh token from a revoked one by it, and the agent rejects older
+/// configurations.
+/// </param>
 /// <param name="Expires">When it expires.</param>
 /// <param name="Edge">The edge's ID.</param>
 /// <param name="Group">The agent's group.</param>
@@ -19,6 +22,9 @@ namespace Massif.Mis.Edge.Agent;
 public sealed record AgentToken(
     ReadOnlyMemory<byte> Secret, string Pin, uint Epoch, long Since, DateTimeOffset Expires, string Edge, string Group, HostPort Address)
 {
+    /// <summary>The value of <see cref="Since"/> if the cores did not report their version.</summary>
+    public const long UnknownVersion = long.MaxValue;
+
     private const string Prefix = "massif-agent-1.";
     private const int HashBytes = 32, ChecksumBytes = 4;
 

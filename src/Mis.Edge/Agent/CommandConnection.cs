@@ -87,7 +87,7 @@ internal sealed partial class CommandConnection(
 
     private async Task PollFleetAsync(PollSession session, AgentIdentity identity, CancellationToken cancel)
     {
-        _group ??= new(identity.Enrollment.Group, identity.ReadManifest()?.Manifest, certificate =>
+        _group ??= new(identity.Enrollment, identity.ReadManifest()?.Manifest, certificate =>
             AtomicFile.Write(identity.At(AgentIdentity.ManifestFile), ApiJson.Write(certificate)));
         var own = Central.Report();
         if (own is not null && _stuck is not null) own = own with { Rejected = null, Error = _stuck };

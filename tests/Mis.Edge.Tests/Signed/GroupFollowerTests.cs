@@ -1,3 +1,4 @@
+using System.Text;
 using Massif.Contracts;
 using Massif.Mis.Edge.Agent;
 
@@ -8,6 +9,10 @@ public sealed class GroupFollowerTests : IDisposable
 {
     private readonly CommandedAgent _it = new();
     private FleetManifest? _stored;
+
+    // As release 0.3.0 stored it.
+    private AgentEnrollment _enrollment =
+        ApiJson.TryRead<AgentEnrollment>("""{"name":"web-1","edge":"edge1","group":"web","token":"0123"}"""u8)!;
 
     public void Dispose() => _it.Dispose();
 
@@ -47,7 +52,32 @@ public sealed class GroupFollowerTests : IDisposable
         Assert.True(Accepts(Start(), Sign(1)));
     }
 
-    private GroupFollower Start() => new("web", _stored, certificate => _stored = certificate.Manifest);
+    [Fact]
+    public void A_new_agent_rejects_what_is_older_than_its_token()
+    {
+        _enrollment = Join(since: 5);
+        Assert.False(Accepts(Start(), Sign(4)));
+        Assert.Null(_stored);
+        Assert.True(Accepts(Start(), Sign(5)));
+
+        _it.Domain.Advance(_it.NextEpoch(3).ToFile()); // A recovery can lower the version.
+        Assert.True(Accepts(Start(), Sign(1)));
+    }
+
+    [Fact]
+    public void A_token_without_a_version_works()
+    {
+        _enrollment = Join(AgentToken.UnknownVersion);
+        Assert.True(Accepts(Start(), Sign(1)));
+    }
+
+    private AgentEnrollment Join(long since)
+    {
+        var token = new AgentToken(new byte[32], new('0', 64), _it.Domain.Current.Epoch, since, default, "edge1", "web", new("::1", 2515));
+        return ApiJson.TryRead<AgentEnrollment>(Encoding.UTF8.GetBytes(ApiJson.Write(AgentEnrollment.Of("web-1", token))))!;
+    }
+
+    private GroupFollower Start() => new(_enrollment, _stored, certificate => _stored = certificate.Manifest);
 
     private bool Accepts(GroupFollower agent, FleetCertificate offer, string text = "web") =>
         agent.Take(offer, text, _it.Domain.Current) is null;
