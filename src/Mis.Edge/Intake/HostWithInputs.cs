@@ -149,7 +149,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
             if (host.Overflowed) _gate.Pause(input);
         }
 
-        _gate.Took(datagrams);
+        _gate.Took(input.InputNumber, datagrams);
     }
 
     /// <inheritdoc />

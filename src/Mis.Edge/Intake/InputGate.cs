@@ -26,16 +26,11 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     /// <summary>Most bytes of streams between sockets and host, 8 MiB: per inbox, 4 chunks in it and 4 that wait for it.</summary>
     public const long StreamBytesMax = 2L * StreamInboxes * ChunksPerInbox * TcpConnection.ChunkBytes;
 
-    /// <summary>Most bytes of datagrams that wait for the host: 16 MiB, about a hundred thousand datagrams of usual size.</summary>
-    public const long DatagramBytesMax = 16 * 1024 * 1024;
-
     /// <summary>Most bytes of whole messages that wait for the host, 32 MiB: 128 of the largest, each with its text for parsers.</summary>
     public const long MessageBytesMax = MessagesMax * 2 * MessageOptions.BytesLimitMax;
 
     private const int ChunksPerInbox = 4;
     private const int MessagesMax = 128;
-    private const int DatagramsMax = 16 * 1024; // Each may be a batch.
-    private const int DatagramExtraBytes = 32; // The place of a datagram in its batch.
 
     private readonly Inbox<EdgeInput>[] _streams;
     private readonly SemaphoreSlim[] _readers; // Not disposed, because they have no wait handle.
@@ -47,8 +42,8 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     private readonly ConcurrentDictionary<long, TaskCompletionSource> _questions = [];
     private readonly ConcurrentDictionary<int, long> _accepted = []; // Datagrams, by the number of the input.
     private readonly ConcurrentDictionary<int, TaskCompletionSource> _stopping = []; // By the number of the input.
+    private readonly DatagramMemory _datagramMemory = new();
     private long _lastQuestion;
-    private long _datagramBytes;
     private readonly Lock _lock = new();
     private volatile TaskCompletionSource _open = Opened();
     private volatile TaskCompletionSource _openForUrgent = Opened(); // Open whenever _open is.
@@ -59,7 +54,7 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     {
         _streams = [.. Enumerable.Range(0, StreamInboxes).Select(i => host.AddInbox($"streams-{i}", ChunksPerInbox))];
         _readers = [.. Enumerable.Range(0, StreamInboxes).Select(_ => new SemaphoreSlim(ChunksPerInbox))];
-        _datagrams = host.AddInbox("datagrams", DatagramsMax);
+        _datagrams = host.AddInbox("datagrams", DatagramMemory.BatchesMax);
         _messages = host.AddInbox("messages", MessagesMax);
         _bundles = host.AddInbox("bundles", IBundleSink.QueuedMax);
     }
@@ -69,7 +64,7 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     {
         bound.Add("queued data from connections", StreamBytesMax);
         bound.Add("reusable receive buffers", StreamBytesMax);
-        bound.Add("queued datagrams", DatagramBytesMax);
+        bound.Add("queued datagrams", DatagramMemory.BytesMax);
         bound.Add("queued complete messages", MessageBytesMax);
     }
 
@@ -184,12 +179,12 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     public int Datagrams(int input, ReadOnlySpan<Datagram> datagrams)
     {
         if (!OpenFor(~input).IsCompleted) return 0;
-        var (taken, bytes) = (0, 0L);
-        while (taken < datagrams.Length && TryReserve(datagrams[taken])) bytes += SizeOf(datagrams[taken++]);
+        var taken = _datagramMemory.Reserve(input, datagrams);
         if (taken == 0) return 0;
-        if (!_datagrams.TryPost(new(EdgeInputKind.Datagram, InputNumber: input, Datagrams: datagrams[..taken].ToArray())))
+        var batch = datagrams[..taken].ToArray();
+        if (!_datagrams.TryPost(new(EdgeInputKind.Datagram, InputNumber: input, Datagrams: batch)))
         {
-            Took(bytes);
+            Took(input, batch);
             return 0;
         }
 
@@ -227,7 +222,7 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     }
 
     /// <summary>Called when the host has processed datagrams; frees their memory for others.</summary>
-    public void Took(Datagram[] datagrams) => Took(datagrams.Sum(SizeOf));
+    public void Took(int input, Datagram[] datagrams) => _datagramMemory.Release(input, datagrams);
 
     /// <inheritdoc />
     public bool TryPostLoss(EdgeInput loss) => _open.Task.IsCompleted && _datagrams.TryPost(loss);
@@ -237,18 +232,6 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
 
     /// <inheritdoc />
     public Task LossesDurable() => AskAsync(new(EdgeInputKind.Durable, InputNumber: EdgeInput.NoInput));
-
-    private static long SizeOf(Datagram datagram) => datagram.Bytes.Length + DatagramExtraBytes;
-
-    private bool TryReserve(in Datagram datagram)
-    {
-        var size = SizeOf(datagram);
-        if (Interlocked.Add(ref _datagramBytes, size) <= DatagramBytesMax) return true;
-        Took(size);
-        return false;
-    }
-
-    private void Took(long datagramBytes) => Interlocked.Add(ref _datagramBytes, -datagramBytes);
 
     private static TaskCompletionSource Opened()
     {

@@ -33,7 +33,7 @@ internal delegate void MessageReader(SenderConnection connection, in ClockReadin
 /// <remarks>
 /// A connection that has read nearly all of its bytes gives its buffer to the next one, so that a thousand connections need no thousand
 /// buffers. Above the limit, every connection keeps only the memory that it needs.
-/// If incomplete frames alone exceed the limit, the connection with the oldest one is closed. A normal
+/// If incomplete frames alone exceed the limit, the address with the most bytes loses the connection with its oldest one. A normal
 /// sender completes a message within milliseconds, so the oldest one will probably never be completed.
 /// </remarks>
 /// <param name="bytesMax">Most memory for all connections, in bytes.</param>
@@ -131,7 +131,9 @@ internal sealed class SenderConnections(long bytesMax, Counters counters, Messag
     {
         if (Bytes <= bytesMax) return null;
         foreach (var connection in _byNumber.Values) Compact(connection);
-        return Bytes > bytesMax ? _partial.First?.Value : null;
+        if (Bytes <= bytesMax) return null;
+        var byAddress = _partial.GroupBy(connection => connection.Context.PeerAddress);
+        return byAddress.MaxBy(own => own.Sum(connection => (long)connection.CountedBytes))?.First();
     }
 
     private void Compact(SenderConnection connection)

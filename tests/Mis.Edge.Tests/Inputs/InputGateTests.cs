@@ -65,10 +65,20 @@ public sealed class InputGateTests
         var large = new Datagram(Peer, new byte[60_000]);
         var taken = 0;
         while (_gate.Datagrams(0, [large]) == 1) taken++;
-        Assert.Equal(InputGate.DatagramBytesMax / 60_000, taken);
+        Assert.Equal(DatagramMemory.InputBytesMax / 60_000, taken);
         Assert.Equal(1, _gate.Datagrams(0, [new(Peer, new byte[100])])); // Accepts what still fits.
-        _gate.Took([large]);
+        _gate.Took(0, [large]);
         Assert.Equal(1, _gate.Datagrams(0, [large, large]));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(60_000)]
+    public void A_flood_of_datagrams_leaves_room_for_another_input(int bytes)
+    {
+        var datagram = new Datagram(Peer, new byte[bytes]);
+        Assert.InRange(Enumerable.Range(0, 100_000).TakeWhile(_ => _gate.Datagrams(0, [datagram]) == 1).Count(), 1, 99_999);
+        Assert.Equal(1, _gate.Datagrams(1, [datagram]));
     }
 
     [Fact]

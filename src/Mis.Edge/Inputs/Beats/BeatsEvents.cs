@@ -1,27 +1,25 @@
-using System.Diagnostics.CodeAnalysis;
 using Massif.Get.Records;
+using Massif.Mis.Edge.Inputs.Http;
 using Massif.Mis.Edge.Inputs.Sockets;
 
 namespace Massif.Mis.Edge.Inputs.Beats;
 
 /// <summary>Reads the JSON events of all sessions of a listener within a memory limit, and passes them to the sink.</summary>
-[SuppressMessage("Design", "CA1001:Types that own disposable fields should be disposable", Justification = "It has no wait handle.")]
 internal sealed class BeatsEvents(InputContext context, int messageBytesMax)
 {
     /// <summary>The size up to which a session reads an event without waiting for others, in bytes.</summary>
     public const int SmallBytesMax = 32 * 1024;
 
-    /// <summary>The memory for larger events in bytes: each with its message and its text for the parsers.</summary>
-    public const long MemoryBytes = LargeEventsMax * 3L * ParsedBytesMax;
-
-    /// <summary>The number of larger events that are read at the same time.</summary>
-    public const int LargeEventsMax = 16;
-
     private const int ParsedBytesMax = 1024 * 1024; // A larger object is stored as truncated text, as over HTTP.
+    private const int Copies = 3; // The event, its message, and its text for the parsers.
+    private const int RequestMebibytes = Copies * ParsedBytesMax / (1024 * 1024);
 
-    private static readonly TimeSpan LargeEventTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(60); // To fill each buffer, and to send what is skipped.
 
-    private readonly SemaphoreSlim _large = new(LargeEventsMax);
+    private readonly WaitingMemory _large = new(RequestMebibytes, context.Time);
+
+    /// <summary>Gets the memory for larger events in bytes. In the spare area, one event briefly has two buffers.</summary>
+    public static long MemoryBytes => new BodyMemory(RequestMebibytes).BytesMax + (2L * Copies * ParsedBytesMax);
 
     /// <summary>Completes when all events that were passed on are durable.</summary>
     public Task DurableAsync() => context.Sink.MessagesDurable(context.Number);
@@ -39,32 +37,48 @@ internal sealed class BeatsEvents(InputContext context, int messageBytesMax)
             return;
         }
 
-        await _large.WaitAsync(cancel);
-        try
+        using var memory = _large.Begin(sender.Peer.Address);
+        var start = await ReadGrowingAsync(stream, length <= ParsedBytesMax ? length : messageBytesMax + 1, memory, cancel);
+        if (start.Length == length)
         {
-            var start = await ReadLargeAsync(stream, length, cancel);
-            if (start.Length == length) await PassObjectAsync(start, sender);
-            else await sender.PassAsync(new(start, new() { MayHaveHeader = true, LeftOutBytes = length - start.Length }), context);
+            await PassObjectAsync(start, sender);
+            return;
         }
-        finally
+
+        await ReadInTimeAsync(token => SkipAsync(stream, length - start.Length, token), cancel);
+        await sender.PassAsync(new(start, new() { MayHaveHeader = true, LeftOutBytes = length - start.Length }), context);
+    }
+
+    private static async ValueTask SkipAsync(Stream stream, int count, CancellationToken cancel)
+    {
+        var skipped = new byte[Math.Min(count, SmallBytesMax)];
+        for (var left = count; left > 0; left -= skipped.Length)
+            await stream.ReadExactlyAsync(skipped.AsMemory(0, Math.Min(left, skipped.Length)), cancel);
+    }
+
+    /// <summary>Starts in the session's own memory, and doubles the buffer only when the sender has filled it.</summary>
+    private async Task<byte[]> ReadGrowingAsync(Stream stream, int length, WaitingMemory.Request memory, CancellationToken cancel)
+    {
+        var bytes = new byte[Math.Min(length, SmallBytesMax)];
+        var filled = 0;
+        while (true)
         {
-            _large.Release();
+            await ReadInTimeAsync(token => stream.ReadExactlyAsync(bytes.AsMemory(filled), token), cancel);
+            filled = bytes.Length;
+            if (filled == length) return bytes;
+            var capacity = Math.Min(2 * filled, length);
+            await memory.GrowAsync(Copies * capacity, cancel);
+            Array.Resize(ref bytes, capacity);
         }
     }
 
-    /// <summary>Returns the event, or its start if it is too large to parse.</summary>
-    private async Task<byte[]> ReadLargeAsync(Stream stream, int length, CancellationToken cancel)
+    private async Task ReadInTimeAsync(Func<CancellationToken, ValueTask> read, CancellationToken cancel)
     {
-        using var timeout = new CancellationTokenSource(LargeEventTimeout, context.Time);
+        using var timeout = new CancellationTokenSource(ReadTimeout, context.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
         try
         {
-            var kept = new byte[length <= ParsedBytesMax ? length : messageBytesMax + 1];
-            await stream.ReadExactlyAsync(kept, either.Token);
-            var skipped = new byte[Math.Min(length - kept.Length, SmallBytesMax)];
-            for (var left = length - kept.Length; left > 0; left -= skipped.Length)
-                await stream.ReadExactlyAsync(skipped.AsMemory(0, Math.Min(left, skipped.Length)), either.Token);
-            return kept;
+            await read(either.Token);
         }
         catch (OperationCanceledException late) when (!cancel.IsCancellationRequested)
         {

@@ -21,7 +21,7 @@ public sealed record ForwardOptions(string Name, IPEndPoint Address) : StreamOpt
     public override ListenAddress Listens => new($"edge.forward {Name}", IsUdp: false, Address);
 
     /// <inheritdoc />
-    public override long MemoryBytes => base.MemoryBytes + new BodyMemory(RequestMebibytesMax).BytesMax
+    public override long MemoryBytes => base.MemoryBytes + WaitingMemory.BoundOf(RequestMebibytesMax)
         + (MaxConnections * ((2L * TcpConnection.ChunkBytes) + Messages.BytesMax)); // A read, its acknowledgments and a partial line.
 
     /// <summary>Reads an entry of <c>edge.forward</c>.</summary>
@@ -36,7 +36,7 @@ public sealed record ForwardOptions(string Name, IPEndPoint Address) : StreamOpt
     /// <inheritdoc />
     public override IInput Create(InputContext context)
     {
-        var memory = new BodyMemory(RequestMebibytesMax);
+        var memory = new WaitingMemory(RequestMebibytesMax, context.Time);
         return new SessionInput(this, context, new(context.Sink), link => new ForwardSession(this, context, memory, link));
     }
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using System.Text;
 using Massif.Get.Records;
@@ -8,26 +9,26 @@ using Massif.Mis.Edge.Inputs.Sockets;
 namespace Massif.Mis.Edge.Inputs.Forward;
 
 /// <summary>One Forward connection. A chunk is acknowledged when its events are durable; while the edge is full, nothing is read.</summary>
-internal sealed class ForwardSession(ForwardOptions options, InputContext context, BodyMemory memory, SessionLink link) : ISenderSession
+[SuppressMessage("Design", "CA1001:Types that own disposable fields should be disposable", Justification = "EndAsync releases them.")]
+internal sealed class ForwardSession(ForwardOptions options, InputContext context, WaitingMemory memory, SessionLink link) : ISenderSession
 {
     private const int PingBytesMax = 4096;
     private const byte List = 0x90, Map = 0x80, False = 0xc2, True = 0xc3; // MessagePack; a short length is added to the first two.
-
-    private static readonly TimeSpan RequestTimeout = TimeSpan.FromMinutes(2), MemoryPause = TimeSpan.FromMilliseconds(250);
 
     private readonly ForwardDecoder _decoder = new(options.Messages.BytesMax);
     private readonly List<byte> _replies = [];
     private SessionSender _sender = null!;
     private Task _greeting = Task.CompletedTask;
     private byte[]? _nonce; // Set until the sender is authenticated.
-    private byte[] _buffer = []; // An incomplete request.
-    private BodyMemory.Share? _share;
-    private ITimer? _deadline;
-    private int _length, _unacknowledged;
+    private WaitingMemory.Request? _memory; // Of the current request, once it needs some.
+    private PartialRequest? _partial;
+    private int _unacknowledged;
 
     public string Detail { get; private set; } = "";
 
     private static ReadOnlySpan<byte> OwnName => "massif-edge"u8;
+
+    private WaitingMemory.Request Memory => _memory ??= memory.Begin(_sender.Peer.Address);
 
     public void Start(SessionSender sender)
     {
@@ -60,7 +61,7 @@ internal sealed class ForwardSession(ForwardOptions options, InputContext contex
 
     public async Task EndAsync()
     {
-        if (_length > 0 && Detail.Length == 0) link.Close(); // Counts the incomplete request.
+        if (_partial is not null && Detail.Length == 0) link.Close(); // Counts the incomplete request.
         Release();
         if (_decoder.Flush() is { } start) await _sender.PassAsync(start, context);
     }
@@ -70,10 +71,10 @@ internal sealed class ForwardSession(ForwardOptions options, InputContext contex
 
     private async ValueTask ReadAsync(ReadOnlyMemory<byte> rest)
     {
-        if (_length > 0)
+        if (_partial is not null)
         {
-            rest.CopyTo(_buffer.AsMemory(_length));
-            rest = _buffer.AsMemory(0, _length += rest.Length);
+            await _partial.AppendAsync(rest);
+            rest = _partial.Bytes;
         }
 
         while (!rest.IsEmpty)
@@ -83,66 +84,31 @@ internal sealed class ForwardSession(ForwardOptions options, InputContext contex
             if (length > memory.RequestBytesMax) throw new RefusedRequestException(Refusal.TooLarge(memory.RequestBytesMax));
             if (length > rest.Length)
             {
-                await KeepAsync(rest, (int)length);
+                if (_partial is not null) return;
+                _partial = new(Memory, memory.RequestBytesMax, link, context.Time);
+                await _partial.AppendAsync(rest);
                 return;
             }
 
-            _deadline?.Dispose();
+            _partial?.Dispose();
             if (_nonce is not null) Authenticate(rest[..(int)length]);
             else if (ForwardDecoder.Open(rest[..(int)length]) is { } request) await StoreAsync(request);
-            rest = _length > 0 ? rest[(int)length..].ToArray() : rest[(int)length..];
+            rest = _partial is null ? rest[(int)length..] : rest[(int)length..].ToArray();
             Release();
         }
     }
 
-    /// <summary>Keeps the start of a request, with room for its known length and the next read.</summary>
-    private async ValueTask KeepAsync(ReadOnlyMemory<byte> start, int length)
-    {
-        _deadline ??= context.Time.CreateTimer(_ => link.Close(), null, RequestTimeout, Timeout.InfiniteTimeSpan);
-        if (_buffer.Length - start.Length >= TcpConnection.ChunkBytes) return;
-        var size = Math.Clamp(2 * _length, length, memory.RequestBytesMax) + TcpConnection.ChunkBytes;
-        var share = await WaitForMemoryAsync(share =>
-        {
-            share.Take(size);
-            return Task.CompletedTask;
-        });
-        start.CopyTo(_buffer = GC.AllocateUninitializedArray<byte>(size));
-        _share?.Dispose();
-        (_share, _length) = (share, start.Length);
-    }
-
     private void Release()
     {
-        _deadline?.Dispose();
-        _share?.Dispose();
-        (_buffer, _length, _share, _deadline) = ([], 0, null, null);
-    }
-
-    // A refusal would lose the events of a sender without acknowledgments.
-    private async Task<BodyMemory.Share> WaitForMemoryAsync(Func<BodyMemory.Share, Task> use)
-    {
-        for (var waited = TimeSpan.Zero; ; waited += MemoryPause)
-        {
-            var share = memory.Begin(_sender.Peer.Address);
-            try
-            {
-                await use(share);
-                return share;
-            }
-            catch (Exception error)
-            {
-                share.Dispose();
-                if ((error as RefusedRequestException)?.Refusal != Refusal.TooMany || waited > RequestTimeout) throw;
-            }
-
-            await Task.Delay(MemoryPause, context.Time, link.Closed);
-        }
+        _partial?.Dispose();
+        _partial = null;
+        _memory?.Dispose();
+        _memory = null;
     }
 
     private async ValueTask StoreAsync(ForwardRequest request)
     {
-        using var unpacked = request.Compression.Length == 0 ? null : await WaitForMemoryAsync(async share =>
-            request = request with { Entries = await RequestBody.UnpackAsync(request.Entries, request.Compression, share) });
+        using var unpacked = request.Compression.Length == 0 ? null : await Memory.RunAsync(DecompressAsync, link.Closed);
         var (count, bytes) = (0, 0L);
         foreach (var record in RecordEnvelope.Split(_decoder.Read(request)))
         {
@@ -154,6 +120,9 @@ internal sealed class ForwardSession(ForwardOptions options, InputContext contex
         if (request.Chunk.IsEmpty) return;
         _replies.AddRange([Map + 1, .. Text("ack"u8), .. Text(request.Chunk.Span)]);
         _unacknowledged += count;
+
+        async Task DecompressAsync(BodyMemory.Share share) =>
+            request = request with { Entries = await RequestBody.UnpackAsync(request.Entries, request.Compression, share) };
     }
 
     private void Authenticate(ReadOnlyMemory<byte> ping)

@@ -6,7 +6,7 @@ namespace Massif.Mis.Edge.Inputs.Gelf;
 /// <summary>Puts together messages that arrive in several datagrams (Graylog, "GELF via UDP").</summary>
 /// <remarks>
 /// A chunk begins with the bytes 1E 0F, the id of the message (8 bytes), its number and the number of all chunks. At the limits the oldest
-/// incomplete message is given up. Not thread-safe.
+/// incomplete message is given up. One address gets three quarters of each limit, and then loses its own oldest. Not thread-safe.
 /// </remarks>
 internal sealed class GelfChunks
 {
@@ -23,6 +23,7 @@ internal sealed class GelfChunks
 
     private readonly Dictionary<(IPAddress Sender, ulong Id), LinkedListNode<Partial>> _partial = [];
     private readonly LinkedList<Partial> _oldestFirst = [];
+    private readonly Dictionary<IPAddress, SenderUsage> _senders = [];
     private int _bytes;
 
     /// <summary>Gets how many messages were given up, because chunks were missing.</summary>
@@ -47,11 +48,14 @@ internal sealed class GelfChunks
         var (number, count) = (datagram[10], datagram[11]);
         var chunk = datagram[HeaderBytes..];
         var key = (sender, BinaryPrimitives.ReadUInt64BigEndian(datagram[2..]));
+        if (!_senders.TryGetValue(sender, out var own)) _senders.Add(sender, own = new());
         if (!_partial.TryGetValue(key, out var node))
         {
             node = _oldestFirst.AddLast(new Partial(key, new byte[count][], now));
             _partial.Add(key, node);
+            node.Value.AtSender = own.OldestFirst.AddLast(node);
             _bytes += count * sizeof(long);
+            own.Bytes += count * sizeof(long);
         }
 
         var message = node.Value;
@@ -60,25 +64,27 @@ internal sealed class GelfChunks
         message.Missing--;
         message.Bytes += chunk.Length + ChunkCost;
         _bytes += chunk.Length + ChunkCost;
+        own.Bytes += chunk.Length + ChunkCost;
         if (message.Missing == 0)
         {
             Remove(node);
             return message.Join();
         }
 
-        while (_bytes > BytesMax || _partial.Count > MessagesMax) GiveUpOldest();
+        while (own.Bytes > BytesMax / 4 * 3 || own.OldestFirst.Count > MessagesMax / 4 * 3) GiveUp(own.OldestFirst.First!.Value);
+        while (_bytes > BytesMax || _partial.Count > MessagesMax) GiveUp(_oldestFirst.First!);
         return null;
     }
 
     /// <summary>Gives up the messages whose time is over.</summary>
     public void GiveUp(long now)
     {
-        while (_oldestFirst.First is { } oldest && now - oldest.Value.Began > MillisecondsMax) GiveUpOldest();
+        while (_oldestFirst.First is { } oldest && now - oldest.Value.Began > MillisecondsMax) GiveUp(oldest);
     }
 
-    private void GiveUpOldest()
+    private void GiveUp(LinkedListNode<Partial> node)
     {
-        Remove(_oldestFirst.First!);
+        Remove(node);
         Incomplete++;
     }
 
@@ -86,7 +92,19 @@ internal sealed class GelfChunks
     {
         _oldestFirst.Remove(node);
         _partial.Remove(node.Value.Key);
-        _bytes -= node.Value.Bytes + (node.Value.Chunks.Length * sizeof(long));
+        var bytes = node.Value.Bytes + (node.Value.Chunks.Length * sizeof(long));
+        _bytes -= bytes;
+        var own = _senders[node.Value.Key.Sender];
+        own.Bytes -= bytes;
+        own.OldestFirst.Remove(node.Value.AtSender!);
+        if (own.OldestFirst.Count == 0) _senders.Remove(node.Value.Key.Sender);
+    }
+
+    private sealed class SenderUsage
+    {
+        public LinkedList<LinkedListNode<Partial>> OldestFirst { get; } = [];
+
+        public int Bytes { get; set; }
     }
 
     private sealed class Partial((IPAddress Sender, ulong Id) key, byte[]?[] chunks, long began)
@@ -96,6 +114,8 @@ internal sealed class GelfChunks
         public byte[]?[] Chunks => chunks;
 
         public long Began => began;
+
+        public LinkedListNode<LinkedListNode<Partial>>? AtSender { get; set; }
 
         public int Missing { get; set; } = chunks.Length;
 

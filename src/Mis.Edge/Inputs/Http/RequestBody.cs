@@ -12,28 +12,46 @@ internal static class RequestBody
 {
     private const int FirstBytes = 16 * 1024;
     private const int ZstdWindowBits = 23; // RFC 9659 section 3: senders use at most 8 MiB.
+    private const int SnappyRatioMax = 22; // At best, three bytes of a block copy 64.
     private const int Lz4Bytes = 8 * 1024 * 1024; // The largest block, compressed and decompressed.
 
     /// <summary>Returns the unpacked body. It is a new array, because the host keeps parts of it.</summary>
     /// <exception cref="RefusedRequestException">It is too large, broken, or packed in an unknown way.</exception>
-    public static Task<ReadOnlyMemory<byte>> ReadAsync(HttpRequest request, BodyMemory.Share memory, CancellationToken cancel) =>
-        ReadAsync(request.BodyReader, request.Headers.ContentEncoding.ToString(), memory, whole: null, cancel);
+    public static async Task<ReadOnlyMemory<byte>> ReadAsync(HttpRequest request, BodyMemory.Share memory, TimeProvider time)
+    {
+        var aborted = request.HttpContext.RequestAborted;
+        using var rate = new RateWatch(time, aborted);
+        try
+        {
+            return await ReadAsync(request.BodyReader, request.Headers.ContentEncoding.ToString(), memory, whole: null, rate);
+        }
+        catch (OperationCanceledException) when (rate.Token.IsCancellationRequested && !aborted.IsCancellationRequested)
+        {
+            throw new RefusedRequestException(Refusal.Slow);
+        }
+    }
 
     /// <summary>Unpacks a part of a request, with the same limits and errors.</summary>
-    public static Task<ReadOnlyMemory<byte>> UnpackAsync(ReadOnlyMemory<byte> packed, string encoding, BodyMemory.Share memory) =>
-        ReadAsync(PipeReader.Create(new ReadOnlySequence<byte>(packed)), encoding, memory, packed, CancellationToken.None);
+    public static Task<ReadOnlyMemory<byte>> UnpackAsync(ReadOnlyMemory<byte> packed, string encoding, BodyMemory.Share memory)
+    {
+        var bytes = packed.IsEmpty ? ReadOnlySequence<byte>.Empty : new(packed); // The reader cannot advance in any other empty sequence.
+        return ReadAsync(PipeReader.Create(bytes), encoding, memory, packed, rate: null);
+    }
 
     public static bool IsSnappy(string encoding) => encoding.ToUpperInvariant() is "SNAPPY" or "X-SNAPPY-FRAMED";
 
     private static async Task<ReadOnlyMemory<byte>> ReadAsync(
-        PipeReader source, string encoding, BodyMemory.Share memory, ReadOnlyMemory<byte>? whole, CancellationToken cancel)
+        PipeReader source, string encoding, BodyMemory.Share memory, ReadOnlyMemory<byte>? whole, RateWatch? rate)
     {
         try
         {
             if (IsSnappy(encoding))
-                return UnpackSnappy((whole ?? await ReadAsync(source.AsStream(leaveOpen: true), memory, cancel)).Span, memory);
+                return UnpackSnappy((whole ?? await ReadAsync(source.AsStream(leaveOpen: true), memory, rate)).Span, memory);
+            // These decompressors need 8 MiB, which a sender must not occupy while it takes its time.
+            if (whole is null && encoding.ToUpperInvariant() is "LZ4" or "ZSTD")
+                return await UnpackAsync(await ReadAsync(source.AsStream(leaveOpen: true), memory, rate), encoding, memory);
             await using var stream = Unpack(source, encoding, memory, out var packed);
-            var body = await ReadAsync(stream, memory, cancel);
+            var body = await ReadAsync(stream, memory, rate);
             return packed is { IsWhole: false } ? throw new InvalidDataException("The data is truncated or has trailing bytes.") : body;
         }
         catch (Exception failure) when (failure is InvalidDataException or ZstdException or EndOfStreamException)
@@ -51,14 +69,15 @@ internal static class RequestBody
         }
     }
 
-    private static async Task<ReadOnlyMemory<byte>> ReadAsync(Stream stream, BodyMemory.Share memory, CancellationToken cancel)
+    private static async Task<ReadOnlyMemory<byte>> ReadAsync(Stream stream, BodyMemory.Share memory, RateWatch? rate)
     {
         memory.Take(FirstBytes);
         var (bytes, length) = (new byte[FirstBytes], 0);
         while (true)
         {
-            var count = await stream.ReadAsync(bytes.AsMemory(length), cancel);
+            var count = await stream.ReadAsync(bytes.AsMemory(length), rate?.Token ?? default);
             if (count == 0) return bytes.AsMemory(0, length);
+            rate?.Add(count);
             length += count;
             if (length < bytes.Length) continue;
             var limit = memory.RequestBytesMax;
@@ -76,6 +95,7 @@ internal static class RequestBody
         var isFramed = block.StartsWith(SnappyFrames.Identifier);
         var length = isFramed ? SnappyFrames.LengthOf(block) : SnappyBlock.TakeLength(ref block);
         if (length > memory.RequestBytesMax) throw new RefusedRequestException(Refusal.TooLarge(memory.RequestBytesMax));
+        if (length > (long)SnappyRatioMax * block.Length) throw new InvalidDataException("The Snappy block is truncated or invalid.");
         memory.Take((int)length);
         var body = new byte[length];
         if (isFramed) SnappyFrames.Decompress(block, body);

@@ -101,7 +101,7 @@ internal sealed class RequestHandler(SenderTokens tokens, int messageBytesMax, B
         // Before the body is read, so that senders that wait need no memory.
         await WaitForRoomAsync(http.RequestAborted);
         var sender = SenderOf(http);
-        var body = await protocol.UnwrapAsync(http.Request, await RequestBody.ReadAsync(http.Request, memory, http.RequestAborted), memory);
+        var body = await protocol.UnwrapAsync(http.Request, await RequestBody.ReadAsync(http.Request, memory, context.Time), memory);
         if (body.Span.StartsWith("\uFEFF"u8)) body = body[3..]; // A byte order mark; no Protocol Buffers message starts like this.
         var subject = http.Connection.ClientCertificate?.Subject;
         var known = subject is null ? null : new MessageFacts { MayHaveHeader = true, PeerSubject = Encoding.UTF8.GetBytes(subject) };

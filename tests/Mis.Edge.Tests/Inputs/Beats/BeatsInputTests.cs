@@ -166,16 +166,15 @@ public sealed class BeatsInputTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Senders_that_stall_in_large_events_are_disconnected_and_delay_no_small_event()
+    public async Task Senders_that_stall_in_large_events_are_disconnected_and_delay_nobody()
     {
-        for (var i = 0; i <= BeatsEvents.LargeEventsMax; i++)
+        const int Senders = 40; // They announce more than the listener has.
+        for (var i = 0; i < Senders; i++)
             await (await ConnectAsync()).WriteAsync((byte[])[.. Window(1), .. "2J"u8, .. Number(1), .. Number(1_000_000)]);
         var client = await ConnectAsync();
-        await client.WriteAsync((byte[])[.. Window(1), .. Event(1, Json("small"))]);
+        await client.WriteAsync((byte[])[.. Window(1), .. Event(1, Json(new('x', 400_000)))]);
         Assert.Equal(1u, await ReadAckAsync(client));
-        await AdvanceUntilAsync(() => Count("massif_listener_connections_refused_total", "partial_frame") > BeatsEvents.LargeEventsMax);
-        await client.WriteAsync((byte[])[.. Window(1), .. Event(1, Json(new('x', 40_000)))]);
-        Assert.Equal(1u, await ReadAckAsync(client));
+        await AdvanceUntilAsync(() => Count("massif_listener_connections_refused_total", "partial_frame") == Senders);
     }
 
     [Fact]

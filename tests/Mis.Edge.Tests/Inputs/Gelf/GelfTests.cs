@@ -133,6 +133,25 @@ public sealed class GelfTests : IAsyncDisposable
         Assert.Null(chunks.Add(IPAddress.Loopback, [0x1E, 0x0F, 1], 0));
     }
 
+    [Theory]
+    [InlineData(13)]
+    [InlineData(8_192)]
+    public void A_flood_of_chunks_displaces_no_message_of_another_address(int bytes)
+    {
+        var chunks = new GelfChunks();
+        var other = IPAddress.Parse("192.0.2.7");
+        chunks.Add(other, [0x1E, 0x0F, .. new byte[8], 0, 2, (byte)'a'], 0);
+        byte[] datagram = [0x1E, 0x0F, .. new byte[8], 0, 2, .. new byte[bytes - 12]];
+        for (var i = 0; i < 5_000; i++)
+        {
+            BitConverter.TryWriteBytes(datagram.AsSpan(2), (long)i);
+            chunks.Add(IPAddress.Loopback, datagram, 0);
+        }
+
+        Assert.NotEqual(0, chunks.Incomplete);
+        Assert.Equal("ab"u8.ToArray(), chunks.Add(other, [0x1E, 0x0F, .. new byte[8], 1, 2, (byte)'b'], 0)?.ToArray());
+    }
+
     [Fact]
     public void A_packed_message_has_a_limit()
     {

@@ -31,10 +31,12 @@ public sealed class SnappyTests
         await Assert.ThrowsAsync<RefusedRequestException>(() => UnpackAsync([2, 1 << 2, (byte)'a']));
 
     [Fact]
-    public async Task The_length_that_a_block_names_counts_as_memory_of_the_request()
+    public async Task The_length_that_a_block_names_counts_as_memory_only_if_its_bytes_can_fill_that()
     {
         using var share = _memory.Begin(IPAddress.Loopback);
         await Assert.ThrowsAsync<RefusedRequestException>(() => UnpackAsync([0x80, 0x80, 0x40], share)); // 1 MiB, and no data.
+        Assert.InRange(_memory.Used, 0, 64 << 10);
+        await Assert.ThrowsAsync<RefusedRequestException>(() => UnpackAsync([0x80, 0x80, 0x40, .. new byte[50_000]], share));
         Assert.InRange(_memory.Used, 1 << 20, 2 << 20);
     }
 
@@ -42,7 +44,7 @@ public sealed class SnappyTests
     {
         using var body = new MemoryStream(block);
         var request = new DefaultHttpContext { Request = { Body = body, Headers = { ContentEncoding = "snappy" } } }.Request;
-        return (await RequestBody.ReadAsync(request, share, CancellationToken.None)).ToArray();
+        return (await RequestBody.ReadAsync(request, share, TimeProvider.System)).ToArray();
     }
 
     private async Task<byte[]> UnpackAsync(byte[] block)
