@@ -11,6 +11,9 @@ public interface ILinks
     /// </summary>
     bool TrySend(NodeIndex to, ReadOnlyMemory<byte> frame);
 
+    /// <summary>Returns whether three quarters of the queue for a neighbor are in use, in bytes or in frames.</summary>
+    bool IsNearlyFull(NodeIndex to) => false;
+
     /// <summary>Returns whether the link to that neighbour is established.</summary>
     bool IsUp(NodeIndex to);
 

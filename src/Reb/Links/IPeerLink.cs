@@ -28,6 +28,9 @@ internal interface IPeerLink : IAsyncDisposable
     /// <summary>Gets how many bytes wait to be sent.</summary>
     long QueuedBytes { get; }
 
+    /// <summary>Gets how many frames wait to be sent.</summary>
+    int QueuedFrames { get; }
+
     /// <summary>Gets whether it has ended or is ending.</summary>
     bool IsClosed { get; }
 

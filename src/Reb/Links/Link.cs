@@ -66,6 +66,9 @@ internal sealed class Link(AuthenticatedConnection connection, LinkOptions optio
     public long QueuedBytes => Interlocked.Read(ref _queuedBytes);
 
     /// <inheritdoc />
+    public int QueuedFrames => Volatile.Read(ref _queuedFrames);
+
+    /// <inheritdoc />
     public bool IsClosed => _closed.IsCancellationRequested;
 
     /// <inheritdoc />

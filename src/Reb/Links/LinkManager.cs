@@ -114,6 +114,10 @@ public sealed class LinkManager : ILinks, IAsyncDisposable
     }
 
     /// <inheritdoc />
+    public bool IsNearlyFull(NodeIndex to) => _slots[to.Value].Current is { } link
+        && (link.QueuedBytes >= _options.QueueBytesMax / 4 * 3 || link.QueuedFrames >= _options.QueueFramesMax / 4 * 3);
+
+    /// <inheritdoc />
     public bool IsUp(NodeIndex to) =>
         _slots[to.Value].Current is { IsClosed: false } || _seconds[to.Value]?.Current is { IsClosed: false };
 

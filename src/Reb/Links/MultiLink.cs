@@ -66,6 +66,9 @@ internal sealed class MultiLink : IPeerLink
     public long QueuedBytes => _queue.Bytes;
 
     /// <inheritdoc />
+    public int QueuedFrames => _queue.Count;
+
+    /// <inheritdoc />
     public bool IsClosed => _ended.Task.IsCompleted;
 
     /// <inheritdoc />

@@ -21,6 +21,7 @@ public sealed class RelayHost(NodeIndex self, int nodes, ILinks links, Counters 
     private readonly Counters.Counter _malformed = counters.Of("massif_relay_dropped_frames_total{reason=\"malformed\"}");
     private readonly Counters.Counter _notMine = counters.Of("massif_relay_dropped_frames_total{reason=\"not_on_route\"}");
     private readonly Counters.Counter _unreachable = counters.Of("massif_relay_dropped_frames_total{reason=\"link_down_or_full\"}");
+    private readonly Dictionary<NodeIndex, RecentTraffic> _traffic = []; // By destination.
 
     /// <summary>Continues in the next epoch, which has so many nodes.</summary>
     public void ChangeDomain(int count) => nodes = count;
@@ -59,16 +60,26 @@ public sealed class RelayHost(NodeIndex self, int nodes, ILinks links, Counters 
         Envelope.CountHop(MemoryMarshal.AsMemory(frame).Span);
         if (hop + 1 < envelope.RouteLength)
         {
-            SendTo(envelope.Relay(hop + 1), frame);
+            SendTo(envelope.Relay(hop + 1), from, frame);
             return;
         }
 
-        for (var i = 0; i < envelope.DestinationCount; i++) SendTo(envelope.Destination(i), frame);
+        for (var i = 0; i < envelope.DestinationCount; i++) SendTo(envelope.Destination(i), from, frame);
     }
 
-    private void SendTo(NodeIndex to, ReadOnlyMemory<byte> frame)
+    // The last quarter of a queue is for neighbors that send little, so that one that floods cannot close the path for all.
+    private bool TryQueue(NodeIndex to, NodeIndex from, ReadOnlyMemory<byte> frame)
     {
-        if (to.Value < nodes && to != self && links.TrySend(to, frame))
+        if (!_traffic.TryGetValue(to, out var traffic)) _traffic.Add(to, traffic = new());
+        if (links.IsNearlyFull(to) && traffic.IsHeavy(from)) return false;
+        if (!links.TrySend(to, frame)) return false;
+        traffic.Add(from, frame.Length);
+        return true;
+    }
+
+    private void SendTo(NodeIndex to, NodeIndex from, ReadOnlyMemory<byte> frame)
+    {
+        if (to.Value < nodes && to != self && TryQueue(to, from, frame))
         {
             _forwarded.Add();
             _forwardedBytes.Add(frame.Length);

@@ -12,9 +12,14 @@ internal sealed class FakeLinks : ILinks
 
     public List<(NodeIndex To, string Reason)> Closed { get; } = [];
 
+    /// <summary>Gets or sets how many frames fit until the next <see cref="Take"/>.</summary>
+    public int Capacity { get; set; } = int.MaxValue;
+
+    public bool IsNearlyFull(NodeIndex to) => Sent.Count >= Capacity / 4 * 3;
+
     public bool TrySend(NodeIndex to, ReadOnlyMemory<byte> frame)
     {
-        if (!IsUp(to)) return false;
+        if (!IsUp(to) || Sent.Count == Capacity) return false;
         Sent.Add((to, frame));
         return true;
     }

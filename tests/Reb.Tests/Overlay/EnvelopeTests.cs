@@ -114,6 +114,21 @@ public sealed class EnvelopeTests : IDisposable
     }
 
     [Fact]
+    public void A_neighbor_that_floods_a_relay_leaves_room_in_its_queues()
+    {
+        var links = HostWorld.AllLinks(HostWorld.Relay1);
+        links.Capacity = 100;
+        var relay = new RelayHost(HostWorld.Relay1, _world.Domain.Nodes.Count, links, new());
+        for (var i = 0; i < 200; i++) relay.Step(HostInput.OfFrame(HostWorld.Edge, Make([HostWorld.Core(0)], HostWorld.Relay1)));
+        Assert.Equal(75, links.Sent.Count);
+
+        var other = Make([HostWorld.Core(0)], Relay2, HostWorld.Relay1);
+        Envelope.CountHop(other);
+        relay.Step(HostInput.OfFrame(Relay2, other));
+        Assert.Equal(76, links.Sent.Count);
+    }
+
+    [Fact]
     public void A_relay_forwards_nothing_that_is_not_on_its_way()
     {
         var (links, counters) = (HostWorld.AllLinks(HostWorld.Relay1), new Counters());

@@ -34,7 +34,7 @@ public sealed class UnauthenticatedConnections(int max, int perAddressMax)
         {
             var same = _visits.Count(other => other.Address.Equals(address));
             victim = same >= perAddressMax ? Oldest(other => other.Address.Equals(address))
-                : _visits.Count >= max ? Oldest(_ => true)
+                : _visits.Count >= max ? OldestOfCrowd()
                 : null;
             if (victim is not null) victim.IsEvicted = Remove(victim);
             visit.Place = _visits.AddLast(visit);
@@ -42,6 +42,13 @@ public sealed class UnauthenticatedConnections(int max, int perAddressMax)
 
         victim?.Cut(); // Outside the lock, because it runs callbacks.
         return visit;
+    }
+
+    // An address with more than half of all connections makes room, whoever arrives.
+    private Visit? OldestOfCrowd()
+    {
+        var (address, count) = _visits.CountBy(visit => visit.Address).DefaultIfEmpty().MaxBy(group => group.Value);
+        return Oldest(visit => count <= max / 2 || visit.Address.Equals(address));
     }
 
     private Visit? Oldest(Func<Visit, bool> among) =>
