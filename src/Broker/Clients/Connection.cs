@@ -28,6 +28,9 @@ internal sealed class Connection(BrokerContext context, ConnectionTable table, I
     /// <summary>Gets or sets whether it is among those that <see cref="Advance"/> is due for.</summary>
     public bool IsReady { get; set; }
 
+    /// <summary>Gets the quota of its client; null until it is accepted.</summary>
+    public ClientQuota? Quota => _accepted?.Quota;
+
     public bool WaitsForEdge => _accepted?.Publisher.IsPending == true;
 
     public bool IsSubscribed => _accepted?.Session.Subscriptions.All.Count > 0;
@@ -235,8 +238,9 @@ internal sealed class Connection(BrokerContext context, ConnectionTable table, I
         var publisher = new Publisher(context, table.Outbox, _wire, request.Client, request.ClientId);
         var (quota, limits) = (table.QuotaOf(request.Client), context.Parts.Limits);
         var isAdded = table.Sessions.Find(Session.KeyOf(request.Client, request.ClientId))?.Owner is null;
+        var surplus = isAdded && table.IsFull ? table.FindSurplus(quota) : null;
         var rejection = _credentials!.Authenticate(context.Table) != request.Client ? Reason.Revoked
-            : isAdded && table.IsFull ? Reason.Quota.Because("the gateway has reached mqtt.max_connections")
+            : isAdded && table.IsFull && surplus is null ? Reason.Quota.Because("the gateway has reached mqtt.max_connections")
             : isAdded && quota.Connections >= quota.Options.ConnectionsMax ? Reason.Quota.Because("this client has too many connections")
             : (connect.WillFlag ? publisher.CheckWill(WillOf(connect)) : null) ?? table.Sessions.Check(request, isRead);
         if (rejection is not null)
@@ -246,6 +250,7 @@ internal sealed class Connection(BrokerContext context, ConnectionTable table, I
             return;
         }
 
+        surplus?.Disconnect(Reason.Quota.Because("the gateway has reached mqtt.max_connections, and this client has most of them"));
         var session = table.Sessions.Open(request, isRead, register, this, out var isResumed);
         var window = connect.ReceiveMaximum == 0 ? ushort.MaxValue : connect.ReceiveMaximum;
         var delivery = new Delivery(context, table.Store, _wire, session, window)

@@ -45,6 +45,17 @@ internal sealed class ConnectionTable(BrokerContext context, MessageStore store,
     public ClientQuota QuotaOf(string client) => _quotas.GetValueOrDefault(client)
         ?? (_quotas[client] = new(context.Parts.Limits.Clients.GetValueOrDefault(client, context.Parts.Limits.PerClient)));
 
+    /// <summary>
+    /// Returns the connection that must make room for a client at a full gateway: one of another client that has more than three quarters
+    /// of all. There is no fixed limit per client, because any number of devices may share one name.
+    /// </summary>
+    public Connection? FindSurplus(ClientQuota newcomer)
+    {
+        var largest = _quotas.Values.MaxBy(quota => quota.Connections)!;
+        var isCrowd = largest.Connections > context.Parts.Limits.ConnectionsMax * 3 / 4 && largest.Connections >= newcomer.Connections + 2;
+        return isCrowd ? All.Last(connection => connection.Quota == largest) : null;
+    }
+
     public void OnAccepted(Connection connection)
     {
         connection.Link.Authenticated();

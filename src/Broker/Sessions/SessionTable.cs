@@ -45,9 +45,10 @@ internal sealed class SessionTable
         if (known is { Saved: not null }) return null;
         if (!isRead && !request.CleanStart) return Reason.Unavailable; // It may exist at another gateway.
         var limit = Math.Min(PersistentMax, RegisterStore.DefaultCapacity / _context.Parts.Domain.Gateways.Count);
-        if (request.ExpirySeconds == 0 || _sessions.Count < Math.Min(limit, PersistentPerClientMax)) return null;
+        var share = Math.Min(PersistentPerClientMax, limit * 3 / 4); // With many gateways, the limit of each is low.
+        if (request.ExpirySeconds == 0 || _sessions.Count < share) return null;
         var stored = All.Where(session => session.Saved is not null).ToList();
-        return stored.Count >= limit || stored.Count(session => session.Client == request.Client) >= PersistentPerClientMax
+        return stored.Count >= limit || stored.Count(session => session.Client == request.Client) >= share
             ? Reason.Quota.Because("this client or this gateway has too many persistent sessions")
             : null;
     }

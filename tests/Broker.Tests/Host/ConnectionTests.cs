@@ -94,7 +94,21 @@ public sealed class ConnectionTests
         broker.Order([.. Enumerable.Range(0, 1000).SelectMany(i => BundleOf($"t/{i}", [$"{i}"]))]);
         Assert.All(clients, (client, i) => Assert.Equal([$"{i}"], client.Payloads));
         Assert.False(broker.Connect("pub").IsClosed);
-        Assert.Equal(0x97, (int)broker.Connect("pub").ConnAck.ReasonCode);
+        Assert.Equal(0x97, (int)broker.Connect("sub").ConnAck.ReasonCode);
+    }
+
+    [Fact]
+    public void A_client_with_all_connections_yields_a_quarter_to_another()
+    {
+        _broker.Options = _broker.Options with { ConnectionsMax = 8 };
+        _broker.Restart();
+        var hoarded = Enumerable.Range(0, 8).Select(_ => _broker.Connect("sub")).ToList();
+        Assert.True(_broker.Connect("pub", change: connect => connect.Password = [1]).IsClosed);
+        Assert.DoesNotContain(hoarded, client => client.IsClosed);
+
+        Assert.Equal([0, 0, 0x97], Enumerable.Range(0, 3).Select(_ => (int)_broker.Connect("pub").ConnAck.ReasonCode));
+        Assert.Equal([0x97, 0x97], hoarded.Where(client => client.IsClosed).Select(client => client.DisconnectCode));
+        Assert.Equal(0x97, (int)_broker.Connect("sub").ConnAck.ReasonCode);
     }
 
     [Theory]

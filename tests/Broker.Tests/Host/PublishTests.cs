@@ -102,6 +102,16 @@ public sealed class PublishTests
     }
 
     [Fact]
+    public void A_paused_publisher_leaves_room_for_another()
+    {
+        var flooder = _broker.Connect("pub");
+        for (var i = 0; i < 60; i++) flooder.Publish("b", new('x', 100_000));
+        var pending = _broker.Count("pending_bytes");
+        _broker.Connect("pub").Publish("b", "x");
+        Assert.InRange(_broker.Count("pending_bytes") - pending, 1, 1_000);
+    }
+
+    [Fact]
     public void Properties_arrive_but_those_of_the_broker_cannot_be_forged()
     {
         var client = _broker.Connect("pub");
