@@ -227,6 +227,9 @@ public enum Feature
 
     /// <summary>A signed decision accepts that a part of the history is lost.</summary>
     WriteOffs,
+
+    /// <summary>While one user has more than half of the cases or the workspace, the other users get a reserve beyond the limit.</summary>
+    StoreReserves,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

@@ -11,7 +11,7 @@ internal sealed class AlarmsHandler(AlarmCases cases) : DecisionHandler<AlarmAct
     protected override AlarmAction? Parse(string text, ConfigErrors errors) => AlarmAction.Parse(text, errors);
 
     protected override Rejection? Validate(AlarmAction request, DecisionContext context) =>
-        Rejection.Invalid(cases.Validate(request, context.Decision) ?? cases.Casework?.Validate(request));
+        Rejection.Invalid(cases.Validate(request, context.Decision) ?? cases.Casework?.Validate(request, context));
 
     protected override IReadOnlyList<Change> Describe(AlarmAction request) => cases.Casework?.Describe(request) ?? request.Describe();
 

@@ -8,7 +8,7 @@ namespace Massif.Replicated.Alarms;
 internal interface ICasework
 {
     /// <summary>Returns why the action's note cannot be stored; null if it can.</summary>
-    string? Validate(AlarmAction action);
+    string? Validate(AlarmAction action, DecisionContext context);
 
     /// <summary>Returns the lines for the history, with a comment once for each incident.</summary>
     IReadOnlyList<Change> Describe(AlarmAction action);

@@ -23,6 +23,8 @@ internal sealed class CaseDesk(ModuleSet state, AgreedFeed feed) : ICasework
 
     public static AlarmId IdOf(string text) => AlarmId.TryParse(text, out var id) ? id : default;
 
+    public static string UserOf(DecisionContext context) => context.Decision.PersonName ?? context.Decision.Operator;
+
     /// <summary>Returns the current ID of an incident, even if all its alarms are evicted; null if it is unknown.</summary>
     public string? Resolve(string id) =>
         Book.Resolve(IdOf(id))?.ToString() ?? (Files.Get(id).Incident is var stored && Files.PartsOf(stored).Count > 0 ? stored : null);
@@ -38,13 +40,13 @@ internal sealed class CaseDesk(ModuleSet state, AgreedFeed feed) : ICasework
         return new(Files.LastChange, Files.Dropped, [.. files]);
     }
 
-    public string? WhyFull(string incident) => Files.HasRoom(incident) ? null
-        : Files.IsFull ? "open cases fill the store of 8 MiB; close some, without a note"
+    public string? WhyFull(string incident, string user) => Files.HasRoom(incident, user) ? null
+        : Files.IsFullFor(user) ? "open cases fill the store of 8 MiB; close some, without a note"
         : $"the case {incident} has reached its limit of 512 KiB; triage, split and detach still work without a note";
 
-    public string? Validate(AlarmAction action) => action is { Text: null } or { Verb: AlarmVerb.Except }
+    public string? Validate(AlarmAction action, DecisionContext context) => action is { Text: null } or { Verb: AlarmVerb.Except }
         ? null
-        : Group(action).Select(alarms => WhyFull(alarms.Key)).FirstOrDefault(error => error is not null);
+        : Group(action).Select(alarms => WhyFull(alarms.Key, UserOf(context))).FirstOrDefault(error => error is not null);
 
     public IReadOnlyList<Change> Describe(AlarmAction action)
     {
@@ -93,7 +95,7 @@ internal sealed class CaseDesk(ModuleSet state, AgreedFeed feed) : ICasework
 
     /// <summary>Returns the entry for the decision that has just been appended to the ledger.</summary>
     public CaseEntry EntryOf(DecisionContext context, Change action, string? text) => new(
-        DateTimeOffset.UnixEpoch.AddTicks(context.Time / 100), context.Decision.PersonName ?? context.Decision.Operator, action,
+        DateTimeOffset.UnixEpoch.AddTicks(context.Time / 100), UserOf(context), action,
         text is null ? null : StateText.Fit(state.Domain, text), Ledger: state.Get<AgreedLedger>().Size - 1);
 
     /// <summary>Adds an entry to a case, and updates its owner and state.</summary>
@@ -111,7 +113,7 @@ internal sealed class CaseDesk(ModuleSet state, AgreedFeed feed) : ICasework
         var owner = (isHandedOver ? action!.To : before.Owner) ?? assignees.FirstOrDefault();
 
         var own = Files.Get(incident) with { Incident = incident };
-        if (Files.HasRoom(incident) || (entry.Text is not null && action?.Verb != AlarmVerb.Except)) // Notes were validated.
+        if (Files.HasRoom(incident, entry.By) || (entry.Text is not null && action?.Verb != AlarmVerb.Except)) // Notes were validated.
         {
             Files.Put(incident, own with { Entries = [.. own.Entries, entry], Alarms = CopiesOf(alarms, own) });
         }

@@ -10,7 +10,9 @@ namespace Massif.Replicated.Casework;
 internal sealed record CasePart(string Id, long Change, CaseFile File);
 
 /// <summary>Stores the cases. Only analysts' decisions create one, so no flood of alarms displaces any.</summary>
-internal sealed class CaseFiles(Counters counters) : StoredState("casework", Format, null), IOrderedApplication
+/// <param name="counters">Count what is dropped.</param>
+/// <param name="hasReserves">Whether the domain has <see cref="Domain.Feature.StoreReserves"/>.</param>
+internal sealed class CaseFiles(Counters counters, bool hasReserves) : StoredState("casework", Format, null), IOrderedApplication
 {
     public const int MaxBytes = 8 * 1024 * 1024, MaxPartBytes = 512 * 1024;
 
@@ -24,19 +26,21 @@ internal sealed class CaseFiles(Counters counters) : StoredState("casework", For
 
     private readonly SortedDictionary<string, CasePart> _parts = new(StringComparer.Ordinal);
     private readonly Dictionary<string, SortedSet<string>> _byIncident = [];
-    private long _bytes;
+    private readonly CaseUsage _usage = new();
 
     public long LastChange { get; private set; }
 
     public long Dropped { get; private set; }
 
-    public bool IsFull => _bytes > MaxBytes;
+    public bool IsFull => _usage.Bytes > MaxBytes;
 
     public IEnumerable<CasePart> Parts => _parts.Values;
 
     public override bool IsStoredWhenEmpty => LastChange > 0;
 
-    public bool HasRoom(string id) => !IsFull && (!_parts.TryGetValue(id, out var part) || SizeOf(part) < MaxPartBytes);
+    public bool HasRoom(string id, string user) => !IsFullFor(user) && PartHasRoom(id, user);
+
+    public bool IsFullFor(string user) => IsFull && !(hasReserves && _usage.HasReserveFor(user, MaxBytes));
 
     /// <summary>Returns the part with an ID, which may be empty.</summary>
     public CaseFile Get(string id) => _parts.GetValueOrDefault(id)?.File ?? new(id, [], []);
@@ -80,8 +84,9 @@ internal sealed class CaseFiles(Counters counters) : StoredState("casework", For
         // Triage in bulk makes thousands of cases, which must not displace investigations.
         var excess = spare.Where(one => one.IsRoutine).Sum(one => one.Bytes) - (MaxBytes / 4);
         var routine = spare.Where(one => one.IsRoutine).TakeWhile(one => (excess -= one.Bytes) >= 0).ToList();
-        foreach (var (parts, _, _) in routine.Union(spare).TakeWhile(_ => _bytes > MaxBytes / 16 * 15))
+        foreach (var (parts, _, _) in routine.Union(spare).TakeWhile(_ => _usage.Bytes > MaxBytes / 16 * 15))
         {
+            if (IsProtected(parts)) continue;
             foreach (var part in parts) Remove(part);
             Dropped++;
             Count("case_evicted");
@@ -107,12 +112,46 @@ internal sealed class CaseFiles(Counters counters) : StoredState("casework", For
 
     private long SizeOf(CasePart part) => Json.ToCachedBytes(part).Length;
 
+    private bool PartHasRoom(string id, string user)
+    {
+        if (!_parts.TryGetValue(id, out var part) || SizeOf(part) < MaxPartBytes) return true;
+        return hasReserves && UsageOf([part]).HasReserveFor(user, MaxPartBytes);
+    }
+
+    /// <summary>The user who fills the store displaces no work of others, as long as half of the reserve is left for new notes.</summary>
+    private bool IsProtected(IEnumerable<CasePart> parts) =>
+        hasReserves && _usage.Bytes < MaxBytes + (MaxBytes / 8)
+        && _usage.FindMajority() is { } majority && UsageOf(parts).FindMajority() != majority;
+
+    private CaseUsage UsageOf(IEnumerable<CasePart> parts)
+    {
+        var usage = new CaseUsage();
+        foreach (var part in parts) Charge(usage, part, sign: 1);
+        return usage;
+    }
+
+    /// <summary>Charges each entry to its author, and the copies of alarms to the author of the note that keeps the part stored.</summary>
+    private void Charge(CaseUsage usage, CasePart part, int sign)
+    {
+        var entries = hasReserves ? part.File.Entries : [];
+        var rest = SizeOf(part);
+        foreach (var entry in entries)
+        {
+            var bytes = Json.ToCachedBytes(entry).Length;
+            usage.Add(entry.By, sign * bytes);
+            rest -= bytes;
+        }
+
+        var first = entries.OrderBy(entry => entry is { Text: null, Attachments: null }).FirstOrDefault();
+        usage.Add(first?.By ?? "", sign * rest);
+    }
+
     private void Add(CasePart part)
     {
         _parts.Add(part.Id, part);
         _byIncident.TryAdd(part.File.Incident, new(StringComparer.Ordinal));
         _byIncident[part.File.Incident].Add(part.Id);
-        _bytes += SizeOf(part);
+        Charge(_usage, part, sign: 1);
     }
 
     private void Remove(CasePart part)
@@ -120,7 +159,7 @@ internal sealed class CaseFiles(Counters counters) : StoredState("casework", For
         _parts.Remove(part.Id);
         _byIncident[part.File.Incident].Remove(part.Id);
         if (_byIncident[part.File.Incident].Count == 0) _byIncident.Remove(part.File.Incident);
-        _bytes -= SizeOf(part);
+        Charge(_usage, part, sign: -1);
     }
 
     private sealed record Stored(long Change, long Dropped, IReadOnlyList<RawJson<CasePart>> Parts);

@@ -18,9 +18,9 @@ internal sealed class CaseworkHandler(CaseDesk desk, AgreedFeed feed) : Decision
         desk.Resolve(request.Incident) is not { } incident ? $"there is no incident {request.Incident}" : request.Do switch
         {
             IncidentEdit.Report => null,
-            IncidentEdit.Merge => MergeError([incident, .. request.Ids!]),
-            IncidentEdit.Split => SplitError(IdOf(incident), request.Ids!) ?? WhyFull(request, incident),
-            _ => AttachmentError(request, desk.Files.Join(incident).Attachments()) ?? WhyFull(request, incident),
+            IncidentEdit.Merge => MergeError([incident, .. request.Ids!], UserOf(context)),
+            IncidentEdit.Split => SplitError(IdOf(incident), request.Ids!) ?? WhyFull(request, incident, context),
+            _ => AttachmentError(request, desk.Files.Join(incident).Attachments()) ?? WhyFull(request, incident, context),
         });
 
     protected override IReadOnlyList<Change> Describe(IncidentEdit request) => [request.Describe()];
@@ -63,16 +63,16 @@ internal sealed class CaseworkHandler(CaseDesk desk, AgreedFeed feed) : Decision
             : request.Do == IncidentEdit.Detach && !attached.Contains(item) ? $"the {item} is not attached" : null)
         .FirstOrDefault(error => error is not null);
 
-    private string? WhyFull(IncidentEdit request, string incident) =>
-        request is { Do: not IncidentEdit.Attach, Text: null } ? null : desk.WhyFull(incident);
+    private string? WhyFull(IncidentEdit request, string incident, DecisionContext context) =>
+        request is { Do: not IncidentEdit.Attach, Text: null } ? null : desk.WhyFull(incident, UserOf(context));
 
-    private string? MergeError(List<string> ids)
+    private string? MergeError(List<string> ids, string user)
     {
         if (ids.Find(id => desk.Book.Resolve(IdOf(id)) is null) is { } gone) return $"the cores retain no alarm of the incident {gone}";
         var incidents = ids.Select(id => desk.Book.Resolve(IdOf(id))!.Value).Distinct().ToList();
         return incidents.Count < ids.Count ? "some of these are already one incident"
             : incidents.Sum(one => desk.Book.AlarmsOf(one).Count) > IncidentBook.AlarmsMax ? "an incident has at most 10,000 alarms"
-            : incidents.Select(one => desk.WhyFull($"{one}")).FirstOrDefault(error => error is not null);
+            : incidents.Select(one => desk.WhyFull($"{one}", user)).FirstOrDefault(error => error is not null);
     }
 
     private string? SplitError(AlarmId incident, IReadOnlyList<string> alarms) =>

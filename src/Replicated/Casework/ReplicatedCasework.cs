@@ -12,8 +12,9 @@ internal static class ReplicatedCasework
         var desk = new CaseDesk(state, feed);
         if (state.Domain.Has(Feature.Incidents)) state.Get<AlarmCases>().Casework = desk;
         state.Get<AgreedIncidents>().Changed += desk.Follow;
+        var files = new CaseFiles(state.Counters, state.Domain.Has(Feature.StoreReserves));
         return new(
-            Feature.Incidents, [new CaseFiles(state.Counters)], [new CaseworkHandler(desk, feed)],
-            [new("cases of incidents, with their copies", 8L * CaseFiles.MaxBytes)]);
+            Feature.Incidents, [files], [new CaseworkHandler(desk, feed)],
+            [new("cases of incidents, with their copies", 10L * CaseFiles.MaxBytes)]);
     }
 }

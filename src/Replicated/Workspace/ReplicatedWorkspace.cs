@@ -9,7 +9,7 @@ internal static class ReplicatedWorkspace
     {
         var workspace = new AgreedWorkspace(state.Domain);
         return new(
-            Feature.Workspace, [workspace], [new WorkspaceHandler(workspace)],
-            [new("dashboards and saved searches, with their copies", 8 * WorkspaceHandler.MaxBytes)]);
+            Feature.Workspace, [workspace], [new WorkspaceHandler(workspace, state.Domain.Has(Feature.StoreReserves))],
+            [new("dashboards and saved searches, with their copies", 10 * WorkspaceHandler.MaxBytes)]);
     }
 }

@@ -7,7 +7,7 @@ using Massif.Replicated.Decisions;
 namespace Massif.Replicated.Workspace;
 
 /// <summary>Saves and removes dashboards and searches. Their texts are opaque, so their syntax needs no feature level.</summary>
-internal sealed class WorkspaceHandler(AgreedWorkspace workspace)
+internal sealed class WorkspaceHandler(AgreedWorkspace workspace, bool hasReserves)
     : DecisionHandler<WorkspaceEdit>(WorkspaceEdit.DecisionKind, workspace.Name)
 {
     public const int MaxItems = 500, MaxBytes = 512 * 1024;
@@ -26,8 +26,11 @@ internal sealed class WorkspaceHandler(AgreedWorkspace workspace)
         }
 
         if (request.Text is null) return current is null ? new(RejectionCodes.Invalid, $"there is no {subject}") : null;
-        var texts = Others(request).Select(item => item.Text).Append(request.Text).ToList();
-        return texts.Count > MaxItems || texts.Sum(Encoding.UTF8.GetByteCount) > MaxBytes
+        var author = context.Decision.Operator;
+        var items = Others(request).Select(item => (item.Author, item.Text)).Append((Author: author, request.Text)).ToList();
+        var hasItems = Fits(items.ConvertAll(item => (item.Author, Amount: 1)), MaxItems, author);
+        var hasBytes = Fits(items.ConvertAll(item => (item.Author, Encoding.UTF8.GetByteCount(item.Text))), MaxBytes, author);
+        return !hasItems || !hasBytes
             ? new(RejectionCodes.Invalid, "dashboards and saved searches are limited to 500 items and 512 KiB in total; remove some")
             : null;
     }
@@ -39,6 +42,14 @@ internal sealed class WorkspaceHandler(AgreedWorkspace workspace)
         var items = Others(request);
         if (request.Text is { } text) items = items.Append(new(request.Type, request.Name, text, entry.Number, entry.Operator));
         workspace.Current = new(entry.Number, [.. items.OrderBy(item => item.Type).ThenBy(item => item.Name, StringComparer.Ordinal)]);
+    }
+
+    /// <summary>While another user has more than half of a limit, the author may exceed it by a quarter.</summary>
+    private bool Fits(List<(string Author, int Amount)> items, int limit, string author)
+    {
+        var others = items.Where(item => item.Author != author).GroupBy(item => item.Author, item => item.Amount);
+        var reserve = hasReserves && others.Any(amounts => amounts.Sum() > limit / 2) ? limit / 4 : 0;
+        return items.Sum(item => item.Amount) <= limit + reserve;
     }
 
     private IEnumerable<WorkspaceItem> Others(WorkspaceEdit edit) =>

@@ -27,6 +27,14 @@ public sealed class BookLimitTests
         Assert.True(_rig.StateOf(0).Commands.ContainsKey(OneMore));
     }
 
+    [Fact]
+    public void The_proposals_of_one_analyst_leave_room_for_commands()
+    {
+        Assert.Null(_rig.Deny("console1/al", string.Join(' ', Addresses(0, 1_000))));
+        Assert.Contains("pending proposals", _rig.Deny("console1/al", OneMore), StringComparison.Ordinal);
+        Assert.Null(_rig.Deny("bob", OneMore));
+    }
+
     /// <summary>What waits for approval is at no edge yet, so only the limit of the book can stop it.</summary>
     [Theory]
     [InlineData(false)]

@@ -134,6 +134,41 @@ public sealed class CaseworkTests
     }
 
     [Fact]
+    public void A_user_who_fills_the_store_leaves_others_their_cases_and_room_for_notes()
+    {
+        var closed = Raise();
+        Assert.Null(ActAs("operator", Close, "done", closed));
+        Assert.InRange(Enumerable.Range(0, 50).TakeWhile(_ => Fill(Raise()) is null).Count(), 30, 45);
+        Restart();
+
+        Assert.Equal(Invalid, Act(Comment, "more", Raise()));
+        Assert.Null(ActAs("operator", Comment, "mine", Raise()));
+        Assert.Equal("done", NotesOf(closed));
+    }
+
+    [Fact]
+    public void Level_3_has_no_reserves()
+    {
+        _rig = new(FeatureLevels.Level3);
+        var closed = Raise();
+        var full = Raise();
+        Assert.Null(ActAs("operator", Close, "done", closed) ?? Fill(full) ?? Fill(full) ?? Fill(full));
+        Assert.Equal(Invalid, ActAs("operator", Comment, "mine", full));
+        Assert.InRange(Enumerable.Range(0, 50).TakeWhile(_ => Fill(Raise()) is null).Count(), 30, 45);
+        Assert.Equal((Invalid, ""), (ActAs("operator", Comment, "mine", Raise()), NotesOf(closed)));
+    }
+
+    [Fact]
+    public void A_user_who_fills_a_case_leaves_others_a_bounded_reserve()
+    {
+        var id = Raise();
+        Assert.Null(Fill(id) ?? Fill(id) ?? Fill(id));
+        Assert.Equal(Invalid, Act(Comment, "more", id));
+        Assert.Null(ActAs("operator", Comment, "mine", id) ?? Fill(id, "operator"));
+        Assert.Equal(Invalid, ActAs("operator", Comment, "more", id));
+    }
+
+    [Fact]
     public void Triage_in_bulk_does_not_displace_an_investigation()
     {
         var worked = Raise();
@@ -173,17 +208,19 @@ public sealed class CaseworkTests
 
     private string NotesOf(string id) => string.Join(", ", CaseOf(id).Entries.Select(entry => entry.Text).OfType<string>());
 
-    private string? Fill(string id)
+    private string? Fill(string id, string who = "guest")
     {
         _rig.Second += 86_400; // Renews the signer's quota in the ledger.
-        return Edit(new(Attach, id, Attachments: [.. Enumerable.Repeat(Search with { Query = new('x', 2_000) }, 100)]));
+        return Edit(new(Attach, id, Attachments: [.. Enumerable.Repeat(Search with { Query = new('x', 2_000) }, 100)]), who);
     }
 
-    private string? Edit(IncidentEdit edit) => _rig.Order(DecisionKind.Incidents, "guest", $"{edit}");
+    private string? Edit(IncidentEdit edit, string who = "guest") => _rig.Order(DecisionKind.Incidents, who, $"{edit}");
 
     private string? Give(string to, string alarm) =>
         _rig.Order(DecisionKind.Alarms, "guest", $"{new AlarmAction(Assign) { Alarms = [alarm], To = to }}");
 
-    private string? Act(AlarmVerb verb, string? text, params string[] alarms) =>
-        _rig.Order(DecisionKind.Alarms, "guest", $"{new AlarmAction(verb) { Alarms = alarms, Text = text }}");
+    private string? Act(AlarmVerb verb, string? text, params string[] alarms) => ActAs("guest", verb, text, alarms);
+
+    private string? ActAs(string who, AlarmVerb verb, string? text, params string[] alarms) =>
+        _rig.Order(DecisionKind.Alarms, who, $"{new AlarmAction(verb) { Alarms = alarms, Text = text }}");
 }

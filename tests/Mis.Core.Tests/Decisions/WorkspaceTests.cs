@@ -49,6 +49,20 @@ public sealed class WorkspaceTests
         Assert.Null(Order(new(Search, "s0", Items[0].Version, new('b', bytes))));
     }
 
+    [Theory]
+    [InlineData(FeatureLevels.Level3, 500, 1, 0)]
+    [InlineData(FeatureLevels.Level4, 500, 1, 125)]
+    [InlineData(FeatureLevels.Level4, 32, WorkspaceEdit.MaxTextBytes, 8)]
+    public void A_user_who_fills_the_workspace_leaves_others_a_reserve(int level, int items, int bytes, int reserve)
+    {
+        _rig = new(level);
+        Assert.Equal(items, Fill("guest"));
+        Assert.Equal(reserve, Fill("operator"));
+
+        int Fill(string who) =>
+            Enumerable.Range(0, 1_000).TakeWhile(i => Order(new(Search, $"{who}{i}", 0, new('a', bytes)), who) is null).Count();
+    }
+
     [Fact]
     public void A_restored_replica_has_the_same_items_and_snapshot()
     {

@@ -9,6 +9,9 @@ public sealed class CaseworkMutants
     private const string Follow = "Notes_follow_a_merge_and_return_with_a_split";
     private const string Owner = "The_owner_stays_and_the_last_alarm_closes_the_case";
     private const string Full = "A_full_store_evicts_only_closed_cases_and_then_refuses";
+    private const string Usage = "CaseUsage.cs";
+    private const string Store = "A_user_who_fills_the_store_leaves_others_their_cases_and_room_for_notes";
+    private const string OneCase = "A_user_who_fills_a_case_leaves_others_a_bounded_reserve";
 
     private static readonly NamedTests Tests = new("Decisions.CaseworkTests", "tests/Mis.Core.Tests/Decisions", "Replicated", "Mis.Core");
 
@@ -26,6 +29,12 @@ public sealed class CaseworkMutants
         Of("A split empties an incident", Handler, "alarms.Count ==", "alarms.Count >", Invalid),
         Of("An open case is evicted", Files, "isPlain || file.Closed", "true", Full),
         Of("A case has any size", Files, "< MaxPartBytes", "> 0", Full),
+        Of("One user takes the whole store", Files, "hasReserves && _usage.HasReserveFor(user, MaxBytes)", "false", Store),
+        Of("One user displaces the cases of others", Files, "if (IsProtected(parts)) continue;", "", Store),
+        Of("One user takes a whole case", Files, "hasReserves && UsageOf([part])", "id.Length == 0 && UsageOf([part])", OneCase),
+        Of("Level 3 has reserves", "ReplicatedCasework.cs", "Feature.StoreReserves", "Feature.Incidents", "Level_3_has_no_reserves"),
+        Of("The reserve is for everyone", Usage, "is { } other && other != user", "is not null", OneCase),
+        Of("The reserve has no limit", Usage, "Bytes < limit + (limit / 4)", "limit > 0", OneCase),
         Of("Bulk triage displaces cases", Files, "routine.Union(spare)", "spare", "Triage_in_bulk_does_not_displace_an_investigation"),
     ];
 

@@ -59,6 +59,17 @@ public sealed class AgreedRetainedTests
     }
 
     [Fact]
+    public void A_client_that_fills_its_share_leaves_room_for_another()
+    {
+        _rig.Decide(new TopicDecision([], [new(TopicAction.Grant, "plant/#", ["bob"])]));
+        var payload = new string('x', 128_000);
+        for (var i = 0; i < 40; i++) _rig.Admits(Retained($"plant/{i}", payload));
+        _rig.Admits(Retained("plant/bob", payload, "bob"));
+        Assert.Equal(8, Refused("client"));
+        Assert.NotNull(State.Messages.Find("plant/bob"));
+    }
+
+    [Fact]
     public void The_domain_has_a_limit_across_clients()
     {
         _rig.Decide(Limit(TopicRules.RetainedKibMax) with { Topics = [new(TopicAction.Grant, "plant/#", ["bob"])] });
