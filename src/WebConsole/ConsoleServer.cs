@@ -14,7 +14,6 @@ using Massif.WebConsole.SignIn;
 using Massif.WebConsole.Status.Pages;
 using Massif.WebConsole.Tokens;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Components.Server.Circuits;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -157,7 +156,7 @@ public sealed class ConsoleServer : IAsyncDisposable
         services.AddAntiforgery();
         services.AddRazorComponents().AddInteractiveServerComponents(circuit => circuit.DetailedErrors = false);
         services.AddSingleton(new OpenPages(options.PagesMax));
-        services.AddSingleton<CircuitHandler>(provider => provider.GetRequiredService<OpenPages>());
+        services.AddScoped(provider => provider.GetRequiredService<OpenPages>().CounterFor(provider.GetRequiredService<CurrentUser>()));
         services.AddFluentUIComponents();
         services.AddSingleton(new WatchOptions(options.Client.Faults, options.PollPause, options.StaleAfter));
         services.AddSingleton(options.Time);

@@ -26,6 +26,9 @@ internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Curre
 
     public override bool IsRestricted => user.Channels is not null;
 
+    /// <inheritdoc cref="CurrentUser.Name"/>
+    public string? UserName => user.Name;
+
     /// <summary>Gets where proposals wait; null in a console that makes none.</summary>
     public ProposalFolder? Proposals { get; init; }
 

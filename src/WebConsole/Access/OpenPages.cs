@@ -6,34 +6,49 @@ using Microsoft.AspNetCore.Http;
 namespace Massif.WebConsole.Access;
 
 /// <summary>Counts the pages that browsers have open, and refuses new ones when there are too many: each needs memory.</summary>
-internal sealed class OpenPages(int most) : CircuitHandler
+/// <param name="most">The limit. One user of a team gets three quarters of it.</param>
+internal sealed class OpenPages(int most)
 {
-    private int _open;
+    private readonly SharedSlots _slots = new(most, MaxPerUser(most));
 
-    /// <inheritdoc />
-    public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken)
-    {
-        Interlocked.Increment(ref _open);
-        return Task.CompletedTask;
-    }
-
-    /// <inheritdoc />
-    public override Task OnConnectionDownAsync(Circuit circuit, CancellationToken cancellationToken)
-    {
-        Interlocked.Decrement(ref _open);
-        return Task.CompletedTask;
-    }
+    /// <summary>Returns what counts the page of one circuit.</summary>
+    public CircuitHandler CounterFor(CurrentUser user) => new Counter(_slots, user);
 
     /// <summary>Answers a request for a page, or passes it on.</summary>
     public Task AdmitAsync(HttpContext context, RequestDelegate next)
     {
         var isPage = context.GetEndpoint()?.Metadata.GetMetadata<ComponentTypeMetadata>() is not null;
-        if (!isPage || Volatile.Read(ref _open) < most) return next(context);
+        var user = context.User.Identity?.Name;
+        if (!isPage || _slots.HasFree(user)) return next(context);
         context.Response.Headers.RetryAfter = "60";
+        var limit = _slots.HasFree(null)
+            ? string.Create(CultureInfo.InvariantCulture, $"{MaxPerUser(most)} open pages per user")
+            : string.Create(CultureInfo.InvariantCulture, $"{most} open pages");
         return RefusalPage.SendAsync(
             context,
             StatusCodes.Status503ServiceUnavailable,
             "Too many open pages",
-            string.Create(CultureInfo.InvariantCulture, $"The console allows at most {most} open pages. Close one and try again."));
+            $"The console allows at most {limit}. Close one and try again.");
+    }
+
+    private static int MaxPerUser(int most) => Math.Max(1, most * 3 / 4);
+
+    private sealed class Counter(SharedSlots slots, CurrentUser user) : CircuitHandler
+    {
+        private IDisposable? _slot;
+
+        // A client can start any number of circuits from one page that was admitted. The exception ends this circuit.
+        public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken)
+        {
+            _slot ??= slots.TryTake(user.Name) ?? throw new InvalidOperationException("Too many open pages.");
+            return Task.CompletedTask;
+        }
+
+        public override Task OnConnectionDownAsync(Circuit circuit, CancellationToken cancellationToken)
+        {
+            _slot?.Dispose();
+            _slot = null;
+            return Task.CompletedTask;
+        }
     }
 }

@@ -19,6 +19,9 @@ internal sealed class UserClient(VotingClient client, CurrentUser user)
     // It is sent for users without a limit too, for the cores' audit records.
     private VotingClient Cores => user.Name is { } name ? client.For(name) : client;
 
+    /// <inheritdoc cref="CurrentUser.Name"/>
+    public string? Name => user.Name;
+
     /// <summary>Gets the condition that limits the visitor; null if there is none.</summary>
     public string? Limit => user.Channels switch
     {

@@ -49,10 +49,10 @@ internal static class SignInRoutes
         PasswordForm form, HttpContext context, Passwords passwords, WrongPasswords wrong, AccountStore accounts, PeopleWatch people,
         SessionCookie cookie)
     {
-        using var turn = await passwords.EnterAsync(context.RequestAborted);
-        if (!turn.IsAcquired) return Refuse(503, "Too many sign-ins are in progress. Try again.");
-        var name = NameOf(form.Name);
         var address = context.Connection.RemoteIpAddress!;
+        using var turn = await passwords.EnterAsync(WrongPasswords.PlaceOf(address), context.RequestAborted);
+        if (turn is null) return Refuse(503, "Too many sign-ins are in progress. Try again.");
+        var name = NameOf(form.Name);
         if (wrong.Begin(name, address) is { } until)
         {
             return Fail(context, accounts.Find(name)?.Name, "locked", 429, string.Create(
@@ -79,9 +79,9 @@ internal static class SignInRoutes
         var password = form.Password ?? "";
         if (Massif.WebConsole.Passwords.ErrorIn(password, NameOf(form.Name)) is { } error) return Refuse(400, error);
         string hash;
-        using (var turn = await passwords.EnterAsync(context.RequestAborted))
+        using (var turn = await passwords.EnterAsync(WrongPasswords.PlaceOf(context.Connection.RemoteIpAddress!), context.RequestAborted))
         {
-            if (!turn.IsAcquired) return Refuse(503, "Too many sign-ins are in progress. Try again.");
+            if (turn is null) return Refuse(503, "Too many sign-ins are in progress. Try again.");
             hash = Massif.WebConsole.Passwords.Hash(password);
         }
 

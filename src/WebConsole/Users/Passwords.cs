@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Threading.RateLimiting;
+using Massif.WebConsole.Access;
 using NSec.Cryptography;
 
 namespace Massif.WebConsole;
@@ -28,6 +29,8 @@ internal sealed class Passwords : IDisposable
     private readonly ConcurrencyLimiter _limiter = new(
         new() { PermitLimit = 2, QueueLimit = WaitingMax, QueueProcessingOrder = QueueProcessingOrder.OldestFirst });
 
+    private readonly SharedSlots _waiting = new(WaitingMax, maxPerParty: WaitingMax / 2);
+
     /// <summary>Returns why a text cannot be a new password; null if it can.</summary>
     public static string? ErrorIn(string password, string name) => password switch
     {
@@ -39,8 +42,16 @@ internal sealed class Passwords : IDisposable
         _ => null,
     };
 
-    /// <summary>Waits for its turn to calculate a hash. Not acquired if too many wait already.</summary>
-    public ValueTask<RateLimitLease> EnterAsync(CancellationToken cancel) => _limiter.AcquireAsync(1, cancel);
+    /// <summary>Waits for its turn to calculate a hash. Returns null if too many wait already, in all or of this party.</summary>
+    /// <param name="party">The user, or else the address.</param>
+    /// <param name="cancel">Ends the wait.</param>
+    public async Task<IDisposable?> EnterAsync(string party, CancellationToken cancel)
+    {
+        using var place = _waiting.TryTake(party);
+        if (place is null) return null;
+        var turn = await _limiter.AcquireAsync(1, cancel);
+        return turn.IsAcquired ? turn : null;
+    }
 
     /// <summary>Returns the hash of a new password. Call it after <see cref="EnterAsync"/>.</summary>
     public static string Hash(string password)

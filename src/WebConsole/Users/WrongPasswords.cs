@@ -47,8 +47,8 @@ internal sealed class WrongPasswords(TimeProvider time)
         }
     }
 
-    // A provider gives each customer at least 2^64 addresses of version 6.
-    private static string PlaceOf(IPAddress address)
+    /// <summary>Returns the name under which an address is limited. A provider gives each customer at least 2^64 IPv6 addresses.</summary>
+    public static string PlaceOf(IPAddress address)
     {
         if (address.IsIPv4MappedToIPv6) address = address.MapToIPv4();
         var bytes = address.GetAddressBytes();

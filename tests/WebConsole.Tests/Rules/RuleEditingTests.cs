@@ -64,10 +64,10 @@ public sealed class RuleEditingTests
     public async Task Runs_are_limited_in_number_and_time_and_can_be_canceled()
     {
         var clock = new FakeTimeProvider();
-        using var runs = new TestRuns(clock);
+        var runs = new TestRuns(clock);
         using var stop = new CancellationTokenSource();
         var started = Enumerable.Range(0, 5)
-            .Select(i => runs.RunAsync(new TaskCompletionSource<int>().Task.WaitAsync, TokenOf(i))).ToList();
+            .Select(i => runs.RunAsync(null, new TaskCompletionSource<int>().Task.WaitAsync, TokenOf(i))).ToList();
         Assert.Contains("busy", (await started[4].WaitAsync(Wait.Hang)).Error, StringComparison.Ordinal);
         await stop.CancelAsync();
         Assert.Equal("Canceled.", (await started[0]).Error);

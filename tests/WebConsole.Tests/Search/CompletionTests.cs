@@ -49,18 +49,19 @@ public sealed class CompletionTests
     public void Stages_are_suggested_only_where_they_work() => Assert.Null(Complete("a | timec", acceptsStages: false));
 
     [Fact]
-    public void Samples_are_shared_bounded_and_renewed()
+    public async Task Samples_are_shared_bounded_and_renewed()
     {
         var (clock, answer) = (new TestTeam.AdvancedClock(), new TaskCompletionSource<IReadOnlyList<FieldSummary>>());
         var (samples, asked) = (new FieldSamples(clock), new List<int>());
-        for (var i = 0; i < 20; i++) Ask(i / 2);
+        var running = Enumerable.Range(0, 20).Select(i => AskAsync(i / 2)).ToList();
         answer.SetResult(Fields);
-        Ask(0);
+        await Task.WhenAll(running);
+        await AskAsync(0);
         clock.By = TimeSpan.FromMinutes(2);
-        Ask(1);
+        await AskAsync(1);
         Assert.Equal([0, 1, 2, 3, 1], asked);
 
-        void Ask(int key) => _ = samples.GetAsync(key, () =>
+        Task AskAsync(int key) => samples.GetAsync(null, key, () =>
         {
             asked.Add(key);
             return answer.Task;

@@ -214,6 +214,25 @@ public sealed class QueryRouteTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task A_token_with_all_its_queries_waiting_leaves_room_for_another()
+    {
+        const int Places = QueryRoute.RunningPerToken + QueryRoute.WaitingPerToken;
+        var first = _http.DefaultRequestHeaders.Authorization;
+        UseNewToken("second");
+        await ReadAsync(_http.GetAsync($"{Route}?{Count}"), 200);
+        var cores = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        foreach (var replica in _team.Replicas.Replicas) replica.Silence = cores.Task;
+        using var leave = new CancellationTokenSource();
+        var calls = Enumerable.Range(0, Places + 1).Select(_ => _http.GetAsync($"{Route}?{Count}", leave.Token)).ToList();
+        await ReadAsync(await Task.WhenAny(calls), 429);
+
+        _http.DefaultRequestHeaders.Authorization = first;
+        await ReadAsync(_http.GetAsync($"{Route}?query=| head x"), 400); // An invalid query needs a running place too, but no core.
+        await leave.CancelAsync();
+        cores.SetResult();
+    }
+
+    [Fact]
     public async Task The_requests_of_the_Grafana_dashboard_return_its_columns()
     {
         var dashboard = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "massif-events.json")))!;

@@ -75,6 +75,7 @@ public sealed class AdministrationTests : IAsyncLifetime, IDisposable
         Assert.Null(folder.Read()[0].Verify(domain));
         for (var i = 1; i < ProposalFolder.MaxPerProposer; i++) folder.Add(Propose($"{i}"));
         Assert.Throws<OperationException>(() => folder.Add(Propose("more")));
+        folder.Add(SignedText.Propose(domain, DecisionKind.Topics, "console1/eve", _team.Key.Key, DateTimeOffset.UtcNow, "{}"));
     }
 
     [ToolFact("chromium")]

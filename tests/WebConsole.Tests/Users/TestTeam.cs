@@ -27,6 +27,7 @@ internal sealed class TestTeam : IAsyncDisposable
     private OpenIdProvider? _openId;
     private ServerCertificate? _certificate;
     private ulong _reports;
+    private int _pagesMax;
 
     public TestReplicas Replicas { get; private set; } = null!;
 
@@ -44,9 +45,9 @@ internal sealed class TestTeam : IAsyncDisposable
     public AdvancedClock Clock { get; } = new();
 
     public static async Task<TestTeam> StartAsync(
-        OpenIdProvider? openId = null, bool isEncrypted = false, EventArchive? archive = null)
+        OpenIdProvider? openId = null, bool isEncrypted = false, EventArchive? archive = null, int pagesMax = 1_000)
     {
-        var team = new TestTeam { Replicas = await TestReplicas.StartAsync(archive: archive), _openId = openId };
+        var team = new TestTeam { Replicas = await TestReplicas.StartAsync(archive: archive), _openId = openId, _pagesMax = pagesMax };
         team._domain = team.Replicas.Domain.With(
             new("operator", OperatorRole.Admin, team._operatorKey.PublicKey),
             new("console1", OperatorRole.Console, team._consoleKey.PublicKey));
@@ -154,6 +155,7 @@ internal sealed class TestTeam : IAsyncDisposable
             PollPause = TimeSpan.FromMilliseconds(100),
             Key = Key,
             Time = Clock,
+            PagesMax = _pagesMax,
             Team = new(Files, _certificate, _openId) { HostName = "localhost" },
         },
         default);

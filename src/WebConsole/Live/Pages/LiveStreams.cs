@@ -10,7 +10,11 @@ internal sealed class LiveStreams(VotingClient client) : IAsyncDisposable
     /// <summary>The most different conditions. A replica gives one certificate four streams; one is left for <c>massif tail</c>.</summary>
     public const int Most = 3;
 
-    private readonly Dictionary<string, LiveStream> _open = [];
+    /// <summary>The most of these that one user of a team can have started, so that one is left for the others.</summary>
+    public const int MaxPerUser = Most - 1;
+
+    private readonly SharedSlots _slots = new(Most, MaxPerUser);
+    private readonly Dictionary<string, (LiveStream Stream, IDisposable Slot)> _open = [];
     private readonly ConcurrentDictionary<Task, bool> _closing = [];
     private readonly Lock _gate = new();
 
@@ -20,14 +24,15 @@ internal sealed class LiveStreams(VotingClient client) : IAsyncDisposable
         var where = user.Narrow(condition) ?? "";
         lock (_gate)
         {
-            if (!_open.TryGetValue(where, out var stream))
+            if (!_open.TryGetValue(where, out var open))
             {
-                if (_open.Count == Most) return null;
-                _open.Add(where, stream = new(client, where));
+                if (_slots.TryTake(user.Name) is not { } slot) return null;
+                open = (new(client, where), slot);
+                _open.Add(where, open);
             }
 
-            stream.Readers++;
-            return stream;
+            open.Stream.Readers++;
+            return open.Stream;
         }
     }
 
@@ -37,7 +42,7 @@ internal sealed class LiveStreams(VotingClient client) : IAsyncDisposable
         lock (_gate)
         {
             if (--stream.Readers > 0) return;
-            _open.Remove(stream.Where);
+            if (_open.Remove(stream.Where, out var open)) open.Slot.Dispose();
         }
 
         var closing = stream.DisposeAsync().AsTask();
@@ -48,7 +53,7 @@ internal sealed class LiveStreams(VotingClient client) : IAsyncDisposable
     /// <inheritdoc />
     public async ValueTask DisposeAsync()
     {
-        foreach (var stream in _open.Values) await stream.DisposeAsync();
+        foreach (var open in _open.Values) await open.Stream.DisposeAsync();
         await Task.WhenAll(_closing.Keys);
     }
 }

@@ -6,11 +6,11 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole.Rules.Pages;
 
 /// <summary>Runs tests and backtests of rules in the background, within limits that keep the console responsive.</summary>
-internal sealed class TestRuns(TimeProvider time) : IDisposable
+internal sealed class TestRuns(TimeProvider time)
 {
     private const int RunsMax = 4, MinutesMax = 2, EventsMax = 500_000, AlarmsMax = 10_000;
     private const int ExampleLinesMax = 100_000, ExampleCharactersMax = 32 << 20;
-    private readonly SemaphoreSlim _slots = new(RunsMax);
+    private readonly SharedSlots _slots = new(RunsMax, maxPerParty: RunsMax / 2);
 
     /// <summary>Runs the examples of a rule.</summary>
     /// <exception cref="InvalidDataException">They are too large.</exception>
@@ -62,9 +62,10 @@ internal sealed class TestRuns(TimeProvider time) : IDisposable
     }
 
     /// <summary>Returns the result of a run, or why there is none.</summary>
-    public async Task<(T? Result, string? Error)> RunAsync<T>(Func<CancellationToken, Task<T>> run, CancellationToken cancel)
+    public async Task<(T? Result, string? Error)> RunAsync<T>(string? user, Func<CancellationToken, Task<T>> run, CancellationToken cancel)
     {
-        if (!await _slots.WaitAsync(0, CancellationToken.None)) return (default, "The console is busy with other rule tests. Try again.");
+        using var slot = _slots.TryTake(user);
+        if (slot is null) return (default, "The console is busy with other rule tests. Try again.");
         try
         {
             using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(MinutesMax), time);
@@ -79,12 +80,5 @@ internal sealed class TestRuns(TimeProvider time) : IDisposable
         {
             return (default, error.Message);
         }
-        finally
-        {
-            _slots.Release();
-        }
     }
-
-    /// <inheritdoc />
-    public void Dispose() => _slots.Dispose();
 }

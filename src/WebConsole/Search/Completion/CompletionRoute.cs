@@ -21,7 +21,7 @@ internal sealed class CompletionRoute(
         string? where = Condition.Read(completion.Filter).Where, since = query["since"], until = query["until"], range = query["range"];
         var span = SearchSpan.Read(since, until, range, clock.GetUtcNow());
         var sample = hasStages
-            ? samples.GetAsync((user.Name, client.Limit, where, since, until, range), () => SampleAsync(where, span))
+            ? samples.GetAsync(user.Name, (user.Name, client.Limit, where, since, until, range), () => SampleAsync(where, span))
             : Task.FromResult<IReadOnlyList<FieldSummary>>([]);
         var isPartial = !sample.IsCompleted && !query.ContainsKey("wait");
         var items = completion.Suggest(isPartial ? [] : await sample.WaitAsync(request.HttpContext.RequestAborted));
