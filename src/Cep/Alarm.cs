@@ -156,6 +156,16 @@ public sealed class Alarm
     public static Alarm Of(BuiltInRule rule, string host, long time, SourceStream stream, ulong seq, int index) =>
         Of(rule, host, time, stream, [new(stream.Edge, stream.Incarnation, seq, index)]);
 
+    /// <summary>Returns the alarm of a built-in rule for one event, with the same ID for all events of an edge in a period.</summary>
+    /// <param name="rule">The rule.</param>
+    /// <param name="host">The value of the key.</param>
+    /// <param name="time">When it is raised, nanoseconds since 1970 UTC.</param>
+    /// <param name="cause">The event.</param>
+    /// <param name="stream">Its stream.</param>
+    /// <param name="period">The length of the periods in nanoseconds.</param>
+    public static Alarm OncePer(BuiltInRule rule, string host, long time, EventId cause, SourceStream stream, long period) =>
+        Of(rule, host, time, stream, [cause], FormattableString.Invariant($"{rule.Id} {time / period} {stream.Edge} {host}"));
+
     /// <summary>Returns the last of several revisions of an alarm, with the events of all.</summary>
     /// <param name="revisions">The revisions, oldest first; at least one.</param>
     /// <param name="eventsMax">Most events that it lists.</param>
@@ -335,12 +345,13 @@ public sealed class Alarm
         return [];
     }
 
-    private static Alarm Of(BuiltInRule rule, string host, long time, SourceStream stream, ImmutableArray<EventId> events)
+    private static Alarm Of(
+        BuiltInRule rule, string host, long time, SourceStream stream, ImmutableArray<EventId> events, string? identity = null)
     {
         Span<byte> key = stackalloc byte[1 + byte.MaxValue];
         Utf8.FromUtf16(host, key[1..], out _, out var length);
         key[0] = (byte)length;
-        var identity = FormattableString.Invariant($"{rule.Id} {time} {string.Join(' ', events)} {host}");
+        identity ??= FormattableString.Invariant($"{rule.Id} {time} {string.Join(' ', events)} {host}");
         return new([BuiltInRule.KeyField], key[..(1 + length)].ToArray())
         {
             Id = AlarmId.Read(SHA256.HashData(Encoding.UTF8.GetBytes(identity))),

@@ -31,9 +31,11 @@ public static class AlarmFields
 
     /// <summary>Reads a condition on alarms. With types, it can also test the labels and ECS names in their keys.</summary>
     public static bool TryParse(
-        string text, [NotNullWhen(true)] out Predicate<Alarm>? holds, [NotNullWhen(false)] out string? error, bool isTyped = true)
+        string text, [NotNullWhen(true)] out Predicate<Alarm>? holds, [NotNullWhen(false)] out string? error, bool isTyped = true,
+        PatternBudget? budget = null)
     {
-        var read = ConditionReader.Read(text, isTyped ? new WithLabels() : new RecordTests<Alarm>(All, isTyped: false));
+        var tests = isTyped ? new WithLabels() : new RecordTests<Alarm>(All, isTyped: false);
+        var read = ConditionReader.Read(text, tests, budget: budget ?? new(PatternCost.OfQuery));
         (holds, error) = (read.Condition, read.Error?.ToString());
         return holds is not null;
     }

@@ -12,6 +12,9 @@ namespace Massif.Cep;
 /// <param name="isTyped">False for the language of feature level 2.</param>
 internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChains? chains, List<RuleError> errors, bool isTyped)
 {
+    /// <inheritdoc cref="RuleCompiler.Budget"/>
+    public required PatternBudget Budget { get; init; }
+
     /// <summary>Returns the names of the rule's key fields, as its alarms have them.</summary>
     public ImmutableArray<string> KeyNames() => [.. KeyOf([], [], 0).Select(one => one.Field.Name)];
 
@@ -82,7 +85,8 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
     private Predicate<Alarm> Read(IReadOnlyList<string> ids, string text, int step)
     {
         if (text.Length == 0) return _ => true;
-        var (condition, _, error) = ConditionReader.Read(text, ConditionsOf(ids));
+        Budget.HasFuel = false;
+        var (condition, _, error) = ConditionReader.Read(text, ConditionsOf(ids), budget: Budget);
         if (error is null) return condition!;
         errors.Add(new(index, "where", error.Column, error.Message, step));
         return _ => false;

@@ -49,6 +49,8 @@ public sealed class Rule
         (Definition, Kind, Where, Parts, AlarmParts, Test) = (definition, kind, where, parts, alarmParts, test);
         WhereOfHeader = where.OfHeader();
         WhereBeyondHeader = where.BeyondHeader();
+        PartConditions = [.. parts.SelectMany(part => part.Value.Conditions)];
+        StepsPerByte = Fuel.PerByte(PartConditions.Append(WhereBeyondHeader).Sum(condition => condition?.Steps(Fuel.MinEventBytes) ?? 0));
         WindowNanoseconds = definition.WindowSeconds * NanosecondsPerSecond;
         CloseNanoseconds = definition.CloseSeconds * NanosecondsPerSecond;
         LearnNanoseconds = definition.LearnSeconds * NanosecondsPerSecond;
@@ -72,6 +74,15 @@ public sealed class Rule
 
     /// <summary>Gets the names of the indicator lists that it reads.</summary>
     public ImmutableArray<string> Lists { get; }
+
+    /// <summary>Gets the most steps that its conditions take for each byte of an event. Real events need a small part of them.</summary>
+    public long StepsPerByte { get; }
+
+    /// <summary>Gets or sets what compiling it has cost.</summary>
+    internal PatternCost Cost { get; set; }
+
+    /// <summary>Gets the conditions of its steps or activities, which are evaluated for an event that meets <see cref="Where"/>.</summary>
+    internal ImmutableArray<Condition> PartConditions { get; }
 
     internal RuleKind Kind { get; }
 

@@ -68,7 +68,7 @@ internal sealed class RuleChains
             foreach (var id in _rules[rule].CountedRules().Distinct().Where(id => !_indexes.ContainsKey(id)))
             {
                 if (errors.Count == limit) return;
-                errors.Add(ErrorAt(rule, id, BuiltInRule.All.Any(one => one.Id == id)
+                errors.Add(ErrorAt(rule, id, BuiltInRule.WithoutFuel.Any(one => one.Id == id)
                     ? $"the alarms of '{id}' are raised by the cores themselves and cannot be counted"
                     : $"'{Shown(rule)}' counts the alarms of '{id}', which is not in the rule set; "
                         + $"add or keep '{id}', or change or remove '{Shown(rule)}'"));

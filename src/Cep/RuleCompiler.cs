@@ -18,10 +18,14 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
     /// <summary>Gets the other rules, whose keys are the fields of their alarms.</summary>
     public RuleChains? Chains { get; init; }
 
+    /// <summary>Gets what limits the cost of this rule and the others together.</summary>
+    public PatternBudget Budget { get; init; } = PatternBudget.Unlimited();
+
     /// <summary>Returns the rule; null if there is a mistake.</summary>
     public Rule? Compile()
     {
         var before = errors.Count;
+        var spent = Budget.Spent;
         CheckTexts();
         CheckMeasures();
         var memory = definition.FirstSeen.Length > 0 ? RuleDefinition.MemorySecondsMax : RuleDefinition.WindowSecondsMax;
@@ -40,6 +44,7 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
             : definition.Steps.Count > 0 ? OfSteps(where, keyNames)
             : definition.Unless is { } unless ? OfAbsence(where, keyNames, unless)
             : OfMeasure(where, keyNames);
+        rule?.Cost = Budget.Since(spent);
         return errors.Count == before ? rule : null;
     }
 
@@ -142,7 +147,7 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
 
     private string NameOfSteps => definition.InOrder ? "sequence" : "all_of";
 
-    private AlarmPartCompiler Alarms => new(index, definition, Chains, errors, isTyped);
+    private AlarmPartCompiler Alarms => new(index, definition, Chains, errors, isTyped) { Budget = Budget };
 
     // Parsed on first use, because a key that only alarms fill can have fields that events lack.
     private RuleKey EventKey => field ??=
@@ -161,7 +166,8 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
 
     private Condition? Read(string property, string text, int step = 0)
     {
-        var (condition, _, error) = ConditionReader.Read(text, Tests.At(isTyped), RuleDefinition.SearchesMax);
+        Budget.HasFuel = true;
+        var (condition, _, error) = ConditionReader.Read(text, Tests.At(isTyped), RuleDefinition.SearchesMax, budget: Budget);
         if (error is null) return condition;
         errors.Add(new(index, property, error.Column, error.Message, step));
         return null;

@@ -35,6 +35,9 @@ public sealed class RuleSet
     /// <inheritdoc cref="EventFilter.IsTyped"/>
     public bool IsTyped { get; }
 
+    /// <summary>Gets what compiling the rules has cost.</summary>
+    public PatternCost Cost => PatternCost.Sum(Rules.Select(rule => rule.Cost));
+
     /// <summary>Gets whether a rule reads a text. Otherwise the raw lines of a batch need not be unpacked.</summary>
     public bool ReadsTexts { get; }
 
@@ -99,9 +102,12 @@ public sealed class RuleSet
     }
 
     /// <summary>Returns why rules cannot be switched, or cannot get an exception with a condition; null if they can.</summary>
-    public string? TuningError(IReadOnlyList<string> ids, string? where)
+    /// <param name="ids">The rules.</param>
+    /// <param name="where">The condition.</param>
+    /// <param name="hasFuel">False for feature level 3, which lacks <see cref="BuiltInRule.RuleCost"/>.</param>
+    public string? TuningError(IReadOnlyList<string> ids, string? where, bool hasFuel)
     {
-        if (BuiltInRule.All.FirstOrDefault(rule => ids.Contains(rule.Id)) is { } own)
+        if ((hasFuel ? BuiltInRule.All : BuiltInRule.WithoutFuel).FirstOrDefault(rule => ids.Contains(rule.Id)) is { } own)
             return $"{own.Id} is part of the cores; it takes only exceptions for the key of an alarm";
         if (ids.Except(Rules.Select(rule => rule.Definition.Id)).FirstOrDefault() is { } unknown) return $"there is no rule \"{unknown}\"";
         if (where is null) return null;
@@ -109,9 +115,7 @@ public sealed class RuleSet
             return $"{ids[0]} counts alarms, not events; add the exception to {RuleError.Join(only.Definition.CountedRules().Distinct())}";
         if (only.Kind == RuleKind.Process)
             return $"{ids[0]} is a process, in which a missing event raises alarms; add an exception for the key of an alarm";
-        return EventFilter.TryParse(where, out var filter, out var error)
-            ? CostlyExpressions.ErrorIn(filter.Sources[0])
-            : $"where: {error}";
+        return EventFilter.TryParse(where, out _, out var error, budget: PatternBudget.Unlimited()) ? null : $"where: {error}";
     }
 
     /// <summary>Returns the same rules with <see cref="Indicators"/>, for tests outside of a core.</summary>
@@ -136,20 +140,23 @@ public sealed class RuleSet
     /// <param name="errors">Gets the mistakes.</param>
     /// <param name="isPartial">Whether they may count the alarms of rules that are not among them.</param>
     /// <param name="isTyped">False for the language of feature levels 1 and 2.</param>
+    /// <param name="budget">Limits the cost of all rules together; null for no limit.</param>
     /// <returns>Whether there were no mistakes.</returns>
     public static bool TryCreate(
         IReadOnlyList<RuleDefinition> definitions,
         [NotNullWhen(true)] out RuleSet? rules,
         out ImmutableArray<RuleError> errors,
         bool isPartial = false,
-        bool isTyped = true)
+        bool isTyped = true,
+        PatternBudget? budget = null)
     {
         ArgumentNullException.ThrowIfNull(definitions);
+        budget ??= PatternBudget.Unlimited();
         var found = new List<RuleError>();
         var compiled = ImmutableArray.CreateBuilder<Rule>();
         var ids = new HashSet<string>(StringComparer.Ordinal);
         var chains = new RuleChains(definitions, isTyped);
-        for (int i = 0, processes = 0; i < definitions.Count && found.Count < RuleError.ErrorsMax; i++)
+        for (int i = 0, processes = 0; i < definitions.Count && found.Count < RuleError.ErrorsMax && !budget.IsExceeded; i++)
         {
             if (definitions[i].Process is not null && ++processes > ProcessDefinition.ProcessesMax)
             {
@@ -157,7 +164,8 @@ public sealed class RuleSet
                 continue;
             }
 
-            if (new RuleCompiler(i, definitions[i], found, isTyped) { Chains = chains }.Compile() is { } rule) compiled.Add(rule);
+            var compiler = new RuleCompiler(i, definitions[i], found, isTyped) { Chains = chains, Budget = budget };
+            if (compiler.Compile() is { } rule) compiled.Add(rule);
             if (!ids.Add(definitions[i].Id)) found.Add(new(i, "id", 0, $"'{definitions[i].Id}' is a duplicate rule ID"));
         }
 

@@ -55,6 +55,9 @@ public sealed class ConfigErrors
     /// <summary>Gets the number of keys and values above which a YAML text is a mistake.</summary>
     public int MaxYamlValues { get; init; } = int.MaxValue;
 
+    /// <summary>Gets whether conditions that cost too much together are an error.</summary>
+    public bool LimitsPatterns { get; init; }
+
     /// <summary>Gets whether an unknown or repeated key in JSON is a mistake, as it always is in YAML.</summary>
     public bool IsStrictJson { get; init; }
 

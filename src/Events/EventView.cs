@@ -136,6 +136,9 @@ public readonly ref struct EventView
     /// <summary>Gets the length of the raw line, also if the batch was opened without it.</summary>
     internal int RawLength => _rawLength;
 
+    /// <summary>Gets the length of its line and its values in bytes, also if the line was not unpacked. No text field is longer.</summary>
+    public int Length => _rawLength + EventFormat.ValuesLength(_header);
+
     /// <summary>Gets the column of the time in the line.</summary>
     internal long TimeStored => _time;
 

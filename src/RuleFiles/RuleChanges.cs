@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Cep.Level3;
 using Massif.Configuration;
 using Massif.Contracts;
 
@@ -37,7 +38,7 @@ public sealed record RuleChanges(
             ]);
     }
 
-    /// <summary>Returns the error for the first new regular expression that could stall the cores; null if there is none.</summary>
+    /// <summary>Returns the error for the first new regular expression that levels 1 to 3 reject; null if there is none.</summary>
     public string? CostError() => Added.Select(rule => (rule.Id, Error: CostlyExpressions.ErrorIn(rule)))
         .Concat(Changed.Select(rule => (rule.After.Id, Error: CostlyExpressions.ErrorIn(rule.After, rule.Before))))
         .Where(rule => rule.Error is not null).Select(rule => $"{rule.Id}: {rule.Error}").FirstOrDefault();

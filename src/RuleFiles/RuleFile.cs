@@ -17,18 +17,18 @@ public static class RuleFile
     private static readonly ConditionalWeakTable<string, RuleSet> Typed = [], Untyped = [];
 
     /// <summary>Reads a text; <paramref name="file"/> is its name in messages. Feature levels 1 and 2 are not typed.</summary>
-    public static RuleSet? Parse(string file, string text, ConfigErrors errors, bool isTyped = true)
+    public static RuleSet? Parse(string file, string text, ConfigErrors errors, bool isTyped = true, PatternCost? limit = null)
     {
         ArgumentNullException.ThrowIfNull(text);
         var cache = isTyped ? Typed : Untyped;
-        if (cache.TryGetValue(text, out var known)) return known;
+        if (cache.TryGetValue(text, out var known) && (limit is null || known.Cost.ExcessOver(limit.Value) is null)) return known;
         if (PackedText.Unpack(text, out var error) is not { } plain)
         {
             errors.Add(file, 1, "packed", error);
             return null;
         }
 
-        var rules = Read(YamlDocument.Parse(file, plain, errors), errors, isTyped: isTyped);
+        var rules = Read(YamlDocument.Parse(file, plain, errors), errors, isTyped: isTyped, limit: limit);
         if (rules is not null) cache.AddOrUpdate(text, rules);
         return rules;
     }
@@ -75,14 +75,16 @@ public static class RuleFile
     };
 
     /// <summary>Reads a parsed document; null if there is none, or if it has errors.</summary>
-    public static RuleSet? Read(YamlMap? root, ConfigErrors errors, bool isPartial = false, bool isTyped = true)
+    public static RuleSet? Read(YamlMap? root, ConfigErrors errors, bool isPartial = false, bool isTyped = true, PatternCost? limit = null)
     {
         if (root is null) return null;
         var before = errors.Count;
         var maps = root.Maps("rules", 1, RulesMax);
         root.End();
         var definitions = maps.Select(map => RuleReader.Read(map, isTyped)).ToList();
-        if (RuleSet.TryCreate(definitions, out var rules, out var failures, isPartial, isTyped) && errors.Count == before) return rules;
+        var budget = limit is null ? null : new PatternBudget(limit.Value);
+        if (RuleSet.TryCreate(definitions, out var rules, out var failures, isPartial, isTyped, budget) && errors.Count == before)
+            return rules;
 
         // A key that is missing or malformed is already reported. Its default value must not cause a second message.
         var told = errors.Items.Select(error => error.Key).ToHashSet(StringComparer.Ordinal);

@@ -238,6 +238,8 @@ public static class MetricHelp
                 "Batches that arrived too late to be sorted by time and were processed immediately."),
             new("massif_rule_keys_forgotten_total", Core, [],
                 "Keys that rules evicted because their tables were full. Attacks may be missed."),
+            new("massif_rule_events_undecided_total", Core, [],
+                "Events for which a rule or exception needed too many steps, counted once for each. Requires feature level 4."),
             new("massif_rule_values_unusable_total", Core, [],
                 "Values for a rule's sum, average or percentile that were no numbers or out of range. Requires feature level 3."),
             new("massif_alarms_total", Core, [], "Alarms raised since startup, including those replayed from the journal."),

@@ -32,7 +32,9 @@ internal sealed record RulePlan(RuleSet Before, RuleSet After, string Packed)
         }
 
         var plan = new RulePlan(before, after, PackedText.Pack(next));
-        errors = (CheckSize(plan.Packed) ?? plan.Changes.CostError()) is { } refusal ? [refusal] : UntypedRules.Errors(plan.Edited, domain);
+        var cost = after.Cost.ExcessOver(PatternCost.OfRules.AtLeast(before.Cost))
+            ?? (domain?.Has(Feature.BoundedPatterns) == false ? plan.Changes.CostError() : null);
+        errors = (CheckSize(plan.Packed) ?? cost) is { } refusal ? [refusal] : UntypedRules.Errors(plan.Edited, domain);
         return errors.Count == 0 ? plan : null;
     }
 

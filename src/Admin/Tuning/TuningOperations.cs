@@ -1,5 +1,6 @@
 using Massif.Analysis.Policies;
 using Massif.Cep;
+using Massif.Cep.Level3;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
@@ -19,7 +20,10 @@ internal static class TuningOperations
     public static void Check(OperationContext context, RuleSet rules, TuningEdit edit)
     {
         context.Require(Feature.Tuning, "Disabled rules and exceptions with a condition require");
-        if ((edit.Check() ?? rules.TuningError(edit.Rules, edit.Where)) is { } error) throw Failure.Invalid($"Error: {error}.");
+        var hasFuel = context.Has(Feature.BoundedPatterns);
+        var error = edit.Check() ?? rules.TuningError(edit.Rules, edit.Where, hasFuel)
+            ?? (hasFuel ? null : CostlyExpressions.ErrorInException(edit.Where));
+        if (error is not null) throw Failure.Invalid($"Error: {error}.");
     }
 
     /// <summary>Returns a warning for each other rule, and each context of the response policy, that depends on some rules.</summary>

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
-using System.Text.RegularExpressions;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
 using Massif.Storage;
@@ -162,14 +161,7 @@ public sealed class BlockStore
         (byte[] Bytes, int Events) Search(BlockPlace place, CancellationToken end)
         {
             var found = 0;
-            try
-            {
-                return (StoreMessages.Encode(writer => found = search.WriteResult(writer, Find(place), end)), found);
-            }
-            catch (RegexMatchTimeoutException)
-            {
-                return ([], 0); // The core then reads the block itself, and reports the error.
-            }
+            return (StoreMessages.Encode(writer => found = search.WriteResult(writer, Find(place), end)), found);
         }
 
         try

@@ -2,6 +2,7 @@ using System.Text;
 using Massif.Broker.Packets;
 using Massif.Broker.Queues;
 using Massif.Broker.Sessions;
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using MQTTnet.Packets;
@@ -90,8 +91,14 @@ internal sealed class SubscriptionRequests(BrokerContext context, ConnectionTabl
         {
             if (added.TopicsIn(context.Table, session.Client).FirstOrDefault(topic => topic.Tolerate == TopicTolerance.Crash) is { } crash)
                 return Reason.BadCondition.Because($"where: {crash.Name} is crash-tolerant, so it is delivered before it is parsed");
-            added = added with { Where = ContentFilter.Parse(where, added.Filter, out var invalid) };
-            if (added.Where is null) return Reason.BadCondition.Because($"where: {invalid}");
+            var staying = set.Scanned.Where(one => one.Where is not null && one.Name != filter.Topic);
+            var budget = new PatternBudget(PatternCost.OfFilter, PatternCost.Sum(staying.Select(one => one.Where!.Cost)));
+            added = added with { Where = ContentFilter.Parse(where, added.Filter, budget, out var invalid) };
+            if (added.Where is null) return (budget.IsExceeded ? Reason.Quota : Reason.BadCondition).Because($"where: {invalid}");
+            var others = table.Sessions.All.Where(one => one.Client == session.Client && one != session);
+            var ofClient = PatternCost.Sum(others.Select(one => one.Subscriptions.Cost).Append(budget.Spent));
+            if (ofClient.ExcessOver(PatternCost.OfClient) is { } excess)
+                return Reason.Quota.Because($"where: in the sessions of {session.Client}, {excess}");
         }
 
         if (replaced is null && set.All.Count >= limit) return TooMany;

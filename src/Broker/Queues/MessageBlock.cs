@@ -138,12 +138,4 @@ internal sealed class MessageBlock(Place end, string id, ReadOnlyMemory<byte> by
         message.IsChecked = true;
         return message.Checked = properties;
     }
-
-    /// <summary>Evaluates a condition for each message of a batch.</summary>
-    public bool[] Select(EventFilter filter)
-    {
-        var (selected, number) = (new bool[Events.Count], 0);
-        foreach (var view in Events) selected[number++] = filter.Holds(view);
-        return selected;
-    }
 }

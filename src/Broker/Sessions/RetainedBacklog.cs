@@ -41,7 +41,7 @@ internal sealed class RetainedBacklog(BrokerContext context, MessageStore store,
         var (via, upTo) = _order.First!.Value;
         budget -= StepCost;
         _names ??= new(context.Retained.Matching(via.Filter));
-        var block = _names.TryDequeue(out var name) ? Find(name, via) : null;
+        var block = _names.TryDequeue(out var name) ? Find(name, via, ref budget) : null;
         if (_names.Count == 0) Remove(via.Name);
         var queuedAfter = Math.Max(upTo.Position, store.Logs[Lane.Bulk].CompleteAfter); // A fetched message can have any time.
         var isQueued = block?.End.IsAfter(upTo) == true && block.End.Position > queuedAfter
@@ -52,8 +52,14 @@ internal sealed class RetainedBacklog(BrokerContext context, MessageStore store,
     /// <summary>Returns the current retained message of a topic name if a subscription selects it.</summary>
     public MessageBlock? Find(string name, Subscription via)
     {
+        var budget = 0;
+        return Find(name, via, ref budget);
+    }
+
+    private MessageBlock? Find(string name, Subscription via, ref int budget)
+    {
         if (context.Retained.Find(name) is not { Messages: [var message] } block || !subscriptions.MayGet(message.Topic)) return null;
-        if ((via.NoLocal && subscriptions.IsOwn(message.Route)) || via.Where?.HoldsForRetained(block) == false) return null;
+        if ((via.NoLocal && subscriptions.IsOwn(message.Route)) || via.Where?.HoldsForRetained(block, ref budget) == false) return null;
         if (block.Check(ref block.Messages[0], context) is not null) return block;
         losses.AddRejected("protection");
         return null;

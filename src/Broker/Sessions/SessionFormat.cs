@@ -1,4 +1,5 @@
 using Massif.Broker.Queues;
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Protocol;
@@ -122,7 +123,9 @@ internal static class SessionFormat
         var (since, sinceDirect) = (flags & HasStart) == 0 ? default : (Place.Read(reader), Math.Min(now, reader.ReadInt64()));
         if (TopicFilter.ErrorIn(share + filter) is not null || TopicFilter.ErrorIn(filter) is not null)
             throw new FormatException("Invalid subscription.");
-        var condition = where.Length == 0 ? null : ContentFilter.Parse(where, filter, out var error) ?? throw new FormatException(error);
+        var condition = where.Length == 0
+            ? null
+            : ContentFilter.Parse(where, filter, PatternBudget.Unlimited(), out var error) ?? throw new FormatException(error);
         var qos = (byte)((flags & ExactlyOnce) != 0 ? 2 : flags & AtLeastOnce);
         var one = new Subscription(filter, qos, (flags & NoLocal) != 0, condition, since, sinceDirect)
         { Id = (uint)id, Share = share, RetainAsPublished = (flags & AsPublished) != 0 };

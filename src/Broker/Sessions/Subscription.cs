@@ -48,33 +48,73 @@ internal sealed class ContentFilter
 {
     private const int LengthMax = 1024;
 
+    // Steps of a condition in the time that it takes to match one message, which is the unit of a session's budget. They are counted
+    // for the worst case, of which real messages need a small part.
+    private const int StepsPerUnit = 128;
+
     private readonly EventFilter? _events;
     private readonly Predicate<Alarm>? _alarms;
-    private readonly (Place Block, bool[] Selected)[] _last = new (Place, bool[])[Lane.Count];
+    private readonly (Place Block, bool?[] Selected)[] _last = new (Place, bool?[])[Lane.Count];
 
     private ContentFilter(string text, EventFilter? events, Predicate<Alarm>? alarms) => (Text, _events, _alarms) = (text, events, alarms);
 
     public string Text { get; }
 
-    public static ContentFilter? Parse(string text, string topicFilter, out string? error)
+    public PatternCost Cost { get; private init; }
+
+    public static ContentFilter? Parse(string text, string topicFilter, PatternBudget budget, out string? error)
     {
         error = text.Length > LengthMax ? "it is longer than 1,024 characters"
             : topicFilter.StartsWith('$') && topicFilter != Topic.Alarms ? $"of the system topics, only {Topic.Alarms} supports it"
             : null;
         if (error is not null) return null;
-        if (topicFilter != Topic.Alarms)
-            return EventFilter.TryParse(text, out var events, out error) ? new(text, events, null) : null;
-        return AlarmFields.TryParse(text, out var alarms, out error) ? new(text, null, alarms) : null;
+        EventFilter? events = null;
+        Predicate<Alarm>? alarms = null;
+        var before = budget.Spent;
+        var isValid = topicFilter == Topic.Alarms
+            ? AlarmFields.TryParse(text, out alarms, out error, budget: budget)
+            : EventFilter.TryParse(text, out events, out error, budget: budget);
+        return isValid ? new(text, events, alarms) { Cost = budget.Since(before) } : null;
     }
 
-    public bool HoldsForRetained(MessageBlock block) => _events is not null && !block.IsDirect && block.Select(_events)[0];
+    public bool HoldsForRetained(MessageBlock block, ref int budget)
+    {
+        if (_events is null || block.IsDirect) return false;
+        var view = block.Events[0];
+        budget -= UnitsFor(Fuel.BytesOf(view));
+        return _events.Holds(view);
+    }
 
     /// <summary>Returns whether it holds for a message of an ordered lane.</summary>
     public bool Holds(int lane, MessageBlock block, int number, ref int budget)
     {
-        if (_events is null) return _alarms!(block.Alarm!);
-        if (_last[lane].Block != block.End)
-            (_last[lane], budget) = ((block.End, block.Select(_events)), budget - (2 * block.Messages.Length));
-        return _last[lane].Selected[number];
+        if (_events is null)
+        {
+            budget -= UnitsFor(block.Alarm!.Key.Sum(field => field.Value.Length) + block.Alarm.Title.Length);
+            return _alarms!(block.Alarm);
+        }
+
+        if (_last[lane].Block != block.End) _last[lane] = (block.End, new bool?[block.Events.Count]);
+        var selected = _last[lane].Selected;
+        if (selected[number] is null) budget -= SelectFrom(number, block, selected);
+        return selected[number] == true;
     }
+
+    /// <summary>Evaluates a message, and those after it for at most one turn, so that other sessions need not wait for a batch.</summary>
+    private int SelectFrom(int first, MessageBlock block, bool?[] selected)
+    {
+        var units = 0;
+        var number = -1;
+        foreach (var view in block.Events)
+        {
+            if (++number < first) continue;
+            if (selected[number] is not null || units >= SessionReader.BudgetPerTurn) break;
+            selected[number] = _events!.Holds(view);
+            units += UnitsFor(Fuel.BytesOf(view));
+        }
+
+        return units;
+    }
+
+    private int UnitsFor(int bytes) => 2 + (int)Math.Min(Cost.StepsPerByte * bytes / StepsPerUnit, SessionReader.BudgetPerTurn);
 }

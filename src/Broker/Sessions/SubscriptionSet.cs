@@ -1,4 +1,5 @@
 using Massif.Broker.Queues;
+using Massif.Cep;
 using Massif.Contracts;
 
 namespace Massif.Broker.Sessions;
@@ -25,9 +26,17 @@ internal sealed class SubscriptionSet(BrokerContext context, string client, stri
     public Subscription[] Scanned
     {
         get;
-        private set => (field, WantsLosses, Shared) =
-            (value, value.Any(one => one.Matches(Topic.Lost)), [.. value.Where(one => one.Share.Length > 0)]);
+        private set
+        {
+            field = value;
+            WantsLosses = value.Any(one => one.Matches(Topic.Lost));
+            Shared = [.. value.Where(one => one.Share.Length > 0)];
+            Cost = PatternCost.Sum(value.Select(one => one.Where?.Cost ?? default));
+        }
     } = [];
+
+    /// <summary>Gets what its conditions cost together.</summary>
+    public PatternCost Cost { get; private set; }
 
     public RetainedBacklog? Retained { get; set; }
 

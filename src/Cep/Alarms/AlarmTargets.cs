@@ -55,8 +55,15 @@ public sealed class AlarmTargets
         var (names, time) = (new List<string>(), alarm.Last / 1_000_000_000);
         if (alarm.Stream == _batch.Stream && BatchReader.TryOpenStart(Unpack(), out var events))
         {
+            var fuel = matcher.HasFuel ? new Fuel() : null;
             foreach (var id in alarm.Events.Where(IsInBatch))
-                if (id.Index < events.Count && events[id.Index].IsValid) ListedIn.Collect(rule.Where, events[id.Index], names);
+            {
+                if (id.Index >= events.Count) continue;
+                var view = events[id.Index];
+                if (!view.IsValid) continue;
+                fuel?.Fill(view);
+                ListedIn.Collect(rule.Where, view, names, fuel);
+            }
         }
 
         if (names.Count > 0 || !alarm.Lists.IsEmpty) return names;

@@ -9,13 +9,22 @@ namespace Massif.Cep;
 /// <remarks>A test of a missing field is false. So <c>a != 1</c> is true then, because it means <c>not a == 1</c>.</remarks>
 internal abstract class Condition
 {
+    /// <summary>The steps for reading a field of the schema and comparing it with one value.</summary>
+    protected const int FieldSteps = 4;
+
     /// <summary>Returns whether the condition is true for the event.</summary>
     public abstract bool Holds(in EventView view);
+
+    /// <summary>Returns the same, and pays for it. The result means nothing if the fuel is exhausted.</summary>
+    public virtual bool Holds(in EventView view, Fuel fuel) => fuel.TrySpend(Steps(fuel.EventBytes)) && Holds(view);
+
+    /// <summary>Returns the most steps that it takes for an event of some length. They grow at most linearly.</summary>
+    public virtual long Steps(int eventBytes) => FieldSteps;
 
     /// <summary>Translates the condition.</summary>
     public abstract T Translate<T>(IFilterTranslator<T> translator);
 
-    /// <summary>Returns the same condition for typed columns. It must name every field that <see cref="Holds"/> reads.</summary>
+    /// <summary>Returns the same condition for typed columns. It must name every field that the condition reads.</summary>
     public abstract ColumnFilter OnColumns();
 
     /// <summary>Gets whether it reads texts, which may be in the raw line.</summary>
@@ -44,6 +53,9 @@ internal abstract class Condition
 
     /// <summary>Returns what is left to test if <see cref="OfHeader"/> is true; null if nothing is.</summary>
     public virtual Condition? BeyondHeader() => ReadsOnlyHeader ? null : this;
+
+    /// <summary>Returns the steps for finding a label, which walks through those before it.</summary>
+    protected static long LookupSteps(int eventBytes) => FieldSteps + (eventBytes / 32);
 }
 
 internal sealed class AllOf(ImmutableArray<Condition> parts) : Condition
@@ -84,6 +96,15 @@ internal sealed class AllOf(ImmutableArray<Condition> parts) : Condition
 
         return true;
     }
+
+    public override bool Holds(in EventView view, Fuel fuel)
+    {
+        foreach (var part in parts)
+            if (!part.Holds(view, fuel) || fuel.IsExhausted) return false;
+        return true;
+    }
+
+    public override long Steps(int eventBytes) => parts.Sum(part => part.Steps(eventBytes));
 }
 
 internal sealed class AnyOf(ImmutableArray<Condition> parts) : Condition
@@ -118,6 +139,15 @@ internal sealed class AnyOf(ImmutableArray<Condition> parts) : Condition
 
         return false;
     }
+
+    public override bool Holds(in EventView view, Fuel fuel)
+    {
+        foreach (var part in parts)
+            if (part.Holds(view, fuel) || fuel.IsExhausted) return true;
+        return false;
+    }
+
+    public override long Steps(int eventBytes) => parts.Sum(part => part.Steps(eventBytes));
 }
 
 internal sealed class Not(Condition part) : Condition
@@ -135,6 +165,10 @@ internal sealed class Not(Condition part) : Condition
     public override ColumnFilter OnColumns() => part.OnColumns().Negate();
 
     public override bool Holds(in EventView view) => !part.Holds(view);
+
+    public override bool Holds(in EventView view, Fuel fuel) => !part.Holds(view, fuel);
+
+    public override long Steps(int eventBytes) => part.Steps(eventBytes);
 }
 
 internal sealed class Exists(EventField field) : Condition
@@ -188,6 +222,10 @@ internal sealed class WordIn(EventField field, ulong numbers) : Condition
 /// <summary>Compares UTF-8 bytes; upper and lower case differ.</summary>
 internal sealed class TextEquals(EventField field, ImmutableArray<byte[]> values) : Condition
 {
+    private readonly long _steps = FieldSteps + IsOneOf.StepsFor(values);
+
+    public override long Steps(int eventBytes) => _steps;
+
     public override T Translate<T>(IFilterTranslator<T> translator) =>
         translator.TextIn(field, [.. values.Select(value => EventText.Decode(value))]);
 
@@ -235,10 +273,14 @@ internal sealed class TextStartsWith(EventField field, byte[] value) : Condition
         ColumnFilter.Of(FieldSet.Of(field), Holds).Containing([value], ignoresCase: false, isSufficient: false);
 
     public override bool Holds(in EventView view) => view.Has(field) && view.Text(field).StartsWith(value);
+
+    public override long Steps(int eventBytes) => FieldSteps + (value.Length / 64);
 }
 
 internal sealed class TextContains(EventField field, byte[] value) : Condition
 {
+    private readonly ContainsText _test = new(value);
+
     public override T Translate<T>(IFilterTranslator<T> translator) => translator.TextContains(field, EventText.Decode(value));
 
     public override bool ReadsTexts => FieldNames.MayBeInLine(@field);
@@ -255,11 +297,19 @@ internal sealed class TextContains(EventField field, byte[] value) : Condition
         ColumnFilter.Of(FieldSet.Of(field), Holds).Containing([value], ignoresCase: false, isSufficient: true);
 
     public override bool Holds(in EventView view) => view.Has(field) && view.Text(field).IndexOf(value) >= 0;
+
+    public override bool Holds(in EventView view, Fuel fuel) =>
+        fuel.TrySpend(FieldSteps) && view.Has(field) && _test.Holds(view.Text(field), fuel);
+
+    public override long Steps(int eventBytes) => FieldSteps + _test.Steps(eventBytes);
 }
 
 /// <summary>Tests a field as text. Addresses and numbers have their usual form.</summary>
 internal sealed class TextPasses(ConditionField field, TextTest test) : Condition
 {
+    // Tests of the header run without fuel, once for each header. A costlier one runs for each event instead, with fuel.
+    private const int MaxHeaderSteps = 1_024;
+
     private readonly byte[] _label = Encoding.UTF8.GetBytes(field.Label);
 
     public override T Translate<T>(IFilterTranslator<T> translator) =>
@@ -269,7 +319,7 @@ internal sealed class TextPasses(ConditionField field, TextTest test) : Conditio
 
     public override bool ReadsTexts => !@field.IsInHeader;
 
-    public override bool ReadsOnlyHeader => @field.IsInHeader;
+    public override bool ReadsOnlyHeader { get; } = field.IsInHeader && test.Steps(EventWord.LengthMax) <= MaxHeaderSteps;
 
     public override Needles? Needles => Needles.Of(@field, test.Needles);
 
@@ -289,6 +339,17 @@ internal sealed class TextPasses(ConditionField field, TextTest test) : Conditio
         Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
         return FieldText.TryRead(view, field, _label, buffer, out var text) && test.Holds(text);
     }
+
+    public override bool Holds(in EventView view, Fuel fuel)
+    {
+        Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
+        return fuel.TrySpend(ReadSteps(fuel.EventBytes)) && FieldText.TryRead(view, field, _label, buffer, out var text)
+            && test.Holds(text, fuel);
+    }
+
+    public override long Steps(int eventBytes) => ReadSteps(eventBytes) + test.Steps(eventBytes);
+
+    private long ReadSteps(int eventBytes) => field.IsLabel ? LookupSteps(eventBytes) : FieldSteps;
 }
 
 /// <summary>True if two fields have the same text, whatever the case of their letters is.</summary>
@@ -311,6 +372,8 @@ internal sealed class SameText(ConditionField field, ConditionField other) : Con
             && FieldText.TryRead(view, other, _otherLabel, buffer[FieldText.BytesMax..], out var two)
             && ByteText.AreEqual(one, two);
     }
+
+    public override long Steps(int eventBytes) => (2 * LookupSteps(eventBytes)) + (eventBytes / 4);
 }
 
 /// <summary>True if the event has the attribute.</summary>
@@ -329,6 +392,8 @@ internal sealed class HasLabel(string label) : Condition
     public override ColumnFilter OnColumns() => ColumnFilter.Of(new([], [_label]), Holds).IfPresent();
 
     public override bool Holds(in EventView view) => view.Attributes.Find(_label);
+
+    public override long Steps(int eventBytes) => LookupSteps(eventBytes);
 }
 
 /// <summary>True if the attribute is a number from least to most, both included.</summary>
@@ -348,6 +413,8 @@ internal sealed class LabelInRange(string label, long least, long most) : Condit
 
     public override bool Holds(in EventView view) =>
         FieldNumber.TryRead(view, new(EventField.Attributes, label), _label, out var number) && number >= least && number <= most;
+
+    public override long Steps(int eventBytes) => LookupSteps(eventBytes);
 }
 
 /// <summary>True for addresses in one of the networks.</summary>
@@ -360,6 +427,8 @@ internal sealed class AddressInNetwork(EventField field, ImmutableArray<(IpAddre
     public override byte[] Outline() => RuleOutline.Exists(field);
 
     public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Of(field), Holds).InNetworks(networks);
+
+    public override long Steps(int eventBytes) => FieldSteps + (networks.Length / 2);
 
     public override bool Holds(in EventView view)
     {
@@ -380,6 +449,8 @@ internal sealed class AddressEquals(EventField field, ImmutableArray<IpAddress> 
     public override byte[] Outline() => RuleOutline.Exists(field);
 
     public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Of(field), Holds).InNetworks(values.Select(one => (one, one)));
+
+    public override long Steps(int eventBytes) => FieldSteps + (values.Length / 4);
 
     public override bool Holds(in EventView view)
     {
@@ -402,6 +473,8 @@ internal sealed class NumberEquals(EventField field, ImmutableArray<long> values
     public override byte[] Outline() => RuleOutline.Any(values.Select(value => RuleOutline.Range(field, value, value)));
 
     public override ColumnFilter OnColumns() => ColumnFilter.Of(FieldSet.Of(field), Holds).InRanges([.. values.Select(one => (one, one))]);
+
+    public override long Steps(int eventBytes) => FieldSteps + (values.Length / 8);
 
     public override bool Holds(in EventView view) =>
         view.TryGetNumber(field, out var number) && values.AsSpan().Contains(number);

@@ -85,22 +85,21 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
         : new TextContains(field.Field, Bytes(value));
 
     /// <inheritdoc />
-    public Condition Like(ConditionField field, Token op, List<Token> patterns)
+    public Condition Like(ConditionField field, Token op, List<Token> patterns, PatternBudget budget)
     {
         if (field.Kind is FieldKind.Set or FieldKind.Attributes) throw NotComparable(field, op);
-        return new TextPasses(field, new IsLike([.. patterns.Select(pattern => LikePattern.Parse(pattern.Text))]));
+        return new TextPasses(field, new IsLike(patterns, budget));
     }
 
     /// <inheritdoc />
-    public Condition Matches(ConditionField field, Token op, Token expression)
+    public Condition Matches(ConditionField field, Token op, Token expression, PatternBudget budget)
     {
         if (field.Kind is FieldKind.Set or FieldKind.Attributes) throw NotComparable(field, op);
-        return new TextPasses(field, Expression(expression));
+        return new TextPasses(field, Expression(expression, budget));
     }
 
     /// <summary>Returns the test for a regular expression.</summary>
-    public TextTest Expression(Token expression) =>
-        MatchesExpression.Parse(expression.Text, out var error, needleOf, IsForSearch) ?? throw new PredicateException(expression, error);
+    public TextTest Expression(Token expression, PatternBudget budget) => MatchesExpression.Parse(expression, budget, needleOf);
 
     /// <inheritdoc />
     public Condition SameAs(ConditionField field, Token op, ConditionField other)

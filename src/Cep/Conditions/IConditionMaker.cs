@@ -50,10 +50,10 @@ internal interface IConditionMaker<TCondition, TField>
     TCondition EndsWith(TField field, Token op, Token value);
 
     /// <summary>True if the text of the field matches one of the patterns (<see cref="LikePattern"/>).</summary>
-    TCondition Like(TField field, Token op, List<Token> patterns);
+    TCondition Like(TField field, Token op, List<Token> patterns, PatternBudget budget);
 
     /// <summary>True if the regular expression matches somewhere in the text of the field.</summary>
-    TCondition Matches(TField field, Token op, Token expression);
+    TCondition Matches(TField field, Token op, Token expression, PatternBudget budget);
 
     /// <summary>True if both fields have the same text, whatever the case of their letters is.</summary>
     TCondition SameAs(TField field, Token op, TField other);

@@ -9,6 +9,9 @@ namespace Massif.Cep;
 /// <summary>True if a field matches an indicator that had not expired at the time of the event.</summary>
 internal sealed class ListedIn(ConditionField field, string name, IndicatorSource source, bool readsItems) : Condition
 {
+    // Hashing a value and its parent domains, in each list. Their number is limited, and so is the length of a key.
+    private const int ListSteps = 64;
+
     private static readonly FieldSet UrlParts = FieldSet.Of(EventField.UrlDomain, EventField.UrlQuery);
 
     private readonly byte[] _label = Encoding.UTF8.GetBytes(field.Label);
@@ -37,13 +40,26 @@ internal sealed class ListedIn(ConditionField field, string name, IndicatorSourc
             && (IsListed(view, address, text) || (readsItems && IsItemListed(view, text)));
     }
 
-    /// <summary>Adds the lists that make a condition true for an event. Those under a negation do not.</summary>
-    public static void Collect(Condition condition, in EventView view, List<string> names)
+    public override bool Holds(in EventView view, Fuel fuel)
     {
-        if (!condition.Holds(view)) return;
-        foreach (var part in condition.Parts) Collect(part, view, names);
+        if (!fuel.TrySpend(LookupSteps(fuel.EventBytes) + ListSteps)) return false;
+        var labels = view.Attributes;
+        var isArray = readsItems && labels.Find(_label) && labels.Value is [(byte)'[', ..];
+        return (!isArray || fuel.TrySpend(ItemSteps(labels.Value.Length))) && Holds(view);
+    }
+
+    public override long Steps(int eventBytes) => LookupSteps(eventBytes) + ListSteps + (readsItems ? ItemSteps(eventBytes) : 0);
+
+    /// <summary>Adds the lists that make a condition true for an event, as far as the fuel lasts. Those under a negation do not.</summary>
+    public static void Collect(Condition condition, in EventView view, List<string> names, Fuel? fuel)
+    {
+        if (!condition.Lists.Any()) return;
+        if (fuel is null ? !condition.Holds(view) : !condition.Holds(view, fuel) || fuel.IsExhausted) return;
+        foreach (var part in condition.Parts) Collect(part, view, names, fuel);
         (condition as ListedIn)?.Collect(view, names);
     }
+
+    private static long ItemSteps(int length) => 4L * AnyItem.ParseStepsPerByte * length;
 
     private void Collect(in EventView view, List<string> names)
     {

@@ -32,10 +32,16 @@ internal sealed class PredicateParser<TCondition, TField>
     private readonly List<Token> _tokens;
     private readonly IConditionMaker<TCondition, TField> _make;
     private readonly int _searchesMax;
+    private readonly PatternBudget _budget;
     private int _at, _depth, _searches;
 
-    private PredicateParser(List<Token> tokens, IConditionMaker<TCondition, TField> make, int searchesMax) =>
-        (_tokens, _make, _searchesMax) = (tokens, make, searchesMax);
+    private PredicateParser(List<Token> tokens, IConditionMaker<TCondition, TField> make, int searchesMax, PatternBudget budget)
+    {
+        _tokens = tokens;
+        _make = make;
+        _searchesMax = searchesMax;
+        _budget = budget;
+    }
 
     private List<FieldUse>? Uses { get; init; }
 
@@ -48,13 +54,20 @@ internal sealed class PredicateParser<TCondition, TField>
         [NotNullWhen(true)] out TCondition? condition,
         [NotNullWhen(false)] out PredicateError? error,
         int searchesMax = SearchesMax,
-        List<FieldUse>? uses = null)
+        List<FieldUse>? uses = null,
+        PatternBudget? budget = null)
     {
         condition = null;
-        if (!PredicateScanner.TryScan(text, out var tokens, out error, make.IsTyped)) return false;
+        budget ??= PatternBudget.Unlimited();
+
+        // With the token for the end, a scan that stops early is above the budget.
+        _ = PredicateScanner.TryScan(text, out var tokens, out error, make.IsTyped, budget.BytesLeft / PatternBudget.TokenBytes);
+        var bytes = ((long)tokens.Count * PatternBudget.TokenBytes) + ((long)text.Length * sizeof(char));
+        if (budget.Add(bytes) is { } excess) error = new(1, excess);
+        if (error is not null) return false;
         try
         {
-            var parser = new PredicateParser<TCondition, TField>(tokens, make, searchesMax) { Uses = uses };
+            var parser = new PredicateParser<TCondition, TField>(tokens, make, searchesMax, budget) { Uses = uses };
             var parsed = parser.Any();
             if (parser.Current.Kind != TokenKind.End) throw parser.Expected("'and', 'or' or the end");
             condition = parsed;
@@ -114,8 +127,8 @@ internal sealed class PredicateParser<TCondition, TField>
             "starts_with" => _make.StartsWith(field, op, Value()),
             "ends_with" => _make.EndsWith(field, op, Value()),
             "contains" => _make.Contains(field, op, Searched(op, Value())),
-            "like" => _make.Like(field, op, Patterns(op)),
-            "matches" => _make.Matches(field, op, Searched(op, Value())),
+            "like" => _make.Like(field, op, Patterns(op), _budget),
+            "matches" => _make.Matches(field, op, Searched(op, Value()), _budget),
             "same_as" => _make.SameAs(field, op, Field(out _)),
             "listed_in" => _make.ListedIn(field, op, Searched(op, Value())),
             "has" => _make.Has(field, op, Value()),
@@ -197,8 +210,10 @@ internal static class PredicateParser
         [NotNullWhen(true)] out Condition? condition,
         [NotNullWhen(false)] out PredicateError? error,
         int searchesMax = PredicateParser<Condition, ConditionField>.SearchesMax,
-        IConditionMaker<Condition, ConditionField>? maker = null) =>
-        PredicateParser<Condition, ConditionField>.TryParse(text, maker ?? FieldTests.Maker, out condition, out error, searchesMax);
+        IConditionMaker<Condition, ConditionField>? maker = null,
+        PatternBudget? budget = null) =>
+        PredicateParser<Condition, ConditionField>.TryParse(
+            text, maker ?? FieldTests.Maker, out condition, out error, searchesMax, budget: budget);
 }
 
 /// <summary>Thrown at the first mistake, and caught inside the parser.</summary>

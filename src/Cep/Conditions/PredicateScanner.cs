@@ -52,13 +52,15 @@ internal static class PredicateScanner
 {
     private static readonly string[] Symbols = ["==", "!=", "<=", ">=", "<", ">", "(", ")", ","];
 
-    /// <summary>Returns the tokens, the last of which is <see cref="TokenKind.End"/>.</summary>
-    public static bool TryScan(string text, out List<Token> tokens, [NotNullWhen(false)] out PredicateError? error, bool isTyped = false)
+    /// <summary>Returns the tokens, the last of which is <see cref="TokenKind.End"/>. It stops after the most that are wanted.</summary>
+    public static bool TryScan(
+        string text, out List<Token> tokens, [NotNullWhen(false)] out PredicateError? error, bool isTyped = false,
+        long maxTokens = long.MaxValue)
     {
         tokens = [];
         error = null;
         var at = 0;
-        while (at < text.Length)
+        while (at < text.Length && tokens.Count < maxTokens)
         {
             var column = at + 1;
             var c = text[at];

@@ -71,17 +71,12 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields, bool isTyped
         Test(OfText(field, op), text => text.EndsWith(value.Text, StringComparison.Ordinal));
 
     /// <inheritdoc />
-    public Predicate<T> Like(RecordField<T> field, Token op, List<Token> patterns)
-    {
-        var test = new IsLike([.. patterns.Select(pattern => LikePattern.Parse(pattern.Text))]);
-        return Passes(field, test);
-    }
+    public Predicate<T> Like(RecordField<T> field, Token op, List<Token> patterns, PatternBudget budget) =>
+        Passes(field, new IsLike(patterns, budget));
 
     /// <inheritdoc />
-    public Predicate<T> Matches(RecordField<T> field, Token op, Token expression) =>
-        MatchesExpression.Parse(expression.Text, out var error) is { } test
-            ? Passes(field, test)
-            : throw new PredicateException(expression, error);
+    public Predicate<T> Matches(RecordField<T> field, Token op, Token expression, PatternBudget budget) =>
+        Passes(field, MatchesExpression.Parse(expression, budget));
 
     /// <inheritdoc />
     public Predicate<T> SameAs(RecordField<T> field, Token op, RecordField<T> other) => record =>

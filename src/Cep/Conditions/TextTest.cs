@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text;
-using System.Text.RegularExpressions;
 
 namespace Massif.Cep;
 
@@ -18,14 +17,34 @@ internal abstract class TextTest
 
     /// <summary>Returns whether the text passes.</summary>
     public abstract bool Holds(ReadOnlySpan<byte> text);
+
+    /// <summary>Returns the same, and pays for it. The result means nothing if the fuel is exhausted.</summary>
+    public virtual bool Holds(ReadOnlySpan<byte> text, Fuel fuel) => fuel.TrySpend(Steps(text.Length)) && Holds(text);
+
+    /// <summary>Returns the most steps that it takes for a text of some length. They grow at most linearly.</summary>
+    public virtual long Steps(int length) => 8 + (length / 4);
+
+    /// <summary>Adds the cost of a pattern to a budget.</summary>
+    /// <exception cref="PredicateException">The sum is above its limit.</exception>
+    protected static void Charge(PatternBudget budget, Token pattern, long bytes, long stepsPerByte = 0)
+    {
+        if (budget.Add(bytes, stepsPerByte) is { } error) throw new PredicateException(pattern, error);
+    }
 }
 
 /// <summary>The text is one of these; upper and lower case differ.</summary>
 internal sealed class IsOneOf(ImmutableArray<byte[]> values) : TextTest
 {
+    private readonly long _steps = StepsFor(values);
+
+    /// <summary>Returns the steps for comparing a text with some values. Each differs in its length, or is compared by vectors.</summary>
+    public static long StepsFor(ImmutableArray<byte[]> values) => 2 + (values.Length / 2) + (values.Sum(value => (long)value.Length) / 64);
+
     public override ImmutableArray<byte[]> Needles => values;
 
     public override IReadOnlyList<byte[]> Texts => values;
+
+    public override long Steps(int length) => _steps;
 
     public override bool Holds(ReadOnlySpan<byte> text)
     {
@@ -57,6 +76,18 @@ internal sealed class ContainsText(byte[] value) : TextTest
     public override ImmutableArray<byte[]> Needles => [value];
 
     public override bool Holds(ReadOnlySpan<byte> text) => text.IndexOf(value) >= 0;
+
+    public override bool Holds(ReadOnlySpan<byte> text, Fuel fuel)
+    {
+        if (!fuel.Covers(Steps(text.Length))) return false;
+        fuel.Spend(StepsAt(text.Length, starts: value.Length == 0 ? 0 : text.Count(value[0])));
+        return Holds(text);
+    }
+
+    public override long Steps(int length) => StepsAt(length, starts: length);
+
+    // Vectors skip to each place that has the first byte, and compare the value there.
+    private long StepsAt(int length, long starts) => 4 + (length / 16) + (starts * (1 + (value.Length / 64)));
 }
 
 /// <summary>The text matches one of many patterns. Only those are tried of which a part occurs in the text.</summary>
@@ -65,10 +96,10 @@ internal sealed class IsLike : TextTest
     private readonly ImmutableArray<LikePattern> _patterns;
     private readonly NeedleIndex? _index;
 
-    public IsLike(ImmutableArray<LikePattern> patterns)
+    public IsLike(List<Token> patterns, PatternBudget budget)
     {
-        _patterns = patterns;
-        if (patterns.Length > 4) _index = new([.. patterns.Select(pattern => pattern.Needle)]);
+        _patterns = [.. patterns.Select(pattern => Compile(pattern, budget))];
+        if (_patterns.Length > 4) _index = new([.. _patterns.Select(pattern => pattern.Needle)]);
     }
 
     public override ImmutableArray<byte[]> Needles => [.. _patterns.Select(pattern => pattern.Needle)];
@@ -77,48 +108,78 @@ internal sealed class IsLike : TextTest
 
     public override bool Holds(ReadOnlySpan<byte> text)
     {
-        if (_index is not null) return _index.Any(text, this, static (test, number, all) => test._patterns[number].Matches(all));
+        if (_index?.Any(text, this, static (test, number, all) => test._patterns[number].Matches(all), out _) is { } found) return found;
         foreach (var pattern in _patterns)
             if (pattern.Matches(text)) return true;
         return false;
     }
+
+    public override bool Holds(ReadOnlySpan<byte> text, Fuel fuel)
+    {
+        if (_index is not null)
+        {
+            if (!fuel.Covers(_index.Steps(text.Length))) return false;
+            var found = _index.Any(
+                text, (_patterns, fuel), static (state, number, all) => Ends(state._patterns[number], all, state.fuel), out var steps);
+            fuel.Spend(steps);
+            if (found is { } isMatch) return isMatch;
+        }
+
+        foreach (var pattern in _patterns)
+            if (Ends(pattern, text, fuel)) return true;
+        return false;
+    }
+
+    // An index that gives up may have tried each pattern before.
+    public override long Steps(int length)
+    {
+        var patterns = _patterns.Sum(pattern => pattern.Steps(length));
+        return _index is null ? patterns : _index.Steps(length) + (2 * patterns);
+    }
+
+    private static LikePattern Compile(Token text, PatternBudget budget)
+    {
+        Charge(budget, text, LikePattern.BytesOf(text.Text));
+        var pattern = LikePattern.Parse(text.Text);
+        Charge(budget, text, bytes: 0, pattern.StepsPerByte);
+        return pattern;
+    }
+
+    /// <summary>Returns whether the search ends at a pattern, because it matches or because the fuel does not cover it.</summary>
+    private static bool Ends(LikePattern pattern, ReadOnlySpan<byte> text, Fuel fuel)
+    {
+        if (!fuel.Covers(pattern.Steps(text.Length))) return true;
+        var isMatch = pattern.Matches(text, out var steps);
+        fuel.Spend(steps);
+        return isMatch;
+    }
 }
 
 /// <summary>A regular expression matches in the first 8 KiB of the text.</summary>
-internal sealed class MatchesExpression(Regex expression, byte[] needle, NeedleIndex? alternatives) : TextTest
+internal sealed class MatchesExpression(Pattern expression, byte[] needle, NeedleIndex? alternatives) : TextTest
 {
     private const int BytesMax = 8192;
     private const int LengthMax = 1024;
 
-    /// <summary>Reads an expression; null with the reason if it cannot be used.</summary>
-    public static MatchesExpression? Parse(string text, out string error, Func<string, byte[]>? needleOf = null, bool mayTimeOut = false)
+    // Parsing and checking a character of an expression takes as long as building so many bytes of its tables.
+    private const int BytesPerCharacter = 256;
+
+    /// <summary>Reads an expression.</summary>
+    /// <exception cref="PredicateException">It cannot be used.</exception>
+    public static MatchesExpression Parse(Token text, PatternBudget budget, Func<string, byte[]>? needleOf = null)
     {
-        if (Compile(text, mayTimeOut, out error) is not { } expression) return null;
-        var needle = (needleOf ?? ExpressionNeedle.Of)(text);
-        return new(expression, needle, ExpressionNeedle.AlternativesOf(text) is [_, ..] words ? new(words) : null);
+        Charge(budget, text, BytesPerCharacter * Math.Min(text.Text.Length, LengthMax));
+        var expression = Compile(text.Text, out var error) ?? throw new PredicateException(text, error);
+        Charge(budget, text, expression.Bytes, expression.StepsPerChar);
+        var needle = (needleOf ?? ExpressionNeedle.Of)(text.Text);
+        return new(expression, needle, ExpressionNeedle.AlternativesOf(text.Text) is [_, ..] words ? new(words) : null);
     }
 
-    /// <inheritdoc cref="Parse"/>
-    /// <remarks>In a search, which may fail, a costly one backtracks instead, and throws if a match takes two seconds.</remarks>
-    public static Regex? Compile(string text, bool mayTimeOut, out string error)
+    /// <summary>Compiles an expression of a condition or a stage; null with the reason if it cannot be used.</summary>
+    public static Pattern? Compile(string text, out string error)
     {
         error = $"a regular expression has at most {LengthMax} characters";
-        if (text.Length > LengthMax) return null;
-        try
-        {
-            var linear = new Regex(text, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
-            return mayTimeOut && ExpressionCost.IsHigh(text) ? new(text, RegexOptions.CultureInvariant, TimeSpan.FromSeconds(2)) : linear;
-        }
-        catch (ArgumentException wrong)
-        {
-            error = $"this is not a regular expression: {wrong.Message}";
-        }
-        catch (NotSupportedException)
-        {
-            error = "this regular expression could take very long: it looks ahead, looks behind, refers to a group, or is too large";
-        }
-
-        return null;
+        return text.Length > LengthMax ? null : Pattern.Compile(text, out error);
     }
 
     /// <inheritdoc />
@@ -128,8 +189,25 @@ internal sealed class MatchesExpression(Regex expression, byte[] needle, NeedleI
     {
         text = text[..Math.Min(text.Length, BytesMax)];
         // Only ASCII text can be excluded, because an expression that ignores case also matches the Kelvin sign with k.
-        if (alternatives?.Any(text, 0, static (_, _, _) => true) == false && Ascii.IsValid(text)) return false;
-        Span<char> chars = stackalloc char[text.Length];
-        return expression.IsMatch(chars[..Encoding.UTF8.GetChars(text, chars)]);
+        if (alternatives?.Any(text, 0, static (_, _, _) => true, out _) == false && Ascii.IsValid(text)) return false;
+        return expression.IsMatch(text);
     }
+
+    // Most texts lack the literals of the expression. The others pay its worst case, because the real cost depends on the cache.
+    public override bool Holds(ReadOnlySpan<byte> text, Fuel fuel)
+    {
+        text = text[..Math.Min(text.Length, BytesMax)];
+        if (!fuel.TrySpend(LiteralSteps(text.Length)) || expression.Excludes(text)) return false;
+        return fuel.TrySpend(MatchSteps(text.Length)) && expression.IsMatch(text);
+    }
+
+    public override long Steps(int length)
+    {
+        length = Math.Min(length, BytesMax);
+        return LiteralSteps(length) + MatchSteps(length) + (alternatives?.Steps(length) ?? 0);
+    }
+
+    private static long LiteralSteps(int length) => 8 + length;
+
+    private long MatchSteps(int length) => (length + 1L) * expression.StepsPerChar;
 }

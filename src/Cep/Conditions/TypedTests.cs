@@ -55,13 +55,13 @@ internal sealed class TypedTests(FieldTests plain) : IConditionMaker<Condition, 
     public Condition Contains(ConditionField field, Token op, Token value) =>
         field.IsLabel ? Passes(field, new ContainsText(Encoding.UTF8.GetBytes(value.Text))) : plain.Contains(field, op, value);
 
-    public Condition Like(ConditionField field, Token op, List<Token> patterns) => field.IsLabel
-        ? Passes(field, new IsLike([.. patterns.Select(pattern => LikePattern.Parse(pattern.Text))]))
-        : plain.Like(field, op, patterns);
+    public Condition Like(ConditionField field, Token op, List<Token> patterns, PatternBudget budget) => field.IsLabel
+        ? Passes(field, new IsLike(patterns, budget))
+        : plain.Like(field, op, patterns, budget);
 
-    public Condition Matches(ConditionField field, Token op, Token expression) => field.IsLabel
-        ? Passes(field, plain.Expression(expression))
-        : plain.Matches(field, op, expression);
+    public Condition Matches(ConditionField field, Token op, Token expression, PatternBudget budget) => field.IsLabel
+        ? Passes(field, plain.Expression(expression, budget))
+        : plain.Matches(field, op, expression, budget);
 
     public Condition SameAs(ConditionField field, Token op, ConditionField other) =>
         InPlaces(field, one => InPlaces(other, two => plain.SameAs(one, op, two)));

@@ -9,6 +9,9 @@ namespace Massif.Cep;
 /// <summary>The text passes a test, or it is an array with an item that does.</summary>
 internal sealed class AnyItem(TextTest test) : TextTest
 {
+    /// <summary>The steps for checking an array and taking it apart.</summary>
+    public const int ParseStepsPerByte = 4;
+
     public override ImmutableArray<byte[]> Needles => test.Needles;
 
     public override IReadOnlyList<byte[]>? Texts => test.Texts;
@@ -32,6 +35,19 @@ internal sealed class AnyItem(TextTest test) : TextTest
             if (test.Holds(items.Current)) return true;
         return false;
     }
+
+    public override bool Holds(ReadOnlySpan<byte> text, Fuel fuel)
+    {
+        if (test.Holds(text, fuel)) return true;
+        if (text is not [(byte)'[', ..] || !fuel.TrySpend((long)ParseStepsPerByte * text.Length)) return false;
+        if (!LabelItems.TryOpen(text, out var items)) return false;
+        while (!fuel.IsExhausted && items.MoveNext())
+            if (test.Holds(items.Current, fuel)) return true;
+        return false;
+    }
+
+    // The whole text, then all of it again as items, of which each takes at least two bytes.
+    public override long Steps(int length) => (2 * test.Steps(length)) + ((long)ParseStepsPerByte * length) + (length / 2 * test.Steps(0));
 
     private static bool HasExponent(ReadOnlySpan<byte> text) =>
         text is [<= (byte)'9', ..] && text.ContainsAny("eE"u8) && ExactNumber.Parse(text, out _) != NumberForm.None;
@@ -127,6 +143,8 @@ internal sealed class IsValue : TextTest
     public override IReadOnlyList<byte[]>? Texts =>
         _numbers.Count + _booleans.Count + _networks.Count == 0 && _ipv4 is null ? _texts.Texts : null;
 
+    public override long Steps(int length) => base.Steps(length) + (2 * _texts.Steps(length));
+
     /// <summary>Returns whether a field holds versions, where 1.1 is not 1.10.</summary>
     public static bool IsVersion(string name) =>
         name.Replace("conversion", "", StringComparison.OrdinalIgnoreCase).Contains("version", StringComparison.OrdinalIgnoreCase);
@@ -196,4 +214,13 @@ internal sealed class LabelCompares(ConditionField field, ComparesTo limit) : Co
         return labels.Find(_label)
             && (labels.IsNumber ? labels.Number >= Limit.Least && labels.Number <= Limit.Most : _test.Holds(labels.Value));
     }
+
+    public override bool Holds(in EventView view, Fuel fuel)
+    {
+        var labels = view.Attributes;
+        return fuel.TrySpend(LookupSteps(fuel.EventBytes)) && labels.Find(_label)
+            && (labels.IsNumber ? labels.Number >= Limit.Least && labels.Number <= Limit.Most : _test.Holds(labels.Value, fuel));
+    }
+
+    public override long Steps(int eventBytes) => LookupSteps(eventBytes) + _test.Steps(eventBytes);
 }

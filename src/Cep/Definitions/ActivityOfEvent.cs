@@ -10,6 +10,8 @@ internal sealed class ActivityOfEvent(ImmutableArray<(Condition Where, bool Need
 {
     public override bool ReadsTexts => activities.Any(one => one.Where.ReadsTexts || (one.NeedsPerson && person.ReadsTexts));
 
+    public override IEnumerable<Condition> Conditions => activities.Select(one => one.Where);
+
     public override bool TryRead(in EventView view, TextNumbers numbers, out long value)
     {
         for (value = 0; value < activities.Length; value++)

@@ -56,6 +56,18 @@ public sealed record BuiltInRule(string Id, string Title, string Description)
         "This core's replicated state differs from that of other cores. The cause is a different rules.yaml, a hardware fault, a bug or "
         + "an intruder. The core repairs itself if it can. Run massif status, then inspect the core's log.");
 
+    /// <summary>Gets the rule for an event that a rule could not decide, from feature level 4 on. The key is that rule's id.</summary>
+    public static BuiltInRule RuleCost { get; } = new(
+        "massif-rule-cost",
+        "A rule was too costly for an event",
+        "This rule or one of its exceptions needed more steps than the event allows, so it did not match and an attack may have been "
+        + "missed. Either its patterns are too costly, or the event was crafted to evade detection. Inspect the event, then run massif "
+        + "rules test, and simplify, disable or remove the rule.");
+
+    /// <summary>Gets those that feature levels 2 and 3 know. Their receipts depend on this list.</summary>
+    public static IReadOnlyList<BuiltInRule> WithoutFuel { get; } =
+        [NodeDown, AgentDown, RenewalOverdue, WrongTime, LedgerQuota, CoreDiverged];
+
     /// <summary>Gets all of them.</summary>
-    public static IReadOnlyList<BuiltInRule> All { get; } = [NodeDown, AgentDown, RenewalOverdue, WrongTime, LedgerQuota, CoreDiverged];
+    public static IReadOnlyList<BuiltInRule> All { get; } = [.. WithoutFuel, RuleCost];
 }

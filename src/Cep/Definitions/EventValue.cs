@@ -10,6 +10,9 @@ internal abstract class EventValue
     /// <summary>Gets whether it reads texts, which may be in the raw line.</summary>
     public virtual bool ReadsTexts => false;
 
+    /// <summary>Gets the conditions that reading it can evaluate.</summary>
+    public virtual IEnumerable<Condition> Conditions => [];
+
     /// <summary>Reads the value; false if the event has none and does not count.</summary>
     public abstract bool TryRead(in EventView view, TextNumbers numbers, out long value);
 
@@ -92,6 +95,8 @@ internal sealed class TextOfField(ConditionField field) : EventValue
 internal sealed class StepsOfEvent(ImmutableArray<(int Number, Condition Where)> steps) : EventValue
 {
     public override bool ReadsTexts => steps.Any(step => step.Where.ReadsTexts);
+
+    public override IEnumerable<Condition> Conditions => steps.Select(step => step.Where);
 
     public override bool TryRead(in EventView view, TextNumbers numbers, out long value)
     {

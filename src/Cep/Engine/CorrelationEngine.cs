@@ -117,7 +117,7 @@ public sealed class CorrelationEngine
     public ImmutableArray<string> Channels
     {
         get => _channels;
-        set => (_channels, _matcher) = (value, new(_rules, value) { Lists = _matcher.Lists });
+        set => (_channels, _matcher) = (value, new(_rules, value) { Lists = _matcher.Lists, HasFuel = _matcher.HasFuel });
     }
 
     /// <summary>Gets the matcher, which holds the indicator lists.</summary>

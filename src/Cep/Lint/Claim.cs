@@ -89,9 +89,10 @@ internal sealed class ClaimMaker : IConditionMaker<Claim, ConditionField>
 
     public Claim EndsWith(ConditionField field, Token op, Token value) => Compare(field, op, value);
 
-    public Claim Like(ConditionField field, Token op, List<Token> patterns) => new FieldClaim(field, op.Text, patterns);
+    public Claim Like(ConditionField field, Token op, List<Token> patterns, PatternBudget budget) =>
+        new FieldClaim(field, op.Text, patterns);
 
-    public Claim Matches(ConditionField field, Token op, Token expression) => Compare(field, op, expression);
+    public Claim Matches(ConditionField field, Token op, Token expression, PatternBudget budget) => Compare(field, op, expression);
 
     public Claim SameAs(ConditionField field, Token op, ConditionField other) => FieldClaim.Of(field, op.Text, other.Name);
 

@@ -38,9 +38,10 @@ public static class RuleLint
     private static IEnumerable<FieldClaim> Equalities(Claim claim) => claim.Tests.Where(test => test.Operator == FieldClaim.Equality)
         .SelectMany(test => test.Values.Select(value => test with { Values = [value] }));
 
-    private static string? OfExpression(FieldClaim test) => test.Operator == "matches" && ExpressionCost.IsHigh(test.Values[0].Text)
-        ? $"{test} repeats large parts, so one long event may stall all cores, which reject it in a new rule. Repeat less, or use like."
-        : null;
+    private static string? OfExpression(FieldClaim test) =>
+        test.Operator == "matches" && Pattern.Compile(test.Values[0].Text, out _) is { StepsPerChar: > RuleBudget.MaxRuleSteps }
+            ? $"{test} takes more steps per byte than a rule may, so it cannot match a long text. Repeat less, or use like."
+            : null;
 
     private static string? OfValue(FieldClaim test)
     {

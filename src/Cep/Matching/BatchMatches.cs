@@ -19,6 +19,7 @@ public sealed class BatchMatches
     private List<long> _replayed = [];
     private byte[] _keys = new byte[1_024];
     private int _keyBytes;
+    private Dictionary<int, UndecidedRule>? _undecided; // By the index of the rule. Null in nearly all batches.
 
     /// <summary>Gets whether it was a valid batch.</summary>
     public bool IsReadable { get; internal set; }
@@ -29,12 +30,16 @@ public sealed class BatchMatches
     /// <summary>Gets how many values of sums, averages and percentiles were no numbers or out of range. Needs typed rules.</summary>
     public int UnusableValues { get; internal set; }
 
+    /// <summary>Gets the rules that ran out of fuel, in no particular order.</summary>
+    public IReadOnlyCollection<UndecidedRule> Undecided => _undecided?.Values ?? (IReadOnlyCollection<UndecidedRule>)[];
+
     /// <summary>Gets the quality of the edge's clock at its last events; null without events.</summary>
     public TimeQuality? Quality { get; internal set; }
 
     /// <summary>Gets about how much memory it holds, in bytes.</summary>
     public long MemoryBytes =>
-        _keys.Length + Sightings.Bytes.Length + ((long)Unsafe.SizeOf<RuleMatch>() * _items.Capacity) + (8L * _replayed.Capacity);
+        _keys.Length + Sightings.Bytes.Length + ((long)Unsafe.SizeOf<RuleMatch>() * _items.Capacity) + (8L * _replayed.Capacity)
+        + (32L * Undecided.Count);
 
     /// <summary>Gets the matches, in the order of the events, and for each event in the order of the rules.</summary>
     internal ReadOnlySpan<RuleMatch> Items => CollectionsMarshal.AsSpan(_items);
@@ -54,6 +59,7 @@ public sealed class BatchMatches
         var copy = (BatchMatches)MemberwiseClone();
         (copy._items, copy._replayed, copy._keys) = ([.. _items], [.. _replayed], _keys[.._keyBytes]);
         copy.Sightings = Sightings.Of(Sightings.Bytes);
+        copy._undecided = _undecided is null ? null : new(_undecided);
         return copy;
     }
 
@@ -62,6 +68,7 @@ public sealed class BatchMatches
         _items.Clear();
         _replayed.Clear();
         Sightings.Clear();
+        _undecided = null;
         (_keyBytes, IsReadable, Events, Quality, UnusableValues) = (0, false, 0, null, 0);
     }
 
@@ -105,10 +112,17 @@ public sealed class BatchMatches
 
     internal void AddReplayed(long time) => _replayed.Add(time);
 
-    /// <summary>Writes them for another machine.</summary>
+    internal void AddUndecided(int rule, int index)
+    {
+        _undecided ??= [];
+        _undecided[rule] = _undecided.TryGetValue(rule, out var known) ? known with { Events = known.Events + 1 } : new(rule, index, 1);
+    }
+
+    /// <summary>Writes them for another machine; nothing if a rule is undecided, because it may have more fuel there.</summary>
     public void Write(IBufferWriter<byte> destination)
     {
         ArgumentNullException.ThrowIfNull(destination);
+        if (_undecided is not null) return;
         var head = destination.GetSpan(HeadBytes);
         (head[0], head[1]) = (IsReadable ? (byte)1 : (byte)0, Quality is { } quality ? (byte)(1 + (byte)quality) : (byte)0);
         BinaryPrimitives.WriteInt32LittleEndian(head[2..], Events);
@@ -165,6 +179,12 @@ public sealed class BatchMatches
         return isValid && rest.IsEmpty ? found : null;
     }
 }
+
+/// <summary>A rule for which the fuel did not suffice in a batch.</summary>
+/// <param name="Rule">Index of the rule.</param>
+/// <param name="FirstEvent">Index of the first such event in the batch.</param>
+/// <param name="Events">The number of such events.</param>
+public readonly record struct UndecidedRule(int Rule, int FirstEvent, int Events);
 
 /// <summary>An event that counts for a rule.</summary>
 /// <param name="Time">Its time, before any limit.</param>

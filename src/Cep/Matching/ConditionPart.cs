@@ -92,12 +92,12 @@ internal sealed class ConditionPartMaker(RuleSet? rules) : IConditionMaker<Condi
     public ConditionPart EndsWith(ConditionField field, Token op, Token value) => Test(field, op, value, Tests.EndsWith(field, op, value));
 
     /// <inheritdoc />
-    public ConditionPart Like(ConditionField field, Token op, List<Token> patterns) =>
-        Test(field, patterns is [var one] ? $"like {Shown(one)}" : $"like {Shown(patterns)}", Tests.Like(field, op, patterns));
+    public ConditionPart Like(ConditionField field, Token op, List<Token> patterns, PatternBudget budget) =>
+        Test(field, patterns is [var one] ? $"like {Shown(one)}" : $"like {Shown(patterns)}", Tests.Like(field, op, patterns, budget));
 
     /// <inheritdoc />
-    public ConditionPart Matches(ConditionField field, Token op, Token expression) =>
-        Test(field, op, expression, Tests.Matches(field, op, expression));
+    public ConditionPart Matches(ConditionField field, Token op, Token expression, PatternBudget budget) =>
+        Test(field, op, expression, Tests.Matches(field, op, expression, budget));
 
     /// <inheritdoc />
     public ConditionPart SameAs(ConditionField field, Token op, ConditionField other) =>

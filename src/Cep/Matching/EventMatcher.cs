@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Numerics;
 using System.Text;
 using Massif.Cep.Intel;
 using Massif.Events;
@@ -22,6 +23,10 @@ public sealed class EventMatcher
     private readonly LinkSource[] _linksOfHeader = new LinkSource[BatchBuilder.EventsMax];
     private byte[]? _outline;
 
+    // Members do not know the lists, and the core adds the rules that read them. So those have a separate budget.
+    private readonly RuleBudget _budget = new(), _budgetOfLists = new();
+    private readonly ulong[] _readsLists;
+
     /// <summary>Creates one.</summary>
     /// <param name="rules">The rules.</param>
     /// <param name="channels">The names of the channels that the domain has.</param>
@@ -31,10 +36,14 @@ public sealed class EventMatcher
         (_rules, _channels) = (rules.Reading(_source), [.. channels.Select(Encoding.UTF8.GetBytes)]);
         _source.Lists = rules.Indicators;
         _index = new(_rules.Rules, rules.IsTyped, IsSkipped);
-        _ofLists = new(_rules.Rules, rules.IsTyped, skips: rule => rule.Lists.IsEmpty || IsSkipped(rule));
+        _ofLists = new(_index, skips: rule => rule.Lists.IsEmpty || IsSkipped(rule));
+        _readsLists = RuleIndex.BitsOf(_rules.Rules, rule => !rule.Lists.IsEmpty);
 
         bool IsSkipped(Rule rule) => rule.Definition is { Unless: null, Process: null } && Disabled.Contains(rule.Definition.Id);
     }
+
+    /// <summary>Gets or sets whether the rules have a <see cref="RuleBudget"/> for each event, unlike below feature level 4.</summary>
+    public bool HasFuel { get; set; } = true;
 
     /// <summary>Gets or sets the IDs of disabled rules. That saves evaluating what <see cref="MatchFilter"/> would remove.</summary>
     public ImmutableHashSet<string> Disabled
@@ -144,9 +153,13 @@ public sealed class EventMatcher
     private void Find(in EventView view, RuleIndex among, HeaderRules candidates, int index, BatchMatches found)
     {
         var rules = among.Of(view, candidates);
-        for (var rule = RuleIndex.Next(rules, 0); rule >= 0; rule = RuleIndex.Next(rules, rule + 1))
+        var first = RuleIndex.Next(rules, 0);
+        if (first >= 0 && HasFuel) BeginBudgets(rules);
+        for (var rule = first; rule >= 0; rule = RuleIndex.Next(rules, rule + 1))
         {
-            if (_rules.Rules[rule].WhereBeyondHeader?.Holds(view) == false) continue;
+            var holds = Test(_rules.Rules[rule], view);
+            if (holds is null) found.AddUndecided(rule, index);
+            if (holds != true) continue;
             foreach (var part in _rules.Rules[rule].Parts)
             {
                 var hasValue = part.Value.TryRead(view, _numbers, out var value);
@@ -168,6 +181,26 @@ public sealed class EventMatcher
                 found.Add(new(EventTime.Of(view), value, rule, index, view.Count, ChannelOf(view), isReplayed, length));
             }
         }
+    }
+
+    private void BeginBudgets(ReadOnlySpan<ulong> rules)
+    {
+        var all = 0;
+        var ofLists = 0;
+        for (var word = 0; word < rules.Length; word++)
+        {
+            all += BitOperations.PopCount(rules[word]);
+            ofLists += BitOperations.PopCount(rules[word] & _readsLists[word]);
+        }
+
+        _budget.Begin(all - ofLists);
+        _budgetOfLists.Begin(ofLists);
+    }
+
+    private bool? Test(Rule rule, in EventView view)
+    {
+        if (!HasFuel) return rule.WhereBeyondHeader?.Holds(view) != false;
+        return (rule.Lists.IsEmpty ? _budget : _budgetOfLists).Test(rule, view);
     }
 
     internal short ChannelOf(in EventView view)

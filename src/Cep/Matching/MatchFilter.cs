@@ -15,6 +15,9 @@ public sealed class MatchFilter(RuleSet rules, Predicate<string> isDisabled, ILo
     private readonly (long Number, EventFilter Where)[][] _exceptions =
         [.. rules.Rules.Select(rule => exceptions[rule.Definition.Id].ToArray())];
 
+    /// <summary>Gets the fuel, which all exceptions share for each event; null for none. An undecided one suppresses nothing.</summary>
+    public Fuel? Fuel { get; init; }
+
     /// <summary>Filters the matches of a batch, and returns how many events each exception has suppressed.</summary>
     /// <param name="matches">The matches, which cannot be written afterward.</param>
     /// <param name="unpack">Returns the whole batch. It is called only if a rule with exceptions has matched.</param>
@@ -27,14 +30,19 @@ public sealed class MatchFilter(RuleSet rules, Predicate<string> isDisabled, ILo
 
         var (excepted, index) = (new HashSet<(int Event, int Rule)>(), -1);
         var events = batch.GetEnumerator();
+        var filledFor = -1;
         foreach (ref readonly var match in matches.Items)
         {
             if (_exceptions[match.Rule].Length == 0 || IsOnlyUnless(match)) continue;
             while (index < match.Index && events.MoveNext()) index++;
             if (index != match.Index || !events.Current.IsValid) continue;
+            if (filledFor != index) Fuel?.Fill(events.Current);
+            filledFor = index;
             foreach (var (number, where) in _exceptions[match.Rule])
             {
-                if (!where.Holds(events.Current)) continue;
+                var holds = Fuel is null ? where.Holds(events.Current) : where.Decide(events.Current, Fuel);
+                if (holds is null) matches.AddUndecided(match.Rule, index);
+                if (holds != true) continue;
                 if (excepted.Add((index, match.Rule))) suppressed[number] = suppressed.GetValueOrDefault(number) + match.Count;
                 break;
             }

@@ -14,12 +14,16 @@ internal sealed record HeaderRules(ulong[] Always, ulong[] Sometimes, int[] Fiel
 /// <summary>Finds the few rules that an event can match, out of thousands.</summary>
 /// <remarks>
 /// First by the header, which many events have in common: its rules are remembered. Then by the texts of all conditions, which are looked
-/// for at the same time. It leaves out only rules that cannot match, so it has no influence on alarms.
+/// for at the same time. It leaves out only rules that cannot match, but how many it leaves decides each one's share of the
+/// <see cref="RuleBudget"/>. So changing what it leaves out requires a new feature level.
 /// </remarks>
 internal sealed class RuleIndex
 {
     private const int HeadersMax = 4_096;
     private const int Bits = 64;
+
+    // Each is looked up in every event, without fuel. SigmaHQ has some hundred. Rules with further fields are always tested.
+    private const int FieldsMax = 1_024;
 
     private readonly ImmutableArray<Rule> _rules;
     private readonly Predicate<Rule> _skips;
@@ -30,21 +34,39 @@ internal sealed class RuleIndex
     private readonly Dictionary<byte[], HeaderRules?>.AlternateLookup<ReadOnlySpan<byte>> _knownHeaders;
     private readonly ulong[] _found;
 
-    public RuleIndex(ImmutableArray<Rule> rules, bool isTyped, Predicate<Rule>? skips = null)
+    public RuleIndex(ImmutableArray<Rule> rules, bool isTyped, Predicate<Rule> skips)
     {
-        (_rules, _isTyped, _skips) = (rules, isTyped, skips ?? (_ => false));
+        (_rules, _isTyped, _skips) = (rules, isTyped, skips);
         _knownHeaders = _headers.GetAlternateLookup<ReadOnlySpan<byte>>();
         _withText = new ulong[(rules.Length / Bits) + 1];
         _found = new ulong[_withText.Length];
         var needles = new List<(Needle Needle, int Rule)>();
+        var fields = new HashSet<ConditionField>();
         for (var rule = 0; rule < rules.Length; rule++)
         {
-            if (_skips(rules[rule]) || rules[rule].Where.Needles is not { } found) continue;
+            if (rules[rule].Where.Needles is not { } found) continue;
+            var added = found.All.Select(needle => needle.Field).Where(field => !fields.Contains(field)).ToHashSet();
+            if (isTyped && fields.Count + added.Count > FieldsMax) continue;
+            fields.UnionWith(added);
             Add(_withText, rule);
             needles.AddRange(found.All.Select(needle => (needle, rule)));
         }
 
-        _fields = [.. needles.GroupBy(one => one.Needle.Field).Select(same => new FieldTexts(same.Key, [.. same], _withText.Length))];
+        // Level 1 has needles that exclude real matches. Testing more rules there, as these limits do, would change its alarms.
+        _fields = [.. needles.GroupBy(one => one.Needle.Field)
+            .Select(same => new FieldTexts(same.Key, [.. same], _withText.Length, mayGiveUp: isTyped))];
+    }
+
+    /// <summary>Creates an index that skips other rules, and finds exactly what the first one does for the rest.</summary>
+    public RuleIndex(RuleIndex all, Predicate<Rule> skips)
+    {
+        _rules = all._rules;
+        _isTyped = all._isTyped;
+        _withText = all._withText;
+        _fields = all._fields;
+        _skips = skips;
+        _knownHeaders = _headers.GetAlternateLookup<ReadOnlySpan<byte>>();
+        _found = new ulong[_withText.Length];
     }
 
     /// <summary>Forgets the rules of all headers, which depend on whether there are indicator lists.</summary>
@@ -68,6 +90,15 @@ internal sealed class RuleIndex
         foreach (var field in header.Fields) _fields[field].Find(view, _found, _isTyped);
         for (var i = 0; i < _found.Length; i++) _found[i] = (_found[i] & header.Sometimes[i]) | header.Always[i];
         return _found;
+    }
+
+    /// <summary>Returns some of the rules as bits.</summary>
+    public static ulong[] BitsOf(ImmutableArray<Rule> rules, Predicate<Rule> isWanted)
+    {
+        var bits = new ulong[(rules.Length / Bits) + 1];
+        for (var rule = 0; rule < rules.Length; rule++)
+            if (isWanted(rules[rule])) Add(bits, rule);
+        return bits;
     }
 
     /// <summary>Returns the first rule from a number on; -1 if there is none.</summary>
@@ -105,24 +136,16 @@ internal sealed class RuleIndex
         private readonly ConditionField _field;
         private readonly byte[] _label;
         private readonly NeedleIndex _index;
-        private readonly ulong[][] _rulesOf; // By text.
+        private readonly int[][] _rulesOf; // By text.
         private readonly ulong[] _rules;
 
-        public FieldTexts(ConditionField field, (Needle Needle, int Rule)[] needles, int words)
+        public FieldTexts(ConditionField field, (Needle Needle, int Rule)[] needles, int words, bool mayGiveUp)
         {
             (_field, _label, _rules) = (field, Encoding.UTF8.GetBytes(field.Label), new ulong[words]);
             var texts = needles.GroupBy(one => one.Needle.Text, new KeyComparer()).ToArray();
-            _index = new([.. texts.Select(same => same.Key)]);
-            _rulesOf = new ulong[texts.Length][];
-            for (var text = 0; text < texts.Length; text++)
-            {
-                _rulesOf[text] = new ulong[words];
-                foreach (var (_, rule) in texts[text])
-                {
-                    Add(_rulesOf[text], rule);
-                    Add(_rules, rule);
-                }
-            }
+            _index = new([.. texts.Select(same => same.Key)]) { MayGiveUp = mayGiveUp };
+            _rulesOf = [.. texts.Select(same => same.Select(one => one.Rule).Distinct().ToArray())];
+            foreach (var (_, rule) in needles) Add(_rules, rule);
         }
 
         public bool HasAny(ulong[] rules)
@@ -136,18 +159,15 @@ internal sealed class RuleIndex
         {
             Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
             if (!FieldText.TryRead(view, _field, _label, buffer, out var text)) return;
-            if (isTyped && _field.IsLabel && AnyItem.HidesNeedles(text))
-            {
-                for (var i = 0; i < found.Length; i++) found[i] |= _rules[i];
-                return;
-            }
+            var isHidden = isTyped && _field.IsLabel && AnyItem.HidesNeedles(text);
+            if (!isHidden && _index.Any(text, (_rulesOf, found), AddRules, out _) is not null) return;
+            for (var i = 0; i < found.Length; i++) found[i] |= _rules[i];
+        }
 
-            _index.Any(text, (this, found), static (state, number, _) =>
-            {
-                var rules = state.Item1._rulesOf[number];
-                for (var i = 0; i < rules.Length; i++) state.found[i] |= rules[i];
-                return false;
-            });
+        private static bool AddRules((int[][] RulesOf, ulong[] Found) state, int number, ReadOnlySpan<byte> text)
+        {
+            foreach (var rule in state.RulesOf[number]) Add(state.Found, rule);
+            return false;
         }
     }
 }

@@ -9,17 +9,35 @@ namespace Massif.Cep;
 /// </summary>
 internal sealed class LikePattern
 {
+    private const int FixedSteps = 4;
+
     private readonly ImmutableArray<Part> _parts;
     private readonly bool _isOpenAtStart, _isOpenAtEnd;
 
-    private LikePattern(ImmutableArray<Part> parts, bool isOpenAtStart, bool isOpenAtEnd) =>
-        (_parts, _isOpenAtStart, _isOpenAtEnd) = (parts, isOpenAtStart, isOpenAtEnd);
+    private LikePattern(ImmutableArray<Part> parts, bool isOpenAtStart, bool isOpenAtEnd)
+    {
+        _parts = parts;
+        _isOpenAtStart = isOpenAtStart;
+        _isOpenAtEnd = isOpenAtEnd;
+
+        // The parts that are searched for share the text, because each begins where the previous one has ended.
+        var searched = parts.Skip(isOpenAtStart ? 0 : 1).SkipLast(isOpenAtEnd ? 0 : 1);
+        var hasLast = !isOpenAtEnd && parts.Length > (isOpenAtStart ? 0 : 1);
+        StepsPerByte = (isOpenAtStart ? 0 : 1) + (hasLast ? parts[^1].Lengths : 0)
+            + searched.Select(part => part.FindStepsPerByte).DefaultIfEmpty().Max();
+    }
+
+    /// <summary>Gets the most steps that it takes for each byte of a text. Only parts with a <c>?</c> make them many.</summary>
+    public long StepsPerByte { get; }
 
     /// <summary>Gets the longest text in lower case that occurs in everything that matches; empty if there is none.</summary>
     public required byte[] Needle { get; init; }
 
     /// <summary>Gets whether it is just its <see cref="Needle"/> between two <c>*</c>.</summary>
     public bool IsNeedleAnywhere => _isOpenAtStart && _isOpenAtEnd && _parts is [var only] && only.Length == only.Longest().Length;
+
+    /// <summary>Returns about how much memory a pattern takes, with its needle in an index.</summary>
+    public static long BytesOf(string text) => 160 + (8L * Encoding.UTF8.GetByteCount(text)) + (64L * text.AsSpan().Count('*'));
 
     /// <summary>Reads a pattern.</summary>
     public static LikePattern Parse(string text)
@@ -56,13 +74,21 @@ internal sealed class LikePattern
     }
 
     /// <summary>Returns whether a text matches.</summary>
-    public bool Matches(ReadOnlySpan<byte> text)
+    public bool Matches(ReadOnlySpan<byte> text) => Matches(text, out _);
+
+    /// <summary>Returns the most steps for a text of some length.</summary>
+    public long Steps(int length) => FixedSteps + (StepsPerByte * length);
+
+    /// <summary>Returns whether a text matches, and the steps that this took.</summary>
+    public bool Matches(ReadOnlySpan<byte> text, out long steps)
     {
+        steps = FixedSteps;
         if (_parts.IsEmpty) return _isOpenAtStart || text.IsEmpty;
         var first = 0;
         var last = _parts.Length;
         if (!_isOpenAtStart)
         {
+            steps += Math.Min(_parts[0].Length, text.Length);
             if (_parts[0].LengthAt(text) is not (>= 0 and var length)) return false;
             if (last == 1 && !_isOpenAtEnd) return length == text.Length;
             text = text[length..];
@@ -73,13 +99,13 @@ internal sealed class LikePattern
         if (!_isOpenAtEnd)
         {
             last--;
-            if (last < first || _parts[last].StartAtEnd(text) is not (>= 0 and var start)) return false;
+            if (last < first || _parts[last].StartAtEnd(text, ref steps) is not (>= 0 and var start)) return false;
             text = text[..start];
         }
 
         for (var part = first; part < last; part++)
         {
-            if (!_parts[part].Find(text, out var end)) return false;
+            if (!_parts[part].Find(text, out var end, ref steps)) return false;
             text = text[end..];
         }
 
@@ -104,8 +130,14 @@ internal sealed class LikePattern
     private sealed class Part(Piece[] pieces)
     {
         private readonly int _lengthMax = pieces.Any(piece => piece.IsAny) ? 4 * pieces.Length : pieces.Length; // In bytes of UTF-8.
+        private readonly int[]? _borders = pieces.Any(piece => piece.IsAny) ? null : BordersOf(pieces);
 
         public int Length => pieces.Length;
+
+        /// <summary>Gets how many different lengths in bytes a match can have.</summary>
+        public int Lengths => _lengthMax - pieces.Length + 1;
+
+        public int FindStepsPerByte => _borders is null ? pieces.Length + 1 : 2;
 
         /// <summary>Returns the longest text without a placeholder.</summary>
         public byte[] Longest()
@@ -136,32 +168,76 @@ internal sealed class LikePattern
         }
 
         /// <summary>Returns where this part begins if the text ends with it; else -1.</summary>
-        public int StartAtEnd(ReadOnlySpan<byte> text)
+        public int StartAtEnd(ReadOnlySpan<byte> text, ref long steps)
         {
             for (var length = pieces.Length; length <= Math.Min(_lengthMax, text.Length); length++)
+            {
+                steps += length;
                 if (LengthAt(text[^length..]) == length) return text.Length - length;
+            }
+
             return -1;
         }
 
         /// <summary>Finds the first place of this part, and where it ends.</summary>
-        public bool Find(ReadOnlySpan<byte> text, out int end)
+        public bool Find(ReadOnlySpan<byte> text, out int end, ref long steps)
+        {
+            end = _borders is null ? EndWithPlaceholders(text, ref steps) : EndOfLiteral(text, _borders, ref steps);
+            return end >= 0;
+        }
+
+        /// <summary>Returns for each beginning of a literal the length of the longest shorter one with which it ends.</summary>
+        private static int[] BordersOf(Piece[] literal)
+        {
+            var borders = new int[literal.Length];
+            var length = 0;
+            for (var at = 1; at < literal.Length; at++)
+            {
+                while (length > 0 && literal[at] != literal[length]) length = borders[length - 1];
+                if (literal[at] == literal[length]) length++;
+                borders[at] = length;
+            }
+
+            return borders;
+        }
+
+        // Knuth, Morris and Pratt's search never goes back in the text.
+        private int EndOfLiteral(ReadOnlySpan<byte> text, int[] borders, ref long steps)
+        {
+            var matched = 0;
+            for (var at = 0; at < text.Length; at++)
+            {
+                if (matched == 0 && !SkipToFirst(text, ref at, ref steps)) break;
+                steps++;
+                var next = ByteText.Lower(text[at]);
+                while (matched > 0 && next != pieces[matched].Lower) matched = borders[matched - 1];
+                if (next == pieces[matched].Lower && ++matched == pieces.Length) return at + 1;
+            }
+
+            return -1;
+        }
+
+        private int EndWithPlaceholders(ReadOnlySpan<byte> text, ref long steps)
         {
             for (var start = 0; start < text.Length; start++)
             {
-                if (!pieces[0].IsAny)
-                {
-                    var next = ByteText.IndexOfEither(text[start..], pieces[0].Lower);
-                    if (next < 0) break;
-                    start += next;
-                }
+                if (!pieces[0].IsAny && !SkipToFirst(text, ref start, ref steps)) break;
+                steps += pieces.Length;
 
-                var length = LengthAt(text[start..]);
-                end = start + length;
-                if (length >= 0) return true;
+                // Within a character, a placeholder gives what it gave at the previous byte. A long run of such bytes is read once.
+                if (start > 0 && (text[start] & 0xC0) == 0x80) continue;
+                if (LengthAt(text[start..]) is >= 0 and var length) return start + length;
             }
 
-            end = 0;
-            return false;
+            return -1;
+        }
+
+        private bool SkipToFirst(ReadOnlySpan<byte> text, ref int at, ref long steps)
+        {
+            var skipped = ByteText.IndexOfEither(text[at..], pieces[0].Lower);
+            steps += 1 + ((skipped < 0 ? text.Length - at : skipped) / 16); // A vector has at least 16 bytes.
+            at += skipped;
+            return skipped >= 0;
         }
     }
 }
@@ -176,13 +252,12 @@ internal static class ByteText
     public static int IndexOfEither(ReadOnlySpan<byte> text, byte lower) =>
         lower is >= (byte)'a' and <= (byte)'z' ? text.IndexOfAny(lower, (byte)(lower & ~0x20)) : text.IndexOf(lower);
 
-    /// <summary>Returns whether a text begins with another one, which is in lower case.</summary>
-    public static bool StartsWith(ReadOnlySpan<byte> text, ReadOnlySpan<byte> lower)
+    /// <summary>Returns how many bytes of a lower-case text another one begins with.</summary>
+    public static int CommonPrefix(ReadOnlySpan<byte> text, ReadOnlySpan<byte> lower)
     {
-        if (text.Length < lower.Length) return false;
-        for (var i = 0; i < lower.Length; i++)
-            if (Lower(text[i]) != lower[i]) return false;
-        return true;
+        var length = 0;
+        while (length < lower.Length && length < text.Length && Lower(text[length]) == lower[length]) length++;
+        return length;
     }
 
     /// <summary>Returns whether two texts are equal.</summary>

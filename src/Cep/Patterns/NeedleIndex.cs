@@ -12,8 +12,15 @@ namespace Massif.Cep;
 internal sealed class NeedleIndex
 {
     private const int Length = 3;
-    private const int Bits = 16;
-    private readonly ulong[] _begins = new ulong[(1 << Bits) / 64];
+
+    // Real texts need a small part of this. Needles that resemble each other and the text could need their total length at each place.
+    private const int MaxComparisonsPerByte = 16;
+    private const int SpareComparisons = 256;
+
+    private const int ComparisonsPerStep = 4;
+
+    private readonly ulong[] _begins;
+    private readonly int _hashShift;
     private readonly IReadOnlyList<byte[]> _needles;
     private readonly Dictionary<uint, (int Number, int Offset)[]> _numbers;
     private readonly int[] _others;
@@ -30,35 +37,65 @@ internal sealed class NeedleIndex
             .Select(number => (Number: number, Rarest: PartsOf(needles[number]).Index().MinBy(part => common[part.Item])))
             .GroupBy(one => one.Rarest.Item, one => (one.Number, one.Rarest.Index))
             .ToDictionary(same => same.Key, same => same.ToArray());
+
+        // Some hundred bits for each needle make false hits rare, and keep the memory proportional to the needles.
+        var hashBits = Math.Min(16, BitOperations.Log2((uint)needles.Count) + 9);
+        _hashShift = 32 - hashBits;
+        _begins = new ulong[(1 << hashBits) / 64];
         foreach (var start in _numbers.Keys) _begins[Hash(start) / 64] |= 1UL << (int)(Hash(start) % 64);
         _filter = new(_numbers.Keys);
     }
 
-    /// <summary>Returns whether a test holds for a number whose text occurs. Each number is tested once.</summary>
-    public bool Any<T>(ReadOnlySpan<byte> text, T state, Test<T> test)
+    /// <summary>Gets whether a search ends without a result when it takes more than linear time.</summary>
+    public bool MayGiveUp { get; init; } = true;
+
+    /// <summary>Returns whether a test holds for a number whose text occurs; null if it gave up. Each number is tested once.</summary>
+    /// <param name="text">The text.</param>
+    /// <param name="state">The first argument of the test.</param>
+    /// <param name="test">The test.</param>
+    /// <param name="steps">Gets the steps of the search, without those of the test.</param>
+    public bool? Any<T>(ReadOnlySpan<byte> text, T state, Test<T> test, out long steps)
     {
+        steps = StepsOf(text.Length, comparisons: 0);
         foreach (var number in _others)
             if (test(state, number, text)) return true;
         var at = Next(text, 0);
-        return at >= 0 && AnyFrom(text, at, state, test);
+        if (at < 0) return false;
+        var found = AnyFrom(text, at, state, test, out var comparisons);
+        steps = StepsOf(text.Length, Math.Min(comparisons, MaxComparisons(text.Length)));
+        return found;
     }
+
+    /// <summary>Returns the most steps of a search in a text of some length.</summary>
+    public long Steps(int length) => StepsOf(length, MaxComparisons(length));
 
     /// <summary>A test of the text with a number.</summary>
     public delegate bool Test<in T>(T state, int number, ReadOnlySpan<byte> text);
 
-    private bool AnyFrom<T>(ReadOnlySpan<byte> text, int at, T state, Test<T> test)
+    private static long MaxComparisons(int length) => SpareComparisons + ((long)MaxComparisonsPerByte * length);
+
+    private long StepsOf(int length, long comparisons) => 4 + (_needles.Count / 512) + ((length + comparisons) / ComparisonsPerStep);
+
+    // Counts only places whose three bytes belong to a needle, so the count does not depend on the hash or the processor.
+    private bool? AnyFrom<T>(ReadOnlySpan<byte> text, int at, T state, Test<T> test, out long comparisons)
     {
         Span<ulong> tested = stackalloc ulong[(_needles.Count / 64) + 1];
         tested.Clear();
-        for (; at >= 0; at = Next(text, at + 1))
+        var limit = MayGiveUp ? MaxComparisons(text.Length) : long.MaxValue;
+        for (comparisons = 0; at >= 0; at = Next(text, at + 1))
         {
             var start = (uint)(ByteText.Lower(text[at]) << 16 | ByteText.Lower(text[at + 1]) << 8 | ByteText.Lower(text[at + 2]));
             if (!_numbers.TryGetValue(start, out var numbers)) continue;
             foreach (var (number, offset) in numbers)
             {
+                if (++comparisons > limit) return null;
                 ref var bits = ref tested[number / 64];
                 var first = at - offset;
-                if (first < 0 || (bits >> (number % 64) & 1) != 0 || !ByteText.StartsWith(text[first..], _needles[number])) continue;
+                if (first < 0 || (bits >> (number % 64) & 1) != 0) continue;
+                var needle = _needles[number];
+                var equal = ByteText.CommonPrefix(text[first..], needle);
+                comparisons += equal;
+                if (equal < needle.Length) continue;
                 bits |= 1UL << (number % 64);
                 if (test(state, number, text)) return true;
             }
@@ -106,5 +143,5 @@ internal sealed class NeedleIndex
             .Select(at => (uint)(needle[at] << 16 | needle[at + 1] << 8 | needle[at + 2]));
 
     /// <summary>Ignores the bit that distinguishes upper from lower case, so the text needs no conversion.</summary>
-    private static uint Hash(uint start) => ((start | 0x202020) * 0x9E3779B1) >> (32 - Bits);
+    private uint Hash(uint start) => ((start | 0x202020) * 0x9E3779B1) >> _hashShift;
 }

@@ -30,15 +30,22 @@ public sealed class EventFilter
     /// <summary>Gets the names of the indicator lists that it reads. They count as empty, except after <see cref="With"/>.</summary>
     public IEnumerable<string> Lists => Condition.Lists;
 
-    /// <summary>Reads a condition. An error has its column.</summary>
+    /// <summary>Gets what compiling it has cost.</summary>
+    public PatternCost Cost { get; private init; }
+
+    /// <summary>Gets the most steps that it takes for each byte of an event.</summary>
+    public long StepsPerByte => field > 0 ? field : field = Fuel.PerByte(Condition.Steps(Fuel.MinEventBytes));
+
+    /// <summary>Reads a condition, by default within <see cref="PatternCost.OfQuery"/>. An error has its column.</summary>
     public static bool TryParse(
-        string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error, bool isTyped = true) =>
-        TryParse(text, FieldTests.Maker.At(isTyped), out filter, out error);
+        string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error, bool isTyped = true,
+        PatternBudget? budget = null) =>
+        TryParse(text, FieldTests.Maker.At(isTyped), budget ?? new(PatternCost.OfQuery), out filter, out error);
 
     /// <summary>Reads the condition of a search, which may also test <see cref="EventField.Late"/>.</summary>
     public static bool TryParseSearch(
         string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error, bool isTyped = true) =>
-        TryParse(text, FieldTests.SearchMaker.At(isTyped), out filter, out error);
+        TryParse(text, FieldTests.SearchMaker.At(isTyped), new(PatternCost.OfQuery), out filter, out error);
 
     /// <summary>Returns a valid condition in the rule language, in which conditions can be joined; any other text as it is.</summary>
     public static string Expand(string condition) => Inspect(condition, null).Text;
@@ -70,9 +77,10 @@ public sealed class EventFilter
 
     /// <summary>Returns the same search condition, reading these indicator lists.</summary>
     public EventFilter With(ImmutableArray<IndicatorList> lists) => Sources
-        .Select(text => TryParse(text, FieldTests.ForSearch(new() { Lists = lists }).At(IsTyped), out var part, out var error)
-            ? part
-            : throw new InvalidOperationException(error))
+        .Select(text =>
+            TryParse(text, FieldTests.ForSearch(new() { Lists = lists }).At(IsTyped), PatternBudget.Unlimited(), out var part, out var why)
+                ? part
+                : throw new InvalidOperationException(why))
         .Aggregate((all, part) => all.And(part));
 
     /// <summary>Returns a condition that is true if both are. If only one is typed, the other must not test labels.</summary>
@@ -81,6 +89,15 @@ public sealed class EventFilter
 
     /// <summary>Returns whether the condition is true for a valid event.</summary>
     public bool Holds(in EventView view) => Condition.Holds(view);
+
+    /// <summary>Returns whether the condition is true for a valid event; null if the fuel does not suffice to decide that.</summary>
+    public bool? Decide(in EventView view, Fuel fuel)
+    {
+        ArgumentNullException.ThrowIfNull(fuel);
+        fuel.IsExhausted = false;
+        var holds = Condition.Holds(view, fuel);
+        return fuel.IsExhausted ? null : holds;
+    }
 
     /// <summary>Returns the condition for typed columns.</summary>
     public ColumnFilter OnColumns() => Condition.OnColumns();
@@ -94,12 +111,16 @@ public sealed class EventFilter
     private static bool TryParse(
         string text,
         IConditionMaker<Condition, ConditionField> maker,
+        PatternBudget budget,
         [NotNullWhen(true)] out EventFilter? filter,
         [NotNullWhen(false)] out string? error)
     {
         var uses = new List<FieldUse>();
-        var read = ConditionReader.Read(text, maker, uses: uses);
-        filter = read.Condition is null ? null : new(read.Condition, [read.Text], uses.Select(use => use.Name), maker.IsTyped);
+        var before = budget.Spent;
+        var read = ConditionReader.Read(text, maker, uses: uses, budget: budget);
+        filter = read.Condition is null
+            ? null
+            : new(read.Condition, [read.Text], uses.Select(use => use.Name), maker.IsTyped) { Cost = budget.Since(before) };
         error = read.Error?.ToString();
         return filter is not null;
     }

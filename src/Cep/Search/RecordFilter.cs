@@ -15,14 +15,16 @@ public static class RecordFilter
     /// <param name="holds">Gets the condition. It cannot fail.</param>
     /// <param name="error">Gets the first error.</param>
     /// <param name="isTyped">False for the language of feature levels 1 and 2.</param>
+    /// <param name="budget">Limits its cost; null for the limit of a query.</param>
     public static bool TryParse<T>(
         string text,
         IReadOnlyList<RecordField<T>> fields,
         [NotNullWhen(true)] out Predicate<T>? holds,
         [NotNullWhen(false)] out string? error,
-        bool isTyped = true)
+        bool isTyped = true,
+        PatternBudget? budget = null)
     {
-        var read = ConditionReader.Read(text, new RecordTests<T>(fields, isTyped));
+        var read = ConditionReader.Read(text, new RecordTests<T>(fields, isTyped), budget: budget ?? new(PatternCost.OfQuery));
         (holds, error) = (read.Condition, read.Error?.ToString());
         return holds is not null;
     }

@@ -125,7 +125,7 @@ public sealed class TypedSearch
         && !tokens.Exists(token => token is { Kind: TokenKind.Word, Text: [.., ':'] } && FieldSyntax.IsField(token.Text));
 
     private static PredicateError? ErrorInSearch(string condition) =>
-        PredicateParser.TryParse(condition, out _, out var error, maker: Tests) ? null : error;
+        PredicateParser.TryParse(condition, out _, out var error, maker: Tests, budget: new(PatternCost.OfQuery)) ? null : error;
 
     private static FieldShape? ShapeInSearch(string name) => Tests.TryFind(name, out var field) ? Tests.ShapeOf(field) : null;
 

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.RegularExpressions;
 
@@ -35,7 +36,8 @@ internal sealed class TypedSearchScanner(string text)
     public bool IsAtEnd => At >= text.Length;
 
     /// <summary>Creates an expression that matches only at the current offset.</summary>
-    public static Regex Form(string pattern) => new($@"\G({pattern})", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture);
+    public static Regex Form([ConstantExpected] string pattern) =>
+        new($@"\G({pattern})", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture);
 
     /// <summary>Returns the next part if it has this form, without consuming it.</summary>
     public Match? Peek(Regex form) => form.Match(text, At) is { Success: true } match ? match : null;

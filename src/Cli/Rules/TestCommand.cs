@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Xml;
 using Massif.Admin;
+using Massif.Cep;
 
 namespace Massif.Cli;
 
@@ -20,7 +21,7 @@ internal static class TestCommand
         var command = new Command(
             "test",
             "Run the examples in rule files. Each example's lines pass through the parsers and the rule, which must raise exactly the " +
-            "expected alarms.\n\n" +
+            "expected alarms. Also prints the worst-case cost of the costliest rule.\n\n" +
             "Exit status:\n0: No example failed.\n1: An example failed.\n2: Invalid arguments, or an error in a file.")
         {
             files, junit, json,
@@ -33,7 +34,7 @@ internal static class TestCommand
             foreach (var text in texts) LoadedRules.Warn(text.Rules, parse);
             var results = texts.SelectMany(text => ExampleTest.Run(text.Rules, others).Select(result => (text.File, Result: result)))
                 .ToList();
-            if (parse.GetValue(json)) PrintJson(parse, results);
+            if (parse.GetValue(json)) PrintJson(parse, texts, results);
             else Print(parse, texts, results);
             if (parse.GetValue(junit) is { } path) WriteJUnit(path, results);
             return results.Exists(one => one.Result.Difference is not null) ? ExitCodes.Failed : ExitCodes.Ok;
@@ -58,14 +59,25 @@ internal static class TestCommand
             parse.InvocationConfiguration.Error.WriteLine($"Without examples: {string.Join(", ", untested.Take(Shown))}{others}");
         }
 
+        PrintCost(parse, texts);
         var summary = results.Count == 0 ? "nothing was tested" : failed.Count == 0 ? "all passed" : $"{failed.Count} failed";
         parse.InvocationConfiguration.Output.WriteLine($"{Counted(rules.Count, "rule")}, {Counted(results.Count, "example")}: {summary}.");
     }
 
+    private static void PrintCost(ParseResult parse, IReadOnlyList<LoadedRules> texts)
+    {
+        if (texts.SelectMany(text => text.Rules.Rules).MaxBy(rule => rule.StepsPerByte) is not { } costliest) return;
+        var cost = FormattableString.Invariant($"{costliest.StepsPerByte:N0} ({costliest.Definition.Id})");
+        parse.InvocationConfiguration.Output.WriteLine(
+            FormattableString.Invariant($"Most steps per byte in the worst case: {cost}; a rule gets up to {RuleBudget.MaxRuleSteps}."));
+    }
+
     private static string Counted(int number, string what) => $"{number} {what}{(number == 1 ? "" : "s")}";
 
-    private static void PrintJson(ParseResult parse, List<(string File, ExampleResult Result)> results)
+    private static void PrintJson(ParseResult parse, IReadOnlyList<LoadedRules> texts, List<(string File, ExampleResult Result)> results)
     {
+        var steps = texts.SelectMany(text => text.Rules.Rules.Select(rule => (text.File, Rule: rule)))
+            .ToLookup(one => (one.File, one.Rule.Definition.Id), one => one.Rule.StepsPerByte);
         foreach (var (file, result) in results)
         {
             Output.PrintJson(parse, new
@@ -77,6 +89,7 @@ internal static class TestCommand
                 expected = result.Example.Alarms,
                 actual = result.Alarms,
                 difference = result.Difference,
+                steps_per_byte = steps[(file, result.Rule)].First(),
             });
         }
     }

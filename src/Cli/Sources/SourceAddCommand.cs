@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Diagnostics.CodeAnalysis;
 using System.IO.Enumeration;
 using System.Net;
 using System.Text.RegularExpressions;
@@ -85,7 +86,8 @@ internal static class SourceAddCommand
             host => host == "[::1]" ? "[::]" : host == "0.0.0.0" || AddressWarning.IsLoopback(host) ? any : host);
     }
 
-    private static string Replace(string text, string pattern, Func<string, string> change) => Regex.IsMatch(text, pattern)
+    private static string Replace(
+        string text, [ConstantExpected] string pattern, Func<string, string> change) => Regex.IsMatch(text, pattern)
         ? Regex.Replace(text, pattern, match => change(match.Value))
         : throw Failure.NotDone("The inputs are not laid out as massif init writes them.", ByHand);
 

@@ -1,7 +1,6 @@
 using System.Buffers.Text;
 using System.Collections.Immutable;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Massif.Cep.Results;
 using Massif.Cep.Stages;
 using Massif.Contracts;
@@ -52,7 +51,7 @@ internal sealed class SlicedSearch(
         {
             return new(null, _scope, States(), limit.Message) { IsFinal = true, IsInvalid = true };
         }
-        catch (Exception failure) when (failure is InsufficientMemoryException or StageException or RegexMatchTimeoutException)
+        catch (Exception failure) when (failure is InsufficientMemoryException or StageException)
         {
             return await RunAsync(() => null, cancel); // The cores have more memory, and report the errors of stages.
         }

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Massif.Archive.Search;
 using Massif.Contracts;
 using Massif.Domain;
@@ -121,13 +120,6 @@ internal sealed class ApiRouter(
         catch (Exception) when (context.RequestAborted.IsCancellationRequested)
         {
             // The client is gone, so nothing can be reported.
-        }
-        catch (RegexMatchTimeoutException slow) when (!context.Response.HasStarted || context.Request.Path == SearchApi.Search.Path)
-        {
-            refused("search_too_long");
-            var start = string.Concat(slow.Pattern.EnumerateRunes().Take(200));
-            await ApiAnswers.ErrorAsync(
-                context, StatusCodes.Status400BadRequest, $"this regular expression took more than 2 s on one event; simplify it: {start}");
         }
         catch (Ledger.LedgerGapException gap) when (gap.IsOutage && !context.Response.HasStarted)
         {

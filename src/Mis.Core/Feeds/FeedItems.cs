@@ -20,7 +20,8 @@ internal interface IFeedSink
 
 /// <summary>Writes the items of the feed as JSON. Equal items give equal bytes at all correct replicas.</summary>
 /// <param name="question">What the client wants and may read.</param>
-internal sealed class FeedItems(FeedQuestion question)
+/// <param name="cancel">Ends the work between two events, on each of which a condition can take long.</param>
+internal sealed class FeedItems(FeedQuestion question, CancellationToken cancel)
 {
     private readonly BatchUnpacker _unpacker = new();
     private readonly EventFilter? _where = question.Scope.Narrow(question.Where);
@@ -62,6 +63,7 @@ internal sealed class FeedItems(FeedQuestion question)
         var (count, position, cutoff) = (0, entry.Position, Lateness.CutoffOf(entry.Time, entry.DeadlineMilliseconds));
         foreach (var stored in reader)
         {
+            cancel.ThrowIfCancellationRequested();
             var view = stored with { Cutoff = cutoff };
             if (count++ < skipped || _where?.Holds(view) == false) continue;
             if (sink.Begin("event", new(position, count)) is not { } json) return false;

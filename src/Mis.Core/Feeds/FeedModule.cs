@@ -2,6 +2,7 @@ using Massif.Contracts;
 using Massif.Events;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Feeds;
+using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core;
 
@@ -18,8 +19,10 @@ internal sealed class FeedModule(LedgerModule ledger) : CoreModule
 
     public override void Map(ApiRouter api)
     {
-        api.Map(FeedApi.Page, new FeedPages(api.Model, api.Responses).AnswerAsync);
-        api.Map(FeedApi.Follow, new FeedStreams(api.Model, api.Limits, api.Streams, api.CountRejection).AnswerAsync);
+        var pages = new FeedPages(api.Model, api.Responses);
+        var streams = new FeedStreams(api.Model, api.Limits, api.Streams, api.CountRejection);
+        api.Map(FeedApi.Page, call => DenySearchByCore(api, call.Context, call.Request.Where) ?? pages.AnswerAsync(call));
+        api.Map(FeedApi.Follow, call => DenySearchByCore(api, call.Context, call.Request.Where) ?? streams.AnswerAsync(call));
         api.Map(FeedApi.Batches, new BatchExport(api.Model, api.Limits).AnswerAsync);
         api.MapJson(FeedApi.Event, async call =>
         {
@@ -31,5 +34,13 @@ internal sealed class FeedModule(LedgerModule ledger) : CoreModule
                 ? ApiAnswers.Raw<EventRecord>(json => EventLookup.Write(json, place, id))
                 : null;
         });
+    }
+
+    /// <summary>No correct core filters the feed, and a faulty one could keep all others busy that way. Null if it may go on.</summary>
+    private static Task? DenySearchByCore(ApiRouter api, HttpContext context, string? where)
+    {
+        if (where is null || !ApiClients.Of(context).IsCore) return null;
+        api.CountRejection("search_by_core");
+        return ApiAnswers.ErrorAsync(context, StatusCodes.Status403Forbidden, "only operators may filter the feed");
     }
 }

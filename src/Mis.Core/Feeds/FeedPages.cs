@@ -46,7 +46,7 @@ internal sealed class FeedPages(ICoreReadModel model, ResponseLimiter desk)
         if (mayLack) Write(json, new(null, from.ToString(), null));
         else if (place != from) Write(json, await FeedGaps.MeasureAsync(feed, from, place, cancel));
         json.WriteStartArray("items");
-        var (page, items) = (new Page(json, limit, () => desk.IsFull(json)), new FeedItems(question));
+        var (page, items) = (new Page(json, limit, () => desk.IsFull(json)), new FeedItems(question, cancel));
         for (; !part.IsGap && part.Next > place.Position && parts <= PartsMax && limit > 0; parts++)
         {
             if (part.Entries.Any(entry => !items.TryWrite(entry, ref place, page))) break;

@@ -37,7 +37,7 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Us
     private async Task FollowAsync(HttpContext context, FeedQuestion question, CancellationToken cancel)
     {
         var feed = model.OpenFeed(question.Content);
-        var items = new FeedItems(question);
+        var items = new FeedItems(question, cancel);
         using var stream = new SseWriter(context.Response, limits.ReadTimeout);
         var (place, mayLack) = await question.FindAsync(feed, cancel);
         if (mayLack) stream.WriteGap(new(null, place.ToString(), null), place);

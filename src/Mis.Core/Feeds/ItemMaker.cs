@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
@@ -25,6 +26,7 @@ internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnat
 {
     private readonly OutputCondition _condition = OutputCondition.Of(definition, featureLevel);
     private readonly BatchUnpacker _unpacker = new();
+    private readonly Fuel? _fuel = Feature.BoundedPatterns.IsAt(featureLevel) ? new() : null;
     private BatchBuilder? _builder;
 
     /// <summary>Returns the item of an entry.</summary>
@@ -69,6 +71,14 @@ internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnat
         return count;
     }
 
+    /// <summary>An undecided event is sent, so that a crafted one cannot hide from the destination.</summary>
+    private bool Passes(EventFilter filter, in EventView view)
+    {
+        if (_fuel is null || filter.StepsPerByte <= Fuel.FilterStepsPerByte) return filter.Holds(view);
+        _fuel.Fill(view);
+        return filter.Decide(view, _fuel) != false;
+    }
+
     private OutputItem? Select(in OutputItemHead head, ReadOnlyMemory<byte> payload, ReadOnlySpan<byte> messages)
     {
         var batch = _unpacker.Unpack(BatchFormats.At(featureLevel).Readable(payload, head.UnpackedLength).Span, head.UnpackedLength);
@@ -80,7 +90,7 @@ internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnat
         var index = 0;
         foreach (var view in reader)
         {
-            var belongs = _condition.Events?.Holds(view) ?? (messages[index / 8] & (1 << (index % 8))) != 0;
+            var belongs = _condition.Events is { } filter ? Passes(filter, view) : (messages[index / 8] & (1 << (index % 8))) != 0;
             var flag = !refused.IsEmpty && (refused[index / 8] & (1 << (index % 8))) != 0 ? RetainedMessage.RefusedFlag : 0;
             if (belongs && _builder.TryAdd(view)) chosen.Add((ushort)(index | flag));
             index++;

@@ -85,7 +85,7 @@ internal sealed class CommandSettings(SourceWatch? sources, Counters counters)
         var condition = command.Target == EdgeSetting.Filter
             ? command.Value
             : string.Create(CultureInfo.InvariantCulture, $"log.syslog.severity.code > {EdgeSetting.SeverityOf(command.Value)}");
-        return EventFilter.TryParse(condition, out var filter, out error)
+        return EventFilter.TryParse(condition, out var filter, out error, budget: new(PatternCost.OfFilter))
             ? new("drop", filter, () => new DropStep(Reason)) { Setting = command.Target }
             : null;
     }

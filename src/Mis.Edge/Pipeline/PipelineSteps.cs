@@ -45,9 +45,10 @@ public static class PipelineSteps
         var (steps, tags) = (new List<StepOptions>(), new HashSet<string>(StringComparer.Ordinal));
         var before = local.Select(step => step.Create()).ToList();
         var hasGeoIp = before.Exists(step => step is GeoIpStep);
+        var budget = new PatternBudget(PatternCost.OfQuery);
         foreach (var entry in section.Maps("pipeline", 0, StepsMax))
         {
-            if (ReadStep(entry, key) is not { } step) continue;
+            if (ReadStep(entry, key, budget) is not { } step) continue;
             if (step.Kind == LabelStep.Key && before.OfType<LabelStep>().Any(((LabelStep)step.Create()).Overwrites))
                 entry.Error(step.Kind, "cannot change a label that a local step sets");
             // Only steps add words. With a misspelt one, "keep" would drop every event.
@@ -75,7 +76,7 @@ public static class PipelineSteps
     public static IReadOnlyList<GeoIpFile> GeoIpFilesOf(IEnumerable<StepOptions> steps) =>
         steps.FirstOrDefault(step => step.Kind == GeoIpStep.Key)?.Create() is GeoIpStep found ? found.Files : [];
 
-    private static StepOptions? ReadStep(YamlMap entry, Func<YamlMap, Pseudonyms?> key)
+    private static StepOptions? ReadStep(YamlMap entry, Func<YamlMap, Pseudonyms?> key, PatternBudget budget)
     {
         var kinds = All.Where(kind => entry.Has(kind.Key)).ToList();
         if (kinds is not [var kind])
@@ -85,7 +86,7 @@ public static class PipelineSteps
             return null;
         }
 
-        var condition = entry.Has("if") ? ReadCondition(entry) : null;
+        var condition = entry.Has("if") ? ReadCondition(entry, budget) : null;
         var create = kind.Key == Anonymise ? AnonymiseStep.Read(entry, key) : kind.Read(entry);
         entry.Know(map => map.Text("if", ""));
         var detail = entry.Has("on_demand") ? entry.Name("on_demand") : null;
@@ -97,11 +98,11 @@ public static class PipelineSteps
         return new(kind.Key, condition, create) { Channel = channel, OnDemand = detail };
     }
 
-    private static EventFilter? ReadCondition(YamlMap entry)
+    private static EventFilter? ReadCondition(YamlMap entry, PatternBudget budget)
     {
         var text = entry.Text("if");
         if (text.Length == 0) return null;
-        if (EventFilter.TryParse(text, out var condition, out var error)) return condition;
+        if (EventFilter.TryParse(text, out var condition, out var error, budget: budget)) return condition;
         entry.Error("if", error);
         return null;
     }

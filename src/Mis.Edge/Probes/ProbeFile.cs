@@ -74,6 +74,7 @@ public static class ProbeFile
     {
         var (names, conditions) = (new List<string>(), new List<EventFilter>());
         if (root.Map("events") is not { } section) return (names, conditions);
+        var budget = new PatternBudget(PatternCost.OfQuery);
         var count = section.Entries.Count;
         if (count is 0 or > Probe.EventsMax) root.Error("events", $"has {count} events", $"1 to {Probe.EventsMax}");
         foreach (var name in InOrder(section))
@@ -81,7 +82,7 @@ public static class ProbeFile
             names.Add(name); // Also if its condition is wrong, so that states do not report it as unknown.
             var text = section.Text(name);
             if (text.Length == 0) continue;
-            if (EventFilter.TryParse(text, out var condition, out var error)) conditions.Add(condition);
+            if (EventFilter.TryParse(text, out var condition, out var error, budget: budget)) conditions.Add(condition);
             else section.Error(name, error);
         }
 

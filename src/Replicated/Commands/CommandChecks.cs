@@ -89,7 +89,8 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
 
     /// <summary>Each edge has parsers of its own, so only the edge knows their names.</summary>
     private string? ValueRefusal(string setting, string value) => EdgeSetting.RefusalOf(setting, value)
-        ?? (setting == EdgeSetting.Filter && !EventFilter.TryParse(value, out _, out var error, domain.Has(Feature.TypedFields))
+        ?? (setting == EdgeSetting.Filter
+            && !EventFilter.TryParse(value, out _, out var error, domain.Has(Feature.TypedFields), PatternBudget.Unlimited())
             ? $"{setting}: {error}"
             : null);
 }

@@ -1,3 +1,4 @@
+using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -14,10 +15,19 @@ internal sealed class CommandsHandler(CommandBook book)
     protected override Permission? Requires(CommandRequest request, SignedText decision) => Row.For(YamlMap.Word(request.Verb));
 
     protected override Rejection? Validate(CommandRequest request, DecisionContext context) =>
-        Rejection.Invalid(book.Validate(request, context.Decision));
+        Rejection.Invalid((context.LimitsPatterns ? ExcessIn(request) : null) ?? book.Validate(request, context.Decision));
 
     protected override IReadOnlyList<Change> Describe(CommandRequest request) => request.Describe();
 
     protected override void Apply(CommandRequest request, DecisionContext context, PastDecision entry) =>
         book.Apply(request, context.Decision, context.Time);
+
+    /// <summary>An edge runs a filter on every event, without fuel.</summary>
+    private static string? ExcessIn(CommandRequest request)
+    {
+        if (request is not { Verb: CommandVerb.Set, Setting: EdgeSetting.Filter, Value: { } condition }) return null;
+        var budget = new PatternBudget(PatternCost.OfFilter);
+        var isValid = EventFilter.TryParse(condition, out _, out var error, budget: budget);
+        return !isValid && budget.IsExceeded ? $"{request.Setting}: {error}" : null;
+    }
 }

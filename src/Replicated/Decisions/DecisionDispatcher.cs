@@ -75,7 +75,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
     {
         ArgumentNullException.ThrowIfNull(decision);
         var (context, handler) = (ContextOf(decision, time, isStrict: true), _handlers.GetValueOrDefault(decision.Kind));
-        return CheckReplay(context, handler) ?? Prepare(context, handler, checksAll: true, out _);
+        return CheckReplay(context, handler) ?? Prepare(context with { LimitsPatterns = true }, handler, checksAll: true, out _);
     }
 
     /// <inheritdoc />
@@ -92,6 +92,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
 
         // The order has checked a description and its signer, and has ended the epoch with it, so nothing may reject it here.
         var isDescription = decision.Kind == DecisionKind.Domain;
+        context = context with { LimitsPatterns = _authorizer.Domain.Has(Feature.BoundedPatterns) };
         if (Prepare(context, handler, _hasRights && !isDescription, out var parsed) is { } rejection)
         {
             Invariant.Holds(!isDescription);
@@ -149,7 +150,12 @@ public sealed class DecisionDispatcher : IOrderedApplication
             ? _authorizer.CheckKind(decision, handler.Row)
             : _authorizer.Check(decision, Level2Rights.BeforeParsing(handler.Row));
         if ((forbidden ?? (checksAll ? CheckQuota(context) : null)) is { } denied) return denied;
-        var errors = new ConfigErrors { MaxYamlValues = checksAll ? MaxYamlValues : int.MaxValue, IsStrictJson = _hasRights };
+        var errors = new ConfigErrors
+        {
+            MaxYamlValues = checksAll ? MaxYamlValues : int.MaxValue,
+            IsStrictJson = _hasRights,
+            LimitsPatterns = context.LimitsPatterns,
+        };
         parsed = handler.Prepare(context with { ChecksAll = checksAll }, errors);
         if (parsed is null) return Rejection.Invalid(string.Join("; ", errors.Items));
         return _authorizer.Check(decision, parsed.Requires) ?? (checksAll

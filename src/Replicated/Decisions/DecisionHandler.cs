@@ -15,6 +15,9 @@ public readonly record struct DecisionContext(SignedText Decision, long Time, bo
     /// <summary>Gets whether checks apply that feature levels 1 and 2 make only at admission.</summary>
     internal bool ChecksAll { get; init; }
 
+    /// <summary>Gets whether the total cost of conditions is limited, which feature levels 1 to 3 do only at admission.</summary>
+    internal bool LimitsPatterns { get; init; }
+
     /// <summary>Gets the recent decisions; null without <see cref="Feature.TimeReset"/>.</summary>
     internal IReadOnlyList<PastDecision>? History { get; init; }
 

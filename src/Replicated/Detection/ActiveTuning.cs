@@ -6,7 +6,7 @@ using Massif.Replicated.Alarms;
 namespace Massif.Replicated.Detection;
 
 /// <summary>The switches and conditions that are in effect, compiled. It is only a cache of the replicated state.</summary>
-internal sealed class ActiveTuning(RuleSwitches switches, AlarmCases cases)
+internal sealed class ActiveTuning(RuleSwitches switches, AlarmCases cases, bool hasFuel)
 {
     private (RuleSet, DisabledRules, long Change) _source;
     private (DateTimeOffset From, DateTimeOffset? Until) _valid;
@@ -30,13 +30,19 @@ internal sealed class ActiveTuning(RuleSwitches switches, AlarmCases cases)
         _compiled = exceptions.Select(one => one.Where!).Distinct().ToDictionary(where => where, Compile);
         Filter = off.Count + exceptions.Count == 0
             ? null
-            : new(rules, off.ContainsKey, exceptions.ToLookup(one => one.Rule, one => (one.Number, _compiled[one.Where!])));
+            : new(rules, off.ContainsKey, exceptions.ToLookup(one => one.Rule, one => (one.Number, _compiled[one.Where!])))
+            {
+                Fuel = hasFuel ? new() : null,
+            };
         return this;
     }
 
     /// <summary>Forgets the source. A repaired state can differ under the same numbers.</summary>
     public void Reset() => _source = default;
 
-    private EventFilter Compile(string where) => _compiled.GetValueOrDefault(where)
-        ?? (EventFilter.TryParse(where, out var filter, out var error) ? filter : throw new FormatException(error));
+    /// <summary>Returns the condition of an exception, which was checked when it was decided.</summary>
+    public EventFilter Compile(string where) => _compiled.GetValueOrDefault(where)
+        ?? (EventFilter.TryParse(where, out var filter, out var error, budget: PatternBudget.Unlimited())
+            ? filter
+            : throw new FormatException(error));
 }

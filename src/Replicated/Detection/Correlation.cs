@@ -31,6 +31,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private readonly ActiveTuning _tuning;
     private readonly EarlyMatches _early = new();
     private readonly AlarmTargets _targets = new();
+    private readonly RuleCostAlarms _costAlarms;
     private readonly Counters.Counter _delivered;
     private readonly Counters.Counter _correlated;
     private readonly Counters.Counter _alarmsMade;
@@ -55,10 +56,11 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         (_domain, _cases, _raised) = (domain, cases ?? new(counters), raised);
         (Clocks, _inTime) = (new(domain), new(domain));
         Switches = new(domain);
-        _tuning = new(Switches, _cases);
+        _tuning = new(Switches, _cases, HasFuel);
+        _costAlarms = new(Store, counters, this);
         _channels = [.. domain.Channels.Select(channel => channel.Name)];
         rules = rules.At(domain.Has(Feature.TypedFields));
-        _engine = new(AtLevel(rules)) { Channels = _channels };
+        _engine = new(AtLevel(rules)) { Channels = _channels, Matcher = { HasFuel = HasFuel } };
         Rules = rules;
         _compiled = ("", rules);
         _delivered = counters.Of("massif_events_delivered_total");
@@ -94,6 +96,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
     /// <summary>Gets the alarms that are kept.</summary>
     public AlarmStore Store => _cases.Store;
+
+    /// <summary>Gets whether rules and exceptions have a limited number of steps for each event.</summary>
+    internal bool HasFuel => _domain.Has(Feature.BoundedPatterns);
 
     /// <summary>Gets what groups the alarms; null below feature level 3.</summary>
     internal AgreedIncidents? Incidents { get; init; }
@@ -181,6 +186,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         SkipDisabled();
         if (UsableAhead?.Covers(header) != true) _early.Add(header.Instance, batch, _engine);
     }
+
+    /// <summary>Returns what the condition of an active exception costs.</summary>
+    internal PatternCost CostOfException(string where) => _tuning.Compile(where).Cost;
 
     /// <summary>Replaces the indicator lists, also for the batches that are waiting.</summary>
     internal void ReplaceLists(ImmutableArray<IndicatorList> lists)
@@ -319,7 +327,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _targets.BeginBatch(stream, header.Instance.Seq, payload, header.UnpackedLength);
         if (Tuning.Filter is { } filter)
             foreach (var (number, events) in filter.Apply(matches, _targets.Unpack)) _cases.CountSuppressed(number, events);
-        if (_engine.OnBatch(stream, header.Instance.Seq, matches, this) == BatchOutcome.Unreadable) _unreadable.Add();
+        var outcome = _engine.OnBatch(stream, header.Instance.Seq, matches, this);
+        if (outcome == BatchOutcome.Unreadable) _unreadable.Add();
+        if (outcome == BatchOutcome.Correlated) _costAlarms.Raise(matches, Rules, stream, header.Instance.Seq, _inTime.Agreed);
         _targets.EndBatch();
         _delivered.Value = _correlated.Value = _eventsBefore + _engine.Counters.Events;
     }
@@ -341,6 +351,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _forgottenBefore += _engine.ForgottenKeys;
         var lists = _engine.Matcher.Lists;
         _engine = new(AtLevel(rules)) { LatestTime = _engine.LatestTime, Channels = _channels, Matcher = { Lists = lists } };
+        _engine.Matcher.HasFuel = HasFuel;
         Rules = rules;
         _compiled = (_rulesText, rules);
         Ahead?.Use(rules, _rulesText);

@@ -21,6 +21,6 @@ public interface IMatchAhead
     /// <summary>Returns whether it is looking for the matches of a batch, or has found them.</summary>
     bool Covers(in BatchHeader header) => true;
 
-    /// <summary>Returns the matches of a batch that was asked for, and forgets it; null if they are not known.</summary>
+    /// <summary>Returns the matches of a batch that was asked for, and forgets it; null if they are unknown or undecided.</summary>
     BatchMatches? Take(in BatchHeader header);
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Cep;
+using Massif.Cep.Level3;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
@@ -42,13 +43,23 @@ public sealed class OutputCondition
     public static string? ErrorIn(OutputDefinition output, int featureLevel = FeatureLevels.Newest)
     {
         var isTyped = Feature.TypedFields.IsAt(featureLevel);
+        var budget = PatternBudget.Unlimited();
         if (output is { Content: OutputContent.Changes, Where: { } where })
-            return RecordFilter.TryParse(where, ChangeFieldsAt(featureLevel), out _, out var error, isTyped) ? null : error;
-        TryRead(output, isTyped, out var failure);
+            return RecordFilter.TryParse(where, ChangeFieldsAt(featureLevel), out _, out var error, isTyped, budget) ? null : error;
+        TryRead(output, isTyped, budget, out var failure);
         return failure;
     }
 
-    /// <summary>Returns why a valid condition is too costly for a new output; null if it is not.</summary>
+    /// <summary>Returns why the condition of a new output is above <see cref="PatternCost.OfFilter"/>; null if it is not.</summary>
+    internal static string? ExcessIn(OutputDefinition output, int featureLevel)
+    {
+        var isOfEvents = output.Content is OutputContent.Events or OutputContent.Gaps;
+        var budget = new PatternBudget(PatternCost.OfFilter) { HasFuel = isOfEvents && Feature.BoundedPatterns.IsAt(featureLevel) };
+        TryRead(output, Feature.TypedFields.IsAt(featureLevel), budget, out var error);
+        return budget.IsExceeded ? error : null;
+    }
+
+    /// <summary>Returns why feature levels 1 to 3 reject a valid condition of a new output; null if they do not.</summary>
     internal static string? CostErrorIn(OutputDefinition output) => CostlyExpressions.ErrorIn(output switch
     {
         { Where: null } => "",
@@ -61,8 +72,8 @@ public sealed class OutputCondition
     /// <summary>Returns the condition of an output, which was checked when it was decided.</summary>
     internal static OutputCondition Of(OutputDefinition output, int featureLevel)
     {
-        var condition = TryRead(output, Feature.TypedFields.IsAt(featureLevel), out _)
-            ?? TryRead(output, isTyped: false, out _); // It may have been checked at an earlier level.
+        var condition = TryRead(output, Feature.TypedFields.IsAt(featureLevel), PatternBudget.Unlimited(), out _)
+            ?? TryRead(output, isTyped: false, PatternBudget.Unlimited(), out _); // It may have been checked at an earlier level.
         Invariant.Holds(condition is not null);
         return condition!;
     }
@@ -75,7 +86,7 @@ public sealed class OutputCondition
     // A reset of time moves the times at which alarms were closed.
     private static bool IsAlarmWork(PastDecision decision) => decision.Kind == DecisionKind.Alarms || PastDecision.ResetsTime(decision);
 
-    private static OutputCondition? TryRead(OutputDefinition output, bool isTyped, out string? error)
+    private static OutputCondition? TryRead(OutputDefinition output, bool isTyped, PatternBudget budget, out string? error)
     {
         ArgumentNullException.ThrowIfNull(output);
         error = null;
@@ -83,27 +94,27 @@ public sealed class OutputCondition
         if (content is OutputContent.Events or OutputContent.Gaps)
         {
             var filter = default(EventFilter);
-            if (where is not null && !EventFilter.TryParse(where, out filter, out error, isTyped)) return null;
+            if (where is not null && !EventFilter.TryParse(where, out filter, out error, isTyped, budget)) return null;
             return new(content, content == OutputContent.Events ? filter : filter is null ? Losses : Losses.And(filter), null);
         }
 
         if (content is OutputContent.Alarms or OutputContent.Incidents)
-            return OfAlarms(where, isForPeople: content == OutputContent.Incidents, isTyped, out error);
+            return OfAlarms(where, isForPeople: content == OutputContent.Incidents, isTyped, budget, out error);
         if (where is null) return new(content, null, null);
         Predicate<ReadOnlyMemory<byte>>? holds = content switch
         {
-            OutputContent.Changes => On(where, ChangeFields, data => PastDecision.FromJson(data.Span), isTyped, out error),
-            _ => On(where, FaultFields, data => NodeFault.FromJson(data.Span), isTyped, out error),
+            OutputContent.Changes => On(where, ChangeFields, data => PastDecision.FromJson(data.Span), isTyped, budget, out error),
+            _ => On(where, FaultFields, data => NodeFault.FromJson(data.Span), isTyped, budget, out error),
         };
         return holds is null ? null : new(content, null, holds);
     }
 
     /// <summary>An output gets each alarm once, when it is raised. One whose condition names the revision gets the changes too.</summary>
-    private static OutputCondition? OfAlarms(string? where, bool isForPeople, bool isTyped, out string? error)
+    private static OutputCondition? OfAlarms(string? where, bool isForPeople, bool isTyped, PatternBudget budget, out string? error)
     {
         error = null;
         var holds = new Predicate<Alarm>(_ => true);
-        if (where is not null && !AlarmFields.TryParse(where, out holds, out error, isTyped)) return null;
+        if (where is not null && !AlarmFields.TryParse(where, out holds, out error, isTyped, budget)) return null;
         var changes = isForPeople || where?.Contains(AlarmFields.Revision, StringComparison.Ordinal) == true;
         return new(OutputContent.Alarms, null, Holds) { HasAlarmWork = isForPeople };
 
@@ -111,8 +122,9 @@ public sealed class OutputCondition
     }
 
     private static Predicate<ReadOnlyMemory<byte>>? On<T>(
-        string where, IReadOnlyList<RecordField<T>> fields, Func<ReadOnlyMemory<byte>, T> read, bool isTyped, out string? error) =>
-        RecordFilter.TryParse(where, fields, out var holds, out error, isTyped) ? data => holds(read(data)) : null;
+        string where, IReadOnlyList<RecordField<T>> fields, Func<ReadOnlyMemory<byte>, T> read, bool isTyped, PatternBudget budget,
+        out string? error) =>
+        RecordFilter.TryParse(where, fields, out var holds, out error, isTyped, budget) ? data => holds(read(data)) : null;
 
     private static IReadOnlyList<RecordField<PastDecision>> ChangeFieldsAt(int level) =>
     [

@@ -31,7 +31,10 @@ internal sealed class OutputsHandler(DomainDescription domain, AgreedFeed feed)
         if (context.IsStrict && domain.Find(output.Gateway) is not { Role: NodeRole.Gateway })
             return $"{output.Name}: the domain has no gateway {output.Gateway}";
         var isNew = !feed.Outputs.Outputs.Any(old => (old.Name, old.Content, old.Where) == (output.Name, output.Content, output.Where));
-        if (context.ChecksAll && isNew && OutputCondition.CostErrorIn(output) is { } cost) return $"{output.Name}: where: {cost}";
+        if (context.LimitsPatterns && isNew && OutputCondition.ExcessIn(output, domain.FeatureLevel) is { } excess)
+            return $"{output.Name}: where: {excess}";
+        var estimatesCost = context.ChecksAll && !domain.Has(Feature.BoundedPatterns);
+        if (estimatesCost && isNew && OutputCondition.CostErrorIn(output) is { } cost) return $"{output.Name}: where: {cost}";
         return OutputCondition.ErrorIn(output, domain.FeatureLevel) is { } error ? $"{output.Name}: where: {error}" : null;
     }
 }

@@ -24,7 +24,10 @@ internal sealed class RulesHandler(
     {
         var (file, replaces) = !domain.Has(Feature.Receipts) ? new(text, null) : RulesDecision.Parse(text);
         var isTyped = domain.Has(Feature.TypedFields);
-        return RuleFile.Parse("rules", file, errors, isTyped) is { } rules && RuleFile.CheckLevel("rules", rules, domain, errors)
+
+        // Rules from an earlier level can be above the limit, and it must be possible to remove them one by one.
+        PatternCost? limit = errors.LimitsPatterns ? PatternCost.OfRules.AtLeast(correlation.Rules.Cost) : null;
+        return RuleFile.Parse("rules", file, errors, isTyped, limit) is { } rules && RuleFile.CheckLevel("rules", rules, domain, errors)
             ? new(file, rules, replaces)
             : null;
     }
@@ -38,9 +41,10 @@ internal sealed class RulesHandler(
     protected override Rejection? Validate(Request request, DecisionContext context)
     {
         var (text, version) = correlation.DecidedRules;
+        var estimatesCost = context.ChecksAll && !domain.Has(Feature.BoundedPatterns);
         return context.CheckBase(request.Replaces, RulesDecision.HashOf(text), version)
             ?? Rejection.Invalid(intel.Table.CheckKnown(request.Rules.Lists.Remove(IndicatorList.Any)))
-            ?? (context.ChecksAll ? Rejection.Invalid(RuleChanges.Between(correlation.Rules, request.Rules).CostError()) : null)
+            ?? (estimatesCost ? Rejection.Invalid(RuleChanges.Between(correlation.Rules, request.Rules).CostError()) : null)
             ?? (context.IsStrict ? Rejection.Invalid(Reactions.ErrorIn(request.Rules, domain)) : null);
     }
 

@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Cep.Level3;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
@@ -30,7 +31,7 @@ internal sealed class TuningHandler(Correlation correlation, AlarmCases cases, F
     }
 
     protected override Rejection? Validate(TuningEdit request, DecisionContext context) =>
-        Rejection.Invalid(ErrorIn(request, DateTimeOffset.UnixEpoch.AddTicks(context.Time / 100)));
+        Rejection.Invalid(ErrorIn(request, DateTimeOffset.UnixEpoch.AddTicks(context.Time / 100), context.LimitsPatterns));
 
     protected override IReadOnlyList<Change> Describe(TuningEdit request) => request.Describe();
 
@@ -41,7 +42,7 @@ internal sealed class TuningHandler(Correlation correlation, AlarmCases cases, F
         else Switches.Set(Switches.After(request, who, entry.Time));
     }
 
-    private string? ErrorIn(TuningEdit edit, DateTimeOffset now)
+    private string? ErrorIn(TuningEdit edit, DateTimeOffset now, bool limitsPatterns)
     {
         if (edit.Exception is { } number)
         {
@@ -49,7 +50,9 @@ internal sealed class TuningHandler(Correlation correlation, AlarmCases cases, F
             return exists ? null : Invariant($"there is no active exception {number} with a condition for {edit.Rules[0]}");
         }
 
-        if (correlation.Rules.TuningError(edit.Rules, edit.Where) is { } error) return error;
+        if (limitsPatterns && edit.Where is { } where && ExcessIn(where, now) is { } excess) return excess;
+        if (correlation.Rules.TuningError(edit.Rules, edit.Where, correlation.HasFuel) is { } error) return error;
+        if (!correlation.HasFuel && CostlyExpressions.ErrorInException(edit.Where) is { } cost) return cost;
         var used = cases.ConditionsAt(now).Where(one => one.Rule == edit.Rules[0]).Sum(one => one.Where!.Length);
         if (used + edit.Where?.Length > CharactersPerRule)
             return Invariant($"the conditions of one rule's exceptions can have {CharactersPerRule} characters in all; end some");
@@ -58,5 +61,12 @@ internal sealed class TuningHandler(Correlation correlation, AlarmCases cases, F
         return after.Count > RuleSwitches.Most || after.Sum(one => one.Rules.Count) > TuningEdit.RulesMax
             ? Invariant($"at most {TuningEdit.RulesMax} rules can be disabled, by {RuleSwitches.Most} decisions; remove some rules")
             : null;
+    }
+
+    private string? ExcessIn(string where, DateTimeOffset now)
+    {
+        var used = PatternCost.Sum(cases.ConditionsAt(now).Select(one => correlation.CostOfException(one.Where!)));
+        var budget = new PatternBudget(PatternCost.OfExceptions, used);
+        return !EventFilter.TryParse(where, out _, out var error, budget: budget) && budget.IsExceeded ? $"where: {error}" : null;
     }
 }

@@ -58,7 +58,6 @@ internal sealed class RuleTranslation(
         {
             if (!RuleSet.TryCreate([definition], out _, out var errors))
                 throw new SigmaException($"{errors[0].Property}: {errors[0].Message}");
-            if (CostlyExpressions.ErrorIn(definition) is { } cost) throw new SigmaException(cost);
         }
         catch (EncoderFallbackException)
         {

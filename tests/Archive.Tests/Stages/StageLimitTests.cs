@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Massif.Archive.Search;
 using Massif.Cep.Stages;
 using static Massif.Archive.Tests.StageRig;
@@ -91,14 +90,20 @@ public sealed class StageLimitTests
     }
 
     [Fact]
-    public void A_repeated_group_that_explodes_in_the_linear_engine_matches_or_times_out()
+    public void A_repeated_group_with_very_many_states_gives_a_result()
     {
         const string Explosive = "(?:[ab]*a[ab]{30}){30}";
         using var archive = Stored(Batches([$"t={new string(new Random(1).GetItems<char>("ab", 8_000))}-c"]));
-        var stages = StagePlan.Parse($"rex field=t \"(?<x>{Explosive})c\"", new());
-        Assert.Throws<RegexMatchTimeoutException>(() => archive.Ask(archive.All() with { Result = SearchResult.Table, Stages = stages }));
-        Assert.Throws<RegexMatchTimeoutException>(() => archive.Ask(archive.All($"labels.t matches '{Explosive}c'")));
+        Assert.Empty(archive.Events(archive.All($"labels.t matches '{Explosive}c'")));
         Assert.Single(archive.Events(archive.All("labels.t matches '^(?:[ab]{30}){30}'")));
+    }
+
+    [Fact]
+    public void A_replacement_that_could_take_too_many_steps_is_null_with_a_note()
+    {
+        var result = Run("eval x = replace(t, \"a|b{500}\", \"\") | table x", Batches([$"t={new string('a', 8_000)}"]));
+        Assert.Equal("{'x':null}", RowsOf(result));
+        Assert.Contains("size limit", NotesOf(result), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -31,6 +31,29 @@ public sealed class ClientOptionTests
     }
 
     [Fact]
+    public void The_conditions_of_a_session_and_of_all_sessions_of_a_client_have_a_limit()
+    {
+        const int Granted = 1, QuotaExceeded = 0x97;
+        var where = CostlyPattern.InLine(900);
+        var first = _broker.Connect("sub");
+        Assert.Equal([Granted, Granted, QuotaExceeded], ((string[])["b", "b", "a/1"]).Select(topic => first.Subscribe(topic, where)));
+
+        var codes = Enumerable.Range(0, 40).Select(_ => _broker.Connect("sub").Subscribe("b", where)).ToList();
+        Assert.Equal([Granted, QuotaExceeded], codes.Distinct());
+        Assert.Equal(Granted, _broker.Connect("sub").Subscribe("b"));
+    }
+
+    [Fact]
+    public void A_costly_condition_selects_from_a_batch_over_several_turns()
+    {
+        var client = _broker.Connect("sub");
+        client.Subscribe("b", $"message matches \"{CostlyPattern.Of(900)}\"");
+        string[] payloads = [.. Enumerable.Range(0, 30).Select(i => new string(i % 3 == 0 ? 'x' : 'y', 1_000) + i)];
+        _broker.Order(BundleOf("b", payloads));
+        Assert.Equal(payloads.Where(payload => payload[0] == 'x'), client.Payloads);
+    }
+
+    [Fact]
     public void Retained_messages_obey_rights_conditions_and_expiry()
     {
         foreach (var (topic, payload) in new[] { ("secret", "high"), ("a/1", "low"), ("a/2", "high") }) Retain(topic, payload);

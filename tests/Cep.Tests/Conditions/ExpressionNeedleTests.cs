@@ -41,7 +41,7 @@ public sealed class ExpressionNeedleTests
     public void Only_a_mandatory_group_of_words_excludes_texts(string expression, string words, string match)
     {
         Assert.Equal(words, string.Join(' ', ExpressionNeedle.AlternativesOf(expression).Select(Encoding.ASCII.GetString)));
-        Assert.True(MatchesExpression.Parse(expression, out _)!.Holds(Encoding.UTF8.GetBytes(match)));
+        Assert.True(TestOf(expression).Holds(Encoding.UTF8.GetBytes(match)));
     }
 
     /// <summary>Level 1 must miss what release 0.1.0 misses.</summary>
@@ -73,7 +73,7 @@ public sealed class ExpressionNeedleTests
     [Fact]
     public void Only_the_Kelvin_sign_matches_an_ASCII_character_when_case_is_ignored()
     {
-        var test = MatchesExpression.Parse("(?i)[ -~]", out _)!;
+        var test = TestOf("(?i)[ -~]");
         var others = Enumerable.Range(0x80, 0x10000 - 0x80).Where(code => test.Holds(Encoding.UTF8.GetBytes([(char)code])));
         Assert.Equal([0x212A], others);
     }
@@ -135,4 +135,7 @@ public sealed class ExpressionNeedleTests
 
         Assert.InRange(matched, 1_000, 20_000);
     }
+
+    private static MatchesExpression TestOf(string expression) =>
+        MatchesExpression.Parse(new(TokenKind.Quoted, expression, 1), PatternBudget.Unlimited());
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace Massif.Cep.Tests;
 
@@ -45,9 +46,26 @@ public sealed class LikePatternTests
         string Text(int most) => string.Concat(Enumerable.Range(0, random.Next(most)).Select(_ => "abAB*"[random.Next(4)]));
         for (var round = 0; round < 2_000; round++)
         {
-            var patterns = Enumerable.Range(0, 6).Select(_ => LikePattern.Parse($"*{Text(7)}*{Text(3)}")).ToArray();
+            var patterns = Enumerable.Range(0, 6).Select(_ => new Token(TokenKind.Quoted, $"*{Text(7)}*{Text(3)}", 1)).ToList();
             var text = Encoding.UTF8.GetBytes(Text(12));
-            Assert.Equal(patterns.Any(pattern => pattern.Matches(text)), new IsLike([.. patterns]).Holds(text));
+            var expected = patterns.Exists(pattern => LikePattern.Parse(pattern.Text).Matches(text));
+            Assert.Equal(expected, new IsLike(patterns, PatternBudget.Unlimited()).Holds(text));
+        }
+    }
+
+    [Fact]
+    public void It_matches_what_the_same_regular_expression_does_within_its_stated_steps()
+    {
+        var random = new Random(8);
+        string Text(string letters, int most) => new(random.GetItems<char>(letters, random.Next(most)));
+        for (var round = 0; round < 5_000; round++)
+        {
+            var written = Text("aaab**?", 10);
+            var text = Text("aaAb", 40);
+            var expression = written.Replace("*", ".*", StringComparison.Ordinal).Replace('?', '.');
+            var pattern = LikePattern.Parse(written);
+            Assert.Equal(Regex.IsMatch(text, $"(?i)^{expression}$"), pattern.Matches(Encoding.UTF8.GetBytes(text), out var steps));
+            Assert.InRange(steps, 0, pattern.Steps(text.Length));
         }
     }
 }

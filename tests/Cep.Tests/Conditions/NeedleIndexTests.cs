@@ -25,7 +25,7 @@ public sealed class NeedleIndexTests
                 {
                     list.Add(number);
                     return false;
-                });
+                }, out _);
                 var expected = Enumerable.Range(0, count).Where(i => text.Contains(needles[i], StringComparison.OrdinalIgnoreCase));
                 Assert.Equal(expected, found.Order());
             }

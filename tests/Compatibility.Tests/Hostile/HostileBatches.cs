@@ -32,6 +32,17 @@ internal sealed class HostileBatches(Random random, HostileText texts)
         return Pack(header, changed);
     }
 
+    /// <summary>Returns a batch with one line.</summary>
+    public (BatchHeader, byte[]) OfLine(BatchHeader header, byte[] line, long time)
+    {
+        _builder.Reset();
+        _draft.Reset(line);
+        _draft.SetText(EventField.Host, "web-1"u8);
+        _draft.TimeObserved = time;
+        Assert.True(_builder.TryAdd(_draft));
+        return Pack(header, _builder.Build());
+    }
+
     /// <summary>Returns the batch's MQTT messages with the retain flag, which no release has recorded; null if it has none.</summary>
     public (BatchHeader, byte[])? Retained(BatchHeader header, PackedBatch batch, bool isHostile)
     {

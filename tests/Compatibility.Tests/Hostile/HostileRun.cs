@@ -92,6 +92,29 @@ internal sealed partial class HostileRun
         }
     }
 
+    /// <summary>Deploys rules and an exception whose patterns are worst cases, and orders the events that make them so.</summary>
+    /// <returns>The IDs of the rules that raised alarms.</returns>
+    public List<string> PlayCostlyPatterns()
+    {
+        var log = ReplayStep.ReadAll(Corpus.PathOf(Corpus.Releases.Last(), "replay", "detection.jsonl.gz")).ToList();
+        using var cores = new CorePair(log[0].Text!, AtLevel(log[1].Text!, _level), Changed);
+        _cores = cores;
+        _time = log.First(step => step.Op == "begin").Time;
+        BatchOf(log.First(step => step.Op == "batch"), out var header);
+        foreach (var (kind, text) in HostilePatterns.Decisions) Decide(Sign(kind, Signers[0], TimeOf(_time += 1_000_000_000), text));
+        foreach (var line in HostilePatterns.Lines(_random))
+        {
+            var (hostile, payload) = _batches.OfLine(header, line, _time += 1_000_000_000);
+            Cut("a worst case", () => cores.Order(hostile, payload));
+            cores.Restart();
+        }
+
+        _time += 1_000_000_000;
+        Cut("the release of the last batch", () => { });
+        cores.Compare();
+        return [.. cores.Steady.Host.Correlation.Store.After(0, 1_000).Alarms.Select(alarm => alarm.Read().RuleId).Distinct()];
+    }
+
     private static DateTimeOffset TimeOf(long time) => DateTimeOffset.UnixEpoch.AddTicks(time / 100);
 
     public static PackedBatch BatchOf(ReplayStep step, out BatchHeader header)

@@ -28,6 +28,13 @@ public sealed class IsolationTests
         Assert.Empty(core.Applications.All.Select(application => application.GetType()).Except(run.Changed));
     }
 
+    [Fact]
+    public void Worst_cases_of_patterns_raise_an_alarm_and_leave_other_rules_working()
+    {
+        var raised = new HostileRun(seed: 1, FeatureLevels.Newest, Large, returns: false).PlayCostlyPatterns();
+        Assert.Superset(new HashSet<string> { "massif-rule-cost", "ordinary" }, raised.ToHashSet());
+    }
+
     /// <summary>Release 0.2.0 cuts an edge's report inside a surrogate pair, and level 2 must stay as it is.</summary>
     [Fact]
     public void The_known_divergence_of_level_2_is_found()

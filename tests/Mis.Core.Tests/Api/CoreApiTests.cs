@@ -99,6 +99,17 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
     public async Task What_cannot_be_answered_is_refused_with_a_reason(string path, HttpStatusCode status) =>
         await RefusedAsync(path, status);
 
+    [Theory]
+    [InlineData("/v1/feed?limit=0", HttpStatusCode.OK)]
+    [InlineData("/v1/feed?limit=0&where=exists%20message", HttpStatusCode.Forbidden)]
+    [InlineData("/v1/stream/feed?where=exists%20message", HttpStatusCode.Forbidden)]
+    public async Task Another_core_cannot_filter_the_feed(string path, HttpStatusCode status)
+    {
+        using var response = await Client(_domain.Identity("core2").Certificate)
+            .GetAsync(path, HttpCompletionOption.ResponseHeadersRead, _timeout.Token);
+        Assert.Equal(status, response.StatusCode);
+    }
+
     [Fact]
     public async Task A_replica_that_does_not_answer_in_time_is_reported()
     {

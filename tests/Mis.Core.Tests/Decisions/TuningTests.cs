@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Cep;
+using Massif.Cep.Level3;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
@@ -186,6 +187,7 @@ public sealed class TuningTests
     [Fact]
     public void Invalid_edits_are_rejected()
     {
+        _rig = new(FeatureLevels.Level3);
         Deploy(Any, Chain, "id: massif-node-down, where: exists user.name");
         TuningEdit[] edits =
         [
@@ -219,8 +221,9 @@ public sealed class TuningTests
     [InlineData("outputs", "where: 'message:/@/', send: events")]
     [InlineData("outputs", "where: 'user.name:/@/', send: alarms")]
     [InlineData("outputs", "where: 'message matches \"@\"', send: changes")]
-    public void A_costly_expression_is_rejected(string kind, string keys)
+    public void Level_3_rejects_a_costly_expression(string kind, string keys)
     {
+        _rig = new(FeatureLevels.Level3);
         var text = kind == "rules" ? Rules(Any, $"id: slow, {keys}")
             : $"outputs: [{{name: a, gateway: gateway1, to: {{kind: file, path: x}}, {keys}}}]\n";
         Assert.Null(_rig.Order(kind, "operator", text.Replace("@", "a.*b", StringComparison.Ordinal)));

@@ -47,6 +47,22 @@ public sealed class ItemMakerTests
         Assert.Null(Make("send: alarms", Batch));
     }
 
+    [Theory]
+    [InlineData(FeatureLevels.Level3, 8_000, false)]
+    [InlineData(FeatureLevels.Level4, 8_000, true)]
+    [InlineData(FeatureLevels.Level4, 10, false)]
+    public void An_event_that_the_condition_cannot_decide_is_sent(int level, int length, bool isSent)
+    {
+        var draft = new EventDraft();
+        draft.Reset(Enumerable.Repeat((byte)'x', length).ToArray());
+        var builder = new BatchBuilder();
+        Assert.True(builder.TryAdd(draft));
+        var batch = builder.Build();
+        var maker = new ItemMaker(Definition($"where: 'not {CostlyPattern.InLine(2_000)}'"), (_, _) => batch, level);
+        Assert.True(maker.TryMake(Entry(batch), needsPayload: true, out var item));
+        Assert.Equal(isSent, item is not null);
+    }
+
     [Fact]
     public void A_batch_that_retention_has_deleted_is_gone()
     {

@@ -31,7 +31,7 @@ public sealed class MutantListTests
             .. IntelMutants.Mutants, .. ScanMutants.Mutants, .. QuietMutants.Mutants,
             .. InteractionMutants.Mutants, .. OrderMutants.Mutants, .. DecisionMutants.Mutants, .. StatementMutants.Mutants,
             .. RestrictionMutants.Mutants, .. RenewalMutants.Mutants,
-            .. TypedFieldMutants.Mutants, .. SliceMutants.Mutants, .. TuningMutants.Mutants,
+            .. TypedFieldMutants.Mutants, .. SliceMutants.Mutants, .. TuningMutants.Mutants, .. FuelMutants.Mutants,
             .. TimingMutants.Mutants, .. ChainMutants.Mutants, ChainMutants.OfSequence,
             .. OnDemandMutants.Mutants, .. LedgerMutants.Mutants,
             .. LedgerQuotaMutants.Mutants, .. TimeResetMutants.Mutants,

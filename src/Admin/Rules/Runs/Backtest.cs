@@ -52,6 +52,9 @@ internal sealed record BacktestResult(IReadOnlyList<PastAlarm> Alarms, long Even
     /// <inheritdoc cref="RuleRun.MissingKeys"/>
     public IReadOnlyList<long> MissingKeys { get; init; } = [];
 
+    /// <inheritdoc cref="RuleRun.Undecided"/>
+    public IReadOnlyList<long> Undecided { get; init; } = [];
+
     /// <inheritdoc cref="RuleRun.UnusableValues"/>
     public IReadOnlyList<long> UnusableValues { get; init; } = [];
 
@@ -89,6 +92,12 @@ internal sealed record BacktestResult(IReadOnlyList<PastAlarm> Alarms, long Even
             var values = FormattableString.Invariant($"{count:N0} value{(count == 1 ? "" : "s")}");
             yield return $"{rule.Id} could not use {values} of {rule.Sum}{rule.Average}{rule.Percentile}: text is skipped, " +
                 "a negative number counts as 0, and one above 2^48 as 2^48.";
+        }
+
+        foreach (var (rule, count) in rules.Rules.Select(rule => rule.Definition).Zip(Undecided).Where(one => one.Second > 0))
+        {
+            var events = FormattableString.Invariant($"{count:N0} event{(count == 1 ? "" : "s")}");
+            yield return $"{rule.Id} was too costly for {events}, for which the cores would raise {BuiltInRule.RuleCost.Id}.";
         }
 
         if (HasEvicted) yield return "the rules reached their memory limit and evicted keys, so alarms may be missing.";
@@ -142,6 +151,7 @@ internal sealed class Backtest
         {
             MissingKeys = _run.MissingKeys,
             UnusableValues = _run.UnusableValues,
+            Undecided = _run.Undecided,
             HasEvicted = _run.HasEvicted,
             Processes = _run.Processes,
         };

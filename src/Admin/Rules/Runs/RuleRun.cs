@@ -17,7 +17,7 @@ internal sealed class RuleRun : ICorrelationOutput
     private readonly CorrelationEngine _engine;
     private readonly EventMatcher _matcher;
     private readonly BatchMatches _matches = new();
-    private readonly long[] _missingKeys, _unusable;
+    private readonly long[] _missingKeys, _unusable, _undecided;
     private readonly EdgeProbes _probes;
     private readonly BatchBuilder _batch = new();
     private readonly EventDraft _alert = new();
@@ -38,6 +38,7 @@ internal sealed class RuleRun : ICorrelationOutput
         _engine = new(rules, new() { EventsPerAlarm = 1 });
         _missingKeys = new long[rules.Rules.Length];
         _unusable = new long[rules.Rules.Length];
+        _undecided = new long[rules.Rules.Length];
         _matcher = new(rules, _engine.Channels)
         {
             OnMissingKey = rule => _missingKeys[rule]++,
@@ -55,6 +56,9 @@ internal sealed class RuleRun : ICorrelationOutput
 
     /// <summary>Gets for each rule how many values to aggregate were no numbers or out of range.</summary>
     public IReadOnlyList<long> UnusableValues => _unusable;
+
+    /// <summary>Gets for each rule how many events it could not decide within its budget.</summary>
+    public IReadOnlyList<long> Undecided => _undecided;
 
     /// <summary>Gets the statistics of each process; complete after <see cref="End"/>.</summary>
     public IReadOnlyList<ProcessStatistics> Processes => _engine.Processes;
@@ -123,6 +127,7 @@ internal sealed class RuleRun : ICorrelationOutput
     {
         if (_batch.Count == 0) return;
         _matcher.Find(_batch.Build(), _matches);
+        foreach (var (rule, _, events) in _matches.Undecided) _undecided[rule] += events;
         _engine.OnBatch(new(_edge, 0, 1), ++_seq, _matches, this);
         _batch.Reset();
     }

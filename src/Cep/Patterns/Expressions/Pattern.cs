@@ -110,6 +110,14 @@ public sealed class Pattern
         return isMatch;
     }
 
+    /// <summary>Returns whether a rule's text lacks the literals that every match has. That takes about a step for each byte.</summary>
+    internal bool Excludes(ReadOnlySpan<byte> utf8)
+    {
+        if (_required is null || utf8.Length > MaxStackChars) return false;
+        Span<char> chars = stackalloc char[utf8.Length];
+        return !_required.OccursIn(chars[..Encoding.UTF8.GetChars(utf8, chars)]);
+    }
+
     /// <summary>Returns the first match that begins at or after a position; null if there is none.</summary>
     public PatternMatch? Match(string text, int start = 0)
     {

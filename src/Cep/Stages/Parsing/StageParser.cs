@@ -125,10 +125,10 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
         foreach (var (name, slot, _) in groups) scope.Set(name, slot);
         scope.Steps.Add(row =>
         {
-            var match = row.Slots[source].Items.Select(item => pattern.Match(item, row)).FirstOrDefault(one => one.Success);
+            var match = row.Slots[source].Items.Select(item => pattern.Match(item, row)).FirstOrDefault(one => one is not null);
             foreach (var (name, slot, before) in groups)
             {
-                row.Slots[slot] = match?.Groups[name] is { Success: true } group ? FieldValue.InferScalar(group.Value)
+                row.Slots[slot] = match?.Group(name) is { } group ? FieldValue.InferScalar(group)
                     : before is { } kept ? row.Slots[kept] : default;
             }
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.RegularExpressions;
 using Massif.Cep.Intel;
 using Massif.Events;
 
@@ -165,10 +164,10 @@ internal sealed class StageScope(StageContext context)
     }
 
     /// <summary>Compiles a regular expression.</summary>
-    public Regex Expression(string pattern, int at)
+    public Pattern Expression(string pattern, int at)
     {
         CountExpressions(1, at);
-        return MatchesExpression.Compile(pattern.Replace("(?P<", "(?<", StringComparison.Ordinal), mayTimeOut: true, out var error)
+        return MatchesExpression.Compile(pattern.Replace("(?P<", "(?<", StringComparison.Ordinal), out var error)
             ?? throw StageScanner.Error(at, error);
     }
 

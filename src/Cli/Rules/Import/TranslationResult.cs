@@ -1,5 +1,7 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Cep.Level3;
+using Massif.Domain;
 using Massif.RuleLanguages;
 
 namespace Massif.Cli;
@@ -59,6 +61,7 @@ internal static class TranslationResult
         if (file is null)
         {
             using var session = await OperatorAccess.OpenSessionAsync(parse, cancel);
+            if (!session.Has(Feature.BoundedPatterns)) rules = WithoutCostly(parse, prefix, all);
             await rules.ApplyAsync(session, parse.GetValue(Yes), cancel);
             return;
         }
@@ -72,6 +75,16 @@ internal static class TranslationResult
         {
             throw Failure.NotDone($"{file} cannot be written: {wrong.Message}");
         }
+    }
+
+    /// <summary>Leaves out the rules for which cores without fuel would reject the whole import.</summary>
+    private static AddedRules WithoutCostly(ParseResult parse, string prefix, IReadOnlyList<TranslatedRule> all)
+    {
+        var costly = all.Where(rule => rule.Definitions.Any(one => CostlyExpressions.ErrorIn(one) is not null)).ToList();
+        StrictImport.Check(parse, costly.Count == 0);
+        var reason = Feature.BoundedPatterns.UpgradeMessage("its costly regular expression requires");
+        foreach (var rule in costly) parse.InvocationConfiguration.Error.WriteLine(Output.Printable($"Left out: {rule.File}: {reason}"));
+        return new(prefix, [.. all.Except(costly).SelectMany(rule => rule.Definitions)]);
     }
 
     private static string? WhyCheckedOnly(ParseResult parse)

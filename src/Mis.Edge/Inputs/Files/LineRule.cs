@@ -1,5 +1,5 @@
 using System.Text;
-using System.Text.RegularExpressions;
+using Massif.Cep;
 using Massif.Configuration;
 
 namespace Massif.Mis.Edge.Inputs.Files;
@@ -8,7 +8,7 @@ namespace Massif.Mis.Edge.Inputs.Files;
 /// <param name="Starts">
 /// Matches at the start of the first line of each message. Null if the first line is the one that is not indented.
 /// </param>
-internal sealed record LineRule(Regex? Starts)
+internal sealed record LineRule(Pattern? Starts)
 {
     /// <summary>Only this many bytes of a line are compared, so that a long line costs no more than others.</summary>
     public const int BytesMax = 512;
@@ -18,16 +18,14 @@ internal sealed record LineRule(Regex? Starts)
 
     private bool JoinsTraces { get; init; }
 
-    /// <summary>Creates a rule from the pattern at the start of a first line.</summary>
-    /// <exception cref="ArgumentException">It is not a regular expression, or one that could take very long.</exception>
-    public static LineRule Of(string pattern) =>
-        new(new Regex($@"\A(?:{pattern})", RegexOptions.NonBacktracking | RegexOptions.CultureInvariant));
+    /// <summary>Creates a rule from the pattern at the start of a first line; null if that is no supported regular expression.</summary>
+    public static LineRule? Of(string pattern) => Pattern.Compile($@"\A(?:{pattern})", out _) is { } starts ? new(starts) : null;
 
     /// <summary>Reads the <c>multiline</c> setting of an input; null if it has none.</summary>
     public static LineRule? Read(YamlMap entry)
     {
         if (entry.Map("multiline", required: false) is not { } lines) return null;
-        var starts = lines.Value("starts", Pattern, "a regular expression for the start of a multiline message", required: false);
+        var starts = lines.Value("starts", Of, "a regular expression for the start of a multiline message", required: false);
         var indent = lines.Value("continued_by", text => text == "indent" ? new LineRule(Starts: null) : null, "indent", required: false);
         if (lines.Has("starts") == lines.Has("continued_by")) lines.Error(lines, "requires exactly one of starts and continued_by");
         lines.End();
@@ -51,8 +49,7 @@ internal sealed record LineRule(Regex? Starts)
     public bool IsFirst(ReadOnlySpan<byte> line)
     {
         if (Starts is null) return !line.IsEmpty && line[0] is not ((byte)' ' or (byte)'\t' or (byte)'\r');
-        Span<char> text = stackalloc char[BytesMax];
-        return Starts.IsMatch(text[..Encoding.UTF8.GetChars(line[..Math.Min(line.Length, BytesMax)], text)]);
+        return Starts.IsMatch(line[..Math.Min(line.Length, BytesMax)]);
     }
 
     /// <summary>Returns whether a line continues a trace of Java, Python or Go. The message so far ends with the line break.</summary>
@@ -64,17 +61,5 @@ internal sealed record LineRule(Regex? Starts)
         if (!message.StartsWith("panic: "u8)) return line.StartsWith("Caused by: "u8);
         return line.StartsWith("goroutine "u8) || line.StartsWith("created by "u8) || line.StartsWith("[signal "u8)
             || line.EndsWith(")"u8) || line.EndsWith(")\\n"u8);
-    }
-
-    private static LineRule? Pattern(string text)
-    {
-        try
-        {
-            return LineRule.Of(text);
-        }
-        catch (Exception wrong) when (wrong is ArgumentException or NotSupportedException)
-        {
-            return null;
-        }
     }
 }

@@ -1,4 +1,4 @@
-using System.Text.RegularExpressions;
+using Massif.Cep;
 using Massif.Configuration;
 using Massif.RuleLanguages.Sigma.Model;
 
@@ -83,22 +83,16 @@ internal static class ItemConditions
         var fields = ItemReader.Texts(map, "fields");
         var isIncluded = type == "include_fields";
         if (map.Text("mode", "plain") != "re") return (_, test) => fields.Contains(test.Field) == isIncluded;
-        var expressions = fields.Select(field => ExpressionOf(map, "fields", $"^(?:{field})")).OfType<Regex>().ToList();
+        var expressions = fields.Select(field => ExpressionOf(map, "fields", $"^(?:{field})")).OfType<Pattern>().ToList();
         return (_, test) => expressions.Any(expression => expression.IsMatch(test.Field)) == isIncluded;
     }
 
     /// <summary>Reads a regular expression; null after a mistake. Its time is proportional to the length of the text.</summary>
-    public static Regex? ExpressionOf(YamlMap map, string key, string text)
+    public static Pattern? ExpressionOf(YamlMap map, string key, string text)
     {
-        try
-        {
-            return new(text, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
-        }
-        catch (Exception wrong) when (wrong is ArgumentException or NotSupportedException)
-        {
-            map.Error(key, $"is not a supported regular expression: {wrong.Message}");
-            return null;
-        }
+        var pattern = Pattern.Compile(text, out var error);
+        if (pattern is null) map.Error(key, $"is not a supported regular expression: {error}");
+        return pattern;
     }
 
     private static Func<PipelineRun, Test, bool> State(YamlMap map)

@@ -1,4 +1,6 @@
+using System.Text;
 using System.Text.RegularExpressions;
+using Massif.Cep;
 using Massif.Configuration;
 using Massif.RuleLanguages.Sigma.Model;
 
@@ -43,8 +45,31 @@ internal static class ValueTransformations
     private static Func<PipelineRun, Test, Expression> ReplaceText(YamlMap map)
     {
         var (expression, replacement) = (ItemConditions.ExpressionOf(map, "regex", map.Text("regex")), map.Text("replacement", ""));
-        var inDotNet = Regex.Replace(replacement, @"\\(\d)", "$$$1"); // Python writes \1 for a group.
-        return Change(text => expression is null ? text : text with { Text = text.Text.Map(part => expression.Replace(part, inDotNet)) });
+        return Change(text =>
+            expression is null ? text : text with { Text = text.Text.Map(part => ReplaceMatches(expression, part, replacement)) });
+    }
+
+    /// <summary>Python writes <c>\1</c> for a group. .NET's <c>$1</c>, <c>${name}</c>, <c>$&amp;</c> and <c>$$</c> work too.</summary>
+    private static string ReplaceMatches(Pattern expression, string text, string replacement)
+    {
+        const string Reference = @"\$\$|\$&|[\\$](?<group>[0-9]+)|\$\{(?<group>\w+)\}";
+        var result = new StringBuilder();
+        var end = 0;
+        for (var match = expression.Match(text); match is not null; match = match.Next())
+        {
+            result.Append(text, end, match.Index - end);
+            result.Append(Regex.Replace(replacement, Reference, reference => Resolve(reference, match)));
+            end = match.Index + match.Length;
+        }
+
+        return result.Append(text, end, text.Length - end).ToString();
+
+        string Resolve(Match reference, PatternMatch match)
+        {
+            if (reference.Value == "$$") return "$";
+            var group = reference.Value == "$&" ? "0" : reference.Groups["group"].Value;
+            return expression.GroupNames.Contains(group) ? match.Group(group) ?? "" : reference.Value;
+        }
     }
 
     private static Func<PipelineRun, Test, Expression> MapText(YamlMap map)

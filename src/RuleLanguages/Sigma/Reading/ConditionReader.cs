@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Massif.Cep;
 using Massif.RuleLanguages.Sigma.Model;
 
 namespace Massif.RuleLanguages.Sigma.Reading;
@@ -83,10 +84,11 @@ internal sealed partial class ConditionReader
         if (!isAll && !count.Equals("any", StringComparison.OrdinalIgnoreCase) && count != "1")
             throw new SigmaException($"'{count} of' is not supported; use '1 of', 'any of' or 'all of'");
         var wanted = pattern.Equals("them", StringComparison.OrdinalIgnoreCase) ? "*" : pattern;
-        var expression = $"^{Regex.Escape(wanted).Replace("\\*", ".*", StringComparison.Ordinal)}$";
+        var expression = Pattern.Compile($"^{Regex.Escape(wanted).Replace("\\*", ".*", StringComparison.Ordinal)}$", out _)
+            ?? throw new SigmaException($"the name after '{count} of' is too long");
         var chosen = _parts
             .Where(part => part.Key.StartsWith('_') == wanted.StartsWith('_'))
-            .Where(part => Regex.IsMatch(part.Key, expression, RegexOptions.NonBacktracking))
+            .Where(part => expression.IsMatch(part.Key))
             .Select(Expression (part) => new Named(_prefix + part.Key, part.Value))
             .ToList();
         if (chosen.Count == 0) throw new SigmaException($"no search identifier matches '{pattern}'");

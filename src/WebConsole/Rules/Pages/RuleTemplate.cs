@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Massif.WebConsole.Rules.Pages;
 
 /// <summary>The text with which a new rule starts.</summary>
@@ -24,4 +26,7 @@ internal static class RuleTemplate
                 alarms: [alice]
 
         """;
+
+    /// <summary>Returns the text of a rule with another ID.</summary>
+    public static string CopyOf(string source, string id) => Regex.Replace(source, $"(?<=\\bid: ['\"]?){Regex.Escape(id)}", "$0-copy");
 }

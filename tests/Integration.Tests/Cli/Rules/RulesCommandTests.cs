@@ -172,7 +172,8 @@ public sealed class RulesCommandTests : IDisposable
         var page = await File.ReadAllTextAsync(Path.Combine(Checkout.Root, "docs", "detect", "rules.md"));
         var example = page.Split("```").Single(block => block.Contains("id: persistent-guessing", StringComparison.Ordinal));
         var result = await CommandLineTests.Run("rules", "test", _directory.Write("rules.yaml", example["yaml".Length..]));
-        Assert.Equal((0, "2 rules, 2 examples: all passed.\n"), (result.Code, result.Output));
+        Assert.Equal(0, result.Code);
+        Assert.Matches(@"^Most steps per byte in the worst case: \d+ \([a-z-]+\); .*\n2 rules, 2 examples: all passed.\n$", result.Output);
     }
 
     [Fact]
@@ -182,7 +183,7 @@ public sealed class RulesCommandTests : IDisposable
         var (file, log) = (_directory.Write("rules.yaml", created.Output), _directory.Write("log", Line(1, 9) + Line(2, 8) + Line(3, 9)));
         Assert.Single(await BacktestAsync([log], "--rules", file));
         var tested = await CommandLineTests.Run("rules", "test", file);
-        Assert.Equal((0, "1 rule, 0 examples: nothing was tested.\n"), (tested.Code, tested.Output));
+        Assert.Equal((0, "1 rule, 0 examples: nothing was tested."), (tested.Code, tested.Output.Split('\n')[^2]));
         var refused = await CommandLineTests.Run("rules", "new", "| top user.name");
         Assert.Equal((2, ""), (refused.Code, refused.Output));
     }

@@ -30,7 +30,7 @@ public sealed class ContainerMultilineTests : IDisposable
         var bytes = Wrap(
             isDocker, "stdout F 2026-<a", "stderr F \torphan", "stderr F \ttoo", "stdout P \tb", "stderr P 20", "stdout F c", "stdout F ",
             "stderr F 26-<x", "stdout F \td", "stdout F ", "stdout F 2026-<e", "stderr F  y");
-        var rule = starts is null ? Indent : LineRule.Of(starts);
+        var rule = starts is null ? Indent : LineRule.Of(starts)!;
         for (var stop = 0; stop <= bytes.Length; stop++)
             Assert.Equal(["2026-<a\n\tbc\n\n\td", "\torphan\n\ttoo", "2026-<x\n y", "2026-<e"], Split(bytes, rule, stop).Select(TextOf));
     }
@@ -41,14 +41,14 @@ public sealed class ContainerMultilineTests : IDisposable
     public void A_stream_without_first_lines_is_split_at_the_limit_and_loses_nothing(bool isDocker)
     {
         var lines = Enumerable.Range(0, 1_000).Select(number => $"line {number}").ToList();
-        var messages = Split(Wrap(isDocker, [.. lines.Select(line => $"stdout F {line}")]), LineRule.Of("never"));
+        var messages = Split(Wrap(isDocker, [.. lines.Select(line => $"stdout F {line}")]), LineRule.Of("never")!);
         Assert.All(messages.SkipLast(1), message => Assert.InRange(message.Length, 480, 500));
         Assert.Equal(lines, messages.SelectMany(message => TextOf(message).Split('\n')));
     }
 
     [Fact]
     public void A_plain_line_does_not_swallow_container_lines() => Assert.Equal(
-        ["broken", "A\nb"], Split([.. "broken\n"u8, .. Wrap(false, "stdout F A", "stdout F b")], LineRule.Of("A")).Select(TextOf));
+        ["broken", "A\nb"], Split([.. "broken\n"u8, .. Wrap(false, "stdout F A", "stdout F b")], LineRule.Of("A")!).Select(TextOf));
 
     [Fact]
     public async Task A_restart_and_a_rotation_neither_lose_nor_repeat_a_line()

@@ -1,16 +1,22 @@
-namespace Massif.Cep;
+namespace Massif.Cep.Level3;
 
-/// <summary>Finds the regular expressions with which one long event could stall all cores.</summary>
+/// <summary>Finds the regular expressions that cores reject below feature level 4, where rules have no fuel.</summary>
 public static class CostlyExpressions
 {
     /// <summary>Returns the error for a valid condition in the rule language; null if it has no such expression.</summary>
     public static string? ErrorIn(string condition) => ErrorOf(In(condition));
 
+    /// <summary>Returns the error for the valid condition of an exception; null if it has none, or no such expression.</summary>
+    public static string? ErrorInException(string? where) =>
+        where is not null && EventFilter.TryParse(where, out var filter, out _, budget: PatternBudget.Unlimited())
+            ? ErrorIn(filter.Sources[0])
+            : null;
+
     /// <summary>Returns the error for the first such expression that a rule's deployed version lacks; null if there is none.</summary>
     public static string? ErrorIn(RuleDefinition rule, RuleDefinition? deployed = null) =>
-        ErrorOf(In(rule).Where(expression => deployed is null || !In(deployed).Contains(expression)));
+        ErrorOf(deployed is null ? In(rule) : In(rule).Except(In(deployed)));
 
-    private static string? ErrorOf(IEnumerable<string> found) => found.FirstOrDefault() is { } expression
+    private static string? ErrorOf(IEnumerable<string> found) => found.Distinct().FirstOrDefault(ExpressionCost.IsHigh) is { } expression
         ? $"the regular expression \"{expression}\" could stall all cores on one long event. Repeat less, above all within groups; "
             + "join alternatives with 'or'; leave out comments and (?x); or use 'like'"
         : null;
@@ -28,6 +34,6 @@ public static class CostlyExpressions
 
     private static IEnumerable<string> In(string condition) => PredicateScanner.TryScan(condition, out var tokens, out _, isTyped: true)
         ? tokens.Zip(tokens.Skip(1)).Where(pair => pair is ({ Kind: TokenKind.Word, Text: "matches" }, { Kind: TokenKind.Quoted }))
-            .Select(pair => pair.Second.Text).Where(ExpressionCost.IsHigh)
+            .Select(pair => pair.Second.Text)
         : [];
 }

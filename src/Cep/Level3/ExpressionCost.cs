@@ -1,13 +1,13 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Massif.Cep;
+namespace Massif.Cep.Level3;
 
-/// <summary>Recognizes regular expressions on which the engine that does not backtrack can need minutes and gigabytes.</summary>
+/// <summary>Recognizes regular expressions on which release 0.3.0's engine could need minutes and gigabytes.</summary>
 /// <remarks>
 /// It builds a deterministic automaton for each group that has alternatives or a quantifier, and its timeout does not interrupt that.
-/// The states double with each character class whose position in the group is ambiguous. Cores reject decisions by this estimate, so
-/// changing it requires a new feature level.
+/// The states double with each character class whose position in the group is ambiguous. Below feature level 4, cores reject decisions by
+/// this estimate, so it must not change.
 /// </remarks>
 internal static partial class ExpressionCost
 {
@@ -15,6 +15,10 @@ internal static partial class ExpressionCost
 
     // ASCII, in which a letter, a digit, a space and a symbol from the rest of Unicode replace four control characters.
     private static readonly string Samples = "\u00e9\u0663\u2003\u20ac" + string.Concat(Enumerable.Range(4, 124).Select(c => (char)c));
+
+    // Most atoms are one character, with or without a backslash. Building a regular expression for each would take most of the time.
+    private static readonly Lazy<Dictionary<string, UInt128?>> ShortAtoms = new(() => Enumerable.Range(' ', '~' - ' ' + 1)
+        .SelectMany(code => new[] { $"{(char)code}", $"\\{(char)code}" }).ToDictionary(atom => atom, CharactersOf));
 
     /// <summary>Returns whether a valid expression is too ambiguous, or too large once its repetitions are written out.</summary>
     public static bool IsHigh(string expression)
@@ -42,7 +46,7 @@ internal static partial class ExpressionCost
             }
             else if (part["atom"] is { Success: true, Value: var atom })
             {
-                if (CharactersOf(atom) is not { } set) return true;
+                if ((ShortAtoms.Value.TryGetValue(atom, out var known) ? known : CharactersOf(atom)) is not { } set) return true;
                 // A character that the variable parts cannot match ends the ambiguity.
                 if (least > 0 && set != 0 && (set & branch.Variable) == 0) branch = branch with { Slack = 0, Variable = 0 };
                 var isClass = UInt128.PopCount(set) > 2 || atom[0] == '[' || most > 1;
