@@ -48,7 +48,7 @@ internal static class StatusCommand
         var verdict = !status.Agreed ? "NOT AGREED" : status.Replicas.Count == 1 ? "healthy, but nothing checks a single core" : "agreed";
         var hasOtherError = status.LossError is null || !status.Error!.StartsWith(status.LossError, StringComparison.Ordinal);
         if (status is { Agreed: true, Error: not null })
-            verdict += hasOtherError ? ", but AN OUTPUT STANDS STILL" : ", but HISTORY IS LOST";
+            verdict = hasOtherError ? $"{verdict}, but AN OUTPUT STANDS STILL" : "agreed, but HISTORY IS LOST";
         var replicas = status.Replicas.Count == 1 ? "1 replica" : $"{status.Replicas.Count} replicas";
         output.WriteLine(Output.Printable($"Domain {status.Domain}: {replicas}, f = {status.Faults}: {verdict}"));
         if (status.Error is { } error) output.WriteLine(Output.Printable(error));

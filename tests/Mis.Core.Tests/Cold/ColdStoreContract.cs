@@ -74,6 +74,7 @@ internal static class ColdStoreContract
         foreach (var name in names) await store.PutAsync(name, [1]);
         foreach (var (prefix, count) in new[] { ("", 4), ("x/", 3), ("x/a", 2), ("x/a/", 1), ("z/", 0) })
             Assert.Equal(names[..count], await store.ListAsync(prefix, default).Order(StringComparer.Ordinal).ToListAsync());
+        Assert.Equal([("x/b", 1L)], await store.ListLengthsAsync("x/b", default).Select(one => (one.Name, one.Length)).ToListAsync());
     }
 
     private static async Task FirstWriterWinsAsync(Func<IColdStore> open)
