@@ -26,8 +26,9 @@ checkSettings: true
 defaults:
   storage: 1Gi
   storageClass: ""
-  # A node that reaches its memory limit is killed. Keep it above the bound that the node logs at its start.
-  resources: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 2Gi}}
+  # The memory limits are far above normal use, because a flood hits all cores at once and must not kill them. .NET uses three quarters
+  # of a limit for its heap; keep that above the bound that the node logs at its start.
+  resources: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 6Gi}}
   service: {} # Added to the Service's spec, such as {type: LoadBalancer, externalTrafficPolicy: Local}.
   serviceAnnotations: {}
   # For a console, which must listen on port 443, or an edge's HTTP input. The controller must use HTTPS where the node does.
@@ -47,7 +48,7 @@ defaults:
 roles:
   core:
     storage: 30Gi
-    resources: {requests: {cpu: 250m, memory: 1Gi}, limits: {memory: 6Gi}}
+    resources: {requests: {cpu: 250m, memory: 1Gi}, limits: {memory: 16Gi}}
     ports: [{port: 7400, bus: true}, {port: 7500}]
   edge:
     storage: 12Gi
@@ -112,7 +113,7 @@ agent:
     inputs:
       kubernetes: [{name: pods, directory: /var/log/pods, exclude: ["OWN_PODS"]}]
   seLinuxOptions: {} # Where SELinux enforces: {type: spc_t}.
-  resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {memory: 1Gi}}
+  resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {memory: 6Gi}}
   podLabels: {}
   podAnnotations: {}
   nodeSelector: {}

@@ -28,13 +28,13 @@ internal sealed class ColdReferences(ColdSettings? store, IReadOnlyList<byte[]> 
         $"The cold objects that the backup refers to were not confirmed in the store: {cause.TrimEnd('.')}.";
 
     /// <summary>Returns what is wrong with the references of a backup, one sentence each.</summary>
-    public async Task<IReadOnlyList<string>> VerifyAsync(OpenBackup backup, CancellationToken cancel)
+    public async Task<IReadOnlyList<string>> VerifyAsync(Manifest manifest, IEnumerable<ColdObject> listed, CancellationToken cancel)
     {
-        var copies = new CopiedRanges(backup.Manifest.Parts);
+        var copies = new CopiedRanges(manifest.Parts);
         try
         {
             // An object that is listed as damaged was written off, or is among the gaps of the manifest.
-            var referred = backup.ReadColdObjects().Where(entry => !entry.IsDamaged && !copies.Has(entry)).ToList();
+            var referred = listed.Where(entry => !entry.IsDamaged && !copies.Has(entry)).ToList();
             var lost = await FindLostAsync(referred, cancel);
             return lost.Count == 0 ? [] : [DescribeLoss(lost)];
         }
@@ -52,7 +52,12 @@ internal sealed class ColdReferences(ColdSettings? store, IReadOnlyList<byte[]> 
         var known = keys.Select(key => ColdKeys.IdOf(ColdKeys.FingerprintOf(key))).ToHashSet();
         if (objects.Select(entry => ColdKeys.IdOf(entry.Name)).FirstOrDefault(id => !known.Contains(id)) is { } missing)
             throw new BackupException($"the cold key with the ID {missing} is missing; add --key FILE");
-        using var opened = ColdStores.Open(store ?? throw new BackupException("the store is unknown; add --store URL"));
+        if (store is null) throw new BackupException("the store is unknown; add --store URL");
+
+        // On a machine that has not mounted the store, every object would look lost, and a backup would copy them all.
+        if (store.Directory is { } path && !(Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any()))
+            throw new BackupException($"the directory {path} is missing or empty; mount it, or add --store URL");
+        using var opened = ColdStores.Open(store);
         var probe = new ColdProbe(opened, keys);
         var lost = new List<ColdObject>();
         foreach (var chunk in objects.Chunk(Concurrency))

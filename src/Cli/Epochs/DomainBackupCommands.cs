@@ -148,7 +148,8 @@ internal static class DomainBackupCommands
         // The store may have moved, so the newest description counts.
         var domain = backup.Later is [.., var newest] ? newest.Domain : session.Domain;
         store ??= ColdReferences.FindStore(domain, backup.Manifest.ColdStore);
-        var errors = await new ColdReferences(store, [.. keys, .. backup.ColdKeys]).VerifyAsync(backup, cancel);
+        var references = new ColdReferences(store, [.. keys, .. backup.ColdKeys]);
+        var errors = await references.VerifyAsync(backup.Manifest, backup.ReadColdObjects(), cancel);
         var summary = BackupSummary.Of(backup.Manifest);
         return summary with { Gaps = [.. summary.Gaps, .. errors] };
     }

@@ -34,6 +34,8 @@ public sealed class ColdBackupTests
         Assert.Equal(1, reference.GetProperty("cold_keys").GetInt32());
         Assert.Contains("keys of the cold tier are left out", (await rig.TryAsync([.. refer, plain])).Error, StringComparison.Ordinal);
         await rig.FailsAsync("were not confirmed in the store", [.. refer, rig.It.At("other"), "--store", $"file://{rig.Identity}"]);
+        var withoutObjects = JsonElement.Parse(await rig.RunAsync([.. refer, rig.It.At("other"), "--store", $"file://{plain}"]));
+        Assert.InRange(withoutObjects.GetProperty("events").GetInt32(), 300, 399); // What is not found is copied after all.
         await rig.StopAsync(rig.Nodes);
 
         string[] verify = ["domain", "restore", "--verify"];
@@ -51,7 +53,7 @@ public sealed class ColdBackupTests
 
         await rig.FailsAsync("are lost or altered", [.. verify, encrypted, "--identity", rig.Identity]);
         Directory.Delete(rig.It.At("cold"), recursive: true);
-        await rig.FailsAsync("The backup has a gap", [.. verify, encrypted, "--identity", rig.Identity]);
+        await rig.FailsAsync("is missing or empty", [.. verify, encrypted, "--identity", rig.Identity]);
 
         await rig.RunAsync([.. verify, rig.Backup]);
         var exported = await CommandLineTests.Run("archive", "export", rig.Backup, "moved");

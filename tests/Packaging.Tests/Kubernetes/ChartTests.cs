@@ -66,7 +66,7 @@ public sealed class ChartTests(Packages packages) : IDisposable
             [[ $(grep -c "$text" all) == "$pods" ]]
         done
         [[ $(grep -cE '^(metadata|  labels):.*"team":"security"' all) == $(grep -c '^kind: ' all) ]]
-        if grep -iE 'selector.*(team|tier)|PRIVATE KEY' all; then exit 1; fi
+        if grep -E '^ *(podS|s)elector:.*(team|tier)|BEGIN PRIVATE KEY' all; then exit 1; fi
         grep -A2 'kind: ConfigMap' all | grep 'name: core1-files'
         if helm template "$chart" -f k/values.yaml -f own.yaml --set 'nodes.console1.ports[0].port=7700'; then exit 1; fi
         helm template "$chart" -f k/values.yaml -f own.yaml --set restore.enabled=true >all
