@@ -4,7 +4,7 @@ using System.Text;
 namespace Massif.Cep;
 
 /// <summary>A user's regular expression, with the syntax and results of .NET and a cost that is known in advance. Thread-safe.</summary>
-/// <remarks>See docs/internals/patterns.md. Cores charge for it by its steps, so changing those requires a new feature level.</remarks>
+/// <remarks>See docs/internals/budgets.md. Cores charge for it by its steps, so changing those requires a new feature level.</remarks>
 public sealed class Pattern
 {
     /// <summary>The memory for the cached states of all patterns of a process, in bytes.</summary>
@@ -51,7 +51,7 @@ public sealed class Pattern
     /// <summary>Gets the expression.</summary>
     public string Text { get; }
 
-    /// <summary>Gets the most steps that testing a text takes for each character. A step is a few nanoseconds.</summary>
+    /// <summary>Gets the most steps that testing a text takes for each character.</summary>
     public int StepsPerChar { get; }
 
     /// <summary>Gets the most steps that <see cref="Match"/> takes for each character.</summary>

@@ -45,7 +45,7 @@ internal sealed class BitAutomaton
 
     public long Bytes => ((_readers.Length + Words) * (long)sizeof(ulong)) + ((_program.Length + _runs.Length) * Instruction.Bytes);
 
-    /// <summary>Adds a path from the start, and follows all paths as far as they get without reading. Returns whether one matches.</summary>
+    /// <summary>Adds a path from the start, and follows all paths until they must read. Returns whether one matches.</summary>
     public bool Expand(Span<ulong> state, Surroundings surroundings, Span<int> stack)
     {
         var waiting = new Worklist(_program, state, stack);

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace Massif.Cep;
 
-/// <summary>Tests texts with a <see cref="BitAutomaton"/>, at one table lookup for each character where the cache has the transition.</summary>
+/// <summary>Tests texts with a <see cref="BitAutomaton"/>, at one lookup for each character whose transition is cached.</summary>
 internal sealed class CachedAutomaton(BitAutomaton automaton, Alphabet alphabet, StartFinder starts)
 {
     // Recording a transition costs several times as much as computing it, so a text may record only one for this many characters.

@@ -112,7 +112,7 @@ internal sealed class CaptureMachine
             return true;
         }
 
-        /// <summary>Follows the preferred way from an instruction, and leaves the others on the stack. Returns whether it matches.</summary>
+        /// <summary>Follows the preferred branches, and leaves the others on the stack. Returns whether it matches.</summary>
         private bool FollowBranch(int at, Span<int> bounds)
         {
             while (visits[at] != _at)

@@ -7,6 +7,7 @@ internal sealed class ProgramBuilder
     private const int MaxInstructions = 40_000;
 
     private readonly List<Instruction> _program = [];
+    private readonly HashSet<int> _openGroups = [];
     private readonly IReadOnlyDictionary<CharSet, int> _setNumbers;
     private readonly GroupTable? _groups;
 
@@ -70,10 +71,17 @@ internal sealed class ProgramBuilder
 
     private void WriteGroup(GroupNode group)
     {
-        var index = _groups?.IndexOf(group.Name);
-        if (index is not null) Add(new(Operation.Save, 2 * index.Value));
+        // Within a group of the same name, the outer one ends last, so its capture counts.
+        if (_groups?.IndexOf(group.Name) is not { } index || !_openGroups.Add(index))
+        {
+            Write(group.Body);
+            return;
+        }
+
+        Add(new(Operation.Save, 2 * index));
         Write(group.Body);
-        if (index is not null) Add(new(Operation.Save, (2 * index.Value) + 1));
+        Add(new(Operation.Save, (2 * index) + 1));
+        _openGroups.Remove(index);
     }
 
     private void WriteRepeat(RepeatNode repeat)

@@ -47,7 +47,7 @@ internal sealed class AnchorNode(Anchor anchor) : PatternNode
     public override long Positions => 0;
 }
 
-/// <summary>A construct that needs backtracking, such as a lookahead. It makes the expression invalid unless it is repeated 0 times.</summary>
+/// <summary>A construct that needs backtracking, such as a lookahead. It is refused unless it is repeated 0 times.</summary>
 internal sealed class UnsupportedNode : PatternNode
 {
     public override long Positions => 1;

@@ -12,6 +12,7 @@ internal sealed class PatternParser
     private const int MaxDepth = 512;
 
     private static readonly CharSet AnyButNewline = CharSet.Newline.Complement();
+    private static readonly SetNode Nothing = new(CharSet.All.Complement());
 
     private readonly PatternInput _input;
     private readonly CharSetReader _sets;
@@ -56,6 +57,7 @@ internal sealed class PatternParser
     private static PatternNode Repeat(PatternNode body, int least, int? most, bool isLazy)
     {
         if (most == 0) return new SequenceNode([]);
+        if (least == int.MaxValue) return Nothing; // .NET takes this count for infinity.
         if (body.Positions == 0) return least > 0 ? body : new RepeatNode(body, 0, 1, isLazy); // It cannot advance, so once is enough.
         return least == 1 && most == 1 ? body : new RepeatNode(body, least, most, isLazy);
     }
@@ -165,7 +167,7 @@ internal sealed class PatternParser
         if (!_input.Skip("?"))
             return _options.HasFlag(Options.ExplicitCapture) ? ReadBody(_options) : ReadCapture(ToName(++_unnamedGroups));
         if (_input.Skip("=") || _input.Skip("<=")) return ReadLookaround(ifEmpty: new SequenceNode([]));
-        if (_input.Skip("!") || _input.Skip("<!")) return ReadLookaround(ifEmpty: new SetNode(CharSet.All.Complement()));
+        if (_input.Skip("!") || _input.Skip("<!")) return ReadLookaround(ifEmpty: Nothing);
         if (_input.Rest[0] == '(') throw new NotSupportedException(); // A conditional.
         if (_input.Skip(">")) return SkipBody();
         if (_input.Skip("<") || _input.Skip("'"))
