@@ -1,0 +1,111 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Massif.Cep.Tests;
+
+/// <summary>Compares patterns with .NET's engine without backtracking, which releases up to 0.3.0 used.</summary>
+/// <remarks>That engine can skip the first match of <c>a?K</c>, and loses some groups. For those, the other one decides.</remarks>
+[Trait(Tier.Name, Tier.FastAndDeep)]
+public sealed class PatternFuzzTests
+{
+    private const RegexOptions Released = RegexOptions.NonBacktracking | RegexOptions.CultureInvariant;
+
+    [Fact]
+    public void Random_expressions_match_and_capture_as_in_dotnet()
+    {
+        var random = new RandomExpressions(seed: 1);
+        var differences = new List<string>();
+        var matches = 0;
+        for (var round = 0; round < Tier.Cases(6_000); round++)
+        {
+            var expression = random.Valid();
+            var pattern = Pattern.Compile(expression, out var error);
+            Assert.True(pattern is not null, $"{expression}: {error}");
+            var oracle = new Regex(expression, Released);
+            var groupOracle = random.RepeatsEmpty ? null : new Regex(expression, RegexOptions.CultureInvariant);
+            Assert.Equal(oracle.GetGroupNames(), pattern.GroupNames);
+            for (var texts = 0; texts < 12; texts++)
+            {
+                var text = random.Text();
+                matches += oracle.IsMatch(text) ? 1 : 0;
+                if (Difference(pattern, oracle, text, groupOracle) is { } difference) differences.Add(difference);
+            }
+        }
+
+        AssertNone(differences);
+        Assert.InRange(matches, Tier.Cases(6_000) * 3, Tier.Cases(6_000) * 10);
+    }
+
+    [Fact]
+    public void Jumbled_syntax_is_refused_or_understood_as_in_dotnet()
+    {
+        var random = new RandomExpressions(seed: 2);
+        var differences = new List<string>();
+        for (var round = 0; round < Tier.Cases(20_000); round++)
+        {
+            var expression = random.Jumbled();
+            var pattern = Pattern.Compile(expression, out var error);
+            var oracle = Compile(expression, out var expected);
+            if (!error.StartsWith(expected, StringComparison.Ordinal) || (pattern is null) != (oracle is null))
+                differences.Add($"{Show(expression)}: \"{error}\" instead of \"{expected}\"");
+            if (pattern is null || oracle is null) continue;
+            for (var texts = 0; texts < 12; texts++)
+            {
+                var text = texts == 0 ? expression : random.Text(from: expression + "aAbk\u0001\n");
+                if (Difference(pattern, oracle, text, groupOracle: null) is { } difference) differences.Add(difference);
+            }
+        }
+
+        AssertNone(differences);
+    }
+
+    private static void AssertNone(List<string> differences)
+    {
+        var shortest = differences.OrderBy(one => one.Length).Take(30);
+        Assert.True(differences is [], $"{differences.Count} differences:\n{string.Join('\n', shortest)}");
+    }
+
+    private static Regex? Compile(string expression, out string error)
+    {
+        try
+        {
+            error = "";
+            return new(expression, Released);
+        }
+        catch (ArgumentException wrong)
+        {
+            error = $"this is not a regular expression: {wrong.Message}";
+        }
+        catch (NotSupportedException)
+        {
+            error = "this regular expression could take very long";
+        }
+
+        return null;
+    }
+
+    private static string? Difference(Pattern pattern, Regex oracle, string text, Regex? groupOracle)
+    {
+        var isMatch = oracle.IsMatch(text);
+        var expected = $"{isMatch} {isMatch} {isMatch}";
+        var actual = $"{pattern.IsMatch(text)} {pattern.IsMatch(Encoding.UTF8.GetBytes(text))} {pattern.Match(text) is not null}";
+        if (groupOracle is not null)
+        {
+            expected += MatchesOf(groupOracle, text);
+            for (var match = pattern.Match(text); match is not null; match = match.Next())
+                actual += Describe(match.Index, pattern.GroupNames.Select(match.Group));
+        }
+
+        return expected == actual ? null : Show($"/{pattern}/ on '{text}': {actual} instead of {expected}");
+    }
+
+    private static string MatchesOf(Regex oracle, string text) => string.Concat(
+        from match in oracle.Matches(text)
+        let groups = oracle.GetGroupNames().Select(name => match.Groups[name])
+        select Describe(match.Index, groups.Select(one => one.Success ? one.Value : null)));
+
+    private static string Describe(int index, IEnumerable<string?> groups) =>
+        $" {index}:{string.Join('|', groups.Select(one => one ?? "~"))}";
+
+    private static string Show(string text) => text.Replace("\n", "⏎", StringComparison.Ordinal);
+}
