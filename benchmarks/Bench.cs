@@ -42,6 +42,7 @@ public static class Bench
         (RestoreBenchmark.Name, RestoreBenchmark.RunAsync),
         (LedgerBenchmark.Name, LedgerBenchmark.RunAsync),
         ("correlate", CorrelateBenchmark.RunAsync),
+        (PatternBenchmark.Name, PatternBenchmark.RunAsync),
         (ProcessBenchmark.Name, ProcessBenchmark.RunAsync),
         (MembersBenchmark.CoreName, MembersBenchmark.CoreAsync),
         (MembersBenchmark.EdgeName, MembersBenchmark.EdgeAsync),

@@ -54,6 +54,7 @@ public sealed class BenchCommandTests
 
     [Theory]
     [InlineData("coder", 6, "coder: decode, t = 3")]
+    [InlineData("patterns", 16, "patterns: usual expressions")]
     [InlineData("relay-faults", 4, "relay-faults: the relay in use lying, longest gap")]
     [InlineData("urgent", 6, "urgent: full bulk load compared with idle, p99")]
     [InlineData("forwarding", 5, "forwarding: 7 cores, sent by the busiest core")]
