@@ -233,7 +233,7 @@ internal sealed class DomainPlan
 
         // As a comment, because scripts add an archive section, and a key must not occur twice.
         text.Add($"  # Search history ends at the first of two limits. 10 GiB hold 30 days at 100 events/s, but 15 hours at 5,000.");
-        text.Add($"  # These are the defaults. Uncomment the line to change them, alike on all cores (docs/operate/sizing.md).");
+        text.Add($"  # These are the defaults. Change the days with \"massif archive set\", and the size here (docs/operate/sizing.md).");
         text.Add($"  # archive: {{days: 30, limit_gib: 10}}");
     }
 

@@ -20,6 +20,12 @@ internal sealed class DomainChange(DomainSession session, bool yes)
     /// <summary>Gets what stores further files beside a change that becomes a proposal; null for nothing.</summary>
     public Action? OnProposed { get; init; }
 
+    /// <summary>Gets what runs after the user has agreed, and before the change is signed; null for nothing.</summary>
+    public Func<CancellationToken, Task>? BeforeSigning { get; init; }
+
+    /// <summary>Gets whether the differences go to standard error, because standard output is reserved for JSON.</summary>
+    public bool IsQuiet { get; init; }
+
     /// <summary>Gets the CA that the change introduces; null for none.</summary>
     public CertificateAuthority? Authority { get; init; }
 
@@ -58,6 +64,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
         await KeyHandover.CheckAsync(session, next, cancel);
         await EvidenceGuard.CheckAsync(session, next, cancel);
         session.StopIfDryRun();
+        if (BeforeSigning is not null) await BeforeSigning(cancel);
 
         var (now, text) = (TimeProvider.System.GetUtcNow(), DomainText.Of(next));
         var decision = session.NeedsApproval(DecisionKind.Domain, id)
@@ -116,9 +123,10 @@ internal sealed class DomainChange(DomainSession session, bool yes)
 
     private void Explain(DomainDescription next)
     {
-        session.Show(string.Create(CultureInfo.InvariantCulture, $"Domain {next.Name}, epoch {session.Domain.Epoch} -> {next.Epoch}:"));
+        Action<string> show = IsQuiet ? session.Say : session.Show;
+        show(string.Create(CultureInfo.InvariantCulture, $"Domain {next.Name}, epoch {session.Domain.Epoch} -> {next.Epoch}:"));
         foreach (var line in DomainDifference.Between(session.Domain, next).DefaultIfEmpty("the same members, new MAC keys"))
-            session.Show($"  {line}");
+            show($"  {line}");
     }
 
     /// <summary>Sends the decision until the epoch begins: a leader may leave it out, and a core may be restarting.</summary>

@@ -61,13 +61,19 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         var own = session.ReadKey().Id;
         if (session.Domain.Operators.First(one => one.Id == own).Role != OperatorRole.Admin)
             throw Failure.Invalid("Only an administrator can invite.");
+        string? settings;
         using (var trial = NodeKeys.Create()) // Find errors before anybody gets a token.
         {
-            if (Plan(trial.Tls.ExportSubjectPublicKeyInfo(), trial.Public, out var error) is null) throw Failure.Invalid(error);
+            var plan = Plan(trial.Tls.ExportSubjectPublicKeyInfo(), trial.Public, out var error);
+            settings = (plan ?? throw Failure.Invalid(error)).Settings;
         }
 
         if (options is { Replace: true, Force: false, Role: NodeRole.Core })
+        {
             await WaitingOutputs.RequireKeptWithoutAsync(session, Id, cancel);
+            await SpanGuard.RequireAsync(session, Id, settings, cancel);
+        }
+
         using var authority = session.Directory.OpenAuthority(session.Domain.Name);
         Invitation invitation;
         try

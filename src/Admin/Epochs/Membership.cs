@@ -65,7 +65,12 @@ internal static class Membership
 
         if (node.Role == NodeRole.Core && session.Domain.Replicas.Count <= 4 + (2 * session.Domain.Quorums.Recovering))
             throw Failure.Invalid($"The other cores cannot tolerate a fault during a renewal. Lower k first, or replace {id}.");
-        if (node.Role == NodeRole.Core && !force) await WaitingOutputs.RequireKeptWithoutAsync(session, id, cancel);
+        if (node.Role == NodeRole.Core && !force)
+        {
+            await WaitingOutputs.RequireKeptWithoutAsync(session, id, cancel);
+            await SpanGuard.RequireAsync(session, id, successorText: null, cancel);
+        }
+
         if (node.Role == NodeRole.Gateway)
         {
             using var client = session.Connect();
@@ -90,6 +95,7 @@ internal static class Membership
         if (old.Role == NodeRole.Core && !force) await WaitingOutputs.RequireKeptWithoutAsync(session, id, cancel);
         if (session.Directory.NodeText(id) is not { } text)
             throw Failure.Invalid($"nodes/{id}/node.yaml is missing: replace works in the directory that massif init created.");
+        if (old.Role == NodeRole.Core && !force) await SpanGuard.RequireAsync(session, id, text, cancel);
         var isPair = PartnerChange.Exists(session, id);
         if (isPair)
         {

@@ -105,7 +105,15 @@ internal static class ProposalSubmission
         {
             foreach (var node in session.Domain.Members.Where(node => !NextDomain.IsSame(node, next[node.Index])).ToList())
             {
-                if (node.Role == NodeRole.Core) await WaitingOutputs.RequireKeptWithoutAsync(session, node.Id, cancel);
+                if (node.Role == NodeRole.Core)
+                {
+                    await WaitingOutputs.RequireKeptWithoutAsync(session, node.Id, cancel);
+
+                    // Without a successor's settings, the remaining cores must suffice.
+                    var successor = next[node.Index].Role == NodeRole.Core ? session.Directory.NodeText(node.Id) : null;
+                    await SpanGuard.RequireAsync(session, node.Id, successor, cancel);
+                }
+
                 if (node.Role == NodeRole.Edge && next[node.Index].Role == NodeRole.Retired)
                     await EdgeBacklog.EndAsync(session, node.Id, cancel);
             }

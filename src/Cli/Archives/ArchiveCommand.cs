@@ -22,8 +22,9 @@ internal static class ArchiveCommand
         "Select the time range with --since and --until.", "To aggregate, pipe the output into another program.");
 
     /// <summary>Creates the command.</summary>
-    public static Command Create() => new("archive", "Back up or offload the stored events, read a backup, or handle lost history.")
+    public static Command Create() => new("archive", "Set the retention of events, back them up or offload them, or handle lost history.")
     {
+        ArchiveSettingCommands.CreateShow(), ArchiveSettingCommands.CreateSet(),
         CreateBackup(), CreateExport(), CreateOffload(),
         LossCommands.CreateLosses(), LossCommands.CreateWriteOff(),
     };
@@ -34,7 +35,7 @@ internal static class ArchiveCommand
         var command = new Command(
             "offload",
             "Close the open segments, move all stored events to the cold tier, and wait until the cores have read them back and " +
-            "dropped their local copies. The events stay searchable. It requires core.archive.cold and the role admin. It stops " +
+            "dropped their local copies. The events stay searchable. It requires a cold store and the role admin. It stops " +
             "waiting for a core after 15 seconds of errors, 3 minutes without progress, or an hour.\n\n" +
             "Exit status:\n0: Every core has finished.\n1: A core has not, or its cold tier has an error.\n" +
             "2: Invalid arguments or configuration.")

@@ -297,6 +297,8 @@ internal static class DomainCommand
                 $"The level cannot be lowered, and only \"{Features.UpgradeCommand}\" raises it."));
         }
 
+        if (wanted.Epoch == session.Domain.Epoch && wanted.Archive != session.Domain.Archive)
+            throw Failure.Invalid($"{file}: the section archive differs from the domain's. Only \"massif archive set\" changes it.");
         if (wanted.Epoch == session.Domain.Epoch) return DomainEdit.Next(session.Domain, wanted);
         throw Failure.Invalid(string.Create(
             CultureInfo.InvariantCulture,

@@ -18,7 +18,7 @@ internal static class DomainUpgradeCommand
         var force = new Option<bool>("--force")
         {
             Description = "Upgrade even if some nodes are unreachable or run an older version. They stay disconnected until you " +
-                "upgrade them.",
+                "upgrade them. Also accept a retention under Object Lock that at most f cores report.",
         };
         var command = new Command(
             "upgrade",
@@ -53,9 +53,10 @@ internal static class DomainUpgradeCommand
         var rules = KnownRules.OrOwn(session.Directory, await session.Cores.GetRulesAsync(cancel));
         if (!domain.Has(Feature.TypedFields) && UntypedRules.Narrowed(rules).ToList() is [_, ..] narrowed)
             session.Say($"Warning: these rules exclude events by a label, and may exclude more afterward: {string.Join(", ", narrowed)}");
+        var (next, notes) = await ArchiveUpgrade.PlanAsync(session, Target, force, cancel);
+        foreach (var note in notes) session.Show(note);
         session.Show("The upgrade cannot be undone. Older versions of Massif cannot join or manage the domain afterward.");
-        return await new DomainChange(session, yes).RunAsync(
-            DomainEdit.Upgrade(domain, Target), [], Invariant($"The domain is at feature level {Target}."), cancel);
+        return await new DomainChange(session, yes).RunAsync(next, [], Invariant($"The domain is at feature level {Target}."), cancel);
     }
 
     private static bool MayProceed(DomainSession session, IReadOnlyList<UnconfirmedNode> unconfirmed, bool force)

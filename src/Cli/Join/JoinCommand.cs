@@ -18,7 +18,10 @@ internal static class JoinCommand
             Arity = ArgumentArity.ZeroOrOne,
         };
         var install = new Option<bool>("--install") { Description = "Use /etc/massif, and enable and start the systemd unit. Needs root." };
-        var replace = new Option<bool>("--replace") { Description = "With --install, move the old node to /etc/massif/replaced." };
+        var replace = new Option<bool>("--replace")
+        {
+            Description = "With --install, keep the old node's node.yaml, and move the rest to /etc/massif/replaced.",
+        };
         var wait = new Option<bool>("--wait") { Description = "With --install, wait for a new domain's other machines in the foreground." };
         var confirmed = new Option<bool>("--confirmed") { Description = "On a second run, state that the domain has accepted the keys." };
         var command = new Command(

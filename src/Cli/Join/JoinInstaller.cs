@@ -52,8 +52,9 @@ internal sealed class JoinInstaller(JoinToken token, ITerminal terminal)
             await UnitInstaller.StopAsync(Unit);
             if (Directory.Exists(Home))
             {
+                if (KeptSettings.CarryOver(Home, filled) is { } note) terminal.Show(note);
                 await UnitInstaller.RunAsync("mv", "-T", Home, $"{filled}-old");
-                terminal.Show($"The old directory, with its data and any local changes to node.yaml, is in {filled}-old.");
+                terminal.Show($"The old directory, with its data, is in {filled}-old.");
             }
 
             await UnitInstaller.RunAsync("mv", "-T", filled, Home);

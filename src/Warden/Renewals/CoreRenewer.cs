@@ -98,9 +98,22 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
             return false;
         }
 
-        var wait = rules.Blocker(own, Now, []) ?? await FindHoldAsync(epoch, reason, rules.Settings, cancel);
+        var blocker = rules.Blocker(own, Now, []);
+        if (blocker is null && await WouldShortenAsync(epoch, reason, cancel)) return false;
+        var wait = blocker ?? await FindHoldAsync(epoch, reason, rules.Settings, cancel);
         if (wait is not null) log.Info("renewal_waits", $"the renewal of {Id} is postponed: {wait}");
         return wait is null;
+    }
+
+    // A core that may be compromised is renewed anyway.
+    private async Task<bool> WouldShortenAsync(Epoch epoch, RenewalReason reason, CancellationToken cancel)
+    {
+        if (reason is RenewalReason.Detected or RenewalReason.Suspected) return false;
+        if (CoreTemplate.CheckSettings(config.Options, new()) is not { } template) return false; // The renewal reports its errors.
+        var status = await epoch.Client.GetStatusAsync(cancel);
+        if (RenewalGate.FindShortening(status, Id, template.ArchiveIn(epoch.Domain)?.Kept) is not { } loss) return false;
+        log.Warn("template_differs", $"{Id} is not renewed, because {loss}. Correct {template.File}, or run: massif archive set");
+        return true;
     }
 
     private async Task<string?> FindHoldAsync(Epoch epoch, RenewalReason reason, RecoverySchedule schedule, CancellationToken cancel)

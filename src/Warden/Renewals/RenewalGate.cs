@@ -23,6 +23,17 @@ internal static class RenewalGate
         }
     }
 
+    /// <summary>Returns why a core would keep less with the settings of its template; null if it would not.</summary>
+    /// <remarks>This wait has no limit, so f + 1 cores must report more than the template: a core cannot evade a renewal alone.</remarks>
+    public static string? FindShortening(DomainStatus status, string core, DomainArchive? template)
+    {
+        var successor = new ArchiveCoverage(core, template, null);
+        var refusals = ArchiveCoverages.Of(status).ToDictionary(
+            one => one.Core, one => ReplacementRule.Refusal(successor with { Keeps = one.Keeps }, successor, [], status.Faults, default));
+        var keepingMore = refusals.Values.Count(refusal => refusal is not null);
+        return keepingMore > status.Faults ? refusals.GetValueOrDefault(core)?.Reason : null;
+    }
+
     /// <summary>Returns the hold that has not expired, if any, and the progress with its clocks. Outputs are waited for first.</summary>
     public static (RenewalHold? Hold, RenewalProgress Progress) Wait(List<RenewalHold> holds, RenewalProgress progress, DateTimeOffset now)
     {

@@ -16,7 +16,7 @@ internal sealed class ColdStoreCheck : StateCheck
         if (!isAllowed)
             yield return Finding.Warning("the cold tier is not in use, so limit_gib deletes", Feature.ColdTier.UpgradeMessage("it needs"));
         if (Names(cores.Where(core => core.Cold is null)) is { Length: > 0 } without)
-            yield return Finding.Warning($"{without}: no cold store; a search needs f + 1 cores with one", "set core.archive.cold there");
+            yield return Finding.Warning($"{without}: no cold store; a search needs f + 1 cores with one", "massif archive set --cold");
         foreach (var finding in stores.SelectMany(store => CheckStore(store.Key, [.. store]))) yield return finding;
     }
 

@@ -1,9 +1,10 @@
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Admin;
 
-/// <summary>The time that each core's archive and journal cover, and whether their size limits suffice. Never a problem.</summary>
+/// <summary>The time that each core's archive and journal cover, whether the cores keep alike, and whether size limits suffice.</summary>
 internal sealed class RetentionCheck : StateCheck
 {
     /// <inheritdoc />
@@ -20,7 +21,25 @@ internal sealed class RetentionCheck : StateCheck
                 : Finding.Ok($"{cores}: {same.Key}");
         }
 
+        foreach (var finding in CheckDays(ArchiveCoverages.Of(domain.Status), domain.Description)) yield return finding;
         foreach (var warning in domain.Status.RetentionWarnings) yield return Finding.Warning(warning.ToString(), warning.Remedy);
+    }
+
+    /// <summary>A search needs f + 1 cores, so a retention that not all have is gone after a few replacements.</summary>
+    internal static IEnumerable<Finding> CheckDays(IReadOnlyList<ArchiveCoverage> cores, DomainDescription domain)
+    {
+        var archives = cores.Where(core => core.Keeps is not null).ToList();
+        if (archives.Count == 0) yield break;
+        var longest = archives.Select(core => core.Keeps!).Aggregate((one, other) => one.AtLeast(other));
+        var remedy = domain.Has(Feature.DomainArchive)
+            ? "give the domain the longest with massif archive set, or remove days from each node.yaml"
+            : $"give each node.yaml the same core.archive, or run: {Features.UpgradeCommand}";
+        if (archives.Exists(core => longest.ShorterIn(core.Keeps!).Any()))
+        {
+            var groups = archives.GroupBy(core => core.Keeps!.DescribeDays(), core => core.Core)
+                .Select(same => $"{same.Key} on {string.Join(", ", same)}");
+            yield return Finding.Problem($"the cores keep different days: {string.Join("; ", groups)}", remedy);
+        }
     }
 
     private static string? SpansOf(ReplicaReport report)

@@ -1,0 +1,51 @@
+namespace Massif.Archive.Tests;
+
+public sealed class RetentionPreviewTests : IDisposable
+{
+    private const int Batches = 45, Events = Batches * 12;
+
+    private readonly MemoryStore _store = new();
+    private readonly ColdCore _core;
+
+    public RetentionPreviewTests()
+    {
+        _core = new(_store);
+        _core.Add(Batches);
+    }
+
+    public void Dispose()
+    {
+        _core.Dispose();
+        _store.Dispose();
+    }
+
+    [Fact]
+    public void Each_expired_event_is_counted_once_wherever_it_is()
+    {
+        Assert.Equal(Events, Expired(_ => DateTimeOffset.MaxValue));
+        _core.Settle();
+        Assert.Equal(Events, Expired(_ => DateTimeOffset.MaxValue));
+        _core.Offload();
+        Assert.Equal(Events, Expired(_ => DateTimeOffset.MaxValue));
+        Assert.Equal(0, Expired(_ => DateTimeOffset.UnixEpoch));
+        var payments = _core.Tier.List("payments", long.MaxValue).Sum(entry => entry.Events);
+        Assert.InRange(payments, 1, Events - 1);
+        Assert.Equal(payments, Expired(channel => channel == "payments" ? DateTimeOffset.MaxValue : null));
+    }
+
+    [Fact]
+    public async Task An_object_is_unreachable_without_its_key_or_a_copy_in_the_new_store()
+    {
+        _core.Offload();
+        var preview = new RetentionPreview(_core.Open, _ => null);
+        using var moved = new MemoryStore();
+        foreach (var entry in _core.Objects.Skip(1)) moved.Objects[entry.AsCopy(7).Name] = [];
+        Assert.Equal(_core.Objects[0].Events, Assert.Single(await preview.FindUnreachableAsync(moved, true, _ => true, default)).Events);
+        Assert.Empty(await preview.FindUnreachableAsync(_store, false, _ => true, default));
+        Assert.Equal(Events, (await preview.FindUnreachableAsync(_store, false, _ => false, default)).Sum(piece => piece.Events));
+        Assert.Equal(Events, (await preview.FindUnreachableAsync(null, true, _ => true, default)).Sum(piece => piece.Events));
+    }
+
+    private long Expired(Func<string, DateTimeOffset?> cutoffOf) =>
+        new RetentionPreview(_core.Open, cutoffOf).FindExpired().Sum(piece => piece.Events);
+}

@@ -1,0 +1,57 @@
+namespace Massif.Domain.Tests.Archives;
+
+public sealed class ReplacementRuleTests
+{
+    private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch.AddDays(20_000);
+    private static readonly DomainArchive Long = new(400) { Cold = new("s3://logs", "") };
+
+    [Fact]
+    public void A_successor_must_keep_as_much()
+    {
+        ArchiveCoverage[] others = [Core(Long, 40), Core(Long, 40), Core(Long, 40)];
+        Assert.Null(Reason(Core(Long, 40), Long, others));
+        Assert.Null(Reason(Core(Long, 40), new(500) { Cold = new("s3://other", "") }, others));
+        Assert.Equal(
+            "the new core would keep 30 days instead of 400, and no cold store instead of s3://logs",
+            Reason(Core(Long, 40), DomainArchive.Default, others));
+        Assert.Equal(
+            "the new core would keep debug for 3 days instead of 400",
+            Reason(Core(Long, 40), Long with { Channels = new Dictionary<string, int> { ["debug"] = 3 } }, others));
+        Assert.NotNull(ReplacementRule.Refusal(Core(Long, 40), Core(null, 0), others, 1, Now));
+    }
+
+    [Fact]
+    public void A_core_is_removed_only_if_enough_others_keep_as_much()
+    {
+        var brief = Core(DomainArchive.Default, 10);
+        Assert.Null(Reason(Core(Long, 10), null, Core(Long, 10), Core(Long, 10), brief));
+        Assert.NotNull(Reason(Core(Long, 10), null, Core(Long, 10), brief, brief));
+    }
+
+    [Theory]
+    [InlineData(100, 100, false, true)]
+    [InlineData(100, 95, false, true)] // A file expires, or is evicted, whole.
+    [InlineData(100, 95, true, false)]
+    [InlineData(100, 80, false, false)]
+    [InlineData(440, 400, true, true)] // The rest has expired.
+    public void Enough_remaining_cores_must_cover_the_span(int leaving, int second, bool hasGap, bool isAllowed)
+    {
+        ArchiveCoverage[] others = [Core(Long, leaving), Core(Long, second) with { HasGap = hasGap }, Core(Long, 1)];
+        Assert.Equal(isAllowed, Reason(Core(Long, leaving), Long, others) is null);
+    }
+
+    [Fact]
+    public void A_dead_core_may_be_the_second_that_has_the_history()
+    {
+        ArchiveCoverage[] others = [Core(DomainArchive.Default, 30), Core(Long, 100), Core(DomainArchive.Default, 30)];
+        var dead = ReplacementRule.Assume("core", others, 1);
+        Assert.Equal(Core(Long, 100), dead);
+        Assert.Contains("only 1 would have the events", Reason(dead, Long, others), StringComparison.Ordinal);
+        Assert.Equal(Core(DomainArchive.Default, 30), ReplacementRule.Assume("core", others, 2));
+    }
+
+    private static ArchiveCoverage Core(DomainArchive? keeps, int age) => new("core", keeps, Now.AddDays(-age));
+
+    private static string? Reason(ArchiveCoverage leaving, DomainArchive? successor, params ArchiveCoverage[] remaining) =>
+        ReplacementRule.Refusal(leaving, successor is null ? null : Core(successor, 0), remaining, 1, Now)?.Reason;
+}

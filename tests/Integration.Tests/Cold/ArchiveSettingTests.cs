@@ -1,0 +1,108 @@
+using System.Text.Json;
+using Massif.Admin;
+using Massif.Client;
+using Massif.Domain;
+using Massif.Integration.Tests.BadDays;
+
+namespace Massif.Integration.Tests.Cold;
+
+/// <summary>Four cores get their retention and a shared directory from the domain.</summary>
+[Collection(BadDaysCollection.Name)]
+[Trait(Tier.Name, Tier.System)]
+public sealed class ArchiveSettingTests
+{
+    [Fact]
+    public async Task The_history_outlasts_a_new_key_and_the_replacement_of_every_core()
+    {
+        await using var rig = new RestoreRig(options => options);
+        var it = rig.It;
+        await rig.StartAsync();
+        var (store, first, second) = ($"file://{it.At("store")}", WriteKey(it, 'a'), WriteKey(it, 'b'));
+        await rig.FailsAsync("did not confirm access", "archive", "set", "--cold", $"file://{first}/x", "--cold-key", first, "--yes");
+        await ChangeAsync(rig, "archive", "set", "--days", "400", "--cold", store, "--cold-key", first);
+        var early = await rig.SendAsync("early", 100);
+        await rig.RunAsync("archive", "offload");
+        await ChangeAsync(rig, "archive", "set", "--cold-key", second);
+
+        var moved = await rig.RunAsync("archive", "set", "--cold", $"file://{it.At("empty")}", "--dry-run");
+        Assert.Matches(@"will lack the store or key of 1\d\d events .*\(cold objects: \d+\)", moved);
+        await rig.FailsAsync("pass --yes", "archive", "set", "--no-cold");
+
+        foreach (var core in it.Cores.ToList())
+        {
+            await it.StopHereAsync(core);
+            await rig.RunAsync("domain", "replace", core, "--yes");
+            it.ReadDescription();
+            await it.StartHereAsync(core);
+            await it.InEpochAsync();
+            await it.MetricAsync(core, all => all.Sum("massif_cold_adopted_objects_total") > 0, "it has adopted nothing");
+        }
+
+        await Wait.UntilAsync(async () => early.SequenceEqual(await rig.SearchAsync("early")), () => "the history is not searchable");
+        var cores = JsonElement.Parse(await rig.RunAsync("archive", "show", "--json")).GetProperty("cores").EnumerateArray();
+        Assert.All(cores, core => Assert.Equal(400, core.GetProperty("keeps").GetProperty("days").GetInt32()));
+        Assert.Contains(ColdKeyring.In(it.DataOf("core1")).Path, new NodeFiles(it.NodeFile("core1"), it["core1"]).Paths);
+    }
+
+    [Fact]
+    public async Task A_replacement_that_keeps_less_is_refused_until_an_upgrade_takes_the_settings_of_the_cores()
+    {
+        string? original = null;
+        await using var rig = new RestoreRig(options => options with { FeatureLevel = FeatureLevels.Level3 }, domain =>
+        {
+            original = File.ReadAllText(domain.NodeFile("core4"));
+            var cold = $"cold: {{url: 'file://{domain.At("store")}', key_file: {WriteKey(domain, 'a')}}}";
+            foreach (var (core, days) in new[] { ("core1", 400), ("core2", 400), ("core3", 500), ("core4", 400) })
+                domain.Edit(core, "\ncore:\n", FormattableString.Invariant($"\ncore:\n  archive: {{days: {days}, {cold}}}\n"));
+        });
+        var it = rig.It;
+        await rig.StartAsync();
+        var early = await rig.SendAsync("early", 100);
+        await rig.RunAsync("archive", "offload");
+        var (code, check, _) = await rig.TryAsync("check");
+        Assert.True(code == 1 && check.Contains("the cores keep different days", StringComparison.Ordinal), check);
+
+        // Without the description's consent, a core gives its key only to an administrator.
+        Assert.All(await new ColdKeyClient(it.Client).GetAsync(default), core => Assert.Single(core.Keys));
+        using (var peer = NodeConfig.Load(it.NodeFile("core1"), Mis.Edge.EdgeOptions.Read).Config!)
+        using (var asCore = new VotingClient(it.ClientOf(peer.Identity.Certificate)))
+        {
+            var response = await new ColdKeyClient(asCore).GetAsync("core2", default);
+            Assert.Equal((0, null), (response.Keys.Count, response.Error));
+        }
+
+        await it.StopHereAsync("core4");
+        await File.WriteAllTextAsync(it.NodeFile("core4"), original);
+        await rig.FailsAsync("30 days instead of 500, and no cold store", "domain", "replace", "core4", "--yes");
+
+        var upgrade = await rig.RunAsync("domain", "upgrade", "--yes", "--force");
+        Assert.Contains("the longest retention of any core: 500 days", upgrade, StringComparison.Ordinal);
+        it.ReadDescription();
+        await it.ReadyAsync("core1", "core2", "core3");
+        await rig.RunAsync("domain", "replace", "core4", "--yes");
+        it.ReadDescription();
+        await it.StartHereAsync("core4");
+        await it.InEpochAsync();
+        await it.MetricAsync("core4", all => all.Sum("massif_cold_adopted_objects_total") > 0, "it has adopted nothing");
+        Assert.Equal(early, await rig.SearchAsync("early"));
+
+        var shortened = await rig.RunAsync("archive", "set", "--days", "7", "--dry-run");
+        Assert.Contains("core1, core2: node.yaml still keeps 400 days", shortened, StringComparison.Ordinal);
+        Assert.Contains("the archives give up: days from 500 to 7", shortened, StringComparison.Ordinal);
+    }
+
+    private static string WriteKey(LiveDomain domain, char digit)
+    {
+        var file = domain.At($"{digit}.key");
+        File.WriteAllText(file, new string(digit, 64));
+        return file;
+    }
+
+    private static async Task ChangeAsync(RestoreRig rig, params string[] arguments)
+    {
+        await rig.RunAsync([.. arguments, "--yes"]);
+        rig.It.ReadDescription();
+        await rig.It.InEpochAsync();
+        await rig.It.ReadyAsync(rig.Nodes);
+    }
+}
