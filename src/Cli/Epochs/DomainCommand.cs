@@ -214,7 +214,7 @@ internal static class DomainCommand
     private static Command Replace()
     {
         var (domain, yes, id) = (OperatorAccess.DomainOption(), Help.YesOption(), Id());
-        var force = new Option<bool>("--force") { Description = "Replace a core even if an output loses events as a result." };
+        var force = new Option<bool>("--force") { Description = "Replace a core even if an output or the archives lose events." };
         var command = new Command(
             "replace",
             "Replace a node that lost its disk, machine, or key. The new node has new keys, the same addresses, and no data. The " +

@@ -2,7 +2,7 @@ using Massif.Configuration;
 
 namespace Massif.Domain;
 
-/// <summary>The cold store of a core, from <c>core.archive.cold</c> in its <c>node.yaml</c> or from the domain. All paths are full.</summary>
+/// <summary>The cold store of a core, from <c>core.archive.cold</c> in its <c>node.yaml</c> or the domain. All paths are full.</summary>
 /// <param name="Url"><c>s3://BUCKET/PREFIX</c> or <c>file:///PATH</c>, without a trailing slash.</param>
 /// <param name="KeyFile">The file with the key that encrypts new objects; empty for the domain's store.</param>
 public sealed record ColdSettings(string Url, string KeyFile)

@@ -40,6 +40,11 @@ internal sealed class RetentionCheck : StateCheck
                 .Select(same => $"{same.Key} on {string.Join(", ", same)}");
             yield return Finding.Problem($"the cores keep different days: {string.Join("; ", groups)}", remedy);
         }
+        else if (domain.Has(Feature.DomainArchive) && domain.Archive is null && longest.ShorterIn(DomainArchive.Default).Any())
+        {
+            yield return Finding.Warning(
+                $"only node.yaml sets {longest.DescribeDays()}, so a new or recovered core may keep less", "massif archive set");
+        }
     }
 
     private static string? SpansOf(ReplicaReport report)
