@@ -95,7 +95,7 @@ public sealed record ColdSettings(string Url, string KeyFile)
         var settings = In(data);
         if (map.Entries.Count == 0 || map.Entries.Keys.Except(AccessKeys).Any())
         {
-            settings = settings.For(ReadLocation(map)) with
+            settings = settings.For(DomainColdStore.ReadLocation(map)) with
             {
                 KeyFile = FileOf("key_file", required: true) ?? "",
                 OldKeyFiles =
@@ -135,41 +135,4 @@ public sealed record ColdSettings(string Url, string KeyFile)
     public string? FindParent(params string[] directories) => Directory is { } store
         ? Array.Find(directories, own => $"{store}/".StartsWith($"{own.TrimEnd('/')}/", StringComparison.Ordinal))
         : null;
-
-    /// <summary>Reads the keys that a <c>node.yaml</c> and a description have in common. The result has no key.</summary>
-    internal static DomainColdStore ReadLocation(YamlMap map)
-    {
-        var store = new DomainColdStore(ReadUrl(map), "")
-        {
-            ObjectLock = map.Flag("object_lock", false),
-            Endpoint = map.Value("endpoint", S3Syntax.EndpointOf, S3Syntax.EndpointFormat, required: false),
-            Region = map.Value("region", S3Syntax.RegionOf, "a region such as eu-central-1", required: false),
-            PathStyle = map.Flag("path_style", false) is var pathStyle && map.Has("path_style") ? pathStyle : null,
-        };
-        if (!store.Url.StartsWith("file:", StringComparison.Ordinal)) return store;
-        if (store.ObjectLock) map.Error("object_lock", "requires an s3:// URL");
-        foreach (var key in (string[])["endpoint", "region", "path_style"]) map.Refuse(key, "requires an s3:// URL");
-        return store;
-    }
-
-    // The error does not repeat the text, which may contain credentials.
-    private static string ReadUrl(YamlMap map)
-    {
-        var text = map.Text("url");
-        var url = text.Trim().TrimEnd('/');
-        var error = url.Split('/', 4) switch
-        {
-            ["file:", "", "", var path] when !Uri.UnescapeDataString(path).Contains('\0') => null,
-            ["file:", ..] => "needs three slashes and an absolute path",
-            ["s3:", "", var bucket, ..] when S3Syntax.BucketOf(bucket) is null =>
-                "needs a bucket name of 3 to 63 characters of a-z, 0-9, '.' and '-'; the endpoint and credentials have their own keys",
-            ["s3:", "", _, var prefix] when S3Syntax.PrefixOf(prefix) is null =>
-                "needs a prefix of up to 512 letters, digits and ._=- with / between names",
-            ["s3:", "", _, ..] => null,
-            ["http:" or "https:", ..] => "is the address of a server, which belongs in endpoint",
-            _ => "is not the URL of a bucket or directory",
-        };
-        if (error is not null && text.Length > 0) map.Error("url", error, "s3://BUCKET/PREFIX, file:///PATH");
-        return error is null ? url : "";
-    }
 }

@@ -38,7 +38,7 @@ public sealed class ArchiveSettingTests
             await it.MetricAsync(core, all => all.Sum("massif_cold_adopted_objects_total") > 0, "it has adopted nothing");
         }
 
-        await Wait.UntilAsync(async () => early.SequenceEqual(await rig.SearchAsync("early")), () => "the history is not searchable");
+        await Wait.UntilAsync(async () => (await rig.SearchAsync("early")).SequenceEqual(early), () => "the history is not searchable");
         var cores = JsonElement.Parse(await rig.RunAsync("archive", "show", "--json")).GetProperty("cores").EnumerateArray();
         Assert.All(cores, core => Assert.Equal(400, core.GetProperty("keeps").GetProperty("days").GetInt32()));
         Assert.Contains(ColdKeyring.In(it.DataOf("core1")).Path, new NodeFiles(it.NodeFile("core1"), it["core1"]).Paths);

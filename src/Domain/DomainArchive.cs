@@ -85,7 +85,7 @@ public sealed record DomainArchive(int Days)
         var channels = new Dictionary<string, int>(StringComparer.Ordinal);
         foreach (var item in map.Maps("channels", 0, MaxChannels))
         {
-            var name = item.Name("name");
+            var name = item.Text("name", pattern: DomainReader.Name(), allowed: DomainReader.NameForm);
             if (!channels.TryAdd(name, (int)item.Integer("days", 1, MaxDays))) item.Error("name", $"\"{name}\" is listed twice");
             item.End();
         }
