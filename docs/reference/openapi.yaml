@@ -630,6 +630,14 @@ paths:
       operationId: restoreColdObjects
       summary: Fill gaps of a restored archive with cold objects
       parameters:
+      - name: lost
+        in: query
+        required: false
+        description: Whether they are listed as damaged, or leave gaps that the backup's events can fill.
+        schema:
+          type: string
+          enum: [damaged, gap]
+          default: damaged
       - $ref: '#/components/parameters/User'
       requestBody:
         required: true
@@ -639,6 +647,8 @@ paths:
       responses:
         "202":
           description: Accepted.
+        "400":
+          $ref: '#/components/responses/Error'
         "403":
           $ref: '#/components/responses/Error'
         "404":
@@ -671,6 +681,133 @@ paths:
         "400":
           $ref: '#/components/responses/Error'
         "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/cold/scan:
+    post:
+      operationId: scanColdStore
+      summary: List the objects in this core's cold store
+      description: Each request with the same `id` returns the next page, which may be empty. Another `id` ends the scan.
+      parameters:
+      - name: id
+        in: query
+        required: true
+        description: Chosen by the client.
+        schema:
+          type: string
+          maxLength: 64
+      - name: since
+        in: query
+        required: true
+        description: Only objects whose last batch was ordered since this time, in seconds since 1970 UTC.
+        schema:
+          type: integer
+          minimum: 0
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: Empty.
+        content:
+          application/octet-stream: {}
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ColdScanResponse'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/cold/adopt:
+    post:
+      operationId: adoptColdObjects
+      summary: Fill gaps with cold objects that f + 1 cores have signed
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: A JSON array of up to 64 objects, as in /v1/cold/scan.
+        content:
+          application/octet-stream: {}
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ColdVerdicts'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/cold/events:
+    post:
+      operationId: adoptColdEvents
+      summary: Fill gaps with events that the ledger's seals confirm
+      parameters:
+      - name: first
+        in: query
+        required: true
+        description: The first position.
+        schema:
+          type: integer
+          minimum: 1
+      - name: last
+        in: query
+        required: true
+        description: The last position.
+        schema:
+          type: integer
+          minimum: 1
+      - name: only
+        in: query
+        required: false
+        description: Only the events of this channel.
+        schema:
+          type: string
+          maxLength: 64
+      - name: except
+        in: query
+        required: false
+        description: All events except those of these channels, separated by commas.
+        schema:
+          type: string
+          maxLength: 16384
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: Batches, in the format of /v1/archive/copy.
+        content:
+          application/octet-stream: {}
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ColdVerdicts'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
+          $ref: '#/components/responses/Error'
+        "413":
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
@@ -3422,6 +3559,25 @@ components:
             format: date-time
           description: The agreed time from which the core needs the objects of each channel. The empty name stands for the
             others.
+    ColdListing:
+      type: object
+      description: An object in a store. Nothing in it is verified.
+      required: [name, signatures]
+      properties:
+        name:
+          type: string
+          description: Its name.
+        signatures:
+          type: array
+          items:
+            type: string
+          description: The signatures beside it (docs/internals/cold-tier.md).
+        entry:
+          type: string
+          description: Its catalog entry. Absent if it cannot be read.
+        cause:
+          type: string
+          description: Why it cannot be read.
     ColdReport:
       type: object
       description: The state of a core's cold tier.
@@ -3445,6 +3601,22 @@ components:
         error:
           type: string
           description: What does not work. Absent if nothing is known.
+    ColdScanResponse:
+      type: object
+      description: A page of a scan.
+      required: [objects, names, is_complete]
+      properties:
+        objects:
+          type: array
+          items:
+            $ref: '#/components/schemas/ColdListing'
+          description: The next objects of this domain that have events, or may have.
+        names:
+          type: integer
+          description: The number of all names that the scan has seen in the store.
+        is_complete:
+          type: boolean
+          description: Whether this is the last page.
     ColdSealsResponse:
       type: object
       description: The cold seals of a core.
@@ -3482,6 +3654,16 @@ components:
         key_error:
           type: string
           description: Why a key file cannot be used. Absent if all can.
+    ColdVerdicts:
+      type: object
+      description: The results of an adoption.
+      required: [verdicts]
+      properties:
+        verdicts:
+          type: array
+          items:
+            enum: [adopted, present, unvouched, abandoned, expired, missing, blocked]
+          description: One for each object of the request, or one for its events.
     CommandPlace:
       type: object
       description: A command at one edge.

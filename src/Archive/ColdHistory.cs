@@ -29,7 +29,7 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
         if (entry.Last <= retention.DeletedUpTo(entry.Channel) || files.Discarded.Contains(entry.Hash)) return false;
         return entry.Channel == ChannelSplitter.Others
             ? !MixedIn(entry, view.Shared).Any(Has)
-            : view.Apart.ContainsKey(entry.Channel) && entry.First >= starts.ApartFrom(entry.Channel);
+            : view.Apart.ContainsKey(entry.Channel) && (entry.First >= starts.ApartFrom(entry.Channel) || !MayBeShared(entry));
 
         bool Has(string channel) => files.Cold.Overlaps(channel, entry.First, entry.Last) || LocalAt(channel, entry).Any();
     }
@@ -85,6 +85,12 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
     /// <summary>Returns the channels with their own files here of which a shared object may have events.</summary>
     private static IEnumerable<string> MixedIn(ColdObject entry, ChannelSelection shared) =>
         entry.IsMixed ? shared.Except : shared.Except.Except(entry.ListExcept());
+
+    /// <summary>Returns whether the events of an object of one channel belong in the shared files, or may be in them.</summary>
+    private bool MayBeShared(ColdObject entry) => starts.ApartFrom(entry.Channel) == ulong.MaxValue
+        || LocalAt(ChannelSplitter.Others, entry).Any()
+        || files.Cold.Find(ChannelSplitter.Others, entry.First, entry.Last)
+            .Any(shared => shared.IsMixed || !shared.ListExcept().Contains(entry.Channel));
 
     private IEnumerable<ArchiveBlock> LocalAt(string channel, ColdObject entry) => files.PackedAt(channel, entry.First, entry.Last);
 

@@ -37,10 +37,11 @@ public sealed class ColdTier
         _writer = new(files.ColdReader, retention.DaysOf);
         _comparison = new(() => archive.View.Cold, files.ColdReader, _writer, options.Time);
         _future = new(options.Directory);
+        Signatures = new(options.Directory, () => files.Cold, files.ColdReader, _writer);
         _jobs =
         [
             new(CheckKeys), new(Upload), new(Drop), new(_comparison.Step), new(Repair), new(Expire, Minute),
-            new(Scrub, options.Cold?.ScrubInterval ?? Minute), new(SaveDamage),
+            new(Scrub, options.Cold?.ScrubInterval ?? Minute), new(SaveDamage), new(Signatures.SignEarlier),
         ];
     }
 
@@ -65,6 +66,9 @@ public sealed class ColdTier
 
     /// <inheritdoc cref="ColdWriter.EnforcesLocks"/>
     public bool EnforcesLocks => _writer.EnforcesLocks;
+
+    /// <summary>Gets what signs its objects.</summary>
+    public ColdSigner Signatures { get; }
 
     private ColdReader Reader => _files.ColdReader;
 
@@ -116,6 +120,9 @@ public sealed class ColdTier
         return result;
     }
 
+    /// <summary>Returns a reader for objects in its store that are not in its catalog.</summary>
+    public ObjectEvents OpenEvents() => new(new(_options.Cold));
+
     /// <summary>Returns the objects of a channel that end up to a position, newest first.</summary>
     /// <exception cref="IOException">The catalog cannot be read.</exception>
     public IEnumerable<ColdObject> List(string channel, ulong last) =>
@@ -143,6 +150,16 @@ public sealed class ColdTier
         var needs = others.Append(Needs(now)).ToList();
         var deleted = await _writer.SweepAsync(needs, now, cancel);
         return deleted + await _future.SweepAsync(Reader.Options.Store, needs, now, cancel);
+    }
+
+    /// <summary>Returns those of some objects whose tables the store has.</summary>
+    /// <exception cref="IOException">The store does not work, or a key is missing.</exception>
+    public async Task<List<ColdObject>> FindIntactAsync(IEnumerable<ColdObject> entries, DateTimeOffset now, CancellationToken cancel)
+    {
+        var located = new List<ColdObject?>();
+        foreach (var chunk in entries.Chunk(Concurrency))
+            located.AddRange(await Task.WhenAll(chunk.Select(entry => _writer.LocateAsync(entry, ColdDepth.Table, now, cancel))));
+        return [.. located.OfType<ColdObject>()];
     }
 
     /// <summary>Adds trusted objects that fill gaps, unless this core has another store. It reads only their tables.</summary>
@@ -210,6 +227,7 @@ public sealed class ColdTier
             try
             {
                 var entry = plan.Describe(Wait(_writer.UploadAsync(blocks, now, cancel)), first);
+                Signatures.Store(entry, now, cancel);
                 _archive.Change(() => _history.Add(entry, blocks));
                 _verified[entry] = Time.GetTimestamp();
                 return true;
@@ -288,6 +306,7 @@ public sealed class ColdTier
         {
             var uploaded = Wait(_writer.UploadAsync(blocks, now, cancel));
             intact = uploaded with { First = entry.First, Except = entry.Except, IsMixed = entry.IsMixed };
+            Signatures.Store(intact, now, cancel);
         }
 
         if (intact is not null) _archive.Change(() => _history.Replace(entry, intact));

@@ -38,6 +38,7 @@ internal static class TopLevelCommands
             StatusCommand.Create(), PathCommand.Create(), CheckCommand.Create(), DomainCommand.Create(), PeopleCommand.Create(),
             TokenCommand.Create(), FleetCommand.Create(), HistoryCommand.Create(),
             RenewCommand.Create(), ReleaseCommand.Create(), BackupCommand.Create(), RestoreCommand.Create(), ArchiveCommand.Create(),
+            ColdCommand.Create(),
         ]),
         ("Share a domain between organizations", [JoinCommand.Create(), ProposalCommand.Create()]),
         ("Run a node",

@@ -17,7 +17,7 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
 {
     private const int SharedCopies = 4;
 
-    private static readonly TimeSpan LockMargin = TimeSpan.FromHours(1);
+    internal static readonly TimeSpan LockMargin = TimeSpan.FromHours(1);
 
     // A faulty core can take all names that it can predict. This one changes hourly, which bounds the garbage in a broken store.
     private readonly int _ownCopy = SharedCopies + (int)reader.RandomBelow(int.MaxValue / 2);
@@ -51,7 +51,8 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     {
         // A faulty core can take the shared names, and hide a locked version behind another one or a delete marker.
         var usual = Enumerable.Range(0, SharedCopies).Select(known.AsCopy).Prepend(known).Distinct().Select(one => (one.Name, one.Version));
-        var listed = Store.ListVersionsAsync(known.Stem, cancel).Where(one => ColdObject.ParseName(one.Name) is not null);
+        var listed = Store.ListVersionsAsync(known.Stem, cancel)
+            .Where(one => ColdObject.ParseName(one.Name) is not null && !ColdSignature.IsName(one.Name));
         await foreach (var (name, version) in usual.ToAsyncEnumerable().Concat(listed))
         {
             if (await Store.FindAsync(name, version, cancel) is not { } stored) continue;
@@ -127,6 +128,7 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
 
         await RequireLocksAsync(cancel);
         if (LockOf(entry, now) is not { } until || IsLocked(stored)) return null;
+        await new SignatureFiles(reader).LockAllAsync(entry, until, cancel);
         return IsLocked(await Store.LockAsync(entry.Name, entry.Version, until, cancel)) ? null
             : throw new ColdStoreException($"{Store.Url} has ignored the lock on {entry.Name}");
 
@@ -134,7 +136,7 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     }
 
     // Nobody can shorten a lock, so neither a wrong agreed time nor a wrong clock alone may lengthen it.
-    private DateTimeOffset? LockOf(ColdObject entry, DateTimeOffset now)
+    internal DateTimeOffset? LockOf(ColdObject entry, DateTimeOffset now)
     {
         var seconds = Math.Min(ColdObject.TimeOf(entry.Ordered).ToUnixTimeSeconds(), now.ToUnixTimeSeconds()) + 1;
         var end = DateTimeOffset.FromUnixTimeSeconds(seconds).AddDays(daysOf(entry.Channel));

@@ -23,6 +23,19 @@ internal sealed record RestoreOptions(string Directory, string? Identity, bool S
 
     /// <summary>Gets whether to skip the confirmation.</summary>
     public bool Yes { get; init; }
+
+    /// <summary>Gets the cold store in which to look for newer objects; null to look through the cores.</summary>
+    public ColdSettings? Store { get; init; }
+
+    /// <summary>Gets keys of the cold store.</summary>
+    public IReadOnlyList<byte[]> StoreKeys { get; init; } = [];
+
+    /// <summary>Gets whether the cold store is not used.</summary>
+    public bool WithoutCold { get; init; }
+
+    /// <summary>Returns the keys in a backup, which begin with the current one, and then those that were given.</summary>
+    public IReadOnlyList<byte[]> ColdKeysWith(OpenBackup backup) =>
+        [.. backup.ColdKeys.Concat(StoreKeys).DistinctBy(ColdKeys.FingerprintOf)];
 }
 
 /// <summary>Restores a domain whose cores have no state: a recovery from the backup's state, and then the upload of the rest.</summary>
@@ -33,7 +46,7 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
     public static RestoreOptions? FindBegun(DomainSession session, SignedText proposal) =>
         PendingRestore.Read(session) is { } pending && proposal.Kind == DecisionKind.Domain && proposal.Epoch == pending.Epoch
         && DomainDescription.Parse(proposal.Text).Domain?.RestartState?.ToString() == pending.State
-            ? new(pending.Directory, pending.Identity, pending.SkipsDamaged)
+            ? new(pending.Directory, pending.Identity, pending.SkipsDamaged) { WithoutCold = pending.WithoutCold }
             : null;
 
     /// <summary>Runs the restore. Returns whether it is complete.</summary>
@@ -50,10 +63,15 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
         else
             await BeginAsync(cancel);
         session.StopIfDryRun("upload the rest of the backup");
-        var hasEvents = await new RestoreUpload(session, backup).RunAsync(cancel);
+        var newer = PendingRestore.Read(session)?.Newer ?? NewerHistory.None;
+        var plan = newer.PlanFor(backup.Manifest);
+        var hasEvents = await new RestoreUpload(session, backup, options, plan).RunAsync(cancel);
         if (hasEvents) PendingRestore.Delete(session);
-        foreach (var line in backup.Manifest.Gaps()) session.Say(line);
-        var isWhole = hasEvents && backup.Manifest.Gaps().Count == 0;
+        foreach (var line in backup.Manifest.Gaps().Concat(newer.DescribeLeftOut(backup.Manifest))) session.Say(line);
+
+        // The last events of each channel had not been uploaded. A hole before a later object means that an object is lost.
+        var hasLostObjects = plan.Holes([]).Any(hole => hole.After is not null);
+        var isWhole = hasEvents && backup.Manifest.Gaps().Count == 0 && newer.LeftOut == 0 && !hasLostObjects;
         session.Show(isWhole ? "The domain is restored." : "The domain is running, but the restore is incomplete.");
         session.Show(
             "The ledger has a new origin. Keep the old policy for earlier proofs, and run: massif ledger policy --out FILE");
@@ -66,6 +84,7 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
     {
         string[] replaced = [.. options.NewKeys ? session.Domain.Members.Select(node => node.Id) : options.Lost.Distinct()];
         await new EmptyCores(session, backup, replaced).RequireAsync(cancel);
+        var newer = options.WithoutCold ? NewerHistory.None : await NewerHistory.FindAsync(session, backup, options, cancel);
         var id = session.ReadKey().Id;
         var made = new List<NewNode>();
         try
@@ -79,11 +98,17 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
 
             var (present, state) = (session.Domain, backup.State.For(session.Domain.Quorums));
             var nodes = made.Aggregate(present.Nodes, (all, one) => DomainEdit.Add(all, one.Node with { Since = present.Epoch + 1 }));
-            var next = DomainEdit.Restart(present, nodes, Digest.Of(state.Span), id, backup.Manifest.Attestation.ToNotes());
+            var notes = backup.Manifest.Attestation.ToNotes().ToList();
+            if (newer.Objects.Count > 0) notes.Add(FeedContinuation.NoteOf(newer.PlanFor(backup.Manifest).LastPosition));
+            var next = DomainEdit.Restart(present, nodes, Digest.Of(state.Span), id, notes);
             ListKeys(next);
+            foreach (var line in newer.DescribeLeftOut(backup.Manifest).Take(1)) session.Say($"WARNING: {line.TrimEnd(':')}.");
             session.StopIfDryRun(DomainDifference.Between(present, next).Prepend($"restore the domain from {options.Directory}"));
             new PendingRestore(present.Epoch, $"{next.RestartState}", options.Directory, options.Identity, options.SkipsDamaged)
-                .Write(session);
+            {
+                Newer = newer,
+                WithoutCold = options.WithoutCold,
+            }.Write(session);
             using var client = new RestartClient(session.Client);
             var delivery = new RestartDelivery(session, client, next, state, new Dictionary<string, string>());
             var change = new DomainChange(session, options.Yes) { Send = delivery.SendAsync, OnProposed = delivery.Keep };

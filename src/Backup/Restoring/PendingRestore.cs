@@ -13,6 +13,12 @@ namespace Massif.Backup;
 /// <param name="SkipsDamaged">Whether damaged files are skipped.</param>
 internal sealed record PendingRestore(uint Epoch, string State, string Directory, string? Identity = null, bool SkipsDamaged = false)
 {
+    /// <summary>Gets what the cold store had beyond the backup; null if release 0.3.0 began the restore.</summary>
+    public NewerHistory? Newer { get; init; }
+
+    /// <summary>Gets whether the cold store is not used.</summary>
+    public bool WithoutCold { get; init; }
+
     public static PendingRestore? Read(DomainSession session) =>
         File.Exists(PathIn(session)) ? ApiJson.TryRead<PendingRestore>(File.ReadAllBytes(PathIn(session))) : null;
 

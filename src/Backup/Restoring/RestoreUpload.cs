@@ -7,7 +7,6 @@ using Massif.Archive;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Ledger;
-using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Healing;
 using Massif.Reb.Protocol;
 using static System.FormattableString;
@@ -15,7 +14,7 @@ using static System.FormattableString;
 namespace Massif.Backup;
 
 /// <summary>Gives the cores of a restored epoch their ledger, evidence and events. They verify all of it against the state.</summary>
-internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
+internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, RestoreOptions options, RestorePlan newer)
 {
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(2), Pause = TimeSpan.FromMilliseconds(100);
 
@@ -32,8 +31,12 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
         session.Show(
             $"Restored the state and {BackupSummary.Count(Manifest.Point.LedgerSize, "ledger entry", "ledger entries")}.");
         await SendEvidenceAsync(cores, cancel);
-        var hasObjects = await SendColdAsync(cores, cancel);
-        var hasEvents = await SendEventsAsync(cores, client, cancel) & await ConfirmColdAsync(client, hasObjects, cancel);
+        var cold = new ColdRestore(session, backup, options, newer);
+        var missing = new MissingPeriods(session, Manifest, newer);
+        await cold.SendAsync(cores, cancel);
+        await missing.WriteOffHolesAsync(client, cancel);
+        var hasEvents = await SendEventsAsync(cores, client, cancel) & await cold.ConfirmAsync(client, cancel);
+        await missing.WriteOffOutageAsync(cancel);
         await ConfirmEvidenceAsync(client, cancel);
         await new LedgerClient(client, session.Domain).GetCheckpointAsync(cancel);
         foreach (var failure in cores.Failures())
@@ -110,50 +113,6 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
         }
     }
 
-    // Before the events, which then fill only what is left. A lost object must not keep the others from being restored.
-    private async Task<bool> SendColdAsync(CoreUploads cores, CancellationToken cancel)
-    {
-        var errors = new ConcurrentDictionary<string, string?>();
-        foreach (var body in Manifest.PartsOf(Part.Cold).Reverse().Select(backup.Read))
-        {
-            await cores.EachAsync(
-                async (core, end) =>
-                {
-                    var response = await cores.PostAsync(core, ColdApi.Restore.Path, body, end);
-                    if (response is { Bytes: null, IsTransient: false }) errors.TryAdd(core, response.Error);
-                    return response.IsTransient ? response : null;
-                },
-                cancel);
-        }
-
-        foreach (var (core, error) in errors) session.Say($"WARNING: {core}: {error}.");
-        return errors.Count <= session.Domain.Quorums.Faults;
-    }
-
-    private async Task<bool> ConfirmColdAsync(VotingClient client, bool hasObjects, CancellationToken cancel)
-    {
-        if (Manifest.PartsOf(Part.Cold).ToList() is not [_, ..] parts) return true;
-        var ranges = await new ArchiveClient(client).GetRangesAsync(cancel);
-        var needs = await new ColdPeers(client, session.Domain).ListChannelsAsync(cancel);
-        var lacking = parts.Where(part => (ulong)part.First < FirstOf(part.Only, ranges))
-            .SelectMany(part => Encoding.UTF8.GetString(backup.Read(part).Span).Split('\n').Select(line => ColdObject.Parse(line)!)
-                .Where(entry => entry.First < FirstOf(part.Only, ranges))).ToList();
-        var restored = parts.Sum(part => part.Count ?? 0) - lacking.Sum(entry => entry.Events);
-        session.Show($"Restored {(hasObjects ? "" : "at most ")}{BackupSummary.Count(restored, "event", "events")} in the cold tier.");
-        var lost = lacking.Where(entry => entry.Ordered / 1_000_000 >= needs.GetValueOrDefault(entry.Channel).ToUnixTimeMilliseconds())
-            .Sum(entry => entry.Events);
-        if (lost > 0)
-        {
-            session.Say(Invariant($"{lost:N0} cold events are not searchable. The cores need the store, keys and channels that they had ")
-                + "before. Correct that, and run this command again.");
-        }
-
-        return hasObjects && lost == 0;
-    }
-
-    private ulong FirstOf(string? channel, IReadOnlyList<ArchiveResponse> ranges) => new Votes(session.Domain.Quorums.Faults).Lowest(
-        ranges.Select(range => channel is null ? range.First : range.Channels?.GetValueOrDefault(channel, range.First) ?? range.First));
-
     private async Task<bool> SendEventsAsync(CoreUploads cores, VotingClient client, CancellationToken cancel)
     {
         var missing = new ConcurrentDictionary<string, ulong>();
@@ -195,7 +154,8 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup)
     private bool ReportEvents(List<Part> parts, IReadOnlyList<ArchiveResponse> ranges, bool hasExpired)
     {
         var total = parts.Sum(part => part.Count ?? 0);
-        var searchable = parts.Where(part => (ulong)part.First >= FirstOf(part.Only, ranges)).Sum(part => part.Count ?? 0);
+        var from = new SearchableFrom(ranges, new(session.Domain.Quorums.Faults));
+        var searchable = parts.Where(part => (ulong)part.First >= from.Of(part.Only)).Sum(part => part.Count ?? 0);
         session.Show(searchable == total
             ? $"Restored {BackupSummary.Count(total, "event", "events")}."
             : Invariant($"Restored at least {searchable:N0} of {total:N0} events. Older ones can be read with: massif archive export"));

@@ -3,11 +3,8 @@ using System.Globalization;
 using System.Text;
 using Massif.Admin;
 using Massif.Archive;
-using Massif.Archive.Search;
 using Massif.Backup;
-using Massif.Cep;
 using Massif.Client;
-using Massif.Client.Queries;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
@@ -18,9 +15,6 @@ namespace Massif.Cli;
 /// <summary><c>massif archive</c>: backs up or offloads the stored events, and reads a backup.</summary>
 internal static class ArchiveCommand
 {
-    private static readonly QueryAdvice Advice = new(
-        "Select the time range with --since and --until.", "To aggregate, pipe the output into another program.");
-
     /// <summary>Creates the command.</summary>
     public static Command Create() => new("archive", "Set the retention of events, back them up or offload them, or handle lost history.")
     {
@@ -110,52 +104,30 @@ internal static class ArchiveCommand
     {
         var directory = new Argument<string>("DIR") { Description = "A backup of the domain or of the archive." };
         var identity = DomainBackupCommands.IdentityOption();
-        var where = new Argument<string?>("CONDITION")
-        {
-            Description = "As for massif search. Default: all events.",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        where.Validators.Add(result =>
-        {
-            if (result.Tokens is [{ Value: var text }] && TypedCondition.ErrorIn(text, Advice) is { } error)
-                result.AddError($"CONDITION: {Output.Printable(error)}");
-        });
-        var since = PastTime.Option(
-            "--since", "Match events from this time on: 7d, 12h, 30m, or a timestamp such as 2026-12-01T08:00:00Z.");
-        var until = PastTime.Option("--until", "Match events before this time.");
+        var selection = new ExportSelection();
         var command = new Command(
             "export",
             "Print the events of a backup as JSON, one per line, oldest first. It needs no domain, and checks only the checksums.\n\n" +
             "Exit status:\n0: All matching events were printed.\n1: The backup is damaged or unreadable, or refers to a cold tier.\n" +
             "2: Invalid arguments.")
         {
-            directory, where, since, until, identity,
+            directory,
         };
+        selection.AddTo(command);
+        command.Add(identity);
         command.SetAction((parse, cancel) =>
         {
-            var filter = default(EventFilter);
-            if (TypedCondition.Of(parse.GetValue(where), Advice, parse) is { } condition
-                && !EventFilter.TryParseSearch(condition, out filter, out var error))
-            {
-                throw new ArgumentException(error);
-            }
-
-            if (filter?.Lists.Any() == true) throw new ArgumentException("listed_in needs the lists of a domain; use massif search.");
+            var question = selection.Read(parse);
             var path = parse.GetValue(directory)!;
             var output = PipeOutput.Of(parse);
-            var question = new SearchQuestion(1, long.MaxValue)
-            {
-                Where = filter,
-                Since = NanosecondsOf(parse.GetValue(since)) ?? long.MinValue,
-                Until = NanosecondsOf(parse.GetValue(until)) ?? long.MaxValue,
-            };
             if (EventExport.IsDomainBackup(path))
             {
                 var (gaps, hasCold) = EventExport.Run(path, parse.GetValue(identity), question, Write, cancel);
                 foreach (var gap in gaps) parse.InvocationConfiguration.Error.WriteLine($"WARNING: The backup has a gap. {gap}");
                 if (!hasCold) return Task.FromResult(ExitCodes.Ok);
                 parse.InvocationConfiguration.Error.WriteLine(
-                    "The events in the cold tier were left out, because the backup only refers to them. Read them with: massif search");
+                    "The events in the cold tier were left out, because the backup only refers to them. "
+                    + "Read them with: massif cold export");
                 return Task.FromResult(ExitCodes.Failed);
             }
 
@@ -172,7 +144,4 @@ internal static class ArchiveCommand
         });
         return command.WithExamples("massif archive export /mnt/backup/massif \"source.ip == 10.0.0.5\" --since 400d");
     }
-
-    private static long? NanosecondsOf(DateTimeOffset? time) =>
-        time is { } given ? long.CreateSaturating((Int128)(given - DateTimeOffset.UnixEpoch).Ticks * 100) : null;
 }

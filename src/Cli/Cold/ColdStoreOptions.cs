@@ -12,7 +12,12 @@ internal sealed class ColdStoreOptions
         HelpName = "URL",
     };
 
-    private readonly Option<string[]> _keys = new("--key") { Description = "A file with a key of the store. Repeatable.", HelpName = "FILE" };
+    private readonly Option<string[]> _keys = new("--key")
+    {
+        Description = "A file with a key of the cold store. Repeatable.",
+        HelpName = "FILE",
+    };
+
     private readonly Option<string?> _endpoint = new("--endpoint") { Description = "The S3 server. Default: AWS.", HelpName = "URL" };
     private readonly Option<string?> _region = new("--region") { Description = "The region of the bucket.", HelpName = "NAME" };
     private readonly Option<bool?> _pathStyle = new("--path-style")
@@ -39,16 +44,18 @@ internal sealed class ColdStoreOptions
             command.Add(option);
         command.Validators.Add(result =>
         {
-            if (result.GetValue(_store) is { } store && UrlOf(store) is null)
+            if (TextOf(_store) is { } store && UrlOf(store) is null)
                 result.AddError("--store must be s3://BUCKET/PREFIX, file:///PATH or a directory. A server belongs in --endpoint.");
-            if (result.GetValue(_endpoint) is { } endpoint && S3Syntax.EndpointOf(endpoint) is null)
+            if (TextOf(_endpoint) is { } endpoint && S3Syntax.EndpointOf(endpoint) is null)
                 result.AddError($"--endpoint must be {S3Syntax.EndpointFormat}.");
-            if (result.GetValue(_region) is { } region && S3Syntax.RegionOf(region) is null)
+            if (TextOf(_region) is { } region && S3Syntax.RegionOf(region) is null)
                 result.AddError("--region must be a region such as eu-central-1.");
-            if (result.GetValue(_accessKey) is null != result.GetValue(_secretKey) is null)
+            if ((TextOf(_accessKey) is null) != (TextOf(_secretKey) is null))
                 result.AddError("--access-key-file and --secret-key-file require each other.");
-            if (result.GetValue(_token) is not null && result.GetValue(_accessKey) is null)
+            if (TextOf(_token) is not null && TextOf(_accessKey) is null)
                 result.AddError("--session-token-file requires --access-key-file.");
+
+            string? TextOf(Option option) => result.GetResult(option)?.Tokens is [.., var last] ? last.Value : null;
         });
     }
 
@@ -67,12 +74,14 @@ internal sealed class ColdStoreOptions
     public IReadOnlyList<byte[]> ReadKeys(ParseResult parse) =>
         [.. (parse.GetValue(_keys) ?? []).Select(ColdKeys.ReadFile).DistinctBy(ColdKeys.FingerprintOf)];
 
-    private static Option<string?> FileOption(string name, string description) => new(name) { Description = description, HelpName = "FILE" };
+    private static Option<string?> FileOption(string name, string description) =>
+        new(name) { Description = description, HelpName = "FILE" };
 
     private static string? UrlOf(string text)
     {
         if (text.Length == 0) return null;
-        if (!text.Contains("://", StringComparison.Ordinal)) return $"file://{Path.GetFullPath(text).Replace("%", "%25", StringComparison.Ordinal)}";
+        if (!text.Contains("://", StringComparison.Ordinal))
+            return $"file://{Path.GetFullPath(text).Replace("%", "%25", StringComparison.Ordinal)}";
         var url = text.TrimEnd('/');
         var isValid = url.Split('/', 4) switch
         {

@@ -87,15 +87,21 @@ internal static class DomainBackupCommands
         var skip = new Option<bool>("--skip-damaged") { Description = "Restore what is intact of a damaged backup." };
         var store = new ColdStoreOptions(isRequired: false);
         var domain = OperatorAccess.DomainOption();
+        var withoutCold = new Option<bool>("--without-cold")
+        {
+            Description = "Do not use the cold store. Its events that are newer than the backup can then never be adopted.",
+        };
         var command = new Command(
             "restore",
             "Restore a domain whose cores have all lost their data. First restore the nodes with \"massif restore\" and start them, or " +
             "give them new keys. The whole backup is verified before anything changes, and a domain that is alive is never rolled back. " +
+            "The cores also adopt the cold objects that are newer than the backup. " +
             "If the command is interrupted, run it again.\n\n" +
-            "Exit status:\n0: The domain is restored, or the backup is complete.\n1: The backup is invalid or has a gap, or the restore " +
-            "is not finished.\n2: Invalid arguments or configuration.\n6: A proposal was written, which needs approval.")
+            "Exit status:\n0: The domain is restored, or the backup is complete.\n1: The backup is invalid or has a gap, newer cold " +
+            "objects are lost or left out, or the restore is not finished.\n" +
+            "2: Invalid arguments or configuration.\n6: A proposal was written, which needs approval.")
         {
-            directory, identity, verify, json, lost, newKeys, skip, domain, yes,
+            directory, identity, verify, json, lost, newKeys, skip, withoutCold, domain, yes,
         };
         store.AddTo(command);
         command.Validators.Add(result =>
@@ -111,6 +117,9 @@ internal static class DomainBackupCommands
                 Lost = parse.GetValue(lost) ?? [],
                 NewKeys = parse.GetValue(newKeys),
                 Yes = parse.GetValue(yes),
+                Store = store.Read(parse),
+                StoreKeys = store.ReadKeys(parse),
+                WithoutCold = parse.GetValue(withoutCold),
             };
             if (!parse.GetValue(verify)) return await RestoreAsync(session, options, cancel);
             var summary = await VerifyAsync(session, Open(session, options), store.Read(parse), store.ReadKeys(parse), cancel);

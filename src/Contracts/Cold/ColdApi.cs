@@ -79,15 +79,19 @@ public static class ColdApi
         };
 
     /// <summary>Gets <c>POST /v1/restore/cold</c>.</summary>
-    public static ApiEndpoint<Empty, Empty> Restore { get; } =
+    public static ApiEndpoint<ColdRestoreRequest, Empty> Restore { get; } =
         new("restoreColdObjects", "/v1/restore/cold", "Fill gaps of a restored archive with cold objects")
         {
             Body = "Entries of /v1/cold/objects, one per line.",
             MediaType = null,
-            Errors = [404, 409, 413],
+            Errors = [400, 404, 409, 413],
             RequiresAdmin = true,
         };
 }
+
+/// <summary>Says what a restore does with lost objects.</summary>
+/// <param name="Lost">Whether they are listed as damaged, or leave gaps that the backup's events can fill.</param>
+public sealed record ColdRestoreRequest([AllowedValues("damaged", "gap")] string Lost = "damaged");
 
 /// <summary>Selects cold objects.</summary>
 /// <param name="Last">Only those that end at or before this position.</param>

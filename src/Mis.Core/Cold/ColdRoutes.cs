@@ -32,11 +32,11 @@ internal sealed class ColdRoutes(ApiRouter api, Func<EventArchive?>? find, ColdS
         });
         Map(ColdApi.Confirm, (call, archive) =>
             api.SendJsonAsync(call.Context, service!.Confirm(archive.Cold!, call.Request.Run), call.Cancel));
-        Map(ColdApi.Restore, (call, archive) => RestoreAsync(call.Context, archive));
+        Map(ColdApi.Restore, (call, archive) => RestoreAsync(call.Context, archive, intactOnly: call.Request.Lost == "gap"));
     }
 
     // The seals could confirm the entries only after a download, so an administrator's word counts only in the epoch of a restore.
-    private async Task RestoreAsync(HttpContext context, EventArchive archive)
+    private async Task RestoreAsync(HttpContext context, EventArchive archive, bool intactOnly)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
         timeout.CancelAfter(TimeSpan.FromMinutes(2));
@@ -47,6 +47,7 @@ internal sealed class ColdRoutes(ApiRouter api, Func<EventArchive?>? find, ColdS
         if (archive.Range.Last < entries[0].Last) throw new IOException("the archive has not reached this position");
         var needs = archive.Cold!.Needs(Now);
         entries.RemoveAll(entry => entry.Ordered / 1_000_000 < needs.GetValueOrDefault(entry.Channel).ToUnixTimeMilliseconds());
+        if (intactOnly) entries = await archive.Cold.FindIntactAsync(entries, Now, timeout.Token);
         if ((await archive.Cold.AdoptAsync(entries, Now, timeout.Token)).Missing is { } missing)
             throw new InvalidDataException($"the cold object {missing.Name} is missing from its store, or altered");
         context.Response.StatusCode = StatusCodes.Status202Accepted;

@@ -28,6 +28,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     /// <summary>Gets the time from the start to the first sweep.</summary>
     public static TimeSpan FirstSweep { get; } = TimeSpan.FromMinutes(10);
 
+    /// <inheritdoc cref="ColdSigner.Sign"/>
+    public Func<ColdObject, CancellationToken, ColdSignature>? Sign { get; set; }
+
     /// <summary>Gets the clock.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
@@ -176,7 +179,8 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     /// <summary>Does a bounded piece of the work that is due. Returns whether there may be more.</summary>
     public bool Step(EventArchive archive, CancellationToken cancel)
     {
-        var hasWorked = archive.Cold!.Step(Time.GetUtcNow(), cancel);
+        archive.Cold!.Signatures.Sign = Sign;
+        var hasWorked = archive.Cold.Step(Time.GetUtcNow(), cancel);
         if (_adoptionError is not null && archive.Repair.FindGaps().Count == 0) _adoptionError = null;
         return hasWorked;
     }

@@ -4,7 +4,7 @@ using Massif.Contracts;
 
 namespace Massif.Mis.Core.Healing;
 
-/// <summary>Passes the events of a restore to the thread that repairs the archive, one upload at a time.</summary>
+/// <summary>Passes the events of a restore or adoption to the thread that repairs the archive, one upload at a time.</summary>
 internal sealed class ArchiveUploads
 {
     private Upload? _waiting;
@@ -12,9 +12,13 @@ internal sealed class ArchiveUploads
     /// <summary>Waits until the archive has taken what it lacks of a copy.</summary>
     /// <exception cref="InvalidDataException">The copy contradicts the ledger.</exception>
     /// <exception cref="IOException">The archive cannot take it yet.</exception>
-    public async Task<RestoredEvents> AddAsync(ArchiveSpan span, ArchiveCopy copy, CancellationToken cancel)
+    public Task<RestoredEvents> AddAsync(ArchiveSpan span, ArchiveCopy copy, CancellationToken cancel) =>
+        AddAsync(span, SourceOf(span, copy), cancel);
+
+    /// <summary>The same for any source that has a span.</summary>
+    public async Task<RestoredEvents> AddAsync(ArchiveSpan span, CopySource source, CancellationToken cancel)
     {
-        var upload = new Upload(span, copy, new(TaskCreationOptions.RunContinuationsAsynchronously));
+        var upload = new Upload(span, source, new(TaskCreationOptions.RunContinuationsAsynchronously));
         Volatile.Write(ref _waiting, upload);
         try
         {
@@ -28,14 +32,14 @@ internal sealed class ArchiveUploads
 
     /// <summary>Stores the waiting upload. Returns its result; null if there is none, or if it failed.</summary>
     /// <param name="archive">The archive.</param>
-    /// <param name="heal">Fills the gaps from one source. It throws if the copy cannot be verified.</param>
+    /// <param name="heal">Fills the gaps from one source. It throws if a trusted copy contradicts the ledger.</param>
     public RestoredEvents? Store(EventArchive archive, Action<CopySource> heal)
     {
-        if (Interlocked.Exchange(ref _waiting, null) is not var (span, copy, result)) return null;
+        if (Interlocked.Exchange(ref _waiting, null) is not var (span, source, result)) return null;
         try
         {
             if (archive.Range.Last < span.Last) throw new IOException("the archive has not reached this position");
-            heal(SourceOf(span, copy));
+            heal(source);
             var gaps = archive.Repair.FindGaps();
             var unfilled = gaps.Where(gap => gap.Last >= span.First && span.Channels.Includes(gap.Channels));
 
@@ -62,5 +66,5 @@ internal sealed class ArchiveUploads
         IsTrusted = true,
     };
 
-    private sealed record Upload(ArchiveSpan Span, ArchiveCopy Copy, TaskCompletionSource<RestoredEvents> Result);
+    private sealed record Upload(ArchiveSpan Span, CopySource Source, TaskCompletionSource<RestoredEvents> Result);
 }

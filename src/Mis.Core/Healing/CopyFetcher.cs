@@ -78,7 +78,7 @@ internal sealed class CopyFetcher(IReadOnlyList<CopySource> sources, int faults,
         return null;
 
         bool IsOnlyWitness(CopySource source) => source.IsOldest && source.Since < _firstEpoch
-            && seals.Locate(span.Last, cancel).IsEarlier && (span.Last <= _endOfSingleCore || absent + candidates.Count == sources.Count);
+            && seals.PrecedesLedger(span.Last, cancel) && (span.Last <= _endOfSingleCore || absent + candidates.Count == sources.Count);
     }
 
     private static ArchiveCopy Accept(List<Candidate> alike, ulong singleCoreUntil)

@@ -142,7 +142,8 @@ internal sealed partial class HealingService(
 
         void HealFrom(CopySource source)
         {
-            var only = new CopyFetcher([source], domain.Quorums.Faults, seals, OnRejected) { Throws = true };
+            // An untrusted source only guesses which gaps it can fill, so a rejected copy is no error.
+            var only = new CopyFetcher([source], domain.Quorums.Faults, seals, static (_, _) => { }) { Throws = source.IsTrusted };
             new ArchiveHealer(archive, only, tidy, _time) { OnStored = healer.OnStored, TriesAllHoles = true }.Heal(cancel);
         }
 

@@ -35,7 +35,7 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
         foreach (var (seal, items) in ledger().ReadSealsAsync(copy.First, cancel).ToBlockingEnumerable(cancel))
         {
             if (seal.First > span.Last) break;
-            if (seal.First > next) Skip(seal.First - 1); // Ordered at feature level 1.
+            if (seal.First > next) Skip(seal.First - 1); // Ordered at feature level 1, or skipped by a restore.
             if (items is null && seal.Count > 0) Skip(seal.Last);
             foreach (var item in items?.Where(item => item.Position >= copy.First && item.Position <= span.Last) ?? [])
             {
@@ -117,6 +117,11 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
         ledger().ReadSealsAsync(position, cancel).ToBlockingEnumerable(cancel).Select(one => one.Seal).FirstOrDefault() is { } seal
             ? (seal.First <= position, seal.First > position)
             : default;
+
+    /// <summary>Returns whether a position is before the first seal. Those that a restore has skipped have no seal either.</summary>
+    /// <exception cref="LedgerGapException">The ledger is not available.</exception>
+    public bool PrecedesLedger(ulong position, CancellationToken cancel) =>
+        ledger().ReadSealsAsync(0, cancel).ToBlockingEnumerable(cancel).Select(one => one.Seal).FirstOrDefault()?.First > position;
 
     private static IEnumerable<PlacedBatch[]> ByPosition(ArchiveCopy copy) =>
         copy.Batches.GroupBy(part => part.Position).Select(parts => parts.ToArray());

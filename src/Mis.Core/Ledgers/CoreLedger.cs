@@ -4,6 +4,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Ledger;
+using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Healing;
 using Massif.Storage;
@@ -100,6 +101,23 @@ public sealed class CoreLedger : IDisposable
         return statement with { Statement = [.. lines.Select(line => $"{line}")] };
     }
 
+    /// <summary>Signs a cold object under the origin of the replicated state. That of the copy may lag behind a restart.</summary>
+    /// <exception cref="LedgerGapException">The origin is about to change.</exception>
+    internal ColdSignature Sign(ColdObject entry, ICoreReadModel model, CancellationToken cancel)
+    {
+        var origin = model.QueryAsync(state => state.Ledger!.SettledOrigin, cancel).GetAwaiter().GetResult()
+            ?? throw new LedgerGapException("objects cannot be signed before the domain has begun its new epoch");
+        return ColdSigning.Sign(Domain.Name, origin, _config.Self.Id, _config.Keys.Signature, entry);
+    }
+
+    /// <summary>Returns the ledger once its copy has been checked against the replicated state.</summary>
+    /// <exception cref="LedgerGapException">It has not been checked yet.</exception>
+    internal LedgerReader ReadChecked() =>
+        Scrubber.IsChecked ? Current.Reader : throw new LedgerGapException("this core is checking its copy");
+
+    /// <summary>Gets the domain in its current epoch.</summary>
+    internal DomainDescription Domain => _config.Domain;
+
     /// <summary>Gets or sets the function that returns the core's archive, which has the events under older seals.</summary>
     internal Func<EventArchive?> Archive { get; set; } = static () => null;
 
@@ -116,7 +134,7 @@ public sealed class CoreLedger : IDisposable
     internal HealingService CreateHealing(ILogger logger) => Healing = new(
         _config.Domain,
         [.. CopySource.OfCores(_client, _config.Domain).Where(core => core.Name != _config.Self.Id)],
-        () => Scrubber.IsChecked ? Current.Reader : throw new LedgerGapException("this core is checking its copy"),
+        ReadChecked,
         _config.Options.Core!.Archive?.RestoreFrom,
         logger)
     {

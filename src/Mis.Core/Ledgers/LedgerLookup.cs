@@ -1,6 +1,7 @@
 using System.Text;
 using Massif.Cep;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
 using Massif.Mis.Core.Api;
@@ -18,8 +19,12 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
     private readonly LedgerReader _reader = ledger.Current.Reader;
 
     private string Absent => ledger.Scrubber is { IsChecked: true, Incomplete: 0 }
-        ? "the ledger has no alarm or event with this ID; it may have been erased, or be older than the ledger"
+        ? "the ledger has no alarm or event with this ID; it may have been erased, or be older than the ledger" + Unsealed
         : "the ID was not found, but the cores' copies are incomplete or still being checked; see: massif ledger status";
+
+    private string Unsealed => ledger.Domain.Has(Feature.SignedColdObjects)
+        ? ". Events that a restore took from the cold store, because they were newer than its backup, have lost their seals"
+        : "";
 
     /// <summary>Returns the indexes of the entries that may be about an alarm or an event, newest first.</summary>
     public async Task<IReadOnlyList<long>> FindEntriesAsync(string id, CancellationToken cancel)

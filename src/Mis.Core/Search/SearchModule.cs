@@ -64,6 +64,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             losses.Seals = seals.ListLossesAsync;
         }
 
+        if (core.Domain.Has(Feature.SignedColdObjects)) _cold.Sign = (entry, cancel) => ledger.Ledger!.Sign(entry, model, cancel);
         var keeper = new ArchiveKeeper(model, settings, TimeProvider.System, core.Logger)
         {
             Shared = shared,
@@ -99,6 +100,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         api.Map(LossApi.Losses, call => LossReporter.RespondAsync(_losses, api, call));
         new ColdRoutes(api, Archive, _cold).Map();
         new ArchivePreviewRoute(api, _config, Archive).Map();
+        new AdoptionRoutes(api, Archive, _cold, ledger.Ledger).Map();
     }
 
     private static IEnumerable<Metric> LagMetrics(ArchiveReport archive)

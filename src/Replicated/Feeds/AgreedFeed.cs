@@ -55,6 +55,9 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
     /// <summary>Gets or sets the epoch that new links of the hash chain name; null below feature level 3.</summary>
     internal uint? ChainEpoch { get; set; }
 
+    /// <summary>Gets or sets the position after which a restore continues the feed in this epoch; 0 for none.</summary>
+    internal ulong Continuation { get; set; }
+
     /// <summary>Gets the link to the record that ends at <see cref="Head"/> (F8).</summary>
     public FeedLink Link => _state.Link is { } link ? FeedLink.Read(link) : default;
 
@@ -93,7 +96,7 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
     /// replica has the state with which the epoch began, also before the first cut.
     /// </summary>
     public (uint Epoch, ulong Position) LastRestart =>
-        _restartedIn > _state.RestartEpoch ? (_restartedIn, Head) : (_state.RestartEpoch, _state.RestartPosition);
+        _restartedIn > _state.RestartEpoch ? (_restartedIn, Math.Max(Head, Continuation)) : (_state.RestartEpoch, _state.RestartPosition);
 
     /// <inheritdoc />
     public override bool LeavesOutEmptyState => false;
@@ -163,6 +166,9 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
         Add(OutputItemKind.Fault, fault.ToJson());
         Ledger?.Add(fault);
     }
+
+    /// <summary>Leaves out the positions up to one, before the first entry of a restored epoch.</summary>
+    internal void ContinueAfter(ulong position) => _state.Next = position + 1;
 
     /// <summary>Replaces the outputs. New ones that begin now start behind the entries of this cut.</summary>
     internal void Replace(OutputList outputs, long version)

@@ -13,6 +13,8 @@ internal static class ReplicatedFeeds
         feed.ChainEpoch = state.Domain.Has(Feature.FeedChain) ? state.Domain.Epoch : null;
         feed.Late = state.Domain.Has(Feature.Watermarks) ? new(state.Domain, state.Counters) : null;
         feed.Ledger = state.Find<AgreedLedger>() is { } ledger ? new(state.Domain, ledger, state.Find<LedgerQuotas>()) : null;
+        feed.Continuation = FeedContinuation.PositionIn(state.Domain);
+        state.Find<AgreedLedger>()?.ContinueFeed = feed.ContinueAfter;
         feed.Topics = state.Find<AgreedTopics>();
         return new(
             null, [feed], [new OutputsHandler(state.Domain, feed)],

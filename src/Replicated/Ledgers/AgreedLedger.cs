@@ -36,6 +36,9 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     /// <summary>Gets the origin; null before the first cut.</summary>
     public string? Origin => _state.Origin;
 
+    /// <summary>Gets the origin; null also before the first cut after a restart, which changes it.</summary>
+    public string? SettledOrigin => IsEpochPending && domain.RestartedBy is not null ? null : Origin;
+
     /// <summary>Gets the number of leaves.</summary>
     public long Size => _edge.Size;
 
@@ -48,6 +51,9 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
 
     /// <summary>Gets the agreed time of the latest cut.</summary>
     internal long Time => _state.Time;
+
+    /// <summary>Gets or sets the function that makes the feed continue after a position.</summary>
+    internal Action<ulong> ContinueFeed { get; set; } = static _ => { };
 
     private bool IsEpochPending => _state.Epoch != domain.Epoch;
 
@@ -135,6 +141,8 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     private void BeginEpoch()
     {
         var (record, previous) = (EpochRecord.Of(domain).ToBytes(), Origin);
+        var continuation = FeedContinuation.PositionIn(domain);
+        string[] skipped = continuation > position() ? [Invariant($"{continuation}")] : [];
         _state.Epoch = domain.Epoch;
         if (previous is null) _state.First = position() + 1;
         // A disaster recovery can drop leaves that were signed. Their indexes are used again, so the log needs a new identity.
@@ -143,10 +151,20 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
             var seed = Digest.Of([.. record, .. Encoding.ASCII.GetBytes(Invariant($"{domain.RestartState} {_state.Time}"))]);
             (_state.Origin, _state.SealedSize) = (Invariant($"massif/{domain.Name}/{seed.A:x16}"), 0);
             store?.Begin(_state.Origin, 0, _edge);
-            if (previous is not null) Append(LeafKind.Restart, [previous, Invariant($"{Size}"), Base64Text.Of(_edge.ComputeRoot())], []);
+            if (previous is not null)
+                Append(LeafKind.Restart, [previous, Invariant($"{Size}"), Base64Text.Of(_edge.ComputeRoot()), .. skipped], []);
         }
 
         Add(LeafKind.Epoch, [Invariant($"{domain.Epoch}")], record);
+        if (continuation > position()) SkipTo(continuation);
+    }
+
+    // A seal says that it lists all batches at its positions, so none may cover those that a restore leaves to cold objects.
+    private void SkipTo(ulong continuation)
+    {
+        Close();
+        ContinueFeed(continuation);
+        _state.First = continuation + 1;
     }
 
     private void Close()

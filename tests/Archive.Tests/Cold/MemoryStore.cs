@@ -12,6 +12,9 @@ internal sealed class MemoryStore : IColdStore
     /// <summary>Gets the names whose version is behind a delete marker.</summary>
     public HashSet<string> Hidden { get; } = [];
 
+    /// <summary>Gets or sets names that only a listing of the whole store returns.</summary>
+    public IEnumerable<string> Unstored { get; set; } = [];
+
     public Func<Task> BeforeRead { get; set; } = () => Task.CompletedTask;
 
     public bool IsDown { get; set; }
@@ -57,7 +60,7 @@ internal sealed class MemoryStore : IColdStore
 
     public IAsyncEnumerable<(string Name, string? Version)> ListVersionsAsync(string prefix, CancellationToken cancel) =>
         Objects.Keys.Where(name => name.StartsWith(prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal)
-            .Select(name => (name, (string?)"1")).ToAsyncEnumerable();
+            .Concat(prefix.Length == 0 ? Unstored : []).Select(name => (name, (string?)"1")).ToAsyncEnumerable();
 
     public Task<string?> TestLockAsync(CancellationToken cancel) => Task.FromResult(LockError);
 

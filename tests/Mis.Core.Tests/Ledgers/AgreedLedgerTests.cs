@@ -102,6 +102,30 @@ public sealed class AgreedLedgerTests
         Assert.DoesNotContain(recovered.Leaves, one => one.Leaf.IsErasable);
     }
 
+    [Theory]
+    [InlineData(FeatureLevels.Level4, 50UL, 50UL)]
+    [InlineData(FeatureLevels.Level4, 1UL, 2UL)]
+    [InlineData(FeatureLevels.Level3, 50UL, 2UL)]
+    public void A_restore_continues_after_newer_cold_objects_and_no_seal_covers_those(int level, ulong noted, ulong continues)
+    {
+        string[] notes = ["restored from the backup of 2027-01-15T08:00:00Z", FeedContinuation.NoteOf(noted)];
+        var first = new Core(level: level);
+        var restored = new Core(epoch: 2, restart: Digest.Of([1]), level, notes);
+        first.Cut(Start, Batch("events"), Batch("events"));
+        restored.Restore(first);
+        restored.Cut(Start + Second);
+        restored.Cut(Start + Second + 1, Batch("events"));
+        restored.Cut(Start + (9 * Second));
+        Assert.Equal(continues + 2, restored.Test.Feed.Head); // The restart itself, and the batch.
+
+        var seals = restored.Leaves.Index().Where(one => one.Item.Leaf.Kind == LeafKind.Seal).Select(one => one.Index).ToList();
+        var ranges = seals.Select(index => new Seal(index, restored.Leaves[index].Leaf)).Select(seal => (seal.First, seal.Last));
+        (ulong, ulong)[] expected = continues == 2 ? [(1, 4)] : [(1, 2), (51, 52)];
+        Assert.Equal(expected, ranges);
+        Assert.Equal([1UL, 2UL, continues + 2], seals.SelectMany(restored.Sealed).Select(batch => batch.Position));
+        Assert.Equal(continues == 2 ? -1 : 50, restored.Leaves[0].Leaf.NumberAt(3));
+    }
+
     [Fact]
     public void Only_an_administrator_erases_and_only_entries_that_exist()
     {
@@ -154,17 +178,18 @@ public sealed class AgreedLedgerTests
         private ulong _seq;
         private long _time;
 
-        public Core(uint epoch = 1, Digest? restart = null)
+        public Core(uint epoch = 1, Digest? restart = null, int level = FeatureLevels.Level2, string[]? notes = null)
         {
             DomainNode Node(int index, string id, NodeRole role) =>
                 new(new((ushort)index), id, role, [], null, default, NodePublicKeys.None);
             var events = new DomainChannel("events", StreamClass.Bulk, ChannelPaths.One);
             DomainChannel[] channels = [events, events with { Name = "payments", Ledger = true }];
             DomainNode[] nodes = [Node(0, "core1", NodeRole.Core), Node(1, "edge1", NodeRole.Edge)];
-            var domain = new DomainDescription("test", 0, 0, 0, epoch, false, nodes, channels, new(), FeatureLevels.Level2)
+            var domain = new DomainDescription("test", 0, 0, 0, epoch, false, nodes, channels, new(), level)
             {
                 Operators = [new("admin", OperatorRole.Admin, null!), new("guest", OperatorRole.Analyst, null!)],
                 RestartState = restart,
+                RestartNotes = notes ?? [],
                 RestartedBy = restart is null ? null : "admin",
             };
             Test = new(domain, RuleFile.Parse("rules", Rules, new())!, this);

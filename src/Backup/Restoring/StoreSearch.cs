@@ -1,0 +1,151 @@
+using System.Collections.Concurrent;
+using System.Net;
+using Massif.Admin;
+using Massif.Archive;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Mis.Core.Cold;
+using static System.FormattableString;
+
+namespace Massif.Backup;
+
+/// <summary>Lists the objects that were ordered since a backup, through the empty cores or directly.</summary>
+/// <param name="session">The domain.</param>
+/// <param name="backup">The backup.</param>
+/// <param name="options">May name the store and its keys.</param>
+/// <param name="timeline">Tells the signatures of the domain's cores from others.</param>
+internal sealed class StoreSearch(DomainSession session, OpenBackup backup, RestoreOptions options, ColdTimeline timeline)
+{
+    // About three years of one channel, and 0.5 GB for each core. A faulty core could send objects without end.
+    private const int MaxObjects = 100_000;
+
+    // How long the last f cores may take after the others have finished.
+    private static readonly TimeSpan LongestAlone = TimeSpan.FromSeconds(30);
+
+    private readonly ConcurrentDictionary<string, string> _errors = new();
+    private volatile bool _hasColdCore;
+
+    private DateTimeOffset Since => backup.Manifest.Attestation.Time;
+
+    /// <summary>Returns the objects; none if the domain has no cold tier.</summary>
+    /// <exception cref="BackupException">The store cannot be listed.</exception>
+    public async Task<IReadOnlyList<FoundObject>> RunAsync(CancellationToken cancel)
+    {
+        if (!session.Domain.Has(Feature.ColdTier)) return [];
+        if (options.Store is { } given) return await ListDirectlyAsync(given, cancel);
+        await ColdRestore.GiveKeysAsync(session, options.ColdKeysWith(backup), cancel);
+        if (Merge(await ListThroughCoresAsync(cancel)) is { } objects) return objects;
+        if (ColdReferences.FindStore(session.Domain, url: null) is { } store && options.ColdKeysWith(backup).Count > 0)
+            return await ListDirectlyAsync(store, cancel);
+
+        var hasStore = _hasColdCore || session.Domain.Archive?.Cold is not null || backup.Manifest.ColdStore is not null
+            || backup.Manifest.PartsOf(Part.Cold).Any();
+        var causes = _errors.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => $"{one.Key}: {one.Value}");
+        return hasStore ? throw Unlisted(string.Join("; ", causes.DefaultIfEmpty("the cores list different objects"))) : [];
+    }
+
+    private static BackupException Unlisted(string cause) => new(
+        $"the cold store, which may have events newer than the backup, cannot be listed ({cause}). Nothing was changed. Repair that, "
+        + "or name the store with --store and --key. To go on without it, add --without-cold; its newer events can then never be adopted");
+
+    private static BackupException TooMany() => new(Invariant($"more than {MaxObjects:N0} objects are newer than the backup"));
+
+    // A directory that is not mounted looks like a store in which nothing is newer.
+    private void RequireNotEmpty(long names)
+    {
+        if (names == 0 && backup.Manifest.PartsOf(Part.Cold).Any())
+            throw new IOException("it is empty, but the backup lists objects in it");
+    }
+
+    private async Task<IReadOnlyList<FoundObject>> ListDirectlyAsync(ColdSettings settings, CancellationToken cancel)
+    {
+        try
+        {
+            using var store = ColdStores.Open(settings);
+            var keys = options.ColdKeysWith(backup);
+            var inventory = new ColdInventory(new(store, () => keys) { Domain = session.Domain.Name })
+            {
+                Since = Since,
+                IsKnown = timeline.Knows,
+            };
+            if (keys.Count == 0) throw new IOException("its key is missing");
+            var objects = await inventory.ScanAsync(cancel).Where(ColdListings.MayHaveEvents).Take(MaxObjects + 1).ToListAsync(cancel);
+            RequireNotEmpty(inventory.Names);
+            return objects.Count <= MaxObjects ? objects : throw TooMany();
+        }
+        catch (IOException failure)
+        {
+            throw Unlisted(failure.Message);
+        }
+    }
+
+    private async Task<List<List<FoundObject>>> ListThroughCoresAsync(CancellationToken cancel)
+    {
+        using var client = session.Connect();
+        using var late = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        var enough = session.Domain.Replicas.Count - session.Domain.Quorums.Faults;
+        var ended = 0;
+        var lists = await Task.WhenAll(session.Domain.Replicas.Select(async core =>
+        {
+            try
+            {
+                return await ListAsync(new(client), core.Id, late.Token);
+            }
+            catch (Exception failure) when (failure is IOException or OperationCanceledException && !cancel.IsCancellationRequested)
+            {
+                _errors[core.Id] = failure is IOException ? failure.Message : "it is too slow";
+                return null;
+            }
+            finally
+            {
+                if (Interlocked.Increment(ref ended) == enough) late.CancelAfter(LongestAlone);
+            }
+        }));
+        return [.. lists.OfType<List<FoundObject>>()];
+    }
+
+    private async Task<List<FoundObject>> ListAsync(BackupClient cores, string core, CancellationToken cancel)
+    {
+        var path = ColdAdoptionApi.Scan.PathFor(new(Guid.NewGuid().ToString("N"), Since.ToUnixTimeSeconds()));
+        var objects = new List<FoundObject>();
+        while (objects.Count <= MaxObjects)
+        {
+            var response = await cores.PostAsync(core, path, default, cancel);
+            if (response.Bytes is not null || response.Status == HttpStatusCode.ServiceUnavailable) _hasColdCore = true;
+            var page = response.As<ColdScanResponse>() ?? throw new IOException(response.Error ?? "its response is malformed");
+            objects.AddRange(page.Objects.Select(ColdListings.Read)
+                .Select(found => found with { Signatures = [.. found.Signatures.Where(timeline.Knows).Distinct()] }));
+            if (!page.IsComplete) continue;
+            RequireNotEmpty(page.Names);
+            return objects;
+        }
+
+        throw TooMany();
+    }
+
+    /// <summary>Returns what f + 1 cores list; null if too few have responded.</summary>
+    /// <remarks>Each core may have a store of its own, so their signatures are put together.</remarks>
+    private List<FoundObject>? Merge(List<List<FoundObject>> lists)
+    {
+        var votes = new Votes(session.Domain.Quorums.Faults);
+        var merged = votes.GroupItems(lists, KeyOf).Select(alike => alike.First() with
+        {
+            Entry = alike.Key.Entry,
+            Signatures = [.. alike.SelectMany(found => found.Signatures).Distinct()],
+        }).ToList();
+        var unconfirmed = lists.SelectMany(list => list).ExceptBy(merged.Select(KeyOf), KeyOf).ToList();
+        var hasCorrectMajority = lists.Count >= session.Domain.Replicas.Count - votes.Faults;
+        if (lists.Count < votes.OneCorrect || (unconfirmed.Count > 0 && !hasCorrectMajority)) return null;
+        if (unconfirmed.Count > 0)
+        {
+            session.Say(Invariant($"WARNING: {unconfirmed.Count:N0} newer cold objects are left out, because too few cores list them. ")
+                + "If each core has its own store, see: massif cold ls");
+        }
+
+        return merged;
+
+        static (string Stem, ColdObject? Entry) KeyOf(FoundObject found) =>
+            (found.Name[..(found.Name.LastIndexOf('-') + 1)], found.Entry?.Unplaced());
+    }
+}

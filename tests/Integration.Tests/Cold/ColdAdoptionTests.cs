@@ -1,0 +1,148 @@
+using System.Text.Json;
+using Massif.Archive;
+using Massif.Domain;
+using Massif.Integration.Tests.BadDays;
+using Massif.Integration.Tests.Cli;
+
+namespace Massif.Integration.Tests.Cold;
+
+/// <summary>The history comes back from a cold store that no catalog and no backup lists.</summary>
+[Collection(BadDaysCollection.Name)]
+[Trait(Tier.Name, Tier.System)]
+public sealed class ColdAdoptionTests
+{
+    [Fact]
+    public async Task A_restore_adopts_the_newer_objects_of_all_channels_records_what_is_missing_and_can_be_backed_up()
+    {
+        await using var rig = new RestoreRig(options => options, domain => Configure(domain, "channels: [{name: payments, days: 90}], "));
+        var it = rig.It;
+        await rig.StartAsync();
+        await AddPaymentsAsync(rig);
+        var early = await OffloadAsync(rig, "early");
+        var before = await rig.SendAsync("before", 20); // Its object also gets events from after the backup.
+        await rig.RunAsync("ledger", "policy", "--out", it.At("old-policy"));
+        await rig.RunAsync("ledger", "prove", RestoreRig.IdOf(early[0]), "--out", it.At("old.proof"));
+        await rig.RunAsync("domain", "backup", rig.Backup);
+        await rig.BackUpNodesAsync();
+        var payments = await OffloadAsync(rig, "payment");
+        var known = Objects(it);
+        await OffloadAsync(rig, "gone");
+        var lost = Objects(it).Except(known).ToList();
+        var newest = await OffloadAsync(rig, "newest");
+        await rig.LoseAsync(rig.Nodes);
+        lost.ForEach(File.Delete);
+
+        Directory.Move(it.At("cold"), it.At("unmounted"));
+        await rig.FailsAsync("--without-cold", "domain", "restore", rig.Backup, "--yes");
+        Directory.Move(it.At("unmounted"), it.At("cold"));
+        await rig.FailsAsync("Recorded as missing", "domain", "restore", rig.Backup, "--yes");
+        await ExpectAllAsync();
+        Assert.Equal(0, (await CommandLineTests.Run("verify", it.At("old.proof"), "--policy", it.At("old-policy"))).Code);
+        await rig.RunAsync("ledger", "prove", RestoreRig.IdOf(before[0]), "--out", it.At("before.proof"));
+        await rig.FailsAsync("have lost their seals", "ledger", "prove", RestoreRig.IdOf(newest[0]), "--out", it.At("newest.proof"));
+        await rig.RunAsync("ledger", "status");
+
+        var fresh = await rig.SendAsync("fresh", 20);
+        await rig.RunAsync("domain", "backup", it.At("second"));
+        await rig.LoseAsync(rig.Nodes);
+        await rig.RunAsync("domain", "restore", it.At("second"), "--yes");
+        await ExpectAllAsync();
+        Assert.Equal(fresh, await rig.SearchAsync("fresh"));
+
+        async Task ExpectAllAsync()
+        {
+            it.ReadDescription();
+            await it.ReadyAsync(rig.Nodes);
+            string[] expected = [.. early, .. before, .. payments, .. newest];
+            Assert.Equal(expected, await rig.SearchAsync("early or before or payment or newest"));
+        }
+    }
+
+    [Theory]
+    [InlineData(FeatureLevels.Level3)]
+    [InlineData(FeatureLevels.Level4)]
+    public async Task A_store_is_listed_verified_exported_and_adopted_after_the_loss_of_all_catalogs(int level)
+    {
+        await using var rig = new RestoreRig(options => options with { Replicas = 1, FeatureLevel = level }, domain => Configure(domain));
+        var it = rig.It;
+        await rig.StartAsync();
+        var events = (await OffloadAsync(rig, "first")).Concat(await OffloadAsync(rig, "second")).ToList();
+        await rig.RunAsync("domain", "rotate", "--yes"); // A restart then does not replay these events.
+        it.ReadDescription();
+        await it.InEpochAsync();
+        await it.StopHereAsync("core1");
+        Directory.Delete(Path.Combine(it.DataOf("core1"), "archive"), recursive: true);
+        foreach (var file in Directory.GetFiles(it.DataOf("core1"), "feed-*")) File.Delete(file);
+
+        string[] store = ["--store", it.At("cold"), "--key", it.At("key")];
+        string[] described = [.. store, "--description", Path.Combine(it.Home, "domain.yaml")];
+        var listed = await CommandLineTests.Run(["cold", "ls", .. described]);
+        Assert.Contains(level == FeatureLevels.Level4 ? " vouched" : " unvouched", listed.Output, StringComparison.Ordinal);
+        Assert.Equal(level == FeatureLevels.Level4 ? 0 : 1, (await CommandLineTests.Run(["cold", "verify", .. described])).Code);
+        var exported = (await CommandLineTests.Run(["cold", "export", "first or second", .. store])).Output
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        Assert.Equal(events.Select(RestoreRig.IdOf), exported.Select(RestoreRig.IdOf));
+        Assert.All(exported, json => Assert.True(JsonElement.Parse(json).GetProperty("massif.unvouched").GetBoolean()));
+
+        await it.StartHereAsync("core1");
+        await it.ReadyAsync(rig.Nodes);
+        await rig.SendAsync("later", 1);
+        Assert.Empty(await rig.SearchAsync("first"));
+        Assert.Contains("Adopted 2 objects", await rig.RunAsync(["cold", "adopt", .. store]), StringComparison.Ordinal);
+        Assert.Equal(events, await rig.SearchAsync("first or second"));
+
+        var name = Objects(it)[0];
+        await File.WriteAllTextAsync($"{name[..^34]}{new string('0', 32)}-0", "garbage");
+        await rig.FailsAsync("massif cold export", ["cold", "adopt", .. store]);
+        Assert.Equal(1, (await CommandLineTests.Run(["cold", "verify", .. store])).Code);
+    }
+
+    [Fact]
+    public async Task Without_signatures_a_restore_names_the_newer_objects_and_they_are_never_adopted()
+    {
+        await using var rig = new RestoreRig(
+            options => options with { Replicas = 1, FeatureLevel = FeatureLevels.Level3 }, domain => Configure(domain));
+        var it = rig.It;
+        await rig.StartAsync();
+        var early = await OffloadAsync(rig, "early");
+        await rig.RunAsync("domain", "backup", rig.Backup);
+        await rig.BackUpNodesAsync();
+        await OffloadAsync(rig, "newer");
+        await rig.LoseAsync(rig.Nodes);
+        await rig.FailsAsync("massif cold export", "domain", "restore", rig.Backup, "--yes");
+        it.ReadDescription();
+        await it.ReadyAsync(rig.Nodes);
+        await rig.SendAsync("fresh", 20);
+        await rig.FailsAsync("massif cold export", "cold", "adopt", "--store", it.At("cold"), "--key", it.At("key"));
+        Assert.Equal(early, await rig.SearchAsync("early or newer"));
+    }
+
+    private static List<string> Objects(LiveDomain domain) =>
+        [.. Directory.GetFiles(domain.At("cold"), "*-*", SearchOption.AllDirectories).Order().OrderBy(ColdSignature.IsName)];
+
+    private static async Task<string[]> OffloadAsync(RestoreRig rig, string marker)
+    {
+        var events = await rig.SendAsync(marker, 20);
+        await rig.RunAsync("archive", "offload");
+        return events;
+    }
+
+    private static async Task AddPaymentsAsync(RestoreRig rig)
+    {
+        await rig.RunAsync("domain", "add", "channel", "payments", "--yes");
+        rig.It.ReadDescription();
+        await rig.It.InEpochAsync();
+        await rig.It.StopHereAsync("edge1");
+        await File.AppendAllTextAsync(rig.It.NodeFile("edge1"), "  pipeline: [{channel: payments, if: message contains payment}]\n");
+        await rig.It.StartHereAsync("edge1");
+        await rig.It.ReadyAsync("edge1");
+    }
+
+    private static void Configure(LiveDomain domain, string more = "")
+    {
+        Storage.AtomicFile.Write(domain.At("key"), new string('a', 64), isPrivate: true);
+        var archive = $"archive: {{{more}cold: {{url: 'file://{domain.At("cold")}', key_file: {domain.At("key")}}}}}";
+        foreach (var core in Directory.GetDirectories(Path.Combine(domain.Home, "nodes"), "core*"))
+            domain.Edit(Path.GetFileName(core), "\ncore:\n", $"\ncore:\n  {archive}\n");
+    }
+}

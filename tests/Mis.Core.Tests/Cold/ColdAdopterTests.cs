@@ -1,0 +1,130 @@
+using Massif.Archive;
+using Massif.Archive.Copies;
+using Massif.Contracts;
+using Massif.Mis.Core.Cold;
+using Massif.Mis.Core.Healing;
+using Massif.Mis.Core.Tests.Healing;
+using NSec.Cryptography;
+
+namespace Massif.Mis.Core.Tests.Cold;
+
+/// <summary>A core that has nothing gets the history back from the objects that lost cores have left.</summary>
+public sealed class ColdAdopterTests : IDisposable
+{
+    private const string Origin = "massif/test/0";
+
+    private static readonly Key Signer = Key.Create(SignatureAlgorithm.Ed25519);
+    private static readonly ColdTimeline Timeline = new(
+        "test", new Dictionary<string, ulong> { [Origin] = ulong.MaxValue },
+        [new(0, new HashSet<string> { ColdSigning.TextOf(Signer.PublicKey) })]);
+
+    private readonly TestHistory _history = new();
+    private readonly string _store = Directory.CreateTempSubdirectory("massif-cold-").FullName;
+
+    private ColdOptions Options => new(new DirectoryStore(_store), () => [new byte[32]]) { Domain = "test" };
+
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData(false, false)]
+    public async Task Signatures_or_seals_bring_everything_back(bool isSigned, bool keepsApart)
+    {
+        var expected = Offload(isSigned, keepsApart).Search();
+        if (isSigned) _history.ForgetSeals();
+        var core = Core(keepsApart, lacks: position => position < TestHistory.Last);
+        Assert.Equal([ColdVerdict.Adopted], (await AdoptAsync(core)).Distinct());
+        Assert.Equal(expected, core.Search());
+        Assert.Equal([ColdVerdict.Present], (await AdoptAsync(core)).Distinct());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_interrupted_adoption_is_completed_by_the_next(bool isSigned)
+    {
+        var expected = Offload(isSigned, keepsApart: true).Search();
+        var core = Core(keepsApart: true, lacks: _ => true);
+        await AdoptAsync(core, count: 9);
+        core.Reopen();
+        Assert.Equal([ColdVerdict.Adopted, ColdVerdict.Present], (await AdoptAsync(core)).Distinct().Order());
+        Assert.Equal(expected, core.Search());
+    }
+
+    [Fact]
+    public async Task A_channel_is_adopted_although_its_setting_was_put_back_only_later()
+    {
+        var expected = Offload(isSigned: true, keepsApart: true).Search();
+        _history.ForgetSeals();
+        var core = Core(keepsApart: false, lacks: position => position < TestHistory.Last - 1);
+        core.Reopen(options => options with { Channels = [new("payments", 30, null)] });
+        Assert.All(await AdoptAsync(core), verdict => Assert.True(verdict is ColdVerdict.Adopted or ColdVerdict.Present));
+        Assert.Equal(expected, core.Search());
+    }
+
+    [Fact]
+    public async Task The_key_alone_vouches_for_nothing()
+    {
+        Offload(isSigned: false, keepsApart: false, forges: true);
+        var core = Core(keepsApart: false, lacks: _ => true);
+        Assert.Equal([ColdVerdict.Abandoned], (await AdoptAsync(core)).Distinct());
+        _history.ForgetSeals();
+        Assert.Equal([ColdVerdict.Unvouched], (await AdoptAsync(core)).Distinct());
+        Assert.Equal(0, core.Archive.Range.Events);
+    }
+
+    [Fact]
+    public async Task Objects_beyond_the_retention_are_reported()
+    {
+        Offload(isSigned: true, keepsApart: false);
+        var core = Core(keepsApart: false, lacks: position => position < TestHistory.Last - 1);
+        core.Reopen(options => options with { Days = 1 });
+        Assert.Contains(ColdVerdict.Expired, await AdoptAsync(core));
+    }
+
+    public void Dispose()
+    {
+        _history.Dispose();
+        Directory.Delete(_store, recursive: true);
+    }
+
+    private ArchiveOptions Configure(ArchiveOptions options, bool keepsApart) =>
+        options with { HasSegments = true, Cold = Options, Channels = keepsApart ? [new("payments", 30, null)] : [] };
+
+    private TestCore Core(bool keepsApart, Func<ulong, bool> lacks) => _history.Core(lacks, options => Configure(options, keepsApart));
+
+    private TestCore Offload(bool isSigned, bool keepsApart, bool forges = false)
+    {
+        var core = _history.Core(
+            change: options => Configure(options, keepsApart),
+            alter: batch => forges ? TestHistory.Place(batch.Position, TestHistory.BatchOf(batch.Position, "forged")) : batch);
+        var tier = core.Archive.Cold!;
+        if (isSigned) tier.Signatures.Sign = (entry, _) => ColdSigning.Sign("test", Origin, "core1", Signer, entry);
+        tier.Offload(TestHistory.Last);
+        core.Tidy();
+        for (var steps = 0; tier.Step(_history.Clock.GetUtcNow(), default); steps++) Assert.True(steps < 500);
+        Assert.Equal(0, tier.Status.PendingBytes);
+        return core;
+    }
+
+    /// <summary>Offers the newest objects as the command does.</summary>
+    private async Task<List<ColdVerdict>> AdoptAsync(TestCore core, int count = int.MaxValue)
+    {
+        var adopter = new ColdAdopter(core.Archive, Fill, _history.Clock);
+        var inventory = new ColdInventory(Options);
+        var found = await inventory.ScanAsync(default).Take(count).ToListAsync();
+        var verdicts = (await adopter.AdoptAsync(found, Timeline, default)).ToList();
+        for (var i = 0; i < found.Count; i++)
+        {
+            if (verdicts[i] != ColdVerdict.Unvouched) continue;
+            var (span, copy) = inventory.OpenEvents().ReadCopies(found[i].Entry!, default).Single();
+            verdicts[i] = await adopter.AddSealedAsync(span, copy, _history.Seals(), default);
+        }
+
+        return [.. verdicts.Where((_, i) => found[i].Entry!.Events > 0)];
+
+        Task Fill(ArchiveSpan span, CopySource source, CancellationToken cancel)
+        {
+            core.Heal(source);
+            return Task.CompletedTask;
+        }
+    }
+}
