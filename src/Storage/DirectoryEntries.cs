@@ -8,8 +8,4 @@ public static class DirectoryEntries
     /// <summary>Makes created, renamed and deleted names durable.</summary>
     /// <exception cref="IOException">The disk has failed.</exception>
     public static void Sync(string directory) => Calls.SyncDirectory(directory);
-
-    /// <summary>Atomically gives a file a name, unless that is taken. The old name may remain.</summary>
-    /// <exception cref="IOException">The disk has failed.</exception>
-    public static void LinkIfAbsent(string file, string name) => FileCalls.LinkIfAbsent(file, name);
 }

@@ -58,17 +58,6 @@ internal class FileCalls
         return (drive.AvailableFreeSpace, drive.TotalSize);
     }
 
-    // File.Move checks first and renames afterward, so it can replace the file of another process.
-    public static void LinkIfAbsent(string file, string name)
-    {
-        const int NotPermitted = 1, Exists = 17, NotImplemented = 38, NotSupported = 95, WorkingDirectory = -100, NoReplace = 1;
-        var (from, to) = (Encoding.UTF8.GetBytes(file + '\0'), Encoding.UTF8.GetBytes(name + '\0'));
-        var result = Native.Link(from, to);
-        if (result != 0 && Marshal.GetLastPInvokeError() is NotPermitted or NotImplemented or NotSupported) // No hard links.
-            result = Native.Rename(WorkingDirectory, from, WorkingDirectory, to, NoReplace);
-        if (result != 0 && Marshal.GetLastPInvokeError() != Exists) throw Failure("link", name);
-    }
-
     private static SafeFileHandle OpenDirectory(string directory)
     {
         var path = Encoding.UTF8.GetBytes(directory + '\0');
@@ -113,13 +102,5 @@ internal class FileCalls
         [DllImport("libc", EntryPoint = "open", SetLastError = true)]
         [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
         public static extern int Open(byte[] path, int flags);
-
-        [DllImport("libc", EntryPoint = "link", SetLastError = true)]
-        [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
-        public static extern int Link(byte[] from, byte[] to);
-
-        [DllImport("libc", EntryPoint = "renameat2", SetLastError = true)]
-        [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
-        public static extern int Rename(int fromDirectory, byte[] from, int toDirectory, byte[] to, int flags);
     }
 }

@@ -8,13 +8,18 @@ namespace Massif.Archive;
 /// <remarks>
 /// The first object creates the store with its subdirectory <c>.massif</c>, which holds unfinished objects. Where that is missing later,
 /// the file system is not mounted: no object counts as lost, and none is written to the mount point.
+/// Other cores and the file server can write the directory, so nothing below it is reached by a path. A link or special file in place of
+/// an object is an empty object, which is damaged and keeps its name taken. One in place of a directory is an outage of what is below it.
 /// </remarks>
 public sealed class DirectoryStore(string path) : IColdStore
 {
     private const int MaxThreads = 16;
     private const int MinBytesPerSecond = 256 * 1024;
     private const int NamesPerPage = 1000;
-    private static readonly TimeSpan AbandonedAfter = TimeSpan.FromHours(1);
+    private const int MaxDepth = 16; // Each level of a listing holds two descriptors.
+    private const int MaxStagedNames = 10_000; // Garbage must not slow down every upload.
+    private const int AbandonedAfterSeconds = 3600;
+    private const string Staging = ".massif";
 
     private readonly string _root = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
     private readonly SemaphoreSlim _threads = new(MaxThreads);
@@ -29,29 +34,20 @@ public sealed class DirectoryStore(string path) : IColdStore
     /// <summary>Gets the time limit of a call, to which the time for its bytes is added.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(30);
 
-    private string Staging => Path.Combine(_root, ".massif");
-
     /// <inheritdoc />
     public Task<StoredObject> CreateAsync(string name, Stream seekableContent, DateTimeOffset? lockUntil, CancellationToken cancel) =>
         RunAsync(seekableContent.Length, abandoned =>
         {
-            var file = PathOf(name);
-            if (!Exists())
-            {
-                Directory.CreateDirectory(Staging);
-                AtomicFile.SyncDirectory(Path.GetDirectoryName(_root) ?? _root);
-            }
-
-            if (Find(name) is null) Write(file, seekableContent, abandoned);
-
-            // Also for the object of another process, which may have crashed before this step.
-            for (var parent = Path.GetDirectoryName(file); parent?.Length >= _root.Length; parent = Path.GetDirectoryName(parent))
-                AtomicFile.SyncDirectory(parent);
-            return Find(name) ?? throw Lost(name, "is missing");
+            var parts = PartsOf(name);
+            using var root = OpenRoot() ?? CreateRoot();
+            using var staging = root.OpenDirectory(Staging) ?? throw Unmounted();
+            return Create(root, parts, (directory, file) => Write(staging, directory, file, seekableContent, abandoned))
+                ?? throw Lost(name, "is missing");
         }, cancel);
 
     /// <inheritdoc />
-    public Task<StoredObject?> FindAsync(string name, string? version, CancellationToken cancel) => RunAsync(0, _ => Find(name), cancel);
+    public Task<StoredObject?> FindAsync(string name, string? version, CancellationToken cancel) =>
+        RunAsync(0, _ => Use(name, Describe), cancel);
 
     /// <inheritdoc />
     public async Task ReadAsync(string name, string? version, long offset, Memory<byte> bytes, CancellationToken cancel)
@@ -60,13 +56,25 @@ public sealed class DirectoryStore(string path) : IColdStore
         var buffer = ArrayPool<byte>.Shared.Rent(bytes.Length);
         await RunAsync(bytes.Length, _ =>
         {
-            using var file = Open(name) ?? throw (Exists() ? Lost(name, "is missing") : Unmounted());
+            using var file = Use(name, OpenObject) ?? throw (Exists() ? Lost(name, "is missing") : Unmounted());
             file.Position = offset;
             var count = file.ReadAtLeast(buffer.AsSpan(0, bytes.Length), bytes.Length, throwOnEndOfStream: false);
             return count == bytes.Length ? count : throw Lost(name, "is too short");
         }, cancel);
         buffer.AsSpan(0, bytes.Length).CopyTo(bytes.Span);
         ArrayPool<byte>.Shared.Return(buffer);
+
+        FileStream? OpenObject(ForeignDirectory directory, string file)
+        {
+            try
+            {
+                return directory.OpenFile(file);
+            }
+            catch (IrregularEntryException)
+            {
+                throw Lost(name, "is not a regular file");
+            }
+        }
     }
 
     /// <inheritdoc />
@@ -74,28 +82,43 @@ public sealed class DirectoryStore(string path) : IColdStore
         await FindAsync(name, version, cancel) ?? throw Lost(name, "is missing");
 
     /// <inheritdoc />
-    public Task DeleteAsync(string name, string? version, CancellationToken cancel) => RunAsync(0, _ =>
+    public Task DeleteAsync(string name, string? version, CancellationToken cancel) => RunAsync(0, _ => Use(name, (directory, file) =>
     {
-        if (Find(name) is null) return false;
-        File.Delete(PathOf(name));
-        AtomicFile.SyncDirectory(Path.GetDirectoryName(PathOf(name))!);
-        return true;
-    }, cancel);
+        directory.Delete(file);
+        directory.Sync();
+        return file;
+    }), cancel);
 
     /// <inheritdoc />
-    public async IAsyncEnumerable<string> ListAsync(string prefix, [EnumeratorCancellation] CancellationToken cancel)
+    public IAsyncEnumerable<string> ListAsync(string prefix, CancellationToken cancel) =>
+        ListLengthsAsync(prefix, cancel).Select(one => one.Name);
+
+    /// <summary>Lists the regular files whose names begin with a prefix, with their lengths. It holds one page at a time.</summary>
+    public async IAsyncEnumerable<(string Name, string? Version, long Length)> ListLengthsAsync(
+        string prefix, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var pages = await RunAsync(0, _ => (Exists() ? Names(_root, prefix) : []).Chunk(NamesPerPage).GetEnumerator(), cancel);
+        var pages = Walk(prefix).Chunk(NamesPerPage).GetEnumerator();
+        var gate = new Lock();
         try
         {
-            while (await RunAsync(0, _ => Exists() && pages.MoveNext(), cancel))
+            while (await RunAsync(0, _ => ReadPage(), cancel))
             {
-                foreach (var name in pages.Current) yield return name;
+                foreach (var (name, length) in pages.Current.OfType<ListedFile>()) yield return (name, null, length);
             }
         }
         finally
         {
-            _ = Task.Run(pages.Dispose, CancellationToken.None); // It waits for a call that hangs.
+            _ = Task.Run(Close, CancellationToken.None); // It waits for a call that hangs.
+        }
+
+        bool ReadPage()
+        {
+            lock (gate) return Exists() && pages.MoveNext();
+        }
+
+        void Close()
+        {
+            lock (gate) pages.Dispose();
         }
     }
 
@@ -108,79 +131,155 @@ public sealed class DirectoryStore(string path) : IColdStore
         // No file stays open, and a call that hangs still needs the semaphore.
     }
 
-    private static bool IsName(string name) => name.Split('/').All(part =>
-        part is [not '.', ..] && part.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c is '.' or '-'));
+    private static bool IsPart(string part) =>
+        part is [not '.', ..] && part.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c is '.' or '-');
 
-    private string PathOf(string name) => IsName(name) ? Path.Combine(_root, name) : throw new IOException($"invalid object name {name}");
+    private static string[] PartsOf(string name) => name.Split('/') is { Length: <= MaxDepth } parts && parts.All(IsPart)
+        ? parts
+        : throw new IOException($"invalid object name {name}");
 
-    private IEnumerable<string> Names(string directory, string prefix) =>
-        from entry in new DirectoryInfo(directory).EnumerateFileSystemInfos()
-        let name = Path.GetRelativePath(_root, entry.FullName)
-        where IsName(name) && entry.LinkTarget is null
-        where name.StartsWith(prefix, StringComparison.Ordinal)
-            || (entry is DirectoryInfo && prefix.StartsWith($"{name}/", StringComparison.Ordinal))
-        from found in entry is DirectoryInfo ? Names(entry.FullName, prefix) : [name]
-        select found;
+    private static StoredObject? Describe(ForeignDirectory directory, string file) =>
+        directory.Describe(file) is { } entry ? new(entry.Kind == EntryKind.File ? entry.Length : 0, null, null) : null;
 
-    private void Write(string file, Stream content, CancellationToken abandoned)
+    /// <summary>Creates the directories of a name, calls <paramref name="write"/> unless it is taken, and makes it durable.</summary>
+    private static StoredObject? Create(ForeignDirectory directory, string[] parts, Action<ForeignDirectory, string> write)
     {
-        var temporary = Path.Combine(Staging, $"{Guid.NewGuid():N}");
+        StoredObject? stored;
+        if (parts is [var file])
+        {
+            if (directory.Describe(file) is null) write(directory, file);
+            stored = Describe(directory, file);
+        }
+        else
+        {
+            using var below = directory.CreateDirectory(parts[0]);
+            stored = Create(below, parts[1..], write);
+        }
+
+        directory.Sync(); // Also for the object of another process, which may have crashed before this step.
+        return stored;
+    }
+
+    private static void Write(ForeignDirectory staging, ForeignDirectory target, string file, Stream content, CancellationToken abandoned)
+    {
+        var temporary = $"{Guid.NewGuid():N}";
+        using var stream = staging.CreateFile(temporary);
         try
         {
-            using (var stream = new FileStream(temporary, FileMode.CreateNew, FileAccess.Write))
-            {
-                var cutoff = File.GetLastWriteTimeUtc(stream.SafeFileHandle) - AbandonedAfter; // By the clock of the file server.
-                foreach (var old in new DirectoryInfo(Staging).EnumerateFiles().Where(one => one.LastWriteTimeUtc < cutoff)) old.Delete();
-                abandoned.ThrowIfCancellationRequested();
-                content.Position = 0;
-                content.CopyTo(stream);
-                stream.Sync();
-            }
-
+            if (staging.Describe(temporary) is { } created) DeleteAbandoned(staging, created.Modified); // By the clock of the file server.
+            abandoned.ThrowIfCancellationRequested();
+            content.Position = 0;
+            content.CopyTo(stream);
+            stream.Sync();
+            stream.Close(); // NFS cannot remove the name of an open file.
             abandoned.ThrowIfCancellationRequested(); // The caller may have reused the content.
-            Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-            DirectoryEntries.LinkIfAbsent(temporary, file);
+            staging.LinkIfAbsent(temporary, target, file);
         }
         finally
         {
-            File.Delete(temporary);
+            staging.Delete(temporary);
         }
     }
 
-    private StoredObject? Find(string name)
+    private static void DeleteAbandoned(ForeignDirectory staging, long now)
     {
-        using var file = Open(name);
-        _ = Exists();
-        return file is null ? null : new(file.Length, null, null);
+        foreach (var name in staging.Names().Take(MaxStagedNames).Where(name => Guid.TryParseExact(name, "N", out _)))
+        {
+            try
+            {
+                if (staging.Describe(name) is { Kind: EntryKind.File } file && file.Modified < now - AbandonedAfterSeconds)
+                    staging.Delete(name);
+            }
+            catch (IOException)
+            {
+                // What another core has left must not prevent this upload, which fails by itself if the store does.
+            }
+        }
     }
 
-    // File.Exists would report an I/O error or a missing permission as absence.
-    private FileStream? Open(string name)
+    private static T? UseBelow<T>(ForeignDirectory directory, string[] parts, Func<ForeignDirectory, string, T?> use)
+        where T : class
     {
-        try
+        if (parts is [var file]) return use(directory, file);
+        using var below = directory.OpenDirectory(parts[0]);
+        return below is null ? null : UseBelow(below, parts[1..], use);
+    }
+
+    /// <summary>Returns null for each entry that is not listed, so that garbage fills pages, each of which has its time limit.</summary>
+    private static IEnumerable<ListedFile?> Walk(ForeignDirectory directory, string above, string prefix)
+    {
+        foreach (var part in directory.Names())
         {
-            return new(PathOf(name), FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, bufferSize: 0);
-        }
-        catch (IOException failure) when (failure is FileNotFoundException or DirectoryNotFoundException)
-        {
-            return null;
+            var name = above + part;
+            var isListed = name.StartsWith(prefix, StringComparison.Ordinal);
+            var isWanted = IsPart(part) && (isListed || prefix.StartsWith($"{name}/", StringComparison.Ordinal));
+            var entry = isWanted ? directory.Describe(part) : null;
+            yield return isListed && entry is { Kind: EntryKind.File } ? new(name, entry.Length) : null;
+            if (entry is not { Kind: EntryKind.Directory } || name.AsSpan().Count('/') + 1 >= MaxDepth) continue;
+            using var below = directory.OpenDirectory(part);
+            foreach (var found in below is null ? [] : Walk(below, $"{name}/", prefix)) yield return found;
         }
     }
 
-    /// <summary>Returns false for a store that was never created, and throws for one that has disappeared.</summary>
+    private IEnumerable<ListedFile?> Walk(string prefix)
+    {
+        using var root = OpenRoot();
+        foreach (var found in root is null ? [] : Walk(root, "", prefix)) yield return found;
+    }
+
+    /// <summary>Calls a function with the directory and the last part of a name; null if that directory does not exist.</summary>
+    private T? Use<T>(string name, Func<ForeignDirectory, string, T?> use)
+        where T : class
+    {
+        var parts = PartsOf(name);
+        using var root = OpenRoot();
+        return root is null ? null : UseBelow(root, parts, use);
+    }
+
     private bool Exists()
     {
+        using var root = OpenRoot();
+        return root is not null;
+    }
+
+    /// <summary>Returns null for a store that was never created, and throws for one that has disappeared.</summary>
+    private ForeignDirectory? OpenRoot()
+    {
         var wasSeen = _wasSeen || (File.Exists(SeenFile) && File.ReadAllText(SeenFile) == Url);
-        if (!Directory.Exists(Staging)) return wasSeen ? throw Unmounted() : false;
-        lock (_threads)
+        var root = ForeignDirectory.Open(_root);
+        try
         {
-            if (!wasSeen && Directory.Exists(Path.GetDirectoryName(SeenFile))) AtomicFile.Write(SeenFile!, Url);
-            return _wasSeen = true;
+            if (root?.Describe(Staging) is not null)
+            {
+                lock (_threads)
+                {
+                    if (!wasSeen && Directory.Exists(Path.GetDirectoryName(SeenFile))) AtomicFile.Write(SeenFile!, Url);
+                    _wasSeen = true;
+                }
+
+                return root;
+            }
         }
+        catch
+        {
+            root?.Dispose();
+            throw;
+        }
+
+        root?.Dispose();
+        return wasSeen ? throw Unmounted() : null;
+    }
+
+    private ForeignDirectory CreateRoot()
+    {
+        Directory.CreateDirectory(_root);
+        AtomicFile.SyncDirectory(Path.GetDirectoryName(_root) ?? _root);
+        using (var root = ForeignDirectory.Open(_root)) root?.CreateDirectory(Staging).Dispose();
+        return OpenRoot() ?? throw Unmounted();
     }
 
     private ColdStoreException Unmounted() =>
-        new($"{Url} is missing or not mounted; if it was replaced on purpose, create the directory {Staging}");
+        new($"{Url} is missing or not mounted; if it was replaced on purpose, create the directory {Path.Combine(_root, Staging)}");
 
     private ColdStoreException Lost(string name, string cause) => new($"{Url}: {name} {cause}") { IsLost = true };
 
@@ -209,4 +308,6 @@ public sealed class DirectoryStore(string path) : IColdStore
             throw new ColdStoreException($"{Url} cannot be used: {failure.Message}{hint}");
         }
     }
+
+    private sealed record ListedFile(string Name, long Length);
 }
