@@ -151,7 +151,7 @@ public sealed class ArchiveRepair
     {
         var path = Path.Combine(directory, SingleCoreFile);
         return !File.Exists(path) ? 0
-            : ulong.TryParse(File.ReadAllText(path), CultureInfo.InvariantCulture, out var last) ? last
+            : ulong.TryParse(RegularFile.ReadAllText(path), CultureInfo.InvariantCulture, out var last) ? last
             : throw new IOException($"{path} is damaged.");
     }
 

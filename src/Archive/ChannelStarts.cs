@@ -27,7 +27,7 @@ internal sealed class ChannelStarts
     public ChannelStarts(string directory)
     {
         _path = Path.Combine(directory, FileName);
-        foreach (var line in File.Exists(_path) ? File.ReadAllLines(_path) : []) Read(line);
+        foreach (var line in File.Exists(_path) ? RegularFile.ReadAllText(_path).Split('\n', StringSplitOptions.RemoveEmptyEntries) : []) Read(line);
     }
 
     /// <summary>Reads the file, and compares it with the settings.</summary>
@@ -146,7 +146,7 @@ internal sealed class ChannelStarts
         var text = string.Concat(_starts.SelectMany(one => one.Value.Earlier
             .Select(run => string.Create(CultureInfo.InvariantCulture, $"+{one.Key} {run.First} {run.Last}\n"))
             .Prepend(string.Create(CultureInfo.InvariantCulture, $"{one.Key} {one.Value.First} {one.Value.Apart}\n"))));
-        if (!File.Exists(_path) || File.ReadAllText(_path) != text) AtomicFile.Write(_path, text);
+        if (!File.Exists(_path) || RegularFile.ReadAllText(_path) != text) AtomicFile.Write(_path, text);
     }
 
     /// <summary>Where a channel begins.</summary>

@@ -16,7 +16,7 @@ internal sealed class Evictions
     public Evictions(string directory)
     {
         _path = Path.Combine(directory, "evictions");
-        foreach (var line in File.Exists(_path) ? File.ReadAllLines(_path) : [])
+        foreach (var line in File.Exists(_path) ? RegularFile.ReadAllText(_path).Split('\n', StringSplitOptions.RemoveEmptyEntries) : [])
         {
             if (line.Split(' ') is [var time, var position, var channel]
                 && uint.TryParse(time, CultureInfo.InvariantCulture, out var seconds)

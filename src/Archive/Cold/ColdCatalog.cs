@@ -51,6 +51,8 @@ internal sealed class ColdCatalog
     public static ColdCatalog Open(string archive)
     {
         var directory = Path.Combine(archive, "cold");
+        // Others may be able to write the directory of a backup, and obsolete files in this one are deleted.
+        if (new DirectoryInfo(directory).LinkTarget is not null) throw new IrregularEntryException(directory, EntryKind.Directory);
         if (!File.Exists(Path.Combine(directory, Root)))
         {
             var hasPages = Directory.Exists(directory) && Directory.EnumerateFiles(directory, $"*{CatalogPage.Extension}").Any();
@@ -141,7 +143,11 @@ internal sealed class ColdCatalog
     public void DeleteObsolete()
     {
         var used = Pages.SelectMany(own => own).Select(page => page.Hash + CatalogPage.Extension).Append(Root).ToHashSet();
-        foreach (var path in Directory.GetFiles(_directory).Where(path => !used.Contains(Path.GetFileName(path)))) File.Delete(path);
+        using var archive = ForeignDirectory.Open(Path.GetDirectoryName(_directory)!);
+        using var catalog = archive?.OpenDirectory(Path.GetFileName(_directory));
+        if (catalog is null) return;
+        foreach (var name in catalog.Names().Except(used).Where(name => catalog.Describe(name)?.Kind == EntryKind.File).ToList())
+            catalog.Delete(name);
     }
 
     private void WriteRoot(List<CatalogPage> pages)

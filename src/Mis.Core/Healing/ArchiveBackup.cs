@@ -3,6 +3,7 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
+using Massif.Storage;
 
 namespace Massif.Mis.Core.Healing;
 
@@ -89,7 +90,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
     {
         try
         {
-            return new(Path.Combine(directory, "lock"), FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
+            return RegularFile.Open(Path.Combine(directory, "lock"), FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
         }
         catch (IOException busy)
         {

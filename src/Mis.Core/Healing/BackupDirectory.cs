@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using Massif.Archive;
 using Massif.Contracts;
@@ -38,7 +39,8 @@ public sealed record BackupDirectory(string Domain, string Origin, IReadOnlyList
     {
         var path = Path.Combine(directory, FileName);
         if (!File.Exists(path)) throw new IOException($"{directory} is not a backup of an archive: it has no readable {FileName}");
-        return ApiJson.TryRead<BackupDirectory>(File.ReadAllBytes(path)) ?? throw new IOException($"{path} is damaged");
+        var json = Encoding.UTF8.GetBytes(RegularFile.ReadAllText(path));
+        return ApiJson.TryRead<BackupDirectory>(json) ?? throw new IOException($"{path} is damaged");
     }
 
     /// <summary>Writes the manifest.</summary>

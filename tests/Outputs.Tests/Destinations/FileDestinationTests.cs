@@ -7,6 +7,18 @@ namespace Massif.Outputs.Tests.Destinations;
 
 public sealed class PlainFileTests() : FileDestinationTests(packs: false)
 {
+    [Fact]
+    public async Task A_link_in_place_of_the_file_is_not_followed()
+    {
+        var own = $"{Directory.CreateDirectory(System.IO.Path.GetDirectoryName(Path)!).FullName}/key.pem";
+        await File.WriteAllTextAsync(own, "no whole line");
+        File.CreateSymbolicLink(Path, own);
+        await using var destination = new FileDestination(Options);
+        var error = await Assert.ThrowsAsync<DestinationException>(() => destination.OpenAsync(default, default));
+        Assert.Contains("is not a regular file", error.Message, StringComparison.Ordinal);
+        Assert.Equal("no whole line", await File.ReadAllTextAsync(own));
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -68,7 +68,7 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
     private static BlockFile Create(string directory, ulong first, string extension)
     {
         var path = System.IO.Path.Combine(directory, string.Create(CultureInfo.InvariantCulture, $"{first:d20}{extension}"));
-        return new(path, File.OpenHandle(path, FileMode.Create, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete));
+        return new(path, RegularFile.OpenHandle(path, FileMode.Create, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete));
     }
 
     /// <summary>Appends a block and makes it durable.</summary>
@@ -129,7 +129,7 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
 
     private static BlockFile Open(string path, FileAccess access)
     {
-        var handle = File.OpenHandle(path, FileMode.Open, access, FileShare.ReadWrite | FileShare.Delete);
+        var handle = RegularFile.OpenHandle(path, FileMode.Open, access, FileShare.ReadWrite | FileShare.Delete);
         var file = new BlockFile(path, handle);
         file.ReadHeads(RandomAccess.GetLength(handle));
         return file;

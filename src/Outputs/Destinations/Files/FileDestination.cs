@@ -53,7 +53,7 @@ internal sealed class FileDestination(FileDestinationOptions options) : IDestina
             else Directory.CreateDirectory(Folder, FolderMode);
             if (isFirst) _number = NextNumber();
             else RemoveNewerFiles();
-            _file = Open(FileMode.OpenOrCreate);
+            _file = Path.Exists(options.Path) ? OpenExisting() : Create();
             if (isFirst)
             {
                 // Another output wrote it, or a gateway that was replaced: it is continued, if it has the same form.
@@ -130,13 +130,17 @@ internal sealed class FileDestination(FileDestinationOptions options) : IDestina
         File.Move(options.Path, Numbered(_number), overwrite: true);
         File.Delete(Numbered(_number - Math.Max(1, options.Keep)));
         (_number, _length) = (_number + 1, 0);
-        _file = Open(FileMode.CreateNew);
+        _file = Create();
         DirectoryEntries.Sync(Folder);
     }
 
-    private FileStream Open(FileMode mode)
+    // The program that collects the files can often write their directory, and must not get another file cut or appended to.
+    private FileStream OpenExisting() => RegularFile.Open(options.Path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read);
+
+    private FileStream Create()
     {
-        var how = new FileStreamOptions { Mode = mode, Access = FileAccess.ReadWrite, Share = FileShare.Read, BufferSize = 0 };
+        var how = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.ReadWrite, Share = FileShare.Read };
+        how.BufferSize = 0;
         if (!OperatingSystem.IsWindows()) how.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead;
         return new(options.Path, how);
     }
@@ -158,7 +162,7 @@ internal sealed class FileDestination(FileDestinationOptions options) : IDestina
             File.Delete(options.Path);
             DirectoryEntries.Sync(Folder);
             foreach (var number in newer.SkipLast(1)) File.Delete(Numbered(number));
-            File.WriteAllBytes(Numbered(newer[^1]), []);
+            RegularFile.OpenHandle(Numbered(newer[^1]), FileMode.Create, FileAccess.Write, FileShare.Read).Dispose();
             _number = newer[^1] + 1;
         }
     }
