@@ -10,7 +10,7 @@ public sealed record ColdSettings(string Url, string KeyFile)
     private const int DefaultScrubSeconds = 15, MaxScrubSeconds = 365 * 86_400;
 
     private static readonly string[] AccessKeys =
-        ["ca_file", "credentials", "access_key_file", "secret_key_file", "session_token_file", "scrub_seconds"];
+        ["ca_file", "credentials", "access_key_file", "secret_key_file", "session_token_file", "scrub_seconds", "encryption", "kms_key"];
 
     /// <summary>Gets the files with earlier keys, which only decrypt.</summary>
     public IReadOnlyList<string> OldKeyFiles { get; init; } = [];
@@ -32,6 +32,9 @@ public sealed record ColdSettings(string Url, string KeyFile)
 
     /// <summary>Gets the file with the CAs of the server's certificate; null for those of the environment or system.</summary>
     public string? CaFile { get; init; }
+
+    /// <summary>Gets the server-side encryption, which is in addition to that with the key file; null for the bucket's default.</summary>
+    public S3Encryption? Encryption { get; init; }
 
     /// <summary>Gets the files with the credentials; null for those of the environment.</summary>
     public (string AccessKey, string SecretKey, string? SessionToken)? CredentialFiles { get; init; }
@@ -105,13 +108,19 @@ public sealed record ColdSettings(string Url, string KeyFile)
         }
 
         var scrubSeconds = map.Integer("scrub_seconds", 1, MaxScrubSeconds, DefaultScrubSeconds);
-        settings = settings with { CaFile = FileOf("ca_file"), ScrubInterval = TimeSpan.FromSeconds(scrubSeconds) };
+        settings = settings with
+        {
+            CaFile = FileOf("ca_file"),
+            Encryption = S3Encryption.Read(map),
+            ScrubInterval = TimeSpan.FromSeconds(scrubSeconds),
+        };
         var (id, secret, token) = (FileOf("access_key_file"), FileOf("secret_key_file"), FileOf("session_token_file"));
         var implied = (id ?? secret ?? token) is null ? S3CredentialSource.Environment : S3CredentialSource.Files;
         S3Syntax.CheckCredentials(map, map.Enum<S3CredentialSource>("credentials", implied));
         if (settings.Directory is not null)
         {
-            foreach (var key in (string[])["ca_file", "credentials", "access_key_file"]) map.Refuse(key, "requires an s3:// URL");
+            foreach (var key in (string[])["ca_file", "credentials", "access_key_file", "encryption"])
+                map.Refuse(key, "requires an s3:// URL");
             if (settings.FindParent(archive, data) is { } parent)
                 map.Error("url", $"is inside {parent}, and would be lost with this core's data", "a directory elsewhere");
         }

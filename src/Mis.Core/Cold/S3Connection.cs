@@ -27,6 +27,8 @@ internal sealed class S3Connection(ColdSettings settings, Func<string, string?> 
 
     public string Url => settings.Url;
 
+    public S3Encryption? Encryption => settings.Encryption;
+
     /// <summary>Gets the time limit of an attempt, to which the time for its bytes is added.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(15);
 

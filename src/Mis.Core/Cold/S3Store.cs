@@ -20,6 +20,7 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
 
     private readonly string _bucket = connection.Url.Split('/')[2];
     private readonly string _prefix = $"{connection.Url}/".Split('/', 4)[3];
+    private volatile bool _hasConditionalWrites = true;
 
     public string Url => connection.Url;
 
@@ -170,6 +171,37 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
     /// <summary>Returns the new version; null without versions, or if the name is taken.</summary>
     private async Task<string?> PutAsync(AmazonS3Client s3, string name, Stream content, DateTimeOffset? until, CancellationToken cancel)
     {
+        if (_hasConditionalWrites)
+        {
+            try
+            {
+                return await SendAsync(s3, name, content, until, isConditional: true, cancel);
+            }
+            catch (AmazonS3Exception error) when (error.StatusCode == HttpStatusCode.PreconditionFailed)
+            {
+                return null;
+            }
+            catch (AmazonS3Exception error) when (error.StatusCode == HttpStatusCode.NotImplemented)
+            {
+                // Cores that race for a name then replace each other's object. Each reads it back, and they are interchangeable.
+                _hasConditionalWrites = false;
+            }
+        }
+
+        try
+        {
+            return await SendAsync(s3, name, content, until, isConditional: false, cancel);
+        }
+        catch (AmazonS3Exception error) when (error.StatusCode == HttpStatusCode.NotImplemented)
+        {
+            _hasConditionalWrites = true; // The store lacks something else, such as locks.
+            throw;
+        }
+    }
+
+    private async Task<string?> SendAsync(
+        AmazonS3Client s3, string name, Stream content, DateTimeOffset? until, bool isConditional, CancellationToken cancel)
+    {
         content.Position = 0;
         var request = new PutObjectRequest
         {
@@ -178,20 +210,15 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
             InputStream = content,
             ContentType = "application/octet-stream",
             MD5Digest = Convert.ToBase64String(await MD5.HashDataAsync(content, cancel)), // Object Lock requires a checksum.
-            IfNoneMatch = "*",
+            IfNoneMatch = isConditional ? "*" : null,
+            ServerSideEncryptionMethod = connection.Encryption is { } encryption ? new(encryption.Method) : null,
+            ServerSideEncryptionKeyManagementServiceKeyId = connection.Encryption?.KmsKey,
             AutoCloseStream = false,
             UseChunkEncoding = false, // Not every compatible store understands aws-chunked.
         };
         if (until is { } end) (request.ObjectLockMode, request.ObjectLockRetainUntilDate) = (ObjectLockMode.Compliance, RoundUp(end));
         content.Position = 0;
-        try
-        {
-            return (await s3.PutObjectAsync(request, cancel)).VersionId;
-        }
-        catch (AmazonS3Exception error) when (error.StatusCode == HttpStatusCode.PreconditionFailed)
-        {
-            return null;
-        }
+        return (await s3.PutObjectAsync(request, cancel)).VersionId;
     }
 
     private async Task<StoredObject?> HeadAsync(AmazonS3Client s3, string name, string? version, CancellationToken cancel)

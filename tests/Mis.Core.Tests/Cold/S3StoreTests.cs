@@ -38,6 +38,40 @@ public sealed class S3StoreTests(SeaweedFs server) : IClassFixture<SeaweedFs>, I
     }
 
     [ToolFact(SeaweedFs.Tool)]
+    public async Task A_store_without_conditional_writes_is_asked_for_one_only_once()
+    {
+        var rejected = 0;
+        _proxy.Fault = request =>
+        {
+            if (!request.Headers.ContainsKey("If-None-Match")) return S3Fault.None;
+            rejected++;
+            return S3Fault.NotImplemented;
+        };
+        using var store = Open("locked");
+        Assert.Null(await store.TestLockAsync(default));
+        var stored = await store.PutAsync("a", [1, 2]);
+        Assert.Equal(stored, await store.PutAsync("a", [3]));
+        Assert.Equal([1, 2], await store.GetAsync("a", 0, 2));
+        Assert.Equal(1, rejected);
+    }
+
+    [ToolFact(SeaweedFs.Tool)]
+    public async Task Uploads_request_the_configured_encryption()
+    {
+        const string Header = "x-amz-server-side-encryption";
+        var sent = "";
+        _proxy.Fault = request =>
+        {
+            if (request.Method != "PUT") return S3Fault.None;
+            sent = $"{request.Headers[Header]} {request.Headers[$"{Header}-aws-kms-key-id"]}";
+            return S3Fault.AccessDenied; // The server has no KMS.
+        };
+        using var store = Open(new ColdSettings($"s3://plain/{_prefix}", "") { Encryption = new("aws:kms", "alias/cold") });
+        await store.PutAsync("a", [1]).FailsAsync("403");
+        Assert.Equal("aws:kms alias/cold", sent);
+    }
+
+    [ToolFact(SeaweedFs.Tool)]
     public async Task A_locked_version_survives_deletion_and_replacement()
     {
         using var store = Open("locked");

@@ -53,8 +53,8 @@ internal sealed class S3Bucket(S3DestinationOptions options)
             MD5Digest = digest,
             AutoCloseStream = false,
             UseChunkEncoding = false, // Not every compatible store understands aws-chunked.
-            ServerSideEncryptionMethod = options.Encryption is { } method ? ServerSideEncryptionMethod.FindValue(method) : null,
-            ServerSideEncryptionKeyManagementServiceKeyId = options.KmsKey,
+            ServerSideEncryptionMethod = options.Encryption is { } wanted ? ServerSideEncryptionMethod.FindValue(wanted.Method) : null,
+            ServerSideEncryptionKeyManagementServiceKeyId = options.Encryption?.KmsKey,
             CannedACL = options.Acl is { } acl ? S3CannedACL.FindValue(acl) : null,
         };
         try

@@ -48,11 +48,8 @@ public sealed record S3DestinationOptions(string Bucket) : DestinationOptions
     /// <summary>Gets the file with the session token of temporary credentials; null if there is none.</summary>
     public string? SessionTokenFile { get; init; }
 
-    /// <summary>Gets the method of server-side encryption; null for the bucket's default.</summary>
-    public string? Encryption { get; init; }
-
-    /// <summary>Gets the ID, alias or ARN of the KMS key; null for the one that AWS manages.</summary>
-    public string? KmsKey { get; init; }
+    /// <summary>Gets the server-side encryption; null for the bucket's default.</summary>
+    public S3Encryption? Encryption { get; init; }
 
     /// <summary>Gets the canned ACL; null to send none.</summary>
     public string? Acl { get; init; }
@@ -96,8 +93,7 @@ public sealed record S3DestinationOptions(string Bucket) : DestinationOptions
             AccessKeyFile = HttpSettings.FileOf(map, "access_key_file"),
             SecretKeyFile = HttpSettings.FileOf(map, "secret_key_file"),
             SessionTokenFile = HttpSettings.FileOf(map, "session_token_file"),
-            Encryption = OneOf("encryption", "AES256", "aws:kms", "aws:kms:dsse"),
-            KmsKey = map.Value("kms_key", KeyOf, "the ID, alias or ARN of a key", required: false),
+            Encryption = S3Encryption.Read(map),
             Acl = OneOf("acl", "private", "bucket-owner-read", "bucket-owner-full-control"),
             Compression = map.Enum<S3Compression>("compress", S3Compression.Gzip),
             ObjectMebibytes = (int)map.Integer("object_mib", 1, 1024, 64),
@@ -105,10 +101,7 @@ public sealed record S3DestinationOptions(string Bucket) : DestinationOptions
             Timeout = map.Duration("timeout", TimeSpan.FromSeconds(1), TimeSpan.FromHours(1), TimeSpan.FromMinutes(5)),
         };
         S3Syntax.CheckCredentials(map, options.Credentials);
-        if (options is { KmsKey: not null, Encryption: null or "AES256" }) map.Error("kms_key", "requires encryption: aws:kms");
         return options;
-
-        static string? KeyOf(string text) => text.Length is > 0 and <= 2048 && text.All(c => c is > ' ' and <= '~') ? text : null;
 
         string? OneOf(string key, params string[] words) =>
             map.Value(key, text => Array.Find(words, word => word == text), string.Join(", ", words), required: false);
