@@ -142,6 +142,9 @@ public sealed class ColdTier
                 .Append(_retention.Cutoff(now, _retention.DaysOf(channel))).Min());
     }
 
+    /// <summary>Gets what <see cref="SweepAsync"/> has done.</summary>
+    public SweepCounts Swept => _writer.Swept;
+
     /// <summary>Deletes the objects that no core needs, given the <see cref="Needs"/> of all other cores. Returns their number.</summary>
     /// <exception cref="IOException">The store does not work.</exception>
     public async Task<int> SweepAsync(

@@ -26,6 +26,9 @@ public sealed class ColdShelf(ColdOptions options, int days)
     private readonly int _ownCopy = RandomNumberGenerator.GetInt32(SharedCopies, int.MaxValue / 2);
     private volatile bool _enforcesLocks;
 
+    /// <summary>Gets what <see cref="SweepAsync"/> has done.</summary>
+    public SweepCounts Swept { get; } = new();
+
     private IColdStore Store => options.Store;
 
     /// <summary>Returns a locked object that has been read back. Another core may have uploaded it.</summary>
@@ -100,7 +103,8 @@ public sealed class ColdShelf(ColdOptions options, int days)
 
     /// <summary>Deletes the unlocked files from before an agreed time, and returns their number.</summary>
     public Task<int> SweepAsync(DateTimeOffset needed, DateTimeOffset now, CancellationToken cancel) =>
-        new ColdWriter(_reader, _ => days).SweepAsync([new Dictionary<string, DateTimeOffset> { [""] = needed }], now, cancel);
+        new ColdWriter(_reader, _ => days) { Swept = Swept }
+            .SweepAsync([new Dictionary<string, DateTimeOffset> { [""] = needed }], now, cancel);
 
     private string NameOf(ColdKey key, (string Hash, long Time) id, int copy) =>
         FormattableString.Invariant($"{ColdObject.NameOf(key, options.Domain, "", id.Time, id.Hash)[..^1]}{copy}");

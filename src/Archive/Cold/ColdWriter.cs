@@ -26,6 +26,9 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     /// <summary>Gets whether a test has shown that the store enforces Object Lock.</summary>
     public bool EnforcesLocks => _enforcesLocks;
 
+    /// <summary>Gets what <see cref="SweepAsync"/> has done.</summary>
+    public SweepCounts Swept { get; init; } = new();
+
     private IColdStore Store => reader.Options.Store;
 
     /// <summary>Returns an object with some blocks that has been read back completely. Another core may have uploaded it.</summary>
@@ -80,6 +83,7 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     }
 
     /// <summary>Deletes the unlocked objects of this domain that no core needs, also those in no catalog. Returns their number.</summary>
+    /// <remarks>An object that the store does not delete is counted in <see cref="Swept"/>, and tried again next time.</remarks>
     /// <param name="needs">For every core, the time from which it needs each channel. The empty name stands for the others.</param>
     /// <param name="now">The time.</param>
     /// <param name="cancel">Ends it.</param>
@@ -89,18 +93,30 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
         var floors = needs.Select(core => (Tagged: core.ToLookup(one => ColdObject.TagOf(one.Key), one => one.Value),
             Others: core.GetValueOrDefault(ChannelSplitter.Others))).ToList();
         var deleted = 0;
-        foreach (var key in reader.Keys)
+        var undeletable = new UndeletableObjects(0, null);
+        foreach (var prefix in reader.Keys.Select(key => ColdObject.PrefixOf(key, reader.Options.Domain)))
         {
-            await foreach (var (name, version) in Store.ListVersionsAsync(ColdObject.PrefixOf(key, reader.Options.Domain), cancel))
+            await foreach (var (name, version) in Store.ListVersionsAsync(prefix, cancel))
             {
                 if (ColdObject.ParseName(name) is not var (tag, end)) continue;
                 if (floors.Exists(core => end > core.Tagged[tag].DefaultIfEmpty(core.Others).Min())) continue;
-                if (await Store.FindAsync(name, version, cancel) is not { } stored || stored.LockedUntil > now) continue;
-                await Store.DeleteAsync(name, stored.Version, cancel);
-                deleted++;
+                try
+                {
+                    if (await Store.FindAsync(name, version, cancel) is not { } stored || stored.LockedUntil > now) continue;
+                    await Store.DeleteAsync(name, stored.Version, cancel);
+                    Swept.CountDeletion();
+                    deleted++;
+                }
+                catch (ColdStoreException failure)
+                {
+                    // This fails only if the whole store does, which ends the sweep instead of failing for each object in turn.
+                    await Store.FindAsync($"{prefix}probe", null, cancel);
+                    undeletable = new(undeletable.Count + 1, undeletable.Example ?? $"{name}: {failure.Message}");
+                }
             }
         }
 
+        Swept.Undeletable = undeletable;
         return deleted;
     }
 

@@ -15,6 +15,9 @@ internal sealed class MemoryStore : IColdStore
     /// <summary>Gets or sets names that only a listing of the whole store returns.</summary>
     public IEnumerable<string> Unstored { get; set; } = [];
 
+    /// <summary>Gets or sets what happens before a name is deleted. It may throw.</summary>
+    public Action<string> BeforeDelete { get; set; } = _ => { };
+
     public Func<Task> BeforeRead { get; set; } = () => Task.CompletedTask;
 
     public bool IsDown { get; set; }
@@ -53,7 +56,11 @@ internal sealed class MemoryStore : IColdStore
         return Task.FromResult(Find(name)!);
     }
 
-    public Task DeleteAsync(string name, string? version, CancellationToken cancel) => Task.FromResult(Objects.TryRemove(name, out _));
+    public Task DeleteAsync(string name, string? version, CancellationToken cancel)
+    {
+        BeforeDelete(name);
+        return Task.FromResult(Objects.TryRemove(name, out _));
+    }
 
     public IAsyncEnumerable<string> ListAsync(string prefix, CancellationToken cancel) =>
         ListVersionsAsync(prefix, cancel).Select(one => one.Name).Where(name => !Hidden.Contains(name));
