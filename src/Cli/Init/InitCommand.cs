@@ -68,7 +68,8 @@ internal static class InitCommand
             "Loopback port on which the first gateway accepts MQTT without TLS; each additional gateway uses the next one. The edges " +
             "then listen for gateways on the next unused bus ports. Default: no MQTT.");
         var days = Number("--days", "Certificate validity in days.", "DAYS", defaults.CertificateDays);
-        var level = Number("--feature-level", "Feature level; choose 2 to keep the option of running 0.2.0.", "N", defaults.FeatureLevel);
+        var level = Number(
+            "--feature-level", "Feature level; choose 2 or 3 to keep the option of running 0.2.0 or 0.3.0.", "N", defaults.FeatureLevel);
         level.AcceptOnlyFromAmong([.. FeatureLevels.Stated.Select(one => $"{one}")]);
         var tokens = new Option<bool>("--tokens")
         {

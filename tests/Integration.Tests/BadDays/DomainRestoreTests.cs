@@ -88,7 +88,8 @@ public sealed class DomainRestoreTests
         }
 
         await RejectsAsync(manifest, "altered", bytes => Replace(bytes, "\"first_position\":1", "\"first_position\":2"));
-        await RejectsAsync(manifest, "use a newer version", bytes => Replace(bytes, "\"feature_level\":3", "\"feature_level\":99"));
+        var level = $"\"feature_level\":{FeatureLevels.Newest}";
+        await RejectsAsync(manifest, "use a newer version", bytes => Replace(bytes, level, "\"feature_level\":99"));
         await using var other = new RestoreRig(options => options with { Replicas = 1 });
         await other.FailsAsync("another domain", restore);
 

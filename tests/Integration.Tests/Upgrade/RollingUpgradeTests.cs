@@ -15,6 +15,9 @@ public sealed class RollingUpgradeFrom010Tests(ITestOutputHelper log) : RollingU
 [Collection(BadDaysCollection.Name)]
 public sealed class RollingUpgradeFrom020Tests(ITestOutputHelper log) : RollingUpgradeTests("0.2.0", "f642116a", 2, log);
 
+[Collection(BadDaysCollection.Name)]
+public sealed class RollingUpgradeFrom030Tests(ITestOutputHelper log) : RollingUpgradeTests("0.3.0", "0591b407", 3, log);
+
 /// <summary>A domain that a release created at its feature level and ran is upgraded one process at a time, under load.</summary>
 [Trait(Tier.Name, Tier.Deep)]
 public abstract class RollingUpgradeTests(string version, string commit, int level, ITestOutputHelper log) : IAsyncLifetime, IDisposable

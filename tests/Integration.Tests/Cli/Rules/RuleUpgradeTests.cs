@@ -32,7 +32,7 @@ public sealed class RuleUpgradeTests : OperatorCommands
     [Fact]
     public async Task A_domain_of_the_second_release_gets_the_new_rules_and_techniques()
     {
-        var order = StartWithOwnRules(ShippedRules.Released[0]);
+        var order = StartWithOwnRules(ShippedRules.Released[^2]);
         Assert.Matches(@"(?m)^log-cleared +high +enabled +T1685\.005 ", (await DoAsync("rules", "ls")).Output);
         Assert.Equal(0, (await DoAsync("rules", "upgrade", "--yes")).Code);
         Assert.True(RuleChanges.Between(Parse(ShippedRules.Text), Parse(order.Rules.Text)).None);
