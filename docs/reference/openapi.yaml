@@ -3595,6 +3595,9 @@ components:
         pending_bytes:
           type: integer
           description: The size of the blocks that are not in the store yet.
+        undeletable:
+          type: integer
+          description: The number of expired objects that the store did not delete in the last sweep. Absent before release 0.4.0.
         damaged:
           type: integer
           description: The number of objects that are known to be lost or altered.

@@ -224,6 +224,7 @@ public static class MetricHelp
             new("massif_cold_verified_bytes_total", Core, [], "Bytes requested from the cold store to verify objects."),
             new("massif_cold_adopted_objects_total", Core, [], "Cold objects adopted from the catalogs of other cores."),
             new("massif_cold_deleted_objects_total", Core, [], "Expired objects deleted from the cold store."),
+            new("massif_cold_undeletable_objects", Core, [], "Expired objects that the cold store did not delete in the last sweep."),
             new("massif_last_backup_timestamp_seconds", Core, [], "Unix time of the domain's last complete backup; 0 if none is known."),
             new("massif_archive_suspect_positions", Core, [], "Positions archived before a repair of the state and not yet verified."),
             new("massif_archive_gap_events", Core, [], "Events in those gaps whose size is known."),

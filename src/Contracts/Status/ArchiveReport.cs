@@ -48,6 +48,9 @@ public sealed record ArchiveGap(ulong First, ulong Last, long? Events = null, Da
 public sealed record ColdReport(
     long Objects = 0, long Bytes = 0, long Events = 0, long PendingBytes = 0, int Damaged = 0, string? Error = null)
 {
+    /// <summary>Gets the number of expired objects that the store did not delete in the last sweep.</summary>
+    public long Undeletable { get; init; }
+
     /// <summary>Returns its contents as a phrase.</summary>
     public string Describe() => FormattableString.Invariant(
         $"the cold catalog lists {Events:N0} events in {Objects:N0} {(Objects == 1 ? "object" : "objects")} ({Bytes / 1048576.0:N1} MiB)");

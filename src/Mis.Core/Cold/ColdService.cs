@@ -23,7 +23,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     private volatile ColdTier? _tier;
     private volatile string? _adoptionError;
     private volatile bool _isOffloading;
-    private long _heldUntil, _adopted, _deleted;
+    private long _heldUntil, _adopted;
 
     /// <summary>Gets the time from the start to the first sweep.</summary>
     public static TimeSpan FirstSweep { get; } = TimeSpan.FromMinutes(10);
@@ -42,6 +42,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
 
     /// <summary>Gets whether this core lacks the catalog of the others, so that none of them may be replaced yet.</summary>
     public bool AwaitsAdoption => _adoptionError is not null;
+
+    /// <summary>Gets or sets what the sweeps of the ledger's cold seals have done.</summary>
+    public SweepCounts SweptSeals { get; set; } = new();
 
     /// <summary>Gets or sets the function that returns what is wrong with the ledger's cold seals.</summary>
     public Func<string?> SealError { get; set; } = static () => null;
@@ -77,7 +80,10 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     public ColdReport Report(ColdTier tier)
     {
         var (objects, bytes, events, _, pending, damaged, error) = tier.Status;
-        return new(objects, bytes, events, pending, damaged + LostSeals(), error ?? _adoptionError ?? SealError());
+        return new(objects, bytes, events, pending, damaged + LostSeals(), error ?? _adoptionError ?? SealError())
+        {
+            Undeletable = CountUndeletable(tier),
+        };
     }
 
     public IEnumerable<Metric> Metrics() => _tier?.Status is not { } status ? [] :
@@ -92,7 +98,8 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
         Metric.Of("massif_cold_requests_total", status.Requests),
         Metric.Of("massif_cold_verified_bytes_total", status.VerifiedBytes),
         Metric.Of("massif_cold_adopted_objects_total", Interlocked.Read(ref _adopted)),
-        Metric.Of("massif_cold_deleted_objects_total", Interlocked.Read(ref _deleted)),
+        Metric.Of("massif_cold_deleted_objects_total", _tier.Swept.Deleted + SweptSeals.Deleted),
+        Metric.Of("massif_cold_undeletable_objects", CountUndeletable(_tier)),
     ];
 
     /// <summary>Handles <see cref="ColdApi.Offload"/>, and returns the remaining bytes.</summary>
@@ -192,7 +199,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
         {
             var (needs, now) = (await peers!.GetNeedsAsync(cancel), Time.GetUtcNow());
             foreach (var (core, _) in needs.Where(one => ColdPeers.HoldsBack(one.Value, tier.Needs(now)))) LogHeldBack(logger, core);
-            Interlocked.Add(ref _deleted, await tier.SweepAsync(needs.Values, now, cancel));
+            await tier.SweepAsync(needs.Values, now, cancel);
+            if ((tier.Swept.Undeletable.Example ?? SweptSeals.Undeletable.Example) is { } example)
+                LogUndeletable(logger, CountUndeletable(tier), example);
             return SweepInterval;
         }
         catch (IOException failure)
@@ -235,6 +244,8 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
         }
     }
 
+    private long CountUndeletable(ColdTier tier) => tier.Swept.Undeletable.Count + SweptSeals.Undeletable.Count;
+
     private async Task SweepAsync(ColdTier tier, CancellationToken cancel)
     {
         for (var interval = FirstSweep; ; interval = await SweepOnceAsync(tier, cancel)) await Task.Delay(interval, Time, cancel);
@@ -257,6 +268,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "cold tier: expired objects, if any, are not deleted yet: {Reason}")]
     private static partial void LogNotSwept(ILogger logger, string reason);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "cold tier: {Count} expired objects cannot be deleted, such as {Example}")]
+    private static partial void LogUndeletable(ILogger logger, long count, string example);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

@@ -38,6 +38,9 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
         ? FormattableString.Invariant($"the cold seals of the ledger's bundle {bundle} are lost or altered")
         : null);
 
+    /// <summary>Gets what the sweeps have done.</summary>
+    public SweepCounts Swept => shelf.Swept;
+
     private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
 
     private LedgerFiles Files => scrubber.Files;

@@ -59,6 +59,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         {
             seals.WriteOffs = () => losses.WriteOffs;
             _cold.SealError = () => seals.Error;
+            _cold.SweptSeals = seals.Swept;
             _cold.LostSeals = losses.CountSeals = seals.CountLost;
             _cold.CompareSeals = seals.RequestComparison;
             losses.Seals = seals.ListLossesAsync;

@@ -23,6 +23,13 @@ public sealed class ColdStoreCheckTests
     }
 
     [Fact]
+    public void Objects_that_outlive_their_retention_are_a_warning()
+    {
+        var finding = Assert.Single(ColdStoreCheck.CheckDeletion([("core1", new() { Undeletable = 2 }), ("core2", new())]));
+        Assert.Equal((Outcome.Warning, "core1: the cold store did not delete 2 expired objects"), (finding.Outcome, finding.Detail));
+    }
+
+    [Fact]
     public void Only_an_unusable_key_is_a_problem()
     {
         Assert.Matches("^Problem core2: no file", Assert.Single(Issues(Locked with { KeyId = null, KeyError = "no file" })));

@@ -25,9 +25,18 @@ internal sealed class ColdStoreCheck : StateCheck
             ? [Finding.Problem($"{names}: cold objects are lost or altered", "see docs/operate/cold-tier.md#faults")]
             : [];
 
+    internal static IEnumerable<Finding> CheckDeletion(IEnumerable<(string Id, ColdReport? Cold)> cores) =>
+        from core in cores
+        where core.Cold?.Undeletable > 0
+        group core.Id by core.Cold!.Undeletable into same
+        select Finding.Warning(
+            FormattableString.Invariant($"{string.Join(", ", same)}: the cold store did not delete {same.Key:N0} expired objects"),
+            "lift their legal hold or retention, or allow the deletion; the core's log names one");
+
     /// <inheritdoc />
     protected override IEnumerable<Finding> Look(CheckedDomain domain) => Check(
         [.. domain.Answers.Select(core => (core.Id, core.Report.Retention?.ColdStore))], domain.Description.Has(Feature.ColdTier))
+        .Concat(CheckDeletion(domain.Answers.Select(core => (core.Id, core.Report.Archive?.Cold))))
         .Concat(CheckObjects(domain.Answers.Select(core => (core.Id, core.Report.Archive?.Cold))));
 
     private static IEnumerable<Finding> CheckStore(string store, List<(string Id, ColdStoreReport? Cold)> cores)
