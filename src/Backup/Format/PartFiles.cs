@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using System.Security.Cryptography;
-using Massif.Admin;
 using Massif.Storage;
 using Massif.Vault;
 using NSec.Cryptography;
@@ -8,10 +7,11 @@ using NSec.Cryptography;
 namespace Massif.Backup;
 
 /// <summary>The files of a backup. A part is written once, compressed and encrypted as a whole, and named after its hash.</summary>
+/// <remarks>Others may be able to write the directory, so no link below it is followed.</remarks>
 /// <param name="directory">The directory of the backup.</param>
 internal sealed class PartFiles(string directory)
 {
-    private const string Folder = "parts";
+    private const string Folder = "parts", Temporary = "new";
     private const int ReservePercent = 6; // Nodes on the same file system pause at 5 %.
 
     private bool _hasWritten;
@@ -50,10 +50,27 @@ internal sealed class PartFiles(string directory)
         part = part with { Sha256 = Convert.ToHexStringLower(SHA256.HashData(bytes.Span)), Bytes = bytes.Length };
         if (new DriveInfo(directory) is var disk && disk.AvailableFreeSpace - bytes.Length < disk.TotalSize / 100 * ReservePercent)
             throw new BackupException($"the disk of {directory} is full: no space is left above the reserve of {ReservePercent} %");
-        var (path, temporary) = (PathOf(part), Path.Combine(directory, Folder, "new"));
-        OwnerOnly.CreateDirectory(Path.Combine(directory, Folder));
-        OwnerOnly.CreateDirectory(Path.GetDirectoryName(path)!);
-        AtomicFile.Write(path, bytes, isPrivate: true, temporary);
+        using var root = ForeignDirectory.Open(directory) ?? throw new BackupException($"{directory} has disappeared");
+        using var parts = root.CreateDirectory(Folder, isPrivate: true);
+        using var group = parts.CreateDirectory(GroupOf(part), isPrivate: true);
+        parts.Delete(Temporary); // A crash may have left it. The backup's lock excludes other writers.
+        try
+        {
+            using (var file = parts.CreateFile(Temporary, isPrivate: true))
+            {
+                file.Write(bytes.Span);
+                file.Sync();
+            }
+
+            parts.Move(Temporary, group, part.Sha256);
+        }
+        catch (IOException)
+        {
+            parts.Delete(Temporary);
+            throw;
+        }
+
+        group.Sync();
         _hasWritten = true;
         return part;
     }
@@ -61,7 +78,8 @@ internal sealed class PartFiles(string directory)
     /// <summary>Makes the folders of the written parts durable. A manifest may list them after that.</summary>
     public void Sync()
     {
-        if (_hasWritten) DirectoryEntries.Sync(Path.Combine(directory, Folder));
+        using var parts = _hasWritten ? OpenParts() : null;
+        parts?.Sync();
         _hasWritten = false;
     }
 
@@ -70,20 +88,26 @@ internal sealed class PartFiles(string directory)
     /// <param name="readsContent">Whether to compare its hash. Otherwise only its length counts.</param>
     public string? Check(Part part, bool readsContent)
     {
-        var file = new FileInfo(PathOf(part));
-        if (!file.Exists) return $"{file.FullName} ({part.Kind}) is missing";
-        if (file.Length != part.Bytes) return $"{file.FullName} ({part.Kind}) is {(file.Length < part.Bytes ? "truncated" : "too long")}";
-        if (!readsContent) return null;
-        using var content = file.OpenRead();
-        return Convert.ToHexStringLower(SHA256.HashData(content)) == part.Sha256 ? null : Altered(part);
+        try
+        {
+            using var file = Open(part);
+            if (CheckLength(part, file) is { } error) return error;
+            return !readsContent || Convert.ToHexStringLower(SHA256.HashData(file!)) == part.Sha256 ? null : Altered(part);
+        }
+        catch (IrregularEntryException irregular)
+        {
+            return irregular.Message;
+        }
     }
 
     /// <summary>Returns the verified content of a part.</summary>
     /// <exception cref="IOException">It is damaged, or no identity opens it.</exception>
     public ReadOnlyMemory<byte> Read(Part part)
     {
-        if (Check(part, readsContent: false) is { } error) throw new BackupException(error);
-        var bytes = File.ReadAllBytes(PathOf(part));
+        using var file = Open(part);
+        if (CheckLength(part, file) is { } error) throw new BackupException(error);
+        var bytes = new byte[part.Bytes];
+        file!.ReadExactly(bytes);
         if (Convert.ToHexStringLower(SHA256.HashData(bytes)) != part.Sha256) throw new BackupException(Altered(part));
         if (Identities is null && !IsCompressed(part)) return bytes;
         using var stored = new MemoryStream(bytes);
@@ -97,19 +121,51 @@ internal sealed class PartFiles(string directory)
     /// <summary>Deletes the files that are none of some parts.</summary>
     public void DeleteOthers(IEnumerable<Part> parts)
     {
-        var listed = parts.Select(PathOf).ToHashSet();
-        foreach (var path in All().Where(path => !listed.Contains(path)).ToList()) File.Delete(path);
+        var listed = parts.Select(part => (GroupOf(part), part.Sha256)).ToHashSet();
+        foreach (var (group, name) in All())
+        {
+            if (!listed.Contains((Path.GetFileName(group.Path), name))) group.Delete(name);
+        }
     }
 
     private static bool IsCompressed(Part part) => part.Kind is not (Part.Events or Part.Record);
 
-    private IEnumerable<string> All() => Path.Combine(directory, Folder) is var folder && Directory.Exists(folder)
-        ? Directory.EnumerateFiles(folder, new string('?', 64), SearchOption.AllDirectories).Where(IsPart)
-        : [];
+    private static bool IsPart(string name) => name.Length == 64 && name.All(char.IsAsciiHexDigitLower);
 
-    private static bool IsPart(string path) => Path.GetFileName(path) is { Length: 64 } name && name.All(char.IsAsciiHexDigitLower);
+    private static string GroupOf(Part part) => part.Sha256[..2];
+
+    /// <summary>Returns the files of parts. Each folder stays open until the next one is reached.</summary>
+    private IEnumerable<(ForeignDirectory Group, string Name)> All()
+    {
+        using var parts = OpenParts();
+        foreach (var folder in parts?.Names().Where(name => parts.Describe(name)?.Kind == EntryKind.Directory) ?? [])
+        {
+            using var group = parts!.OpenDirectory(folder);
+            foreach (var name in group?.Names().Where(IsPart).ToList() ?? []) yield return (group!, name);
+        }
+    }
+
+    private ForeignDirectory? OpenParts()
+    {
+        using var root = ForeignDirectory.Open(directory);
+        return root?.OpenDirectory(Folder);
+    }
+
+    private FileStream? Open(Part part)
+    {
+        using var parts = OpenParts();
+        using var group = parts?.OpenDirectory(GroupOf(part));
+        return group?.OpenFile(part.Sha256);
+    }
+
+    private string? CheckLength(Part part, FileStream? file)
+    {
+        var what = $"{Path.GetFullPath(PathOf(part))} ({part.Kind})";
+        if (file is null) return $"{what} is missing";
+        return file.Length == part.Bytes ? null : $"{what} is {(file.Length < part.Bytes ? "truncated" : "too long")}";
+    }
 
     private string Altered(Part part) => $"{PathOf(part)} ({part.Kind}) was altered or is damaged: its SHA-256 does not match the manifest";
 
-    private string PathOf(Part part) => Path.Combine(directory, Folder, part.Sha256[..2], part.Sha256);
+    private string PathOf(Part part) => Path.Combine(directory, Folder, GroupOf(part), part.Sha256);
 }

@@ -27,7 +27,7 @@ internal sealed record SignedManifest(Manifest Content, string Json, string Sign
     public static SignedManifest? Read(string path)
     {
         if (!File.Exists(path)) return null;
-        if (new FileInfo(path).Length > MaxBytes || File.ReadAllText(path).Split('\n') is not [var json, var signature, ""])
+        if (new FileInfo(path).Length > MaxBytes || RegularFile.ReadAllText(path).Split('\n') is not [var json, var signature, ""])
             throw new BackupException($"{path} is truncated or damaged");
         var bytes = Encoding.UTF8.GetBytes(json);
         if (ApiJson.TryRead<Versions>(bytes) is { } needs

@@ -3,6 +3,7 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
+using Massif.Storage;
 using Massif.Vault;
 using NSec.Cryptography;
 
@@ -204,7 +205,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         var path = Path.Combine(options.Directory, "lock");
         try
         {
-            return new(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
+            return RegularFile.Open(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
         }
         catch (IOException busy) when (File.Exists(path))
         {
