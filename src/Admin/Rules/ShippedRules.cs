@@ -20,7 +20,8 @@ internal static partial class ShippedRules
     public static string FirstRelease { get; } = ReadResource("rules-0.1.0.yaml");
 
     /// <summary>Gets the rules of each earlier release as one file, newest first.</summary>
-    public static IReadOnlyList<string> Released { get; } = [ReadResource("rules-0.2.0.yaml"), FirstRelease];
+    public static IReadOnlyList<string> Released { get; } =
+        [ReadResource("rules-0.3.0.yaml"), ReadResource("rules-0.2.0.yaml"), FirstRelease];
 
     /// <summary>Gets all rules as one file.</summary>
     public static string Text { get; } = Join(Files);
