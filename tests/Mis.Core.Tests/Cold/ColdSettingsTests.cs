@@ -39,6 +39,8 @@ public sealed class ColdSettingsTests : IDisposable
     [InlineData("url: 'file:///srv/archive', key_file: k", "is inside /srv/archive")]
     [InlineData("url: 'file:///srv/cold', key_file: k, object_lock: true", "requires an s3:// URL")]
     [InlineData("url: 's3://logs', key_file: k, access_key_file: id", "secret_key_file: is required")]
+    [InlineData("url: 's3://logs', key_file: k, kms_key: alias/cold", "requires encryption: aws:kms")]
+    [InlineData("url: 'file:///srv/cold', key_file: k, encryption: AES256", "requires an s3:// URL")]
     [InlineData("url: 's3://logs', key_file: " + Key, "not contain a key")]
     public void An_error_names_its_cause_and_no_secret(string section, string cause) =>
         AssertError(cause, Assert.Single(Load(section).Errors).ToString());
