@@ -62,7 +62,7 @@ public sealed partial class DomainTests
     {
         await using var domain = new RecordedDomain(release);
         var cores = Directory.GetDirectories("dom/nodes", "core*");
-        foreach (var core in cores) Directory.Delete($"{core}/data", recursive: true);
+        foreach (var node in cores.Concat(Directory.GetDirectories("dom/members"))) Directory.Delete($"{node}/data", recursive: true);
         await domain.StartMembersAsync();
         await domain.StartAsync(cores);
         await WaitForSuccessAsync(domain, "domain restore domain-backup --identity backup.key --yes --domain dom");
