@@ -27,7 +27,8 @@ internal sealed class ChannelStarts
     public ChannelStarts(string directory)
     {
         _path = Path.Combine(directory, FileName);
-        foreach (var line in File.Exists(_path) ? RegularFile.ReadAllText(_path).Split('\n', StringSplitOptions.RemoveEmptyEntries) : []) Read(line);
+        var stored = File.Exists(_path) ? RegularFile.ReadAllText(_path) : "";
+        foreach (var line in stored.Split('\n', StringSplitOptions.RemoveEmptyEntries)) Read(line);
     }
 
     /// <summary>Reads the file, and compares it with the settings.</summary>

@@ -93,7 +93,7 @@ public sealed class DirectoryStore(string path) : IColdStore
     public IAsyncEnumerable<string> ListAsync(string prefix, CancellationToken cancel) =>
         ListLengthsAsync(prefix, cancel).Select(one => one.Name);
 
-    /// <summary>Lists the regular files whose names begin with a prefix, with their lengths. It holds one page at a time.</summary>
+    /// <inheritdoc />
     public async IAsyncEnumerable<(string Name, string? Version, long Length)> ListLengthsAsync(
         string prefix, [EnumeratorCancellation] CancellationToken cancel)
     {
