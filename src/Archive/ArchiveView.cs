@@ -117,6 +117,17 @@ public sealed class ArchiveView
         return new(files, [], new(directory), (next, next)) { SingleCoreUntil = ArchiveRepair.ReadSingleCoreUntil(directory) };
     }
 
+    /// <summary>Returns about when the oldest searchable batch in the own files of a channel was ordered; null if it has none.</summary>
+    public DateTimeOffset? OldestOf(string channel)
+    {
+        var first = Range.Channels.GetValueOrDefault(channel, Range.First);
+        var local = _packed.Where(blocks => blocks is [.., var last] && last.File.Channel == channel && last.Head.Last >= first)
+            .Select(blocks => (long?)blocks.Find(block => block.Head.Last >= first)!.Head.Ordered);
+        var cold = Cold.Pages[channel].Where(page => page.Last >= first)
+            .Select(page => (long?)(page.First >= first ? page.Oldest : page.Newest));
+        return TimeOf(local.Concat(cold).Min());
+    }
+
     /// <summary>Returns the recent growth of each channel with files of its own, and that of the others under an empty name.</summary>
     public IReadOnlyDictionary<string, double> BytesPerDay(DateTimeOffset now) => Cold.Objects == 0
         ? ArchiveGrowth.BytesPerDay(_packed.Concat(_fresh), Retention.TimeOf(now))

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Massif.Archive;
 
 /// <summary>A block or cold object that an archive would lose.</summary>
@@ -37,19 +39,49 @@ public sealed class RetentionPreview(EventArchive archive, Func<string, DateTime
         var needed = ListObjects().Where(entry => !IsExpired(entry.Channel, entry.Ordered));
         if (store is null) return needed.Select(PieceOf);
 
-        // Only names of the catalog are held in memory, however many the store lists. Any copy of an object will do.
-        var missing = isMoved ? needed.Select(entry => entry.Stem).ToHashSet() : [];
-        foreach (var prefix in missing.Select(stem => stem[..(stem.IndexOf('/', StringComparison.Ordinal) + 1)]).Distinct().ToList())
+        // Only names of the catalog are held in memory, however many the store lists. Any copy will do if it has the right length.
+        var missing = isMoved ? needed.Select(entry => (entry.Stem, entry.Length)).ToHashSet() : [];
+        var prefixes = missing.Select(one => one.Stem[..(one.Stem.IndexOf('/', StringComparison.Ordinal) + 1)]).Distinct().ToList();
+        foreach (var prefix in prefixes)
         {
-            await foreach (var name in store.ListAsync(prefix, cancel)) missing.Remove(name[..(name.LastIndexOf('-') + 1)]);
+            await foreach (var (name, _, length) in store.ListLengthsAsync(prefix, cancel)) missing.Remove((StemOf(name), length));
         }
 
-        return needed.Where(entry => missing.Contains(entry.Stem) || !hasKey(entry.KeyId)).Select(PieceOf);
+        return needed.Where(entry => missing.Contains((entry.Stem, entry.Length)) || !hasKey(entry.KeyId)).Select(PieceOf);
+    }
+
+    /// <summary>Returns the objects of a domain in a store that the catalog lacks and a sweep would delete. Events are unknown.</summary>
+    /// <param name="store">The store.</param>
+    /// <param name="domain">The name of the domain.</param>
+    /// <param name="keyIds">The keys whose objects are listed.</param>
+    /// <param name="cutoffs">The time from which each channel is needed. The empty name stands for the others.</param>
+    /// <param name="cancel">Ends it.</param>
+    /// <exception cref="IOException">The catalog or the store cannot be read.</exception>
+    public async IAsyncEnumerable<LostPiece> FindUncatalogedAsync(
+        IColdStore store, string domain, IEnumerable<string> keyIds, IReadOnlyDictionary<string, DateTimeOffset> cutoffs,
+        [EnumeratorCancellation] CancellationToken cancel)
+    {
+        var byTag = cutoffs.ToLookup(one => ColdObject.TagOf(one.Key), one => one.Value);
+        var known = ListObjects().Select(entry => entry.Stem).ToHashSet();
+        foreach (var id in keyIds)
+        {
+            var previous = "";
+            await foreach (var name in store.ListAsync($"{id}-{ColdObject.TagOf(domain)}/", cancel))
+            {
+                // Copies and signatures share their object's stem, so a sorted listing has them next to it.
+                if (ColdObject.ParseName(name) is not var (tag, end) || StemOf(name) == previous) continue;
+                previous = StemOf(name);
+                if (!known.Contains(previous) && end <= byTag[tag].DefaultIfEmpty(cutoffs[""]).Min())
+                    yield return new(0, IsObject: true, end, end);
+            }
+        }
     }
 
     /// <summary>Returns whether the shared files may have events of a channel, which then expire with those of the others.</summary>
     public bool IsInSharedFiles(string channel) =>
         !_view.Apart.ContainsKey(channel) || archive.ApartFrom(channel) > _view.Range.First;
+
+    private static string StemOf(string name) => name[..(name.LastIndexOf('-') + 1)];
 
     private static LostPiece PieceOf(ColdObject entry) =>
         new(entry.Events, IsObject: true, ColdObject.TimeOf(entry.FirstTime), ColdObject.TimeOf(entry.LastTime));

@@ -23,7 +23,7 @@ internal sealed record ArchivePlan(
 /// <summary>Changes the retention and the cold store of a domain.</summary>
 /// <param name="session">The domain.</param>
 /// <param name="edit">The change.</param>
-/// <param name="force">Whether up to f cores may be unable to use a new store.</param>
+/// <param name="force">Whether up to f cores may be unable to use a new store, and its older objects may be deleted.</param>
 internal sealed class ArchiveChange(DomainSession session, ArchiveEdit edit, bool force)
 {
     // After an earlier change, the cores reopen their archives within seconds.
@@ -95,6 +95,12 @@ internal sealed class ArchiveChange(DomainSession session, ArchiveEdit edit, boo
         var silent = plan.Cores.Where(core => core.Preview is null).ToList();
         if (plan.Cores.Count - silent.Count <= Faults)
             throw Failure.NotDone("Nothing was changed: too few cores have said what the change means for them. See: massif status");
+        if (!force && plan.Cores.Any(core => core.Preview?.Uncataloged is not null))
+        {
+            throw Failure.NotDone("Nothing was changed: the store has history of this domain that is older than the retention. "
+                + "Raise --days to keep it, or add --force to delete it.");
+        }
+
         var isNewStore = plan.Archive.Cold is { } store && store.Location() != session.Domain.Archive?.Cold?.Location();
         var failing = plan.Cores.Where(core => core.Preview is null ? isNewStore : core.Preview.StoreError is not null).ToList();
         if (failing.Count == 0 || (force && failing.Count <= Faults)) return;

@@ -33,7 +33,8 @@ internal static class ArchiveSettingCommands
         var options = new EditOptions();
         var force = new Option<bool>("--force")
         {
-            Description = "Continue although up to f cores cannot use a new store, or report a longer retention under Object Lock.",
+            Description = "Continue although up to f cores cannot use a new store or report a longer retention under Object " +
+                "Lock, or although the store has older objects of this domain, which are then deleted.",
         };
         var json = new Option<bool>("--json") { Description = "Print the settings and their effect on each core as one JSON object." };
         var yes = Help.YesOption();

@@ -50,6 +50,8 @@ internal static class ArchiveSettingLines
         if (preview.StoreError is { } error) yield return $"cannot use the store: {error}";
         if (preview.Expired is { } expired) yield return $"will delete {Describe(expired)}";
         else if (plan.Shortened.Count > 0) yield return "no event expires at once";
+        if (preview.Uncataloged is { } old)
+            yield return Invariant($"will delete about {old.Objects:N0} older objects in the store, from {old.Since:u} to {old.Until:u}");
         if (preview.Unreachable is { } lost) yield return $"will lack the store or key of {Describe(lost)}";
         if (preview.SharedChannels is [_, ..] channels)
             yield return Invariant($"earlier events of {string.Join(", ", channels)} share files that are kept {keeps.Days} days");

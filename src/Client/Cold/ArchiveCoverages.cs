@@ -19,7 +19,12 @@ public static class ArchiveCoverages
         var keeps = retention.Keeps ?? OfEarlierVersion(retention);
         var hasArchive = report.Archive is not null;
         if (keeps is null ? hasArchive : !keeps.HasValidDays()) return null;
-        return new(core, keeps, retention.Archive?.Oldest) { HasGap = report.Archive is { Gaps.Count: > 0 } };
+        return new(core, keeps, retention.Archive?.Oldest)
+        {
+            HasGap = report.Archive is { Gaps.Count: > 0 },
+            HasEvicted = retention.Archive?.LastEviction is not null,
+            OldestByChannel = retention.Archive?.OldestByChannel,
+        };
     }
 
     // Before 0.4.0, a core reports neither all channels nor the store's settings, and nothing while its archive is closed.

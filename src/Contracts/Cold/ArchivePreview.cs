@@ -20,12 +20,15 @@ public sealed record ArchivePreview
     /// <summary>Gets the channels with a longer retention whose earlier events are in shared files, and expire with those.</summary>
     public IReadOnlyList<string> SharedChannels { get; init; } = [];
 
+    /// <summary>Gets the expired objects of this domain in a new store, or of a new key, that it would delete. Absent if none.</summary>
+    public ArchiveLoss? Uncataloged { get; init; }
+
     /// <summary>Gets the other cold objects that it could no longer read, because their store or key is gone. Absent if none.</summary>
     public ArchiveLoss? Unreachable { get; init; }
 }
 
 /// <summary>Events that a core would lose.</summary>
-/// <param name="Events">Their number.</param>
+/// <param name="Events">Their number; 0 for objects that are in no catalog.</param>
 /// <param name="Objects">The number of cold objects among them.</param>
 /// <param name="Since">The time of the earliest.</param>
 /// <param name="Until">The time of the latest.</param>

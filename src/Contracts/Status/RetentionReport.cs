@@ -58,6 +58,9 @@ public sealed record ArchiveRetention
     /// <summary>Gets when the oldest searchable block was ordered, among the channels with default retention. Absent if empty.</summary>
     public DateTimeOffset? Oldest { get; init; }
 
+    /// <summary>Gets the same for each channel that has events in its own files. Absent before 0.4.0.</summary>
+    public IReadOnlyDictionary<string, DateTimeOffset>? OldestByChannel { get; init; }
+
     /// <summary>Gets the seconds from then to the newest block.</summary>
     public long? SpanSeconds { get; init; }
 

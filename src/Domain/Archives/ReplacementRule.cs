@@ -10,6 +10,12 @@ public sealed record ArchiveCoverage(string Core, DomainArchive? Keeps, DateTime
 {
     /// <summary>Gets whether it knows that it lacks events within its retention.</summary>
     public bool HasGap { get; init; }
+
+    /// <summary>Gets whether a size limit has ever deleted events within their retention.</summary>
+    public bool HasEvicted { get; init; }
+
+    /// <summary>Gets <see cref="Oldest"/> for each channel that has events in its own files; null if that is unknown.</summary>
+    public IReadOnlyDictionary<string, DateTimeOffset>? OldestByChannel { get; init; }
 }
 
 /// <summary>Decides whether a core can leave without shortening the span that a search covers, which needs f + 1 cores.</summary>
@@ -41,13 +47,20 @@ public static class ReplacementRule
             return new($"without {leaving.Core}, a search would depend on {lacking[0].Core}, which keeps "
                 + Shortfall(keeps, lacking[0].Keeps), IsAboutSettings: true);
 
-        if (leaving.Oldest is not { } oldest) return null;
-        var cutoff = now.AddDays(-keeps.Days);
-        var needed = oldest > cutoff ? oldest : cutoff;
-        var covering = remaining.Count(core => Covers(core, needed, now));
-        return covering > faults ? null : new(
-            Invariant($"a search needs {faults + 1} cores, but without {leaving.Core} only {covering} would have the events ")
-            + Invariant($"since {needed:u}"), IsAboutSettings: false);
+        foreach (var channel in keeps.Channels.Keys.Order(StringComparer.Ordinal).Prepend(""))
+        {
+            if (OldestOf(leaving, channel) is not { } oldest) continue;
+            var cutoff = now.AddDays(-keeps.DaysOf(channel));
+            var needed = oldest > cutoff ? oldest : cutoff;
+            var covering = remaining.Count(core => Covers(core, channel, needed, now));
+            if (covering > faults) continue;
+            var events = channel.Length == 0 ? "the events" : $"the events of {channel}";
+            return new(
+                Invariant($"a search needs {faults + 1} cores, but without {leaving.Core} only {covering} would have {events} ")
+                + Invariant($"since {needed:u}"), IsAboutSettings: false);
+        }
+
+        return null;
     }
 
     /// <summary>Returns what a core that does not respond is taken to keep: whatever f others do, for it may be the one more.</summary>
@@ -64,8 +77,12 @@ public static class ReplacementRule
                 ? stores[^1].Cold
                 : null,
         };
-        var oldest = remaining.Select(one => one.Oldest).Where(time => time is not null).Order().ElementAtOrDefault(rank - 1);
-        return new(core, keeps, oldest);
+        var byChannel = keeps.Channels.Keys.Where(channel => Earliest(channel) is not null)
+            .ToDictionary(channel => channel, channel => Earliest(channel)!.Value);
+        return new(core, keeps, Earliest("")) { OldestByChannel = byChannel.Count == 0 ? null : byChannel };
+
+        DateTimeOffset? Earliest(string channel) =>
+            remaining.Select(one => OldestOf(one, channel)).Where(time => time is not null).Order().ElementAtOrDefault(rank - 1);
 
         int Longest(Func<DomainArchive, int> days) => archives.Select(days).OrderDescending().ElementAt(rank - 1);
     }
@@ -83,10 +100,24 @@ public static class ReplacementRule
         return parts.Count == 0 ? null : string.Join(", and ", parts);
     }
 
-    private static bool Covers(ArchiveCoverage core, DateTimeOffset needed, DateTimeOffset now)
+    /// <summary>The empty name stands for the channels that share files.</summary>
+    private static DateTimeOffset? OldestOf(ArchiveCoverage core, string channel) => channel.Length == 0
+        ? core.Oldest
+        : core.OldestByChannel is { } times && times.TryGetValue(channel, out var oldest) ? oldest : null;
+
+    private static bool Covers(ArchiveCoverage core, string channel, DateTimeOffset needed, DateTimeOffset now)
     {
+        if (core.Keeps is not { } keeps) return false;
+        var oldest = OldestOf(core, channel);
+        if (channel.Length > 0)
+        {
+            // A channel can be silent for months, so its oldest event shows a loss only on a core that has lost something.
+            if (!core.HasGap && !core.HasEvicted) return now.AddDays(-keeps.DaysOf(channel)) <= needed;
+            if (!keeps.Channels.ContainsKey(channel)) oldest = core.Oldest;
+        }
+
         var tolerance = core.HasGap ? BlockTolerance : BlockTolerance + ((now - needed).Duration() / FilesPerSpan);
-        return core.Keeps is not null && (core.Oldest ?? now) - needed <= tolerance;
+        return (oldest ?? now) - needed <= tolerance;
     }
 }
 

@@ -39,20 +39,28 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
         }
     });
 
-    private static ArchiveLoss? Sum(IEnumerable<LostPiece> pieces)
-    {
-        ArchiveLoss? sum = null;
-        foreach (var (events, isObject, since, until) in pieces)
-        {
-            sum ??= new(0, 0, since, until);
-            sum = new(
-                sum.Events + events,
-                sum.Objects + (isObject ? 1 : 0),
-                since < sum.Since ? since : sum.Since,
-                until > sum.Until ? until : sum.Until);
-        }
+    private static ArchiveLoss? Sum(IEnumerable<LostPiece> pieces) => pieces.Aggregate(default(ArchiveLoss), Add);
 
-        return sum;
+    private static ArchiveLoss? Add(ArchiveLoss? sum, LostPiece piece)
+    {
+        sum ??= new(0, 0, piece.Since, piece.Until);
+        return new(
+            sum.Events + piece.Events,
+            sum.Objects + (piece.IsObject ? 1 : 0),
+            piece.Since < sum.Since ? piece.Since : sum.Since,
+            piece.Until > sum.Until ? piece.Until : sum.Until);
+    }
+
+    private static List<string> FingerprintsOf(ColdSettings? cold)
+    {
+        try
+        {
+            return [.. (cold?.ReadKeys() ?? []).Select(ColdKeys.FingerprintOf)];
+        }
+        catch (IOException)
+        {
+            return []; // The change may be what supplies the missing key.
+        }
     }
 
     /// <summary>Writes, reads, lists and deletes a small object. Returns what does not work; null if all does.</summary>
@@ -104,6 +112,16 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
                 ? $"{store.Url} is inside {parent}, and would be lost with this core's data"
                 : await TestAsync(store, wanted.Cold.ObjectLock, cancel);
             if (error is not null) return preview with { StoreError = error };
+        }
+
+        // A core sweeps the objects of all its keys, so a store or key that is new to it can expose older history to deletion.
+        var swept = isMoved ? [] : FingerprintsOf(present.Cold);
+        var newKeys = (next.Archive?.Cold?.AllKeys() ?? []).Except(swept).Select(ColdKeys.IdOf).ToList();
+        if (store is not null && newKeys.Count > 0)
+        {
+            var cutoffs = after.Channels.Keys.Append("").ToDictionary(name => name, name => now.AddDays(-after.DaysOf(name)));
+            await foreach (var piece in losses.FindUncatalogedAsync(store, next.Name, newKeys, cutoffs, cancel))
+                preview = preview with { Uncataloged = Add(preview.Uncataloged, piece) };
         }
 
         // A core retains the keys that the description no longer names, but its successor would not get them.

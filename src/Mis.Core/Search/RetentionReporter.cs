@@ -77,6 +77,8 @@ internal sealed class RetentionReporter(
         return new()
         {
             Oldest = usage.Oldest,
+            OldestByChannel = settings.Channels.Select(channel => (channel.Name, Time: archive.View.OldestOf(channel.Name)))
+                .Where(one => one.Time is not null).ToDictionary(one => one.Name, one => one.Time!.Value),
             SpanSeconds = SecondsOf((usage.Newest > now ? now : usage.Newest) - usage.Oldest), // A clock step can leave agreed time ahead.
             Days = settings.Days,
             Bytes = usage.Bytes,

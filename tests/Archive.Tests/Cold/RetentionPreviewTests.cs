@@ -39,11 +39,26 @@ public sealed class RetentionPreviewTests : IDisposable
         _core.Offload();
         var preview = new RetentionPreview(_core.Open, _ => null);
         using var moved = new MemoryStore();
-        foreach (var entry in _core.Objects.Skip(1)) moved.Objects[entry.AsCopy(7).Name] = [];
+        foreach (var entry in _core.Objects.Skip(1)) moved.Objects[entry.AsCopy(7).Name] = new byte[entry.Length];
+        moved.Objects[_core.Objects[0].AsCopy(8).Name] = [1]; // Like a signature, it has the object's stem.
         Assert.Equal(_core.Objects[0].Events, Assert.Single(await preview.FindUnreachableAsync(moved, true, _ => true, default)).Events);
         Assert.Empty(await preview.FindUnreachableAsync(_store, false, _ => true, default));
         Assert.Equal(Events, (await preview.FindUnreachableAsync(_store, false, _ => false, default)).Sum(piece => piece.Events));
         Assert.Equal(Events, (await preview.FindUnreachableAsync(null, true, _ => true, default)).Sum(piece => piece.Events));
+    }
+
+    [Fact]
+    public async Task Older_objects_in_a_new_store_are_found_unless_the_catalog_has_them()
+    {
+        _core.Offload();
+        using var empty = new ColdCore(_store);
+        Assert.Equal(_core.Objects.Count, await CountAsync(empty, DateTimeOffset.MaxValue));
+        Assert.Equal(0, await CountAsync(empty, DateTimeOffset.UnixEpoch));
+        Assert.Equal(0, await CountAsync(_core, DateTimeOffset.MaxValue));
+        Assert.NotNull(_core.Open.View.OldestOf("payments"));
+
+        ValueTask<int> CountAsync(ColdCore core, DateTimeOffset cutoff) => new RetentionPreview(core.Open, _ => null).FindUncatalogedAsync(
+            _store, "", [_core.Objects[0].KeyId], new Dictionary<string, DateTimeOffset> { [""] = cutoff }, default).CountAsync();
     }
 
     private long Expired(Func<string, DateTimeOffset?> cutoffOf) =>

@@ -41,6 +41,20 @@ public sealed class ReplacementRuleTests
     }
 
     [Fact]
+    public void A_channel_with_its_own_files_must_be_covered_too()
+    {
+        var keeps = new DomainArchive(30) { Channels = new Dictionary<string, int> { ["audit"] = 400 } };
+        var evicted = Audit(50) with { HasEvicted = true };
+        Assert.Null(Reason(Audit(300), keeps, Audit(300), Audit(50), evicted));
+        Assert.Contains("the events of audit", Reason(Audit(300), keeps, Audit(300), evicted, evicted), StringComparison.Ordinal);
+        ArchiveCoverage[] others = [Audit(300), evicted, evicted];
+        Assert.NotNull(Reason(ReplacementRule.Assume("core", others, 1), keeps, others));
+
+        ArchiveCoverage Audit(int age) =>
+            Core(keeps, 30) with { OldestByChannel = new Dictionary<string, DateTimeOffset> { ["audit"] = Now.AddDays(-age) } };
+    }
+
+    [Fact]
     public void A_dead_core_may_be_the_second_that_has_the_history()
     {
         ArchiveCoverage[] others = [Core(DomainArchive.Default, 30), Core(Long, 100), Core(DomainArchive.Default, 30)];
