@@ -3148,7 +3148,7 @@ components:
       properties:
         events:
           type: integer
-          description: Their number.
+          description: Their number; 0 for objects that are in no catalog.
         objects:
           type: integer
           description: The number of cold objects among them.
@@ -3183,6 +3183,10 @@ components:
           items:
             type: string
           description: The channels with a longer retention whose earlier events are in shared files, and expire with those.
+        uncataloged:
+          $ref: '#/components/schemas/ArchiveLoss'
+          description: The expired objects of this domain in a new store, or of a new key, that it would delete. Absent if
+            none.
         unreachable:
           $ref: '#/components/schemas/ArchiveLoss'
           description: The other cold objects that it could no longer read, because their store or key is gone. Absent if
@@ -3268,6 +3272,12 @@ components:
           format: date-time
           description: When the oldest searchable block was ordered, among the channels with default retention. Absent if
             empty.
+        oldest_by_channel:
+          type: object
+          additionalProperties:
+            type: string
+            format: date-time
+          description: The same for each channel that has events in its own files. Absent before 0.4.0.
         span_seconds:
           type: integer
           description: The seconds from then to the newest block.
