@@ -42,6 +42,7 @@ foreach (var (file, template) in roots)
     string[] kinds =
         ["nodes", "rules", "probe", "parser", "listen", "send_to", "assets", "zones", "trusts", "organization", "organisation"];
     var words = file == "node.yaml" ? candidates.Except(kinds) : candidates;
+    if (template is "role: core; @" or "role: gateway; @") words = words.Except(["edge"]); // Explored once, because it takes minutes.
     if (file == "policy.yaml") words = words.Except(["organisation"]); // It is an alias of the template's key.
     if (!await ExploreAsync(file, template, words)) Console.Error.WriteLine($"No keys for {file}: {template}");
 }
