@@ -161,6 +161,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     {
         ArgumentNullException.ThrowIfNull(settings);
         if (settings.Scenario == Scenario.Pair) return Pairs.PairWorld.Run(settings, lines);
+        if (settings.Scenario == Scenario.ColdStore) return ColdWorld.Run(settings, lines);
         if (settings.Scenario is Scenario.Recovery or Scenario.Decade)
             settings = settings with { Replicas = Math.Max(6, settings.Replicas) };
         var world = new DomainWorld(settings, lines);

@@ -105,6 +105,9 @@ public enum Scenario
 
     /// <summary>As <see cref="CommandsInEpochs"/>, with central configurations and agents that enroll.</summary>
     Fleet,
+
+    /// <summary>A cold store fails, lies and loses objects for days, while cores crash, are replaced, and are restored.</summary>
+    ColdStore,
 }
 
 /// <summary>One run of the simulated domain.</summary>

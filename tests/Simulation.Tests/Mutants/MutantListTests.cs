@@ -8,7 +8,7 @@ public sealed class MutantListTests
         .. MutantList.Cores, .. HostMutantList.Hosts, .. EpochMutantList.Epoch, .. OutputMutantList.Outputs, .. PairMutantList.Pairs,
         .. CommandMutantList.Commands, .. OverloadMutantTests.Mutants, ChainMutants.OfSimulation,
         ProcessMutants.OfSimulation, .. PathMutants.OfSimulation, .. RetentionMutantTests.Mutants, .. TimeMutantTests.Mutants,
-        .. RefillMutants.Mutants, .. FleetMutants.OfSimulation,
+        .. RefillMutants.Mutants, .. FleetMutants.OfSimulation, .. ColdStoreMutantTests.Mutants,
     ];
 
     [Fact]
