@@ -14,6 +14,7 @@ public sealed class ArchiveLosses
     private readonly Lock _gate = new();
     private (long Version, WriteOffSet? WriteOffs, int MaxSpans) _listed;
     private List<LostSpan> _objects = [];
+    private bool _dependsOnLocalCopies; // Those can become damaged without a change of the marks.
 
     internal ArchiveLosses(EventArchive archive, DamageMarks marks, Retention retention)
     {
@@ -30,7 +31,9 @@ public sealed class ArchiveLosses
         {
             var version = _marks.Version;
             var view = _archive.View;
-            if (_listed == (version, view.WriteOffs, maxSpans)) return _objects;
+            if (_listed == (version, view.WriteOffs, maxSpans) && !_dependsOnLocalCopies) return _objects;
+            _listed = default;
+            _dependsOnLocalCopies = false;
             _objects = LostSpan.Condense(view.Cold.Channels.SelectMany(channel => LostObjects(view, channel)), maxSpans);
             _listed = (version, view.WriteOffs, maxSpans);
             return _objects;
@@ -45,8 +48,8 @@ public sealed class ArchiveLosses
     public IReadOnlyList<LostSpan> ListGaps(IEnumerable<(ulong First, ulong Last)> skipped, DateTimeOffset now, int maxSpans)
     {
         var view = _archive.View;
-        var holes = view.Reaches.Keys.SelectMany(channel => Holes(view, channel, now));
-        return LostSpan.Condense(holes.Concat(LeadingGap(view, skipped, now)).Concat(DamagedBlocks(view)), maxSpans);
+        var holes = view.Reaches.Keys.SelectMany(channel => LeadingGap(view, channel, skipped, now).Concat(Holes(view, channel, now)));
+        return LostSpan.Condense(holes.Concat(DamagedBlocks(view)), maxSpans);
     }
 
     private static IEnumerable<LostSpan> DamagedBlocks(ArchiveView view) =>
@@ -87,7 +90,11 @@ public sealed class ArchiveLosses
             }
 
             foreach (var entry in view.Cold.Find(channel, page.First, page.Last))
-                if (lost.BinarySearch(entry.Last) >= 0 && view.LocalCopyOf(entry) is null) yield return SpanOf(entry);
+            {
+                if (lost.BinarySearch(entry.Last) < 0) continue;
+                if (view.LocalCopyOf(entry) is null) yield return SpanOf(entry);
+                else _dependsOnLocalCopies = true;
+            }
         }
 
         int CountBelow(ulong position) => lost.BinarySearch(position) is var index && index < 0 ? ~index : index;
@@ -108,19 +115,22 @@ public sealed class ArchiveLosses
         }
     }
 
-    private IEnumerable<LostSpan> LeadingGap(ArchiveView view, IEnumerable<(ulong First, ulong Last)> skipped, DateTimeOffset now)
+    private IEnumerable<LostSpan> LeadingGap(
+        ArchiveView view, string channel, IEnumerable<(ulong First, ulong Last)> skipped, DateTimeOffset now)
     {
-        const string Shared = ChannelSplitter.Others;
-        var last = view.Reaches[Shared].Stored.Runs[0].First - 1;
+        var last = view.Reaches[channel].Stored.Runs[0].First - 1;
         var gap = skipped.FirstOrDefault(one => one.First <= last && one.Last >= last);
-        if (gap.Last == 0 || _archive.Evicted.GetValueOrDefault(Shared) >= last) return [];
+        if (gap.Last == 0 || _archive.Evicted.GetValueOrDefault(channel) >= last) return [];
+
+        // Only a shared block shows when the gap ended. A channel's own first block can be much later.
+        if (!view.Reaches[ChannelSplitter.Others].Stored.Contains(last + 1, last + 1)) return [];
 
         // A new core also lacks what has expired on the others, and their oldest file can begin somewhat after the cutoff.
-        var cutoff = CutoffOf(Shared, now);
+        var cutoff = CutoffOf(channel, now);
         var until = view.TimeAfter(last) ?? Retention.TimeOf(now);
-        if (until <= cutoff + _retention.FileTimeOf(Shared)) return [];
-        return view.WriteOffs.Of(Shared).Lacking(gap.First, last)
-            .Select(run => new LostSpan(Shared, run.First, run.Last) { Since = cutoff, Until = until });
+        if (until <= cutoff + _retention.FileTimeOf(channel)) return [];
+        return view.WriteOffs.Of(channel).Lacking(gap.First, last)
+            .Select(run => new LostSpan(channel, run.First, run.Last) { Since = cutoff, Until = until });
     }
 
     private long CutoffOf(string channel, DateTimeOffset now) => Retention.TimeOf(_retention.Cutoff(now, _retention.DaysOf(channel)));

@@ -22,6 +22,7 @@ internal sealed class CatalogComparison(Func<ColdCatalog> catalog, ColdReader re
     private DateTimeOffset _now;
     private long? _completedStart; // When the last complete comparison began.
     private bool _hasFoundLoss;
+    private bool _readsTables; // Of the samples, and of all objects if one of those is unreadable.
 
     private IColdStore Store => reader.Options.Store;
 
@@ -93,6 +94,24 @@ internal sealed class CatalogComparison(Func<ColdCatalog> catalog, ColdReader re
             }
         }
 
+        _readsTables = false;
+        foreach (var step in ComparePages(listing)) yield return step;
+
+        // A backup relies on a requested comparison, and a listing shows neither a disabled KMS key nor an archival storage class.
+        if (_running is not null)
+        {
+            writer.RequireLocksAsync(_cancel).GetAwaiter().GetResult();
+            _readsTables = true;
+            if (Samples().Any(entry => Wait(ExamineAsync(entry)) is DamageKind.Absent or DamageKind.Unreadable))
+                foreach (var step in ComparePages(listing)) yield return step;
+        }
+
+        reader.Damages.Rotate(fromNewest: _hasFoundLoss);
+        _completedStart = start;
+    }
+
+    private IEnumerable<bool> ComparePages(StoreListing listing)
+    {
         foreach (var channel in catalog().Channels)
         {
             for (var done = 0UL; catalog().Pages[channel].FirstOrDefault(one => one.Last > done) is { } page; done = page.Last)
@@ -101,10 +120,25 @@ internal sealed class CatalogComparison(Func<ColdCatalog> catalog, ColdReader re
                 yield return true;
             }
         }
+    }
 
-        if (_running is not null) writer.RequireLocksAsync(_cancel).GetAwaiter().GetResult(); // A backup relies on the result.
-        reader.Damages.Rotate(fromNewest: _hasFoundLoss);
-        _completedStart = start;
+    /// <summary>Returns the oldest and the newest object of each channel and key that is not known to be lost.</summary>
+    private IEnumerable<ColdObject> Samples()
+    {
+        var current = catalog();
+        foreach (var channel in current.Channels)
+        {
+            foreach (var key in current.Keys)
+            {
+                var pages = current.Pages[channel].Where(page => page.Keys.Contains(key)).ToList();
+                var oldest = pages.SelectMany(page => EntriesOf(page, key).Reverse()).Take(1);
+                var newest = Enumerable.Reverse(pages).SelectMany(page => EntriesOf(page, key)).Take(1);
+                foreach (var entry in oldest.Union(newest)) yield return entry;
+            }
+        }
+
+        IEnumerable<ColdObject> EntriesOf(CatalogPage page, string key) => catalog().Find(page.Channel, page.First, page.Last)
+            .Where(entry => entry.KeyId == key && Marks.KindOf(entry) is null or DamageKind.Moved);
     }
 
     private void Compare(List<ColdObject> entries, StoreListing listing)
@@ -121,7 +155,7 @@ internal sealed class CatalogComparison(Func<ColdCatalog> catalog, ColdReader re
         var isListed = listing.Has(entry.Name, entry.Length);
         return Marks.KindOf(entry) switch
         {
-            null or DamageKind.Moved => !isListed,
+            null or DamageKind.Moved => !isListed || _readsTables,
             DamageKind.Absent => isListed || listing.IsFull,
             DamageKind.Unreadable => !isListed || reader.Damages.IsBeingRepaired(entry), // Only a download shows that it is intact.
             _ => false,
@@ -134,10 +168,12 @@ internal sealed class CatalogComparison(Func<ColdCatalog> catalog, ColdReader re
         if (await reader.FindAsync(entry, _cancel) is not { } stored) return DamageKind.Absent;
         if (stored.Length != entry.Length) return DamageKind.Unreadable;
         var known = Marks.KindOf(entry);
-        if (known is not (DamageKind.Absent or DamageKind.Unreadable)) return known;
-        var depth = known == DamageKind.Absent ? ColdDepth.Sample : ColdDepth.Whole;
+        var wasLost = known is DamageKind.Absent or DamageKind.Unreadable;
+        if (!wasLost && !_readsTables) return known;
+        var depth = !wasLost ? ColdDepth.Table : known == DamageKind.Absent ? ColdDepth.Sample : ColdDepth.Whole;
         if (await writer.FindDamageAsync(entry with { Version = stored.Version }, depth, _now, _cancel) is not null)
             return DamageKind.Unreadable;
+        if (!wasLost) return known;
         return stored.Version == entry.Version ? null : DamageKind.Moved;
     }
 

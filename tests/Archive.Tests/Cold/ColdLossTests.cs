@@ -45,14 +45,25 @@ public sealed class ColdLossTests : IDisposable
     }
 
     [Fact]
-    public void A_comparison_downloads_nothing_and_sees_a_wrong_length()
+    public void The_hourly_comparison_downloads_nothing_and_sees_a_wrong_length()
     {
         var verified = _core.Offload().VerifiedBytes;
-        Assert.Null(Compare());
-        Assert.Equal(verified, _core.Tier.Status.VerifiedBytes);
+        Assert.Equal(verified, Pass(TimeSpan.FromHours(1)).VerifiedBytes);
         _store.Objects[_core.Objects[1].Name] = [1, 2, 3];
         Assert.Null(Compare());
         Assert.Equal(_core.Objects[1].Last, Assert.Single(Lost).Last);
+    }
+
+    [Fact]
+    public void A_requested_comparison_confirms_nothing_that_is_listed_but_cannot_be_read()
+    {
+        _core.Offload();
+        _store.BeforeRead = () => throw new ColdStoreException("the key is disabled");
+        Assert.Equal("the key is disabled", Compare());
+        Assert.Equal(0, _core.Tier.Status.Damaged);
+        _store.BeforeRead = () => throw new ColdStoreException("it is archived") { IsLost = true };
+        Assert.Null(Compare());
+        Assert.Equal(_core.Objects.Count, _core.Tier.Status.Damaged);
     }
 
     [Fact]
@@ -159,14 +170,17 @@ public sealed class ColdLossTests : IDisposable
     [Fact]
     public void What_a_core_has_skipped_before_its_oldest_block_is_lost_only_within_the_retention()
     {
-        using var added = new ColdCore(_store, keepsApart: false);
+        using var added = new ColdCore(_store);
         added.Open.SkipTo(11);
         added.Open.Add(new(11, TestArchive.Received, "edge1", 7, 11, Samples.Packed(TestArchive.Received, "first")));
         added.Open.Commit(12);
         Assert.Empty(added.Open.Losses.ListGaps([], added.Now, MaxSpans));
-        Assert.Equal(10UL, Assert.Single(added.Open.Losses.ListGaps([(1, 10)], added.Now, MaxSpans)).Last);
+        Assert.Equal([("", 10UL), ("payments", 10UL)], Gaps());
         added.Archive.Time.Pass(TimeSpan.FromDays(29));
-        Assert.Empty(added.Open.Losses.ListGaps([(1, 10)], added.Now, MaxSpans));
+        Assert.Equal([("payments", 10UL)], Gaps());
+
+        List<(string, ulong)> Gaps() =>
+            [.. added.Open.Losses.ListGaps([(1, 10)], added.Now, MaxSpans).Select(span => (span.Channel!, span.Last))];
     }
 
     [Fact]
