@@ -41,10 +41,10 @@ public sealed class LossVoteTests
     {
         var seals = Loss with { Channel = HistoryLoss.Seals };
         var writeOffs = new WriteOffsResponse([new(Loss, "", "", Noon, 1), new(seals, "", "", Noon, 1)], 1);
-        Assert.Equal([Loss], LossClient.PeriodsWithin(writeOffs, null, null));
-        Assert.Equal([Loss], LossClient.PeriodsWithin(writeOffs, Loss.Until, null));
-        Assert.Empty(LossClient.PeriodsWithin(writeOffs, Loss.Until.AddTicks(1), null));
-        Assert.Empty(LossClient.PeriodsWithin(writeOffs, null, Loss.Since));
+        Assert.Equal([Loss], WriteOffNotes.PeriodsWithin(writeOffs, null, null));
+        Assert.Equal([Loss], WriteOffNotes.PeriodsWithin(writeOffs, Loss.Until, null));
+        Assert.Empty(WriteOffNotes.PeriodsWithin(writeOffs, Loss.Until.AddTicks(1), null));
+        Assert.Empty(WriteOffNotes.PeriodsWithin(writeOffs, null, Loss.Since));
     }
 
     private static List<HistoryLoss> Count(params LossesResponse[] cores) => LossVote.Count(new(1), cores);

@@ -56,7 +56,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         var before = archive.Range.Events;
         if (last >= archive.Next) archive.SkipTo(last + 1);
         var writeOffs = await ReadWriteOffsAsync(cancel);
-        archive.SetWriteOffs(LossReporter.SpansOf(writeOffs));
+        archive.SetWriteOffs(WriteOffSpans.Of(writeOffs));
         var copied = await Task.Run(() => Fill(archive, new(() => reader), verifies, cancel), cancel);
         var lacksNothing = !archive.View.HasGaps && archive.Repair.CountDamaged(TimeProvider.System.GetUtcNow()) == 0
             && Reaches("") && manifest.Channels.All(Reaches);

@@ -4,7 +4,7 @@ using Massif.Contracts;
 using Massif.Ledger;
 using Massif.Storage;
 
-namespace Massif.Mis.Core;
+namespace Massif.Mis.Core.Ledgers;
 
 /// <summary>The durable set of the ledger's bundles whose cold seals are lost or altered. Thread-safe.</summary>
 internal sealed class LostSeals

@@ -1,11 +1,11 @@
 using Massif.Archive;
 using Massif.Contracts;
 using Massif.Mis.Core.Api;
-using Massif.Mis.Core.Search;
+using Massif.Mis.Core.Healing;
 using Massif.Telemetry;
 using Microsoft.AspNetCore.Http;
 
-namespace Massif.Mis.Core;
+namespace Massif.Mis.Core.Search;
 
 /// <summary>Gives the domain's write-offs to a core's archive, and reports the losses that remain. Thread-safe.</summary>
 /// <param name="writeOffs">Returns the agreed write-offs, which are immutable.</param>
@@ -24,14 +24,6 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
 
     /// <summary>Gets or sets the function that counts them.</summary>
     public Func<int> CountSeals { get; set; } = static () => 0;
-
-    /// <summary>Returns the positions of events that are written off.</summary>
-    public static List<LostSpan> SpansOf(WriteOffsResponse writeOffs) =>
-    [
-        .. from loss in writeOffs.WriteOffs.Select(one => one.Loss)
-           where loss.Last > 0 && loss.Channel != HistoryLoss.Seals
-           select new LostSpan(loss.Channel == HistoryLoss.AllChannels ? null : loss.Channel, loss.First, loss.Last),
-    ];
 
     /// <summary>Handles <see cref="LossApi.Losses"/>. The reporter is null on a core without an archive.</summary>
     public static async Task RespondAsync(LossReporter? reporter, ApiRouter api, ApiCall<Empty> call)
@@ -65,7 +57,7 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
         lock (_gate)
         {
             var current = WriteOffs;
-            if (_given != (archive, current.Version)) archive.SetWriteOffs(SpansOf(current));
+            if (_given != (archive, current.Version)) archive.SetWriteOffs(WriteOffSpans.Of(current));
             _given = (archive, current.Version);
         }
 
