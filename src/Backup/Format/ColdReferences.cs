@@ -12,10 +12,11 @@ internal sealed class ColdReferences(ColdSettings? store, IReadOnlyList<byte[]> 
     private const int Concurrency = 16; // As a core uses for an adoption.
 
     /// <summary>Returns the store of a domain, or else the one at a URL; null if there is neither.</summary>
+    /// <remarks>Cores report only the host of a custom endpoint. Without the endpoint, the request would go to Amazon.</remarks>
     public static ColdSettings? FindStore(DomainDescription domain, string? url) => domain.Archive?.Cold switch
     {
         { } cold => new(cold.Url, KeyFile: "") { Endpoint = cold.Endpoint, Region = cold.Region, PathStyle = cold.PathStyle },
-        null => url is null ? null : new(url, KeyFile: ""),
+        null => url is null || url.Contains(" at ", StringComparison.Ordinal) ? null : new(url, KeyFile: ""),
     };
 
     /// <summary>Returns the sentence for objects that cannot be restored.</summary>
@@ -52,7 +53,7 @@ internal sealed class ColdReferences(ColdSettings? store, IReadOnlyList<byte[]> 
         var known = keys.Select(key => ColdKeys.IdOf(ColdKeys.FingerprintOf(key))).ToHashSet();
         if (objects.Select(entry => ColdKeys.IdOf(entry.Name)).FirstOrDefault(id => !known.Contains(id)) is { } missing)
             throw new BackupException($"the cold key with the ID {missing} is missing; add --key FILE");
-        if (store is null) throw new BackupException("the store is unknown; add --store URL");
+        if (store is null) throw new BackupException("the store is unknown; add --store URL, and --endpoint if it has one");
 
         // On a machine that has not mounted the store, every object would look lost, and a backup would copy them all.
         if (store.Directory is { } path && !(Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any()))

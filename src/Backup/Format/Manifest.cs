@@ -27,7 +27,7 @@ internal sealed record Manifest(
     /// <summary>Gets the indexes of the leaves that an erasure names.</summary>
     public IReadOnlyList<long> Erased { get; init; } = [];
 
-    /// <summary>Gets the URL of the cold store; null unless f + 1 cores reported the same one.</summary>
+    /// <summary>Gets the cold store as URL, or "URL at HOST" with a custom endpoint; null unless f + 1 cores agree on it.</summary>
     public string? ColdStore { get; init; }
 
     /// <summary>Gets whether that store enforced Object Lock when the cores last compared their catalogs with it.</summary>

@@ -45,7 +45,8 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
         yield return $"The restore leaves out {BackupSummary.Count(LeftOut, "cold object", "cold objects")} newer than the backup, "
             + $"with at least {BackupSummary.Count(LeftOutEvents, "event", "events")}:";
         foreach (var example in Examples) yield return $"  {new string([.. example.Where(c => !char.IsControl(c))])}";
+        var store = manifest.ColdStore?.Split(" at ")[0] ?? "URL";
         yield return FormattableString.Invariant(
-            $"Read them with: massif cold export --store {manifest.ColdStore ?? "URL"} --key FILE --since {manifest.Attestation.Time:s}Z");
+            $"Read them with: massif cold export --store {store} --key FILE --since {manifest.Attestation.Time:s}Z");
     }
 }

@@ -57,6 +57,13 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
         if (TimeProvider.System.GetElapsedTime(_saved) >= ProgressInterval) SaveProgress();
     }
 
+    /// <summary>Lists a part before all others.</summary>
+    public void MoveToFront(Part part)
+    {
+        _parts.Remove(part);
+        _parts.Insert(0, part);
+    }
+
     /// <summary>Removes parts from the manifest. Their files stay until the commit.</summary>
     public void Remove(Predicate<Part> isObsolete) => _parts.RemoveAll(isObsolete);
 

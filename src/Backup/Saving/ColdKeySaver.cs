@@ -27,6 +27,11 @@ internal sealed class ColdKeySaver(BackupRun run, DomainDescription domain, Acti
             if (isWanted && saved.Add(fingerprint)) run.Add(new(Part.ColdKey) { Id = fingerprint }, key);
         }
 
+        // A restored core without a key file encrypts with the first key that it is given, which must not be a retired one.
+        var firstKeys = cores.Select(core => core.Keys.Take(1).Select(ColdKeys.FingerprintOf));
+        var current = new Votes(domain.Quorums.Faults).Items(firstKeys).FirstOrDefault();
+        if (run.PartsOf(Part.ColdKey).FirstOrDefault(part => part.Id == current) is { } newest) run.MoveToFront(newest);
+
         var missing = listed.Union(agreed.Select(ColdKeys.IdOf)).Except(saved.Select(ColdKeys.IdOf)).Order(StringComparer.Ordinal).ToList();
         if (missing.Count == 0 && saved.Count > 0) return;
         var errors = cores.Where(core => core.Error is not null).Select(core => $"{core.Core}: {core.Error}")

@@ -94,7 +94,7 @@ internal sealed class ColdSaver(BackupRun run, VotingClient client, DomainDescri
     private async Task<string?> FindStoreAsync(CancellationToken cancel)
     {
         var stores = (await client.GetStatusAsync(cancel)).Replicas.Select(core => core.Report?.Retention?.ColdStore?.Store);
-        return client.Options.Votes.Identical(stores).FirstOrDefault()?.Split(" at ")[0]; // What follows is not a whole endpoint.
+        return client.Options.Votes.Identical(stores).FirstOrDefault();
     }
 
     private void CopyIntact(List<ColdObject> objects)

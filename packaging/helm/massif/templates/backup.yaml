@@ -40,9 +40,13 @@ spec:
 {{- define "massif.restoreScript" -}}
 set -eu
 mkdir -p "$0"
+[ -e "$0/restore.pending" ] || rm -f "$0/ca.pem" "$0/domain.yaml" # They are from an earlier restore, such as a drill.
 ln -sf /operator/key.pem /operator/cert.pem "$0"
 for name in ca.pem domain.yaml; do [ -e "$0/$name" ] || { cat "/operator/$name" >"$0/new"; mv "$0/new" "$0/$name"; }; done
-exec massif domain restore "$@" --yes --domain "$0"
+echo 0 >/tmp/status
+{ massif domain restore "$@" --yes --domain "$0" || echo $? >/tmp/status; } | tee /tmp/output
+if grep -q 'the restore is incomplete' /tmp/output; then exit 3; fi
+exit "$(cat /tmp/status)"
 {{- end }}
 
 {{- $backup := .Values.backup }}
@@ -88,6 +92,8 @@ kind: Job
 metadata: {name: {{ $.Release.Name }}-restore, labels: {{ $labels }}}
 spec:
   backoffLimit: 6 # It fails until the cores run, and each attempt continues the one before.
+  # No further attempt helps with invalid options (2), a restore that has ended with a gap (3), or a proposal (6).
+  podFailurePolicy: {rules: [{action: FailJob, onExitCodes: {operator: In, values: [2, 3, 6]}}]}
   template:
     {{- include "massif.backupPod" (dict "root" $ "command" (concat $command .args) "identitySecret" .identitySecret) | nindent 4 }}
 {{- end }}
