@@ -638,6 +638,14 @@ paths:
           type: string
           enum: [damaged, gap]
           default: damaged
+      - name: from
+        in: query
+        required: false
+        description: Where the entries were found. The core signs those from the store, which no seal covers.
+        schema:
+          type: string
+          enum: [backup, store]
+          default: backup
       - $ref: '#/components/parameters/User'
       requestBody:
         required: true
@@ -707,7 +715,7 @@ paths:
       - $ref: '#/components/parameters/User'
       requestBody:
         required: true
-        description: Empty.
+        description: Signature keys in base64, one per line. Other signatures cannot crowd out theirs.
         content:
           application/octet-stream: {}
       responses:
@@ -722,6 +730,8 @@ paths:
         "403":
           $ref: '#/components/responses/Error'
         "404":
+          $ref: '#/components/responses/Error'
+        "413":
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'

@@ -28,9 +28,10 @@ internal sealed class ColdAdoption(
     /// <exception cref="IOException">The store or too many cores do not work.</exception>
     public async Task<IReadOnlyList<string>> RunAsync(CancellationToken cancel)
     {
+        var signers = new ColdTimeline(session.Domain.Name, null, await ReadSignersAsync(cancel));
         var inventory = new ColdInventory(options with { Domain = session.Domain.Name })
         {
-            IsKnown = ColdTimeline.Of([session.Domain], origin: null).Knows,
+            IsKnown = signers.Knows,
         };
         var page = new List<ColdListing>();
         await foreach (var found in inventory.ScanAsync(cancel))
@@ -50,6 +51,23 @@ internal sealed class ColdAdoption(
 
     /// <summary>Returns whether the cores have the events after a verdict.</summary>
     public static bool IsStored(ColdVerdict verdict) => verdict is ColdVerdict.Adopted or ColdVerdict.Present;
+
+    // A scan keeps the signatures of these keys before all others. What they vouch for is up to the cores.
+    private async Task<List<ColdSigners>> ReadSignersAsync(CancellationToken cancel)
+    {
+        List<ColdSigners> signers = [ColdSigners.Of(session.Domain)];
+        IReadOnlyList<ChainPage> pages = [];
+        for (var epoch = 1u; epoch < session.Domain.Epoch; epoch++)
+        {
+            var faults = session.Domain.Quorums.Faults;
+            if (ChainCopy.Merge(pages, faults, epoch, null) is null)
+                pages = await ChainClient.ReadAsync(client, session.Domain, epoch, cancel);
+            if (ChainCopy.Merge(pages, faults, epoch, null) is { } next && DomainDescription.Parse(next.Text).Domain is { } earlier)
+                signers.Add(ColdSigners.Of(earlier));
+        }
+
+        return signers;
+    }
 
     private async Task OfferAsync(List<ColdListing> page, ObjectEvents events, CancellationToken cancel)
     {

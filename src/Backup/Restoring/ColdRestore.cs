@@ -35,13 +35,14 @@ internal sealed class ColdRestore(DomainSession session, OpenBackup backup, Rest
         if (options.WithoutCold) return;
         foreach (var channel in newer.Objects.GroupBy(entry => entry.Channel).OrderBy(channel => channel.Key, StringComparer.Ordinal))
         {
-            foreach (var page in channel.Chunk(ColdApi.PageSize)) await SendAsync(cores, page, intactOnly: false, cancel);
+            foreach (var page in channel.Chunk(ColdApi.PageSize)) await SendAsync(cores, page, new(From: "store"), cancel);
         }
 
         foreach (var part in backup.Manifest.PartsOf(Part.Cold).Reverse())
         {
             // Where the backup has a copy, a lost object must leave a gap for it.
-            foreach (var alike in EntriesOf(part).GroupBy(_copies.Has)) await SendAsync(cores, [.. alike], alike.Key, cancel);
+            foreach (var alike in EntriesOf(part).GroupBy(_copies.Has))
+                await SendAsync(cores, [.. alike], new(Lost: alike.Key ? "gap" : "damaged"), cancel);
         }
 
         foreach (var (core, error) in _errors) session.Say($"WARNING: {core}: {error}.");
@@ -86,15 +87,15 @@ internal sealed class ColdRestore(DomainSession session, OpenBackup backup, Rest
     private IEnumerable<ColdObject> EntriesOf(Part part) =>
         Encoding.UTF8.GetString(backup.Read(part).Span).Split('\n').Select(line => ColdObject.Parse(line)!);
 
-    private Task SendAsync(CoreUploads cores, ColdObject[] entries, bool intactOnly, CancellationToken cancel)
+    private Task SendAsync(CoreUploads cores, ColdObject[] entries, ColdRestoreRequest request, CancellationToken cancel)
     {
-        var path = ColdApi.Restore.PathFor(intactOnly ? new("gap") : new());
+        var path = ColdApi.Restore.PathFor(request);
         var body = Encoding.UTF8.GetBytes(string.Join('\n', entries.Select(entry => entry.ToLine())));
         return cores.EachAsync(
             async (core, end) =>
             {
                 var response = await cores.PostAsync(core, path, body, end);
-                if (response is { Bytes: null, IsTransient: false } && !intactOnly) _errors.TryAdd(core, response.Error);
+                if (response is { Bytes: null, IsTransient: false } && request.Lost != "gap") _errors.TryAdd(core, response.Error);
                 return response.IsTransient ? response : null;
             },
             cancel);

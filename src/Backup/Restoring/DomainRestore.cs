@@ -30,6 +30,9 @@ internal sealed record RestoreOptions(string Directory, string? Identity, bool S
     /// <summary>Gets keys of the cold store.</summary>
     public IReadOnlyList<byte[]> StoreKeys { get; init; } = [];
 
+    /// <summary>Gets descriptions from after the backup, whose cores may have signed newer cold objects.</summary>
+    public IReadOnlyList<DomainDescription> Descriptions { get; init; } = [];
+
     /// <summary>Gets whether the cold store is not used.</summary>
     public bool WithoutCold { get; init; }
 
@@ -102,7 +105,7 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             if (newer.Objects.Count > 0) notes.Add(FeedContinuation.NoteOf(newer.PlanFor(backup.Manifest).LastPosition));
             var next = DomainEdit.Restart(present, nodes, Digest.Of(state.Span), id, notes);
             ListKeys(next);
-            foreach (var line in newer.DescribeLeftOut(backup.Manifest).Take(1)) session.Say($"WARNING: {line.TrimEnd(':')}.");
+            foreach (var line in newer.DescribeLeftOut(backup.Manifest).SkipLast(1)) session.Say(line);
             session.StopIfDryRun(DomainDifference.Between(present, next).Prepend($"restore the domain from {options.Directory}"));
             new PendingRestore(present.Epoch, $"{next.RestartState}", options.Directory, options.Identity, options.SkipsDamaged)
             {

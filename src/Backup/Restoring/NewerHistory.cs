@@ -23,7 +23,10 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
     {
         var manifest = backup.Manifest;
         var own = DomainDescription.Parse(manifest.Description).Domain!;
-        var timeline = ColdTimeline.Of([own, .. backup.Later.Select(step => step.Domain), session.Domain], manifest.Point.Origin);
+        if (options.Descriptions.FirstOrDefault(given => given.Name != own.Name) is { } other)
+            throw Failure.Invalid($"--description names the domain {other.Name}, but the backup is of {own.Name}.");
+        var later = backup.Later.Select(step => step.Domain).Concat(options.Descriptions);
+        var timeline = ColdTimeline.Of([own, .. later, session.Domain], manifest.Point.Origin);
         var found = await new StoreSearch(session, backup, options, timeline).RunAsync(cancel);
         var canAdopt = session.Domain.Has(Feature.SignedColdObjects);
         var sorted = NewerObjects.Sort(found, canAdopt ? timeline : null, (ulong)manifest.Point.Position, manifest.Attestation.Time);

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
+using System.Text;
 using Massif.Admin;
 using Massif.Archive;
 using Massif.Client;
@@ -108,10 +109,11 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
     private async Task<List<FoundObject>> ListAsync(BackupClient cores, string core, CancellationToken cancel)
     {
         var path = ColdAdoptionApi.Scan.PathFor(new(Guid.NewGuid().ToString("N"), Since.ToUnixTimeSeconds()));
+        var keys = Encoding.ASCII.GetBytes(string.Join('\n', timeline.Epochs.SelectMany(epoch => epoch.Keys).Distinct()));
         var objects = new List<FoundObject>();
         while (objects.Count <= MaxObjects)
         {
-            var response = await cores.PostAsync(core, path, default, cancel);
+            var response = await cores.PostAsync(core, path, keys, cancel);
             if (response.Bytes is not null || response.Status == HttpStatusCode.ServiceUnavailable) _hasColdCore = true;
             var page = response.As<ColdScanResponse>() ?? throw new IOException(response.Error ?? "its response is malformed");
             objects.AddRange(page.Objects.Select(ColdListings.Read)
@@ -137,10 +139,17 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
         var unconfirmed = lists.SelectMany(list => list).ExceptBy(merged.Select(KeyOf), KeyOf).ToList();
         var hasCorrectMajority = lists.Count >= session.Domain.Replicas.Count - votes.Faults;
         if (lists.Count < votes.OneCorrect || (unconfirmed.Count > 0 && !hasCorrectMajority)) return null;
-        if (unconfirmed.Count > 0)
+
+        // If f + 1 cores each list such objects, a correct one does. Fewer may only want to make the restore fail.
+        var keys = unconfirmed.Select(KeyOf).ToHashSet();
+        if (lists.Count(list => list.Select(KeyOf).Any(keys.Contains)) >= votes.OneCorrect)
         {
-            session.Say(Invariant($"WARNING: {unconfirmed.Count:N0} newer cold objects are left out, because too few cores list them. ")
-                + "If each core has its own store, see: massif cold ls");
+            const string Cause = "too few cores list it; if each has a store of its own, export it from there";
+            merged.AddRange(unconfirmed.Select(found => new FoundObject(found.Name, FoundKind.Unreadable) { Cause = Cause }));
+        }
+        else if (unconfirmed.Count > 0)
+        {
+            session.Say(Invariant($"WARNING: {unconfirmed.Count:N0} newer cold objects are ignored, because at most f cores list them."));
         }
 
         return merged;

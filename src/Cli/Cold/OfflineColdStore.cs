@@ -79,7 +79,7 @@ internal sealed class OfflineColdOptions
         return new(options, descriptions.Count == 0 ? null : ColdTimeline.Of(descriptions, origin: null));
     }
 
-    private static DomainDescription Load(string file)
+    public static DomainDescription Load(string file)
     {
         var (domain, errors) = DomainDescription.Load(file);
         return domain ?? throw Failure.Of(errors);

@@ -87,6 +87,11 @@ internal static class DomainBackupCommands
         var skip = new Option<bool>("--skip-damaged") { Description = "Restore what is intact of a damaged backup." };
         var store = new ColdStoreOptions(isRequired: false);
         var domain = OperatorAccess.DomainOption();
+        var descriptions = new Option<string[]>("--description")
+        {
+            Description = "A description from after the backup, whose cores may have signed newer cold objects. Repeatable.",
+            HelpName = "FILE",
+        };
         var withoutCold = new Option<bool>("--without-cold")
         {
             Description = "Do not use the cold store. Its events that are newer than the backup can then never be adopted.",
@@ -101,7 +106,7 @@ internal static class DomainBackupCommands
             "objects are lost or left out, or the restore is not finished.\n" +
             "2: Invalid arguments or configuration.\n6: A proposal was written, which needs approval.")
         {
-            directory, identity, verify, json, lost, newKeys, skip, withoutCold, domain, yes,
+            directory, identity, verify, json, lost, newKeys, skip, descriptions, withoutCold, domain, yes,
         };
         store.AddTo(command);
         command.Validators.Add(result =>
@@ -119,6 +124,7 @@ internal static class DomainBackupCommands
                 Yes = parse.GetValue(yes),
                 Store = store.Read(parse),
                 StoreKeys = store.ReadKeys(parse),
+                Descriptions = [.. (parse.GetValue(descriptions) ?? []).Select(OfflineColdOptions.Load)],
                 WithoutCold = parse.GetValue(withoutCold),
             };
             if (!parse.GetValue(verify)) return await RestoreAsync(session, options, cancel);

@@ -41,8 +41,8 @@ public static class ColdAdoptionApi
         new("scanColdStore", "/v1/cold/scan", "List the objects in this core's cold store")
         {
             Description = "Each request with the same `id` returns the next page, which may be empty. Another `id` ends the scan.",
-            Body = "Empty.",
-            Errors = [400, 404],
+            Body = "Signature keys in base64, one per line. Other signatures cannot crowd out theirs.",
+            Errors = [400, 404, 413],
             RequiresAdmin = true,
         };
 

@@ -89,9 +89,11 @@ public static class ColdApi
         };
 }
 
-/// <summary>Says what a restore does with lost objects.</summary>
+/// <summary>Says what a core does with the objects of a restore.</summary>
 /// <param name="Lost">Whether they are listed as damaged, or leave gaps that the backup's events can fill.</param>
-public sealed record ColdRestoreRequest([AllowedValues("damaged", "gap")] string Lost = "damaged");
+/// <param name="From">Where the entries were found. The core signs those from the store, which no seal covers.</param>
+public sealed record ColdRestoreRequest(
+    [AllowedValues("damaged", "gap")] string Lost = "damaged", [AllowedValues("backup", "store")] string From = "backup");
 
 /// <summary>Selects cold objects.</summary>
 /// <param name="Last">Only those that end at or before this position.</param>

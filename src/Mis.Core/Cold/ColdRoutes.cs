@@ -32,11 +32,11 @@ internal sealed class ColdRoutes(ApiRouter api, Func<EventArchive?>? find, ColdS
         });
         Map(ColdApi.Confirm, (call, archive) =>
             api.SendJsonAsync(call.Context, service!.Confirm(archive.Cold!, call.Request.Run), call.Cancel));
-        Map(ColdApi.Restore, (call, archive) => RestoreAsync(call.Context, archive, intactOnly: call.Request.Lost == "gap"));
+        Map(ColdApi.Restore, (call, archive) => RestoreAsync(call.Context, archive, call.Request));
     }
 
     // The seals could confirm the entries only after a download, so an administrator's word counts only in the epoch of a restore.
-    private async Task RestoreAsync(HttpContext context, EventArchive archive, bool intactOnly)
+    private async Task RestoreAsync(HttpContext context, EventArchive archive, ColdRestoreRequest request)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
         timeout.CancelAfter(TimeSpan.FromMinutes(2));
@@ -47,8 +47,13 @@ internal sealed class ColdRoutes(ApiRouter api, Func<EventArchive?>? find, ColdS
         if (archive.Range.Last < entries[0].Last) throw new IOException("the archive has not reached this position");
         var needs = archive.Cold!.Needs(Now);
         entries.RemoveAll(entry => entry.Ordered / 1_000_000 < needs.GetValueOrDefault(entry.Channel).ToUnixTimeMilliseconds());
-        if (intactOnly) entries = await archive.Cold.FindIntactAsync(entries, Now, timeout.Token);
-        if ((await archive.Cold.AdoptAsync(entries, Now, timeout.Token)).Missing is { } missing)
+        if (request.Lost == "gap") entries = await archive.Cold.FindIntactAsync(entries, Now, timeout.Token);
+        var (_, missing) = await archive.Cold.AdoptAsync(entries, Now, timeout.Token);
+
+        // The cores that signed these may be of epochs that the restored ledger lacks, so a later adoption needs new signatures.
+        foreach (var entry in entries.Where(entry => request.From == "store" && archive.View.HasObject(entry)))
+            archive.Cold.Signatures.Store(entry, Now, timeout.Token);
+        if (missing is not null)
             throw new InvalidDataException($"the cold object {missing.Name} is missing from its store, or altered");
         context.Response.StatusCode = StatusCodes.Status202Accepted;
     }

@@ -93,6 +93,22 @@ public sealed class ColdInventoryTests : IDisposable
     }
 
     [Fact]
+    public async Task Junk_does_not_crowd_out_the_signatures_of_known_keys()
+    {
+        Offload(_core, signs: true);
+        var entry = _core.Objects[0];
+        for (var i = 0; i < 500; i++)
+        {
+            SignAs(_core, FormattableString.Invariant($"junk{i}"));
+            _core.Tier.Signatures.Store(entry, _core.Now, default);
+        }
+
+        var found = await ScanAsync(new(Options()) { IsKnown = signature => signature.Core == "core1" });
+        var signatures = found.Single(one => one.Name == entry.Name).Signatures;
+        Assert.Equal((64, "core1"), (signatures.Count, signatures[0].Core));
+    }
+
+    [Fact]
     public async Task An_outage_is_not_taken_for_damage()
     {
         Offload(_core, signs: false);

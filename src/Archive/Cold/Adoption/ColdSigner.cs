@@ -4,8 +4,8 @@ namespace Massif.Archive;
 
 /// <summary>Stores a core's signatures of the objects that it uploads. For the thread of its <see cref="ColdTier"/>.</summary>
 /// <remarks>
-/// A core does not sign what it has adopted, because every renewal would add a signature to every object. It signs its whole catalog
-/// once, if that is from a time without signatures.
+/// A core does not sign what it has adopted from other cores, because every renewal would add a signature to every object.
+/// It signs its whole catalog once, if that is from a time without signatures.
 /// </remarks>
 public sealed class ColdSigner
 {
@@ -33,9 +33,9 @@ public sealed class ColdSigner
     /// <remarks>It throws <see cref="IOException"/> if it cannot sign yet.</remarks>
     public Func<ColdObject, CancellationToken, ColdSignature>? Sign { get; set; }
 
-    /// <summary>Stores the signature of an upload. Until then, the upload must not be recorded.</summary>
+    /// <summary>Stores the signature of an upload. Until then, the upload must not be recorded. For any thread.</summary>
     /// <exception cref="IOException">The store does not work.</exception>
-    internal void Store(ColdObject entry, DateTimeOffset now, CancellationToken cancel)
+    public void Store(ColdObject entry, DateTimeOffset now, CancellationToken cancel)
     {
         if (Sign is not { } sign) return;
         var signature = sign(entry.Unplaced(), cancel);

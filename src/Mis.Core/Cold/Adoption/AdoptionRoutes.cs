@@ -1,3 +1,4 @@
+using System.Text;
 using Massif.Archive;
 using Massif.Archive.Copies;
 using Massif.Contracts;
@@ -34,21 +35,23 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
     }
 
     // It needs neither a state nor an open archive, so a core that waits for a restore can do it.
-    private Task<ColdScanResponse> ScanAsync(ApiCall<ColdScanRequest> call, CancellationToken cancel)
+    private async Task<ColdScanResponse> ScanAsync(ApiCall<ColdScanRequest> call, CancellationToken cancel)
     {
+        var body = await RequestBody.ReadAsync(call.Context, ColdAdoptionApi.PageBytes, cancel);
         if (_scan?.Id != call.Request.Id)
         {
             _scan?.End();
             var options = service!.CreateOptions() ?? throw NoColdTier;
+            var keys = Encoding.ASCII.GetString(body.Span).Split('\n').ToHashSet();
             var inventory = new ColdInventory(options)
             {
                 Since = DateTimeOffset.FromUnixTimeSeconds(Math.Min(call.Request.Since, DateTimeOffset.MaxValue.ToUnixTimeSeconds())),
-                IsKnown = ColdTimeline.Of([ledger!.Domain], origin: null).Knows,
+                IsKnown = new ColdTimeline(options.Domain, null, [new(0, keys)]).Knows,
             };
             _scan = new(call.Request.Id, options, inventory);
         }
 
-        return _scan.ReadAsync(cancel);
+        return await _scan.ReadAsync(cancel);
     }
 
     private async Task<ColdVerdicts> AdoptAsync(ApiCall<Empty> call, CancellationToken cancel)
