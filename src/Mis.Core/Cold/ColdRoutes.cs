@@ -45,15 +45,7 @@ internal sealed class ColdRoutes(ApiRouter api, Func<EventArchive?>? find, ColdS
         var entries = Encoding.UTF8.GetString((await RequestBody.ReadAsync(context, MaxUploadBytes, timeout.Token)).Span).Split('\n')
             .Select(line => ColdObject.Parse(line) ?? throw new InvalidDataException("the body is malformed")).ToList();
         if (archive.Range.Last < entries[0].Last) throw new IOException("the archive has not reached this position");
-        var needs = archive.Cold!.Needs(Now);
-        entries.RemoveAll(entry => entry.Ordered / 1_000_000 < needs.GetValueOrDefault(entry.Channel).ToUnixTimeMilliseconds());
-        if (request.Lost == "gap") entries = await archive.Cold.FindIntactAsync(entries, Now, timeout.Token);
-        var (_, missing) = await archive.Cold.AdoptAsync(entries, Now, timeout.Token);
-
-        // The cores that signed these may be of epochs that the restored ledger lacks, so a later adoption needs new signatures.
-        foreach (var entry in entries.Where(entry => request.From == "store" && archive.View.HasObject(entry)))
-            archive.Cold.Signatures.Store(entry, Now, timeout.Token);
-        if (missing is not null)
+        if (await RestoredObjects.AdoptAsync(archive, entries, request, Now, timeout.Token) is { } missing)
             throw new InvalidDataException($"the cold object {missing.Name} is missing from its store, or altered");
         context.Response.StatusCode = StatusCodes.Status202Accepted;
     }

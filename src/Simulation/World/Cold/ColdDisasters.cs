@@ -48,8 +48,10 @@ internal sealed class ColdDisasters(ColdWorld world, Prng prng)
         foreach (var core in world.Cores) core.StartEmpty(core.IsCorrect ? plan.LastPosition : 0);
         foreach (var core in world.CorrectCores)
         {
-            Send(core, plan.Objects, intactOnly: false);
-            foreach (var alike in backup.Objects.GroupBy(backup.HasCopyOf)) Send(core, alike, intactOnly: alike.Key);
+            var empty = core.View;
+            Send(core, plan.Objects, new(From: "store"));
+            world.Uploads.Note(core, empty); // It vouches for these like for its own uploads.
+            foreach (var alike in backup.Objects.GroupBy(backup.HasCopyOf)) Send(core, alike, new(Lost: alike.Key ? "gap" : "damaged"));
             core.FillFrom(backup.AsSource());
         }
 
@@ -121,15 +123,9 @@ internal sealed class ColdDisasters(ColdWorld world, Prng prng)
     private static List<FoundObject> Scan(ColdInventory inventory) =>
         [.. inventory.ScanAsync(CancellationToken.None).ToBlockingEnumerable().Where(ColdListings.MayHaveEvents)];
 
-    /// <summary>Does what a core does on <see cref="ColdApi.Restore"/>.</summary>
-    private void Send(ColdCore core, IEnumerable<ColdObject> objects, bool intactOnly)
+    private void Send(ColdCore core, IEnumerable<ColdObject> objects, ColdRestoreRequest request)
     {
-        var now = world.Context.Time;
         foreach (var channel in objects.GroupBy(entry => entry.Channel).OrderBy(channel => channel.Key, StringComparer.Ordinal))
-        {
-            var entries = channel.Where(entry => ColdObject.TimeOf(entry.Ordered) >= core.Tier.Needs(now)[channel.Key]).ToList();
-            if (intactOnly) entries = Wait(core.Tier.FindIntactAsync(entries, now, CancellationToken.None));
-            Wait(core.Tier.AdoptAsync(entries, now, CancellationToken.None));
-        }
+            Wait(RestoredObjects.AdoptAsync(core.Archive, channel, request, world.Context.Time, CancellationToken.None));
     }
 }

@@ -8,7 +8,7 @@ internal sealed class UploadRecord(ColdWorld world)
 {
     private readonly Dictionary<(string Origin, ColdObject Entry), Upload> _uploads = [];
 
-    /// <summary>Notes the objects that a step of a core's cold tier has added to its catalog.</summary>
+    /// <summary>Notes the objects that a core has added to its catalog since a view.</summary>
     public void Note(ColdCore core, ArchiveView before)
     {
         var catalog = core.View.Cold;
