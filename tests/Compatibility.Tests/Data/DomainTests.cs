@@ -63,6 +63,9 @@ public sealed partial class DomainTests
         await using var domain = new RecordedDomain(release);
         var cores = Directory.GetDirectories("dom/nodes", "core*");
         foreach (var node in cores.Concat(Directory.GetDirectories("dom/members"))) Directory.Delete($"{node}/data", recursive: true);
+
+        // A core cannot catch up from the backup's descriptions, which have the recorded addresses.
+        foreach (var core in cores) File.Copy("dom/domain.yaml", $"{core}/domain.yaml", overwrite: true);
         await domain.StartMembersAsync();
         await domain.StartAsync(cores);
         await WaitForSuccessAsync(domain, "domain restore domain-backup --identity backup.key --yes --domain dom");
