@@ -1,5 +1,4 @@
 using System.Globalization;
-using Massif.Domain;
 
 namespace Massif.Contracts;
 
