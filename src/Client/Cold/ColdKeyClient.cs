@@ -1,6 +1,5 @@
 using System.Text;
 using Massif.Contracts;
-using Massif.Domain;
 
 namespace Massif.Client;
 

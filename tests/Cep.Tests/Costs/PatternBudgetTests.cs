@@ -1,5 +1,3 @@
-using Massif.Tests.Support;
-
 namespace Massif.Cep.Tests;
 
 /// <summary>What the conditions of one request may cost together.</summary>
