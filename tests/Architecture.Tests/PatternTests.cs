@@ -10,7 +10,8 @@ namespace Massif.Architecture.Tests;
 public sealed partial class PatternTests
 {
     // The first only has .NET parse an expression. The second gives it single characters and classes, as release 0.3.0 did.
-    private static readonly string[] Exempt = ["DotNetSyntax.cs", "ExpressionCost.cs"];
+    // The third compares the two engines on a fixed list.
+    private static readonly string[] Exempt = ["DotNetSyntax.cs", "ExpressionCost.cs", "PatternBenchmark.cs"];
 
     private static readonly MetadataReference[] Runtime =
     [

@@ -37,7 +37,8 @@ internal static class KeptSettings
         AtomicFile.Write(newFile, text);
         if (NodeOptions.Load(newFile, EdgeOptions.Read).Errors is not [var error, ..])
             return $"The settings in the old {FileName} were kept. Those of the invitation are in {InvitedName}.";
-        File.Move(Path.Combine(home, InvitedName), newFile, overwrite: true);
+        AtomicFile.Write(newFile, invitedText);
+        File.Delete(Path.Combine(home, InvitedName));
         return $"WARNING: the settings in the old {FileName} were not kept, because they are invalid here: {error}";
     }
 

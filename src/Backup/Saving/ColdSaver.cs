@@ -7,19 +7,6 @@ using Massif.Mis.Core.Cold;
 
 namespace Massif.Backup;
 
-/// <summary>Whether a backup copies the events of cold objects.</summary>
-internal enum ColdEvents
-{
-    /// <summary>It does unless Object Lock protects them.</summary>
-    Auto,
-
-    /// <summary>It does.</summary>
-    Copy,
-
-    /// <summary>It only refers to their objects, unless those are damaged.</summary>
-    Refer,
-}
-
 /// <summary>Saves the cold tier: the objects that f + 1 cores list, their keys, and their events unless a reference will do.</summary>
 /// <param name="run">The backup.</param>
 /// <param name="client">The connections to the cores.</param>
