@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 
 namespace Massif.Contracts;
 
@@ -6,24 +7,31 @@ namespace Massif.Contracts;
 public enum ColdVerdict
 {
     /// <summary>It has added the events.</summary>
+    [JsonStringEnumMemberName("adopted")]
     Adopted,
 
     /// <summary>It had them already.</summary>
+    [JsonStringEnumMemberName("present")]
     Present,
 
     /// <summary>Neither f + 1 signatures nor seals vouch for them.</summary>
+    [JsonStringEnumMemberName("unvouched")]
     Unvouched,
 
     /// <summary>The domain has used their positions for other events.</summary>
+    [JsonStringEnumMemberName("abandoned")]
     Abandoned,
 
     /// <summary>They are older than its retention.</summary>
+    [JsonStringEnumMemberName("expired")]
     Expired,
 
     /// <summary>The core's own store lacks the object, or it is altered.</summary>
+    [JsonStringEnumMemberName("missing")]
     Missing,
 
     /// <summary>They could only be copied, which a later gap prevents.</summary>
+    [JsonStringEnumMemberName("blocked")]
     Blocked,
 }
 
