@@ -65,7 +65,8 @@ public sealed class DomainCommandTests : IDisposable
     [Theory]
     [InlineData("2", 2)]
     [InlineData("1", null)]
-    [InlineData("4", null)]
+    [InlineData("3", 3)]
+    [InlineData("99", null)]
     public async Task Init_creates_a_domain_at_an_earlier_level_on_request(string requested, int? level)
     {
         var (code, _, _) = await CommandLineTests.Run("init", _directory["domain"], "--feature-level", requested);
