@@ -77,8 +77,8 @@ internal static class LossCommands
             session.Show(string.Create(CultureInfo.InvariantCulture, $"Losses written off: {open.Count}."));
         });
         return command.WithExamples(
-            "massif archive write-off --reason 'A lifecycle rule deleted them' --dry-run",
-            "massif archive write-off --reason 'A lifecycle rule deleted them'");
+            "massif archive write-off --reason \"A lifecycle rule deleted them\" --dry-run",
+            "massif archive write-off --reason \"A lifecycle rule deleted them\"");
     }
 
     private static void Print(ParseResult parse, IReadOnlyList<HistoryLoss> open, IReadOnlyList<WriteOff> writeOffs)

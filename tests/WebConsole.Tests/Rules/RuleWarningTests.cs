@@ -13,8 +13,9 @@ public sealed class RuleWarningTests
     private const string Never = "can never match", Unreachable = "can never reach";
 
     [Theory]
-    [InlineData("(.*a.{30}){30}", 1)]
-    [InlineData("([)].*a.{30}){0,9}", 1)]
+    [InlineData("(ab|cd|ef){300}", 1)]
+    [InlineData("([)].*a){0,400}", 1)]
+    [InlineData("(.*a.{30}){30}", 0)]
     [InlineData("([0-9]{1,3}[.]){3}[0-9a-f]{64}", 0)]
     public void An_expression_that_repeats_large_groups_gets_a_warning(string expression, int warnings)
     {

@@ -50,7 +50,7 @@ public sealed class RulesCommandTests : IDisposable
         Assert.Equal((0, ""), (result.Code, result.Error));
         var rules = RuleFile.Parse("rules", ShippedRules.Text, new())!.Rules.Select(rule => rule.Definition).ToList();
         Assert.InRange(rules.Count, 40, RuleFile.RulesMax);
-        Assert.StartsWith($"{rules.Count} rules, ", result.Output, StringComparison.Ordinal);
+        Assert.Contains($"\n{rules.Count} rules, ", result.Output, StringComparison.Ordinal);
         Assert.All(rules, rule =>
         {
             if (rule.Id != "idmef-alert") Assert.NotEmpty(rule.Attack); // That rule relays attacks of any kind.
@@ -97,7 +97,7 @@ public sealed class RulesCommandTests : IDisposable
         var difference = "the rule raises no alarm, and should raise an alarm for \"203.0.113.9\"";
         var result = await CommandLineTests.Run("rules", "test", file, "--junit", _directory["results.xml"]);
         Assert.Equal((1, $"{file}:9: guessing: {difference}\n"), (result.Code, result.Error));
-        Assert.Equal("1 rule, 1 example: 1 failed.\n", result.Output);
+        Assert.EndsWith("\n1 rule, 1 example: 1 failed.\n", result.Output, StringComparison.Ordinal);
         var failure = Assert.Single(XDocument.Load(_directory["results.xml"]).Descendants("failure"));
         Assert.Equal(difference, failure.Attribute("message")!.Value);
         Assert.Equal((2, $"{file}:9: guessing.examples: {difference}\n"), Refused(await CommandLineTests.Run("check-config", file)));
