@@ -190,8 +190,8 @@ public sealed class CheckCommandTests : IAsyncLifetime
         var (code, output, _) = await It.CheckAsync();
         Assert.Equal(1, code);
         const string Untested =
-            "no replica responds: versions, releases, rules, votes, clocks, disks, retention, cold, links, members, diversity, custody, " +
-            "outages, renewals, blocking, geoip, fleet, evidence, signing, events, order, outputs\n";
+            "no replica responds: versions, releases, rules, votes, clocks, disks, retention, cold, backup, links, members, diversity, " +
+            "custody, outages, renewals, blocking, geoip, fleet, evidence, signing, events, order, outputs\n";
         Assert.Contains(Untested, output, StringComparison.Ordinal);
         Assert.Matches("(?m)^paths +ok", output);
     }
