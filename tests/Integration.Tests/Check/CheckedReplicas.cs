@@ -107,7 +107,7 @@ internal sealed class CheckedReplicas : IAsyncDisposable
         Time = DateTimeOffset.UtcNow,
         DiskBytes = 1L << 40,
         DiskFreeBytes = 1L << 39,
-        LastBackup = status.Time,
+        LastBackup = DateTimeOffset.UtcNow.AddHours(-1),
         Retention = new() { JournalSpanSeconds = 7_200, Archive = new() { Days = 30, SpanSeconds = 864_000 } },
         Peers =
         [
