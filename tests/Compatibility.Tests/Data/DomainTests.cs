@@ -60,7 +60,7 @@ public sealed partial class DomainTests
     [MemberData(nameof(ReleasesWithBackup))]
     public async Task Cores_that_lost_their_data_are_restored_from_the_recorded_backup_and_cold_store(string release)
     {
-        await using var domain = new RecordedDomain(release);
+        await using var domain = new RecordedDomain(release) { HasCoreProcesses = true };
         var cores = Directory.GetDirectories("dom/nodes", "core*");
         foreach (var node in cores.Concat(Directory.GetDirectories("dom/members"))) Directory.Delete($"{node}/data", recursive: true);
 

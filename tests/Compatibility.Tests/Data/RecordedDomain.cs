@@ -31,7 +31,7 @@ internal sealed partial class RecordedDomain : IAsyncDisposable
     private readonly string _previous = Environment.CurrentDirectory;
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("massif-corpus-");
     private readonly List<NodeHost> _nodes = [];
-    private readonly List<Process> _wardens = [];
+    private readonly List<Process> _processes = [];
     private readonly ConcurrentQueue<string> _log = new();
 
     public RecordedDomain(string release)
@@ -44,6 +44,9 @@ internal sealed partial class RecordedDomain : IAsyncDisposable
     }
 
     public static string Host { get; } = OwnAddress.Value.ToString();
+
+    /// <summary>Gets whether cores run as processes. Only those start again by themselves after a recovery.</summary>
+    public bool HasCoreProcesses { get; init; }
 
     /// <summary>Gets the warnings and errors of all nodes.</summary>
     public string Log => string.Join(Environment.NewLine, _log.TakeLast(60));
@@ -91,6 +94,12 @@ internal sealed partial class RecordedDomain : IAsyncDisposable
 
             var (config, errors) = NodeConfig.Load(Path.GetFullPath(Path.Combine(directory, "node.yaml")), EdgeOptions.Read);
             Assert.Empty(errors);
+            if (HasCoreProcesses && config!.Self.Role == NodeRole.Core)
+            {
+                StartProcess("core", $"{directory}/node.yaml");
+                continue;
+            }
+
             var logger = new Logger(directory, _log);
             _nodes.Add(await NodeHost.StartAsync(config!.Self.Id, (actors, _) => StartAsync(config, actors, logger), logger));
         }
@@ -125,18 +134,18 @@ internal sealed partial class RecordedDomain : IAsyncDisposable
         {
             if (_nodes.Find(node => node.Completion.IsCompleted) is { } stopped)
                 Assert.Fail($"A node has stopped: {stopped.Completion.Exception}{Environment.NewLine}{Log}");
-            if (_wardens.Exists(warden => warden.HasExited)) Assert.Fail($"A warden has stopped:{Environment.NewLine}{Log}");
+            if (_processes.Exists(process => process.HasExited)) Assert.Fail($"A process has stopped:{Environment.NewLine}{Log}");
             return holds();
         },
         () => $"{why()}{Environment.NewLine}{Log}");
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var warden in _wardens)
+        foreach (var process in _processes)
         {
-            warden.Kill(entireProcessTree: true);
-            await warden.WaitForExitAsync();
-            warden.Dispose();
+            process.Kill(entireProcessTree: true);
+            await process.WaitForExitAsync();
+            process.Dispose();
         }
 
         await Task.WhenAll(_nodes.Select(node => node.StopAsync()));
@@ -157,16 +166,21 @@ internal sealed partial class RecordedDomain : IAsyncDisposable
     {
         await SucceedAsync("release", "sign", AppContext.BaseDirectory, "--key", "dom/release.key", "--warden", directory);
         await SucceedAsync("release", "accept", "--warden", directory);
-        string[] arguments = [Path.Combine(AppContext.BaseDirectory, "massif.dll"), "warden", "-c", $"{directory}/warden.yaml"];
-        var warden = Process.Start(
-            new ProcessStartInfo(SelfCommand.Line[0], arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
-        _wardens.Add(warden);
-        warden.OutputDataReceived += Add;
-        warden.ErrorDataReceived += Add;
-        warden.BeginOutputReadLine();
-        warden.BeginErrorReadLine();
+        StartProcess("warden", $"{directory}/warden.yaml");
+    }
 
-        void Add(object sender, DataReceivedEventArgs line) => _log.Enqueue($"{directory}: {line.Data}");
+    private void StartProcess(string command, string file)
+    {
+        string[] arguments = [Path.Combine(AppContext.BaseDirectory, "massif.dll"), command, "-c", file];
+        var process = Process.Start(
+            new ProcessStartInfo(SelfCommand.Line[0], arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        _processes.Add(process);
+        process.OutputDataReceived += Add;
+        process.ErrorDataReceived += Add;
+        process.BeginOutputReadLine();
+        process.BeginErrorReadLine();
+
+        void Add(object sender, DataReceivedEventArgs line) => _log.Enqueue($"{file}: {line.Data}");
     }
 
     /// <summary>An input knows a file by path and inode, which unpacking has changed. The recorded offset stays.</summary>
