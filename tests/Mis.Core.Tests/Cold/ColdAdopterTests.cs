@@ -53,10 +53,10 @@ public sealed class ColdAdopterTests : IDisposable
     public async Task A_channel_is_adopted_although_its_setting_was_put_back_only_later()
     {
         var expected = Offload(isSigned: true, keepsApart: true).Search();
-        _history.ForgetSeals();
         var core = Core(keepsApart: false, lacks: position => position < TestHistory.Last - 1);
         core.Reopen(options => options with { Channels = [new("payments", 30, null)] });
         Assert.All(await AdoptAsync(core), verdict => Assert.True(verdict is ColdVerdict.Adopted or ColdVerdict.Present));
+        Assert.NotEmpty(core.Archive.Cold!.List("payments", TestHistory.Last));
         Assert.Equal(expected, core.Search());
     }
 
