@@ -117,7 +117,7 @@ public sealed partial class DomainTests
         await Parallel.ForEachAsync(rows, new ParallelOptions { MaxDegreeOfParallelism = 6 }, async (row, cancel) =>
         {
             var released = await File.ReadAllTextAsync(Corpus.PathOf(release, "responses", row[0]), cancel);
-            var (code, output, error) = await RecordedDomain.RunAsync(row[2].Split(' '));
+            var (code, output, error) = await RecordedDomain.RunAsync(ArgumentsOf(row[2]));
             if ($"{code}" != row[1]) differences.Enqueue($"massif {row[2]}: exit code {code}, not {row[1]}: {error}");
             else
                 foreach (var field in JsonFields.Missing(released, output)) differences.Enqueue($"massif {row[2]}: missing {field}");
@@ -125,6 +125,11 @@ public sealed partial class DomainTests
 
         return differences;
     }
+
+    // An intended change: 0.3.0 verified a backup without reading the cold objects that it refers to, and put no cold key into it.
+    private static string[] ArgumentsOf(string command) => command.StartsWith("domain restore ", StringComparison.Ordinal)
+        ? [.. command.Split(' '), "--store", "store", "--key", "cold.key"]
+        : command.Split(' ');
 
     private static async Task SignInAsync(RecordedDomain domain)
     {
