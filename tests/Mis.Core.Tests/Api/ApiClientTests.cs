@@ -184,7 +184,9 @@ public sealed class ApiClientTests : IAsyncLifetime, IDisposable
     {
         var client = TestHttp.Client(_api.Endpoint, certificate);
         lock (_open) _open.Add(client);
-        return await client.GetAsync(new Uri(path, UriKind.Relative), HttpCompletionOption.ResponseHeadersRead, _timeout.Token);
+        var response = await client.GetAsync(new Uri(path, UriKind.Relative), HttpCompletionOption.ResponseHeadersRead, _timeout.Token);
+        lock (_open) _open.Add(response); // Otherwise the garbage collector may close the connection of a stream.
+        return response;
     }
 
     private async Task<string?> ErrorOfAsync(HttpResponseMessage answer)
