@@ -3601,7 +3601,7 @@ components:
     ColdReport:
       type: object
       description: The state of a core's cold tier.
-      required: [objects, bytes, events, pending_bytes, damaged]
+      required: [objects, bytes, events, pending_bytes, damaged, undeletable]
       properties:
         objects:
           type: integer
@@ -3615,15 +3615,15 @@ components:
         pending_bytes:
           type: integer
           description: The size of the blocks that are not in the store yet.
-        undeletable:
-          type: integer
-          description: The number of expired objects that the store did not delete in the last sweep. Absent before release 0.4.0.
         damaged:
           type: integer
           description: The number of objects that are known to be lost or altered.
         error:
           type: string
           description: What does not work. Absent if nothing is known.
+        undeletable:
+          type: integer
+          description: The number of expired objects that the store did not delete in the last sweep.
     ColdScanResponse:
       type: object
       description: A page of a scan.
