@@ -74,7 +74,7 @@ internal static class ArchiveSettingCommands
         private readonly Option<int?> _days = new("--days") { Description = "Keep events for N days.", HelpName = "N" };
         private readonly Option<string?> _channel = Text("--channel", "NAME", "Apply --days only to this channel's new events.");
         private readonly Option<bool> _default = new("--default") { Description = "With --channel, remove its own retention." };
-        private readonly Option<string?> _url = Text("--cold", "URL", "The cold store: s3://BUCKET/PREFIX or file:///PATH.");
+        private readonly Option<string?> _url = Text("--cold", "URL", "The cold store: s3://BUCKET/PREFIX or a file URL.");
         private readonly Option<bool> _noCold = new("--no-cold") { Description = "Stop using the cold store and its objects." };
         private readonly Option<string?> _key =
             Text("--cold-key", "FILE", "The key for new objects, as 64 hexadecimal digits. The previous one becomes an old key.");

@@ -8,7 +8,7 @@ internal sealed class ColdStoreOptions
 {
     private readonly Option<string?> _store = new("--store")
     {
-        Description = "The cold store: s3://BUCKET/PREFIX, file:///PATH, or a directory.",
+        Description = "The cold store: s3://BUCKET/PREFIX, or a directory as a path or file URL.",
         HelpName = "URL",
     };
 

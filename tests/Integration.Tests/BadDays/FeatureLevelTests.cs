@@ -64,7 +64,8 @@ public sealed class FeatureLevelTests
         var pem = File.ReadAllText(Path.Combine(domain.Home, "clients", "operator", "key.pem"));
         Assert.True(OperatorKeys.TryReadSignatureKey(pem, out var key));
         using var owned = key;
-        var next = DomainEdit.Upgrade(domain.Description, level);
+        var archive = Feature.DomainArchive.IsAt(level) ? DomainArchive.Default : null; // What the command takes from these cores.
+        var next = DomainEdit.Upgrade(domain.Description, level, archive);
         var signed = SignedText.Sign(domain.Description, DecisionKind.Domain, "operator", key, DateTimeOffset.UtcNow, DomainText.Of(next));
         new DomainDirectory(domain.Home).Prepare(next, signed, [], "");
     }
