@@ -94,7 +94,7 @@ public sealed class CheckCommandTests : IAsyncLifetime
         It.Replicas[1].Lie = status => second(status) with { Retention = null };
         var (code, output, _) = await It.CheckAsync();
         Assert.Equal(0, code);
-        Assert.Matches("(?m) ok +core3, core4: the archive covers 10.0 days of 30 days; the journal covers 2.0 h$", output);
+        Assert.Matches("(?m) ok +core3, core4: the archive covers 20.0 h of 30 days; the journal covers 2.0 h$", output);
         Assert.Matches("(?m) warning +core1: the size limits exceed the disk by 3.0 GiB", output);
         Assert.EndsWith("\n0 problems, 1 warning, 1 not done.\n", output, StringComparison.Ordinal);
     }

@@ -107,8 +107,7 @@ internal sealed class CheckedReplicas : IAsyncDisposable
         Time = DateTimeOffset.UtcNow,
         DiskBytes = 1L << 40,
         DiskFreeBytes = 1L << 39,
-        LastBackup = DateTimeOffset.UtcNow.AddHours(-1),
-        Retention = new() { JournalSpanSeconds = 7_200, Archive = new() { Days = 30, SpanSeconds = 864_000 } },
+        Retention = new() { JournalSpanSeconds = 7_200, Archive = new() { Days = 30, SpanSeconds = 72_000 } }, // Too young for a backup.
         Peers =
         [
             .. Enumerable.Range(1, 4).Select(i => new PeerReport($"core{i}", "core", true)).Where(peer => peer.Id != status.NodeId),
