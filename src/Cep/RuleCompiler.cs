@@ -44,8 +44,19 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
             : definition.Steps.Count > 0 ? OfSteps(where, keyNames)
             : definition.Unless is { } unless ? OfAbsence(where, keyNames, unless)
             : OfMeasure(where, keyNames);
+        if (rule is not null) ChargeForHeader(rule);
         rule?.Cost = Budget.Since(spent);
         return errors.Count == before ? rule : null;
+    }
+
+    // Tests of the header run without fuel, and a faulty edge can give each event another header. Rounding down makes the usual few
+    // comparisons free, like the visit to a rule, so that the limit is not one on the number of rules.
+    private void ChargeForHeader(Rule rule)
+    {
+        var stepsPerByte = rule.WhereOfHeader.Steps(Fuel.MinEventBytes) / Fuel.MinEventBytes;
+        if (stepsPerByte == 0 || Budget.IsExceeded) return;
+        Budget.HasFuel = false;
+        if (Budget.Add(bytes: 0, stepsPerByte) is { } error) Report("where", 0, error);
     }
 
     private Rule? OfMeasure(Condition where, ImmutableArray<string> keyNames)

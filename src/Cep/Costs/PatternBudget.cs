@@ -21,7 +21,7 @@ public readonly record struct PatternCost(long Bytes, long StepsPerByte)
     /// <summary>Gets the limit of all exceptions. They run with fuel.</summary>
     public static PatternCost OfExceptions { get; } = new(32 * MiB, long.MaxValue);
 
-    /// <summary>Gets the limit of all rules, which is several times SigmaHQ. Only their conditions on alarms run without fuel.</summary>
+    /// <summary>Gets the limit of all rules, several times SigmaHQ. Only their tests of alarms and headers run without fuel.</summary>
     public static PatternCost OfRules { get; } = new(128 * MiB, 4_096);
 
     /// <summary>Returns the cost of several conditions together.</summary>

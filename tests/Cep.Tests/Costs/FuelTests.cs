@@ -85,6 +85,10 @@ public sealed class FuelTests
     }
 
     [Fact]
+    public void Cheap_tests_of_the_header_count_in_the_cost_of_rules() =>
+        Assert.NotEqual(0, Rules("event.action matches \"l.*[gx]in\"").Cost.StepsPerByte);
+
+    [Fact]
     public void Tests_without_patterns_need_fuel_too() =>
         Assert.Single(Find(Rules(string.Join(" or ", Enumerable.Repeat("source.ip == 10.0.0.1", 40_000))), BatchOf("x")).Undecided);
 

@@ -34,6 +34,17 @@ public sealed class PatternBudgetTests
         Assert.Contains("1 MiB", errors[^1].Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("event.action == login", true)]
+    [InlineData("event.action matches \"l.*[gx]in\" or event.action like \"*o?t*\"", false)]
+    public void Tests_of_the_header_have_a_limit_in_all_rules_together(string where, bool isAccepted)
+    {
+        List<RuleDefinition> rules = [.. Enumerable.Range(0, 5_000).Select(i => TestBatches.Rule() with { Id = $"r{i}", Where = where })];
+        Assert.True(RuleSet.TryCreate(rules[..100], out _, out _, budget: new(PatternCost.OfRules)));
+        Assert.Equal(isAccepted, RuleSet.TryCreate(rules, out _, out var errors, budget: new(PatternCost.OfRules)));
+        Assert.All(errors, error => Assert.Contains("steps per byte", error.Message, StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Only_the_conditions_of_rules_on_alarms_count_their_steps()
     {

@@ -28,6 +28,8 @@ public sealed class FuelMutants
             "Rules_with_lists_take_nothing_from_the_others"),
         Of("A header is tested at any cost", "Cep/Conditions/Condition.cs", " && test.Steps(EventWord.LengthMax) <= MaxHeaderSteps", "",
             "A_costly_test_of_the_header_needs_fuel_too"),
+        Of("Tests of the header have no limit", "Cep/RuleCompiler.cs", "if (rule is not null) ChargeForHeader(rule);", "",
+            "Cheap_tests_of_the_header_count_in_the_cost_of_rules"),
         Of("A member sends undecided matches", "Cep/Matching/BatchMatches.cs", "if (_undecided is not null) return;", "",
             "What_a_member_sends_is_what_a_core_with_disabled_rules_finds"),
         Of("An undecided exception suppresses", "Cep/Matching/MatchFilter.cs", "holds != true", "holds == false",
