@@ -33,6 +33,7 @@ internal sealed class RuleIndex
     private readonly Dictionary<byte[], HeaderRules?> _headers = new(new KeyComparer());
     private readonly Dictionary<byte[], HeaderRules?>.AlternateLookup<ReadOnlySpan<byte>> _knownHeaders;
     private readonly ulong[] _found;
+    private ulong[]? _evaluated; // The rules that are not skipped; null until a header needs them.
 
     public RuleIndex(ImmutableArray<Rule> rules, bool isTyped, Predicate<Rule> skips)
     {
@@ -70,7 +71,11 @@ internal sealed class RuleIndex
     }
 
     /// <summary>Forgets the rules of all headers, which depend on whether there are indicator lists.</summary>
-    public void Reset() => _headers.Clear();
+    public void Reset()
+    {
+        _headers.Clear();
+        _evaluated = null;
+    }
 
     /// <summary>Returns the rules for a header; null if there are none.</summary>
     public HeaderRules? Of(in EventView header)
@@ -117,9 +122,10 @@ internal sealed class RuleIndex
     {
         var (always, sometimes) = (new ulong[_withText.Length], new ulong[_withText.Length]);
         var any = false;
-        for (var rule = 0; rule < _rules.Length; rule++)
+        _evaluated ??= BitsOf(_rules, rule => !_skips(rule));
+        for (var rule = Next(_evaluated, 0); rule >= 0; rule = Next(_evaluated, rule + 1))
         {
-            if (_skips(_rules[rule]) || !_rules[rule].WhereOfHeader.Holds(header)) continue;
+            if (!_rules[rule].WhereOfHeader.Holds(header)) continue;
             any = true;
             Add((_withText[rule / Bits] >> (rule % Bits) & 1) != 0 ? sometimes : always, rule);
         }
