@@ -16,6 +16,11 @@ public sealed class RetentionPreview(EventArchive archive, Func<string, DateTime
 {
     private readonly ArchiveView _view = archive.View;
 
+    /// <summary>Returns the preview for a change of the days that each channel is kept.</summary>
+    /// <remarks>It judges by the wall clock. After downtime the archive's own clock lags, but that only delays the deletion.</remarks>
+    public static RetentionPreview OfChange(EventArchive archive, Func<string, int> before, Func<string, int> after, DateTimeOffset now) =>
+        new(archive, channel => after(channel) < before(channel) ? now.AddDays(-after(channel)) : null);
+
     /// <summary>Returns the blocks and objects that are older than their cutoff.</summary>
     /// <exception cref="IOException">The catalog cannot be read.</exception>
     public IEnumerable<LostPiece> FindExpired()

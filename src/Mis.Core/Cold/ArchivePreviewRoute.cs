@@ -93,8 +93,7 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
         var wanted = config.Options.ArchiveIn(next)!;
         var now = TimeProvider.System.GetUtcNow();
         var (before, after) = (present.Kept, wanted.Kept);
-        var losses = new RetentionPreview(
-            archive, channel => after.DaysOf(channel) < before.DaysOf(channel) ? archive.Cutoff(now, after.DaysOf(channel)) : null);
+        var losses = RetentionPreview.OfChange(archive, before.DaysOf, after.DaysOf, now);
         var preview = new ArchivePreview
         {
             Keeps = after,

@@ -34,6 +34,17 @@ public sealed class RetentionPreviewTests : IDisposable
     }
 
     [Fact]
+    public void A_shortening_counts_events_whose_deletion_is_only_delayed_by_downtime()
+    {
+        var afterDowntime = DateTimeOffset.UnixEpoch.AddYears(100);
+        Assert.Equal(Events, Count(days: 7));
+        Assert.Equal(0, Count(days: 400));
+
+        long Count(int days) =>
+            RetentionPreview.OfChange(_core.Open, _ => 400, _ => days, afterDowntime).FindExpired().Sum(piece => piece.Events);
+    }
+
+    [Fact]
     public async Task An_object_is_unreachable_without_its_key_or_a_copy_in_the_new_store()
     {
         _core.Offload();
