@@ -1,0 +1,41 @@
+namespace Massif.Domain.Tests.Archives;
+
+/// <summary>The cores accept a description that gives up archived events only if it says so.</summary>
+public sealed class ArchiveShorteningTests : IDisposable
+{
+    private readonly TestDomain _nodes = new();
+    private readonly DomainDescription _present;
+
+    public ArchiveShorteningTests() => _present = DomainEdit.Keep(_nodes.Describe(featureLevel: FeatureLevels.Level4), new(400));
+
+    public void Dispose() => _nodes.Dispose();
+
+    [Fact]
+    public void Only_a_stated_shortening_is_accepted()
+    {
+        var shorter = DomainEdit.Keep(_present, new(300));
+        Assert.False(IsRejected(shorter));
+        Assert.True(IsRejected(DomainEdit.Next(_present, shorter)));
+    }
+
+    [Fact]
+    public void The_section_cannot_be_removed_silently() =>
+        Assert.Single(ArchiveShortening.Between(_present.Archive, after: null));
+
+    [Fact]
+    public void A_cold_store_cannot_be_removed_or_moved_silently()
+    {
+        var stored = new DomainArchive(400) { Cold = new("s3://logs", new('a', 64)) };
+        Assert.Single(ArchiveShortening.Between(stored, new(400)));
+        Assert.Single(ArchiveShortening.Between(stored, stored with { Cold = new("s3://other", new('a', 64)) }));
+    }
+
+    [Fact]
+    public void A_key_cannot_be_dropped_silently()
+    {
+        var stored = new DomainArchive(400) { Cold = new("s3://logs", new('a', 64)) };
+        Assert.Single(ArchiveShortening.Between(stored, stored with { Cold = new("s3://logs", new('b', 64)) }));
+    }
+
+    private bool IsRejected(DomainDescription next) => NextDomain.Failures(_present, next).Any(failure => failure.Key == "archive");
+}
