@@ -66,7 +66,9 @@ public sealed class ColdAdoptionTests
         await using var rig = new RestoreRig(options => options with { Replicas = 1, FeatureLevel = level }, domain => Configure(domain));
         var it = rig.It;
         await rig.StartAsync();
-        var events = (await OffloadAsync(rig, "first")).Concat(await OffloadAsync(rig, "second")).ToList();
+        var events = (await OffloadAsync(rig, "first")).Concat(await rig.SendAsync("second", 20)).ToList();
+        await it.StopHereAsync("edge1"); // An event about itself after the last offload would be lost with the archive.
+        await rig.RunAsync("archive", "offload");
         await rig.RunAsync("domain", "rotate", "--yes"); // A restart then does not replay these events.
         it.ReadDescription();
         await it.InEpochAsync();
@@ -84,8 +86,7 @@ public sealed class ColdAdoptionTests
         Assert.Equal(events.Select(RestoreRig.IdOf), exported.Select(RestoreRig.IdOf));
         Assert.All(exported, json => Assert.True(JsonElement.Parse(json).GetProperty("massif.unvouched").GetBoolean()));
 
-        await it.StartHereAsync("core1");
-        await it.ReadyAsync(rig.Nodes);
+        await rig.StartAsync();
         await rig.SendAsync("later", 1);
         Assert.Empty(await rig.SearchAsync("first"));
         Assert.Contains("Adopted 2 objects", await rig.RunAsync(["cold", "adopt", .. store]), StringComparison.Ordinal);

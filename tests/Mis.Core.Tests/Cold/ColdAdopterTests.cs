@@ -60,6 +60,17 @@ public sealed class ColdAdopterTests : IDisposable
         Assert.Equal(expected, core.Search());
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_adoption_is_postponed_until_the_end_of_the_gap_is_sealed(bool isSigned)
+    {
+        Offload(isSigned, keepsApart: false);
+        var core = Core(keepsApart: false, lacks: position => position < TestHistory.Last);
+        await Assert.ThrowsAsync<IOException>(() => AdoptAsync(core, sealedUpTo: TestHistory.Last - 2));
+        Assert.Equal([ColdVerdict.Adopted], (await AdoptAsync(core, sealedUpTo: TestHistory.Last - 1)).Distinct());
+    }
+
     [Fact]
     public async Task The_key_alone_vouches_for_nothing()
     {
@@ -106,9 +117,12 @@ public sealed class ColdAdopterTests : IDisposable
     }
 
     /// <summary>Offers the newest objects as the command does.</summary>
-    private async Task<List<ColdVerdict>> AdoptAsync(TestCore core, int count = int.MaxValue)
+    private async Task<List<ColdVerdict>> AdoptAsync(TestCore core, int count = int.MaxValue, ulong sealedUpTo = TestHistory.Last)
     {
-        var adopter = new ColdAdopter(core.Archive, Fill, _history.Clock);
+        var adopter = new ColdAdopter(core.Archive, Fill, _history.Clock)
+        {
+            AwaitsSeal = (position, _) => Task.FromResult(position > sealedUpTo),
+        };
         var inventory = new ColdInventory(Options);
         var found = await inventory.ScanAsync(default).Take(count).ToListAsync();
         var verdicts = (await adopter.AdoptAsync(found, Timeline, default)).ToList();

@@ -76,7 +76,15 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
     {
         var archive = find?.Invoke() ?? throw new IOException("its archive is not open");
         if (archive.Cold is null) throw NoColdTier;
-        return new(archive, ledger!.Healing!.Uploads.AddAsync, TimeProvider.System);
+        return new(archive, ledger!.Healing!.Uploads.AddAsync, TimeProvider.System) { AwaitsSeal = AwaitsSealAsync };
+    }
+
+    private async Task<bool> AwaitsSealAsync(ulong position, CancellationToken cancel)
+    {
+        var coveringSize = await api.Model.QueryAsync(state => state.Ledger!.CoveringSize, cancel);
+        var (reader, sealedSize) = ledger!.Current;
+        if (sealedSize >= coveringSize) return false; // No further seal is due.
+        return sealedSize == 0 || (await reader.ReadLeafAsync(sealedSize - 1, cancel)).Position < position;
     }
 
     private async Task<ColdTimeline> ReadTimelineAsync(CancellationToken cancel)

@@ -15,12 +15,16 @@ internal sealed class ColdAdopter(EventArchive archive, Func<ArchiveSpan, CopySo
     // No event has this channel, so a check against the seals requires none, and only compares the events that are there.
     private static readonly ChannelSelection NoChannel = new("#none", []);
 
+    /// <summary>Gets the function that returns whether the ledger is still going to seal a position.</summary>
+    public Func<ulong, CancellationToken, Task<bool>> AwaitsSeal { get; init; } = static (_, _) => Task.FromResult(false);
+
     private ColdTier Tier => archive.Cold!;
 
     /// <summary>Adds the objects that the timeline vouches for to the catalog. One that overlaps other events is copied.</summary>
     public async Task<IReadOnlyList<ColdVerdict>> AdoptAsync(
         IReadOnlyList<FoundObject> offered, ColdTimeline timeline, CancellationToken cancel)
     {
+        await RequireSealedGapsAsync(cancel);
         var judged = offered.Select(found => found.Entry is null ? null : timeline.Judge(found)).ToList();
         var verdicts = judged.ConvertAll(Refuse);
         var wanted = judged.Where((_, index) => verdicts[index] is null).Select(judgment => judgment!.Entry).ToList();
@@ -50,6 +54,7 @@ internal sealed class ColdAdopter(EventArchive archive, Func<ArchiveSpan, CopySo
     public async Task<ColdVerdict> AddSealedAsync(ArchiveSpan span, ArchiveCopy copy, SealCheck seals, CancellationToken cancel)
     {
         if (copy.Batches is [.., var last] && HasExpired(span.Channels.Only ?? "", last.Time)) return ColdVerdict.Expired;
+        await RequireSealedGapsAsync(cancel);
         try
         {
             var confirmed = seals.Verify(span with { Channels = NoChannel }, copy, allowsOthers: true, cancel);
@@ -70,6 +75,14 @@ internal sealed class ColdAdopter(EventArchive archive, Func<ArchiveSpan, CopySo
             NeedsSeal = static () => true,
         };
         return await FillAsync(span, seals.WithoutEventless(copy), source, cancel);
+    }
+
+    // A gap is filled from its end, and only a seal shows what is there. Without it, a gap of the last seconds would look like a loss.
+    private async Task RequireSealedGapsAsync(CancellationToken cancel)
+    {
+        var gaps = archive.Repair.FindGaps();
+        if (gaps.Count > 0 && await AwaitsSeal(gaps.Max(gap => gap.Last), cancel))
+            throw new IOException("its ledger has not sealed the end of the gap yet");
     }
 
     // An object ends with its last batch. The positions up to the next one would hide it, although the seals show that nothing is there.
