@@ -22,16 +22,20 @@ public enum EntryKind
 /// <param name="Length">Its length in bytes.</param>
 /// <param name="Modified">When it was last written, in seconds since 1970 UTC by the clock of its file system.</param>
 /// <param name="Identity">The numbers of its file system and its inode.</param>
-public sealed record EntryInfo(EntryKind Kind, long Length, long Modified, (ulong Device, ulong Inode) Identity);
+public sealed record EntryInfo(EntryKind Kind, long Length, long Modified, (ulong Device, ulong Inode) Identity)
+{
+    /// <summary>Gets when it last changed, in nanoseconds. Unlike <see cref="Modified"/>, nobody can set this.</summary>
+    public long Changed { get; init; }
+}
 
 /// <summary>The Linux calls that work relative to an open directory, which .NET does not offer.</summary>
 internal static class EntryCalls
 {
-    public const int NotPermitted = 1, NoEntry = 2, Exists = 17, NotImplemented = 38, NotSupported = 95;
+    public const int NotPermitted = 1, NoEntry = 2, Interrupted = 4, Exists = 17, NotImplemented = 38, NotSupported = 95;
     public const int ReadOnly = 0, CreateForWriting = 0x1 | 0x40 | 0x80, CloseOnExec = 0x80000, OnlyPath = 0x200000;
 
     // The result of statx(2), which unlike that of stat has the same layout on all processors.
-    private const int StatusBytes = 256, ModeAt = 28, InodeAt = 32, LengthAt = 40, ModifiedAt = 112, DeviceAt = 136;
+    private const int StatusBytes = 256, ModeAt = 28, InodeAt = 32, LengthAt = 40, ChangedAt = 96, ModifiedAt = 112, DeviceAt = 136;
     private const int LinkItself = 0x100, EmptyPath = 0x1000, BasicFields = 0x7ff;
     private const int TypeMask = 0xf000, RegularFileType = 0x8000, DirectoryType = 0x4000;
 
@@ -47,6 +51,16 @@ internal static class EntryCalls
 
     public static IOException Failure(string path) => Failure(path, LastError);
 
+    /// <summary>Repeats a call while a signal interrupts it, which network and FUSE file systems let happen.</summary>
+    public static int Retry(Func<int> call)
+    {
+        while (true)
+        {
+            var result = call();
+            if (result >= 0 || LastError != Interrupted) return result;
+        }
+    }
+
     /// <summary>Opens a name; null if it does not exist.</summary>
     /// <param name="directory">The directory of the name.</param>
     /// <param name="name">The name.</param>
@@ -55,7 +69,7 @@ internal static class EntryCalls
     /// <param name="mode">The permissions of a new file.</param>
     public static SafeFileHandle? Open(SafeFileHandle directory, string name, int flags, string path, UnixFileMode mode = default)
     {
-        var descriptor = OpenAt(directory, Encode(name), flags | CloseOnExec, (int)mode);
+        var descriptor = Retry(() => OpenAt(directory, Encode(name), flags | CloseOnExec, (int)mode));
         if (descriptor >= 0) return new(descriptor, ownsHandle: true);
         return LastError == NoEntry ? null : throw Failure(path);
     }
@@ -64,7 +78,7 @@ internal static class EntryCalls
     public static EntryInfo? Describe(SafeFileHandle directory, string name, string path)
     {
         var status = new byte[StatusBytes];
-        if (StatusAt(directory, Encode(name), LinkItself | EmptyPath, BasicFields, status) != 0)
+        if (Retry(() => StatusAt(directory, Encode(name), LinkItself | EmptyPath, BasicFields, status)) != 0)
             return LastError == NoEntry ? null : throw Failure(path);
         var kind = (BitConverter.ToUInt16(status, ModeAt) & TypeMask) switch
         {
@@ -73,7 +87,10 @@ internal static class EntryCalls
             _ => EntryKind.Special,
         };
         var identity = (BitConverter.ToUInt64(status, DeviceAt), BitConverter.ToUInt64(status, InodeAt));
-        return new(kind, BitConverter.ToInt64(status, LengthAt), BitConverter.ToInt64(status, ModifiedAt), identity);
+        return new(kind, BitConverter.ToInt64(status, LengthAt), BitConverter.ToInt64(status, ModifiedAt), identity)
+        {
+            Changed = (BitConverter.ToInt64(status, ChangedAt) * 1_000_000_000) + BitConverter.ToUInt32(status, ChangedAt + sizeof(long)),
+        };
     }
 
     [DllImport("libc", EntryPoint = "mkdirat", SetLastError = true)]

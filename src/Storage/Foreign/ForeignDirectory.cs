@@ -43,7 +43,7 @@ public sealed class ForeignDirectory : IDisposable
         if (OpenDirectory(name) is { } existing) return existing;
         var path = PathOf(name);
         var mode = isPrivate ? OwnerBits : DefaultDirectoryMode;
-        if (CreateDirectoryAt(_handle, Encode(name), (int)mode) != 0 && LastError != Exists) throw Failure(path);
+        if (Retry(() => CreateDirectoryAt(_handle, Encode(name), (int)mode)) != 0 && LastError != Exists) throw Failure(path);
         return OpenDirectory(name) ?? throw new IOException($"{path} has disappeared");
     }
 
@@ -66,7 +66,7 @@ public sealed class ForeignDirectory : IDisposable
     public void Delete(string name)
     {
         var path = PathOf(name);
-        if (UnlinkAt(_handle, Encode(name), 0) != 0 && LastError != NoEntry) throw Failure(path);
+        if (Retry(() => UnlinkAt(_handle, Encode(name), 0)) != 0 && LastError != NoEntry) throw Failure(path);
     }
 
     /// <summary>Atomically gives a file a name in another directory, unless that is taken. The old name may remain.</summary>
@@ -75,9 +75,9 @@ public sealed class ForeignDirectory : IDisposable
         const int NoReplace = 1;
         ArgumentNullException.ThrowIfNull(target);
         var path = target.PathOf(targetName);
-        var result = LinkAt(_handle, Encode(name), target._handle, Encode(targetName), 0);
+        var result = Retry(() => LinkAt(_handle, Encode(name), target._handle, Encode(targetName), 0));
         if (result != 0 && LastError is NotPermitted or NotImplemented or NotSupported) // The file system has no hard links.
-            result = RenameAt(_handle, Encode(name), target._handle, Encode(targetName), NoReplace);
+            result = Retry(() => RenameAt(_handle, Encode(name), target._handle, Encode(targetName), NoReplace));
         if (result != 0 && LastError != Exists) throw Failure(path);
     }
 
@@ -86,14 +86,13 @@ public sealed class ForeignDirectory : IDisposable
     {
         ArgumentNullException.ThrowIfNull(target);
         var path = target.PathOf(targetName);
-        if (RenameAt(_handle, Encode(name), target._handle, Encode(targetName), 0) != 0) throw Failure(path);
+        if (Retry(() => RenameAt(_handle, Encode(name), target._handle, Encode(targetName), 0)) != 0) throw Failure(path);
     }
 
     /// <summary>Returns the names of the entries, which are read as they are needed.</summary>
     public IEnumerable<string> Names()
     {
-        using var listing = OpenListing(Encode(LinkOf(_handle)));
-        if (listing.IsInvalid) throw Failure(Path);
+        using var listing = OpenNames();
         while (ReadName(listing) is { } name)
         {
             if (name is not ("." or "..")) yield return name;
@@ -105,7 +104,7 @@ public sealed class ForeignDirectory : IDisposable
     {
         const int InvalidArgument = 22;
         using var readable = Reopen(_handle, Path);
-        if (EntryCalls.Sync(readable) != 0 && LastError is not (InvalidArgument or NotSupported)) throw Failure(Path);
+        if (Retry(() => EntryCalls.Sync(readable)) != 0 && LastError is not (InvalidArgument or NotSupported)) throw Failure(Path);
     }
 
     /// <inheritdoc />
@@ -117,9 +116,20 @@ public sealed class ForeignDirectory : IDisposable
     private static SafeFileHandle Reopen(SafeFileHandle pinned, string path) =>
         EntryCalls.Open(WorkingDirectory, LinkOf(pinned), ReadOnly, path) ?? throw new IOException($"{path} has disappeared");
 
+    private Listing OpenNames()
+    {
+        while (true)
+        {
+            var listing = OpenListing(Encode(LinkOf(_handle)));
+            if (!listing.IsInvalid) return listing;
+            if (LastError != Interrupted) throw Failure(Path);
+        }
+    }
+
     private string? ReadName(Listing listing)
     {
         var entry = ReadListing(listing);
+        while (entry == 0 && LastError == Interrupted) entry = ReadListing(listing);
         if (entry != 0) return Marshal.PtrToStringUTF8(entry + Listing.NameAt);
         return LastError == 0 ? null : throw Failure(Path);
     }
