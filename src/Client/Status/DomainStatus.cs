@@ -94,8 +94,9 @@ public sealed record DomainStatus(
     public string ToJson() => JsonSerializer.Serialize(this, ClientJsonContext.Readable.DomainStatus);
 
     /// <summary>Returns the status with lost history as its error, unless it has a more urgent one.</summary>
-    internal DomainStatus With(DomainLosses losses)
+    public DomainStatus With(DomainLosses losses)
     {
+        ArgumentNullException.ThrowIfNull(losses);
         var error = losses.Describe();
         var isDamaged = Replicas.Count(core => core.Report?.Archive?.Cold?.Damaged > 0) > Faults;
         if (!losses.IsKnown && isDamaged) error ??= "history is lost: cold objects are missing or altered";

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Client;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.WebConsole;
@@ -15,6 +16,7 @@ internal static class DomainFindings
             found.Add(new("bad", "No consensus on new events", error, "Repair the replicas listed below.", "/topology"));
         else if (status.Error is { } stuck)
             found.Add(Stalled(status, stuck));
+        if (status.LossError is { } loss) found.Add(new("bad", "History is lost", Sentence(loss), Sentence(LossApi.Remedy), "/topology"));
         var tolerated = status.Agreed ? "The others outvote it; nothing else is affected." : "Too many replicas are faulty.";
         foreach (var replica in status.Replicas) found.AddRange(Of(replica, alarms, tolerated, now));
         found.AddRange(status.Warnings.Select(warning => new Finding("warn", warning, "", "", "/topology")));

@@ -10,6 +10,7 @@ internal sealed class DomainWatch(VotingClient client, WatchOptions options, Tim
     private readonly ShortLag _lag = new();
     private readonly EventRate _rate = new(options.OneCorrect);
     private readonly AlarmMemory _memory = new();
+    private readonly LossWatch _losses = new(client.GetLossesAsync, time);
     private volatile DomainNow _now = new(options.StaleAfter);
 
     /// <summary>Raised for every change, and every second while the last answer is old.</summary>
@@ -52,6 +53,7 @@ internal sealed class DomainWatch(VotingClient client, WatchOptions options, Tim
             return;
         }
 
+        status = await _losses.CompleteAsync(status, cancel);
         var news = await AlarmNewsAsync(cancel);
         _now = _now with
         {

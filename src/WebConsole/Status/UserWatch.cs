@@ -88,6 +88,8 @@ internal sealed class UserWatch : IDisposable
     private static DomainStatus Limit(DomainStatus status) => status with
     {
         Error = status.Agreed ? null : status.Error,
+        Losses = null,
+        LossError = status.LossError is null ? null : "searches of some periods may fail or miss events",
         Outputs = [],
         Streams = [],
         Replicas = [.. status.Replicas.Select(Limit)],
