@@ -2,7 +2,6 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Decisions;
-using static System.FormattableString;
 
 namespace Massif.Replicated.Losses;
 
@@ -10,7 +9,7 @@ namespace Massif.Replicated.Losses;
 /// <param name="writeOffs">The state.</param>
 /// <param name="position">Returns the last position of the feed.</param>
 /// <param name="ledgerSize">Returns the number of the ledger's entries.</param>
-/// <param name="retentionDays">The longest retention of the domain; null if only the cores know it, so that nothing expires.</param>
+/// <param name="retentionDays">The longest retention of the domain; null if only the cores know it, so that only the limit applies.</param>
 internal sealed class WriteOffHandler(AgreedWriteOffs writeOffs, Func<ulong> position, Func<ulong> ledgerSize, int? retentionDays)
     : DecisionHandler<WriteOffRequest>(DecisionKind.WriteOff, writeOffs.Name)
 {
@@ -24,9 +23,6 @@ internal sealed class WriteOffHandler(AgreedWriteOffs writeOffs, Func<ulong> pos
         // Otherwise one signature would silence every later loss.
         if (request.Losses.Any(loss => loss.Last > LastPositionOf(loss)))
             return Rejection.Invalid("a write-off cannot name positions that the domain has not reached");
-        var kept = Unexpired(context);
-        if (kept.Count + NewLosses(request, kept).Count > LossApi.MaxWriteOffs)
-            return Rejection.Invalid(Invariant($"a domain stores at most {LossApi.MaxWriteOffs} write-offs, until they expire"));
         return null;
     }
 
@@ -35,8 +31,17 @@ internal sealed class WriteOffHandler(AgreedWriteOffs writeOffs, Func<ulong> pos
     protected override void Apply(WriteOffRequest request, DecisionContext context, PastDecision entry)
     {
         var kept = Unexpired(context);
-        var added = NewLosses(request, kept).Select(loss => new WriteOff(loss, request.Reason, entry.Signers(), entry.Time, entry.Number));
-        writeOffs.Current = new([.. kept, .. added], writeOffs.Current.Version + 1);
+        var added = NewLosses(request, kept)
+            .ConvertAll(loss => new WriteOff(loss, request.Reason, entry.Signers(), entry.Time, entry.Number));
+        writeOffs.Current = new([.. MakeRoom(kept, added.Count), .. added], writeOffs.Current.Version + 1);
+    }
+
+    // A loss whose write-off is dropped is reported again while it is within its retention. A period without positions would not be.
+    private static List<WriteOff> MakeRoom(List<WriteOff> kept, int added)
+    {
+        var excess = kept.Count + added - LossApi.MaxWriteOffs;
+        var dropped = kept.OrderBy(one => one.Loss.Last == 0).Take(excess).ToList();
+        return kept.FindAll(one => !dropped.Contains(one));
     }
 
     // A restore that is repeated signs the same losses again.

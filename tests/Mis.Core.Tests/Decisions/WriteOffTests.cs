@@ -54,11 +54,12 @@ public sealed class WriteOffTests
     }
 
     [Fact]
-    public void Their_number_is_bounded()
+    public void Beyond_their_limit_the_oldest_ones_with_positions_make_room()
     {
-        var all = Enumerable.Range(0, LossApi.MaxWriteOffs).Select(i => Period with { Events = i });
+        Assert.Null(Order(Period));
+        var all = Enumerable.Range(0, LossApi.MaxWriteOffs).Select(i => Period with { First = 1, Last = 1, Events = i }).ToList();
         foreach (var some in all.Chunk(LossApi.MaxLossesPerDecision)) Assert.Null(Order(some));
-        Assert.Equal(RejectionCodes.Invalid, Order(Period));
+        Assert.Equal([Period, .. all.Skip(1)], Current.WriteOffs.Select(one => one.Loss));
     }
 
     [Fact]

@@ -7,6 +7,7 @@ public sealed class WriteOffMutants
     private const string Handler = "WriteOffHandler.cs", Module = "ReplicatedLosses.cs";
     private const string Reached = "Positions_that_the_domain_has_not_reached_cannot_be_written_off";
     private const string Recorded = "A_write_off_is_recorded_once_and_survives_a_restart";
+    private const string Bounded = "Beyond_their_limit_the_oldest_ones_with_positions_make_room";
     private const string Expires = "A_write_off_expires_after_twice_the_longest_retention";
 
     private static readonly NamedTests Tests = new("Decisions.WriteOffTests", "tests/Mis.Core.Tests/Decisions", "Replicated", "Mis.Core");
@@ -15,9 +16,10 @@ public sealed class WriteOffMutants
     [
         Of("Future positions are written off", Handler, ": position();", ": ulong.MaxValue - position();", Reached),
         Of("Future seals are written off", Handler, "? ledgerSize()", "? ulong.MaxValue - ledgerSize()", Reached),
-        Of("Write-offs exceed their limit", Handler, "kept.Count + NewLosses", "NewLosses", "Their_number_is_bounded"),
+        Of("Write-offs exceed their limit", Handler, "kept.Count + added", "added", Bounded),
+        Of("The record of a period makes room first", Handler, "one.Loss.Last == 0", "one.Loss.Last != 0", Bounded),
         Of("A loss is written off twice", Handler, "Except(kept.Select", "Except(kept.Take(0).Select", Recorded),
-        Of("A write-off replaces the earlier ones", Handler, "[.. kept, .. added]", "[.. added]", Recorded),
+        Of("A write-off replaces the earlier ones", Handler, "MakeRoom(kept,", "MakeRoom([],", Recorded),
         Of("A write-off never expires", Handler, "now - one.Time <= lifetime", "now - now <= lifetime", Expires),
         Of("A write-off expires before its objects", Handler, "RetentionFactor * days", "days", Expires),
         Of("A write-off ignores the retention of a channel", Module, "Append(archive.Days).Max()", "Append(archive.Days).Min()", Expires),
