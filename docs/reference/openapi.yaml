@@ -594,7 +594,7 @@ paths:
     post:
       operationId: confirmColdObjects
       summary: Compare the cold catalog with the store
-      description: The first request with a `run` starts a comparison of the existence and length of every object, after the
+      description: The first request with a `run` starts a comparison of every object with a listing of the store, after the
         one that is under way. Repeat the request until `is_done` is true.
       parameters:
       - name: run
@@ -3548,7 +3548,7 @@ components:
           description: Why it has failed. Lost objects are no failure; the core's listing flags them.
         is_locked:
           type: boolean
-          description: Whether the core has verified that the store enforces Object Lock.
+          description: Whether the store enforces Object Lock, and each readable object is locked for its retention.
         lost_seals:
           type: integer
           description: The number of lost objects with seals, apart from those that are written off.
@@ -5207,8 +5207,8 @@ components:
           description: The revision.
     LossesResponse:
       type: object
-      description: What one core lacks, and nobody has written off. If there are too many ranges, the closest ones are merged.
-      required: [objects, gaps, backfilling]
+      description: What one core lacks, and nobody has written off.
+      required: [objects, gaps, backfilling, has_more]
       properties:
         objects:
           type: array
@@ -5223,6 +5223,9 @@ components:
         backfilling:
           type: boolean
           description: Whether it is still trying to get those from elsewhere.
+        has_more:
+          type: boolean
+          description: Whether older losses are left out. They are listed once these are repaired or written off.
     MeasuredPath:
       type: object
       description: One path from an edge to a core, as the edge measures it.

@@ -5,7 +5,7 @@ namespace Massif.Archive;
 /// <summary>Lists what an archive lacks within its retention, apart from what is written off. Thread-safe.</summary>
 public sealed class ArchiveLosses
 {
-    // With damage on more pages of a channel, whole pages are reported, so that a listing takes about a second at most.
+    // Beyond so many pages of a channel, only those that are lost entirely are reported, so that a listing takes about a second.
     private const int MaxPagesRead = 256;
 
     private readonly EventArchive _archive;
@@ -13,7 +13,8 @@ public sealed class ArchiveLosses
     private readonly Retention _retention;
     private readonly Lock _gate = new();
     private (long Version, WriteOffSet? WriteOffs, int MaxSpans) _listed;
-    private List<LostSpan> _objects = [];
+    private LostSpanCollection _objects = new([], hasMore: false);
+    private bool _hasSkippedPages;
     private bool _dependsOnLocalCopies; // Those can become damaged without a change of the marks.
 
     internal ArchiveLosses(EventArchive archive, DamageMarks marks, Retention retention)
@@ -23,9 +24,13 @@ public sealed class ArchiveLosses
         _retention = retention;
     }
 
+    /// <summary>Gets or sets the function that returns the times of the ledger's entries around a position; null if it has none.</summary>
+    /// <remarks>It throws <see cref="IOException"/> while the ledger is not available.</remarks>
+    public Func<ulong, (DateTimeOffset Before, DateTimeOffset After)?> FindTimes { get; set; } = static _ => null;
+
     /// <summary>Returns the cold objects that cannot be read and have no local copy, as at most about a number of spans.</summary>
     /// <exception cref="IOException">The catalog cannot be read.</exception>
-    public IReadOnlyList<LostSpan> ListObjects(int maxSpans)
+    public LostSpanCollection ListObjects(int maxSpans)
     {
         lock (_gate)
         {
@@ -34,7 +39,9 @@ public sealed class ArchiveLosses
             if (_listed == (version, view.WriteOffs, maxSpans) && !_dependsOnLocalCopies) return _objects;
             _listed = default;
             _dependsOnLocalCopies = false;
-            _objects = LostSpan.Condense(view.Cold.Channels.SelectMany(channel => LostObjects(view, channel)), maxSpans);
+            _hasSkippedPages = false;
+            var spans = LostSpan.Condense(view.Cold.Channels.SelectMany(channel => LostObjects(view, channel)), maxSpans);
+            _objects = new(spans, spans.HasMore || _hasSkippedPages);
             _listed = (version, view.WriteOffs, maxSpans);
             return _objects;
         }
@@ -45,7 +52,7 @@ public sealed class ArchiveLosses
     /// <param name="now">The time.</param>
     /// <param name="maxSpans">The number.</param>
     /// <exception cref="IOException">The catalog cannot be read.</exception>
-    public IReadOnlyList<LostSpan> ListGaps(IEnumerable<(ulong First, ulong Last)> skipped, DateTimeOffset now, int maxSpans)
+    public LostSpanCollection ListGaps(IEnumerable<(ulong First, ulong Last)> skipped, DateTimeOffset now, int maxSpans)
     {
         var view = _archive.View;
         var holes = view.Reaches.Keys.SelectMany(channel => LeadingGap(view, channel, skipped, now).Concat(Holes(view, channel, now)));
@@ -80,11 +87,17 @@ public sealed class ArchiveLosses
             if (count == 0) continue;
             if (++pagesRead > MaxPagesRead)
             {
+                if (count < page.Objects || page.Runs.Count > 1)
+                {
+                    _hasSkippedPages = true;
+                    yield break;
+                }
+
                 yield return new(channel, page.First, page.Last)
                 {
                     Since = page.Events > 0 ? Math.Min(page.Oldest, page.FirstTime) : page.Oldest,
                     Until = page.Events > 0 ? Math.Max(page.Newest, page.LastTime) : page.Newest,
-                    Events = count == page.Objects ? page.Events : null,
+                    Events = page.Events,
                 };
                 continue;
             }
@@ -122,15 +135,37 @@ public sealed class ArchiveLosses
         var gap = skipped.FirstOrDefault(one => one.First <= last && one.Last >= last);
         if (gap.Last == 0 || _archive.Evicted.GetValueOrDefault(channel) >= last) return [];
 
-        // Only a shared block shows when the gap ended. A channel's own first block can be much later.
-        if (!view.Reaches[ChannelSplitter.Others].Stored.Contains(last + 1, last + 1)) return [];
+        if (FindEndOfGap(view, last, now) is not { } until) return [];
 
         // A new core also lacks what has expired on the others, and their oldest file can begin somewhat after the cutoff.
         var cutoff = CutoffOf(channel, now);
-        var until = view.TimeAfter(last) ?? Retention.TimeOf(now);
         if (until <= cutoff + _retention.FileTimeOf(channel)) return [];
         return view.WriteOffs.Of(channel).Lacking(gap.First, last)
-            .Select(run => new LostSpan(channel, run.First, run.Last) { Since = cutoff, Until = until });
+            .Select(run => new LostSpan(channel, run.First, run.Last)
+            {
+                Since = Math.Min(FindStartOfGap(run.First, cutoff), until),
+                Until = until,
+            });
+    }
+
+    // A channel's own first block can be much later than the end of its gap, and the shared ones may have expired.
+    private long? FindEndOfGap(ArchiveView view, ulong last, DateTimeOffset now)
+    {
+        if (view.Reaches[ChannelSplitter.Others].Stored.Contains(last + 1, last + 1)) return view.TimeAfter(last) ?? Retention.TimeOf(now);
+        return FindTimes(last) is { } times ? Retention.TimeOf(times.After) : null;
+    }
+
+    // The retention can reach back before the domain began. Without the ledger, the period is only wider.
+    private long FindStartOfGap(ulong first, long cutoff)
+    {
+        try
+        {
+            return FindTimes(first) is { } times ? Math.Max(cutoff, Retention.TimeOf(times.Before)) : cutoff;
+        }
+        catch (IOException)
+        {
+            return cutoff;
+        }
     }
 
     private long CutoffOf(string channel, DateTimeOffset now) => Retention.TimeOf(_retention.Cutoff(now, _retention.DaysOf(channel)));

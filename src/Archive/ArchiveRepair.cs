@@ -247,7 +247,7 @@ public sealed class ArchiveRepair
         _damagedBlocks.Save(damaged.SelectMany(blocks => blocks));
 
         // A false object goes first, because searches get its events as soon as the local block is gone.
-        foreach (var (entry, damage) in _files.ColdReader.Damages.Repairs.Where(one => one.Value.Attempts > 0))
+        foreach (var (entry, damage) in _files.ColdReader.Damages.ListForPeers(_current().WriteOffs))
             damaged.Insert(damage.IsFalse ? 0 : damaged.Count, ColdFile.Unreadable(_files.ColdReader, entry, new(damage.Cause)).Blocks);
         return damaged;
     }

@@ -193,9 +193,9 @@ public sealed class ArchiveView
         }
 
         if (count > SmallColdBlocks) question.Turn?.ReserveMemory();
-        entries.RemoveAll(IsWrittenOffAndAltered);
+        entries.RemoveAll(IsWrittenOffAndFalse);
         var blocks = WithCold(LocalAt(first, question.Last), entries, question, cancel);
-        return [.. blocks.Where(block => !IsWrittenOffAndLost(block)).OrderBy(block => block.Head.First)];
+        return [.. blocks.Where(block => !IsWrittenOffAndLost(block) && !IsWrittenOffAndAltered(block)).OrderBy(block => block.Head.First)];
     }
 
     /// <summary>Returns whether a block cannot be read, and that has been accepted. A write-off never hides one that can be read.</summary>
@@ -245,9 +245,12 @@ public sealed class ArchiveView
         return reaches;
     }
 
-    // A search would fail only in the middle of such an object, so it cannot simply try it like a missing one.
-    private bool IsWrittenOffAndAltered(ColdObject entry) => WriteOffs.Covers(entry)
-        && _reader!.Damages.Marks.KindOf(entry) is DamageKind.Unreadable or DamageKind.False && LocalCopyOf(entry) is null;
+    private bool IsWrittenOffAndFalse(ColdObject entry) =>
+        WriteOffs.Covers(entry) && _reader!.Damages.Marks.KindOf(entry) == DamageKind.False && LocalCopyOf(entry) is null;
+
+    // A search would fail only in the middle of such a block, so it cannot simply try it like a missing object.
+    private bool IsWrittenOffAndAltered(ArchiveBlock block) => block.File is ColdFile cold && WriteOffs.Covers(cold.Entry)
+        && _reader!.Damages.Marks.KindOf(cold.Entry) == DamageKind.Unreadable && cold.IsAltered(block);
 
     private (ulong Last, long FirstTime, long Ordered)? SharedAt(ulong position)
     {

@@ -11,11 +11,12 @@ public sealed class ColdTier
     /// <summary>Memory for cached parts, read-ahead and the block that is being uploaded or verified, in bytes.</summary>
     public const long MaxBytes =
         ColdReader.CacheBytes + (ColdThreads.Count * (ReadMeter.MaxBytes + ISearchTurn.SmallBytes)) + (3 * BlockBuilder.BytesMax)
-        + StoreListing.MaxBytes;
+        + StoreListing.MaxBytes + VerifiedObjects.MaxBytes;
 
     private const int Concurrency = 16, MaxGroupsPerStep = 8;
 
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan KeyInterval = TimeSpan.FromSeconds(1); // A missing key has the key files read each time.
 
     private readonly EventArchive _archive;
     private readonly ArchiveOptions _options;
@@ -29,6 +30,7 @@ public sealed class ColdTier
     private readonly ConcurrentDictionary<ColdObject, long> _verified = []; // Read completely at that monotonic time.
     private readonly Queue<(long Search, long Time, BlockFile File)> _dropped = [];
     private IEnumerator<ColdObject>? _scrubbing;
+    private volatile string? _keyError; // Names a key that the catalog needs.
     private int _offloads; // Comparisons on request count too. Either makes the failing jobs try again at once.
 
     internal ColdTier(EventArchive archive, ArchiveOptions options, ArchiveFiles files, Retention retention, ColdHistory history)
@@ -40,7 +42,7 @@ public sealed class ColdTier
         Signatures = new(options.Directory, () => files.Cold, files.ColdReader, _writer);
         _jobs =
         [
-            new(CheckKeys), new(Upload), new(Drop), new(_comparison.Step), new(Repair), new(Expire, Minute),
+            new(CheckKeys, KeyInterval), new(Upload), new(Drop), new(_comparison.Step), new(Repair), new(Expire, Minute),
             new(Scrub, options.Cold?.ScrubInterval ?? Minute), new(SaveDamage), new(Signatures.SignEarlier),
         ];
     }
@@ -53,6 +55,7 @@ public sealed class ColdTier
             var (view, (fetched, requests, verified)) = (_archive.View, Reader.Counts);
             var damaged = Damages.Marks.CountOpen(view.WriteOffs);
             var error = _jobs.Select(job => job.Error).FirstOrDefault(text => text is not null);
+            if (damaged > 0 || view.WriteOffs.IsEmpty) error = _keyError ?? error;
             if (damaged > 0) error ??= DescribeDamage(view.WriteOffs);
             return new(view.Cold.Objects, view.Cold.Bytes, view.Cold.Events, view.Range.Bytes, view.PendingBytes, damaged, error)
             {
@@ -64,8 +67,8 @@ public sealed class ColdTier
         }
     }
 
-    /// <inheritdoc cref="ColdWriter.EnforcesLocks"/>
-    public bool EnforcesLocks => _writer.EnforcesLocks;
+    /// <inheritdoc cref="CatalogComparison.AreLocked"/>
+    public bool AreObjectsLocked => _comparison.AreLocked;
 
     /// <summary>Gets what signs its objects.</summary>
     public ColdSigner Signatures { get; }
@@ -195,7 +198,9 @@ public sealed class ColdTier
         foreach (var entry in lost) Damages.Add(entry, $"it is missing from {Reader.Options.Store.Url}, or altered");
         return (found.Count, lost.FirstOrDefault());
 
-        Task<ColdObject?> LocateAsync(ColdObject entry) => _writer.LocateAsync(entry, ColdDepth.Table, now, cancel);
+        Task<ColdObject?> LocateAsync(ColdObject entry) => _archive.View.WriteOffs.Covers(entry) && !Reader.HasKey(entry.KeyId)
+            ? Task.FromResult<ColdObject?>(null)
+            : _writer.LocateAsync(entry, ColdDepth.Table, now, cancel);
 
         bool CanAdopt(ColdObject entry) => _history.CanAdopt(entry, _archive.View);
     }
@@ -217,8 +222,23 @@ public sealed class ColdTier
     private bool CheckKeys(DateTimeOffset now, CancellationToken cancel)
     {
         if (_options.Cold is not null) _ = Reader.Keys;
-        foreach (var id in _archive.View.Cold.Keys) Reader.KeyOf(id);
+        var error = string.Join("; ", _archive.View.Cold.Keys.Select(DescribeMissingKey).OfType<string>());
+        if (_keyError is not null && _keyError != error) _comparison.Expedite();
+        _keyError = error.Length == 0 ? null : error;
         return false;
+    }
+
+    private string? DescribeMissingKey(string id)
+    {
+        try
+        {
+            Reader.KeyOf(id);
+            return null;
+        }
+        catch (MissingKeyException missing)
+        {
+            return missing.Message;
+        }
     }
 
     private bool Upload(DateTimeOffset now, CancellationToken cancel)
@@ -302,8 +322,9 @@ public sealed class ColdTier
         if (entry is null) return false;
         _verified.TryRemove(entry, out _);
         Damages.NoteAttempt(entry, Time.GetTimestamp());
+        var isUnusable = damage.IsFalse || !Reader.HasKey(entry.KeyId);
         var intact = !_archive.View.Cold.Contains(entry) ? entry
-            : damage.IsFalse ? null
+            : isUnusable ? null
             : Wait(_writer.LocateAsync(entry, ColdDepth.Whole, now, cancel));
         if (intact is null && !damage.IsFalse && _archive.View.LocalCopyOf(entry) is { } blocks)
         {
@@ -313,7 +334,7 @@ public sealed class ColdTier
         }
 
         if (intact is not null) _archive.Change(() => _history.Replace(entry, intact));
-        else if (!damage.IsFalse) Classify(entry, cancel);
+        else if (!isUnusable) Classify(entry, cancel);
         return true;
     }
 
@@ -330,6 +351,7 @@ public sealed class ColdTier
     private bool SaveDamage(DateTimeOffset now, CancellationToken cancel)
     {
         Damages.Marks.Save();
+        Reader.Verified.Save();
         return false;
     }
 
@@ -344,6 +366,7 @@ public sealed class ColdTier
     {
         _scrubbing ??= ScrubOrder().GetEnumerator();
         if (!_scrubbing.MoveNext()) _scrubbing = null;
+        else if (!Reader.HasKey(_scrubbing.Current.KeyId)) return false;
         else if (Wait(_writer.FindDamageAsync(_scrubbing.Current, ColdDepth.Sample, now, cancel)) is { } damage)
             Damages.Add(_scrubbing.Current, damage);
         return false;

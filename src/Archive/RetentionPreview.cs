@@ -49,7 +49,8 @@ public sealed class RetentionPreview(EventArchive archive, Func<string, DateTime
         var prefixes = missing.Select(one => one.Stem[..(one.Stem.IndexOf('/', StringComparison.Ordinal) + 1)]).Distinct().ToList();
         foreach (var prefix in prefixes)
         {
-            await foreach (var (name, _, length) in store.ListLengthsAsync(prefix, cancel)) missing.Remove((StemOf(name), length));
+            await foreach (var (name, _, length) in store.ListLengthsAsync(prefix, cancel).Where(listed => !listed.IsArchived))
+                missing.Remove((StemOf(name), length));
         }
 
         return needed.Where(entry => missing.Contains((entry.Stem, entry.Length)) || !hasKey(entry.KeyId)).Select(PieceOf);

@@ -13,9 +13,8 @@ internal sealed record UploadPlan(ArchiveView View, Dictionary<string, ulong> Ap
     private const int MaxEvents = 1 << 24;
 
     /// <summary>Returns the groups that no later block can join, oldest first, with the first position that each covers.</summary>
-    /// <remarks>A damaged shared block that is written off stays local, and the groups end at it.</remarks>
+    /// <remarks>A damaged block that is written off stays local, and the groups end at it.</remarks>
     public IEnumerable<(ulong First, List<ArchiveBlock> Blocks)> Groups() => View.Pending
-        .Where(block => block.File.Channel != ChannelSplitter.Others || !View.IsWrittenOffAndLost(block))
         .GroupBy(block => block.File.Channel).SelectMany(GroupsOf).OrderBy(group => group.Blocks[0].Head.First);
 
     /// <summary>Adds to the entry of an uploaded group what its blocks do not show.</summary>
@@ -35,18 +34,24 @@ internal sealed record UploadPlan(ArchiveView View, Dictionary<string, ulong> Ap
         foreach (var block in channel.OrderBy(block => block.Head.First))
         {
             var (head, start) = (block.Head, StartOf(block, last?.Last ?? 0));
-            if (last is not null
-                && (IsFull() || start != last.Last + 1 || PeriodOf(head) != PeriodOf(last) || (last.Last <= Cut && head.Last > Cut)))
+            var isLost = View.IsWrittenOffAndLost(block);
+            if (group.Count > 0
+                && (isLost || IsFull() || start != last!.Last + 1
+                    || PeriodOf(head) != PeriodOf(last) || (last.Last <= Cut && head.Last > Cut)))
             {
                 yield return (first, group);
                 (group, bytes, events) = ([], 0, 0);
             }
 
+            last = head; // The next object must not claim the positions of a lost block.
+            if (isLost) continue;
             if (group.Count == 0) first = start;
             group.Add(block);
-            (bytes, events, last) = (bytes + head.TotalLength, events + head.Events, head);
+            bytes += head.TotalLength;
+            events += head.Events;
         }
 
+        if (group.Count == 0) yield break;
         var isPast = View.OldestFresh is { } next
             ? PeriodOf(next) != PeriodOf(last!) || (last!.Last <= Cut && next.First > Cut)
             : IsIdle || last!.Last <= Cut;

@@ -37,6 +37,14 @@ public sealed class LossVoteTests
         Assert.Equal([Loss], Count(Damaged, Damaged, new([], [Loss with { First = 1 }], false), Gap));
 
     [Fact]
+    public void Lists_that_are_cut_short_do_not_pass_for_complete_and_one_core_cannot_pretend_that()
+    {
+        var cut = Whole with { HasMore = true };
+        Assert.True(LossVote.Summarize(new(1), [cut, Whole, Whole, Whole], spare: 1) is { IsKnown: true, HasMore: false });
+        Assert.True(LossVote.Summarize(new(1), [cut, cut, Whole, Whole], spare: 1) is { IsKnown: false, HasMore: true });
+    }
+
+    [Fact]
     public void A_search_names_the_written_off_periods_that_it_touches()
     {
         var seals = Loss with { Channel = HistoryLoss.Seals };

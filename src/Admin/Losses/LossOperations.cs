@@ -23,21 +23,43 @@ internal static class LossOperations
     }
 
     /// <summary>Returns the losses that are not written off.</summary>
-    public static async Task<IReadOnlyList<HistoryLoss>> ReadLossesAsync(this OperationContext context, CancellationToken cancel)
+    public static async Task<DomainLosses> ReadLossesAsync(this OperationContext context, CancellationToken cancel)
     {
         var losses = await context.Cores.GetLossesAsync(cancel);
-        return losses is { IsKnown: false, Open: [] } ? throw context.Unknown("what their archives lack") : losses.Open;
+        return losses is { IsKnown: false, Open: [] } ? throw context.Unknown("what their archives lack") : losses;
     }
 
-    /// <summary>Waits a moment until no loss is open, because some cores apply a write-off after f + 1 have confirmed it.</summary>
-    public static async Task AwaitWrittenOffAsync(this OperationContext context, CancellationToken cancel)
+    /// <summary>Fails during an outage of the cold store, in which the cores would not notice a loss.</summary>
+    public static async Task RequireColdAccessAsync(this OperationContext context, CancellationToken cancel)
     {
-        for (var attempt = 1; (await context.Cores.GetLossesAsync(cancel)).Describe() is { } open; attempt++)
+        var status = await context.Cores.GetStatusAsync(cancel);
+        var cores = status.Replicas.Select(core => (core.Id, core.Report?.Archive?.Cold));
+        if (ColdStoreCheck.CheckAccess(cores, status.Faults).Any())
+            throw Failure.NotDone("No loss is known, but the cold tier fails, so its history is not confirmed. See: massif status");
+    }
+
+    /// <summary>Returns the losses that remain after a write-off, which some cores apply after f + 1 have confirmed it.</summary>
+    public static async Task<DomainLosses> AwaitWrittenOffAsync(
+        this OperationContext context, IReadOnlyList<HistoryLoss> writtenOff, CancellationToken cancel)
+    {
+        for (var attempt = 1; ; attempt++)
         {
-            if (attempt == VisibleAttempts) throw Failure.NotDone($"The write-off is recorded, but more {open}. Repeat the command.");
+            var losses = await context.Cores.GetLossesAsync(cancel);
+            var isApplied = losses is not { IsKnown: false, Open: [] } && !losses.Open.Any(IsWrittenOff);
+            if (isApplied || attempt == VisibleAttempts) return losses;
             await Task.Delay(VisiblePause, cancel);
         }
+
+        bool IsWrittenOff(HistoryLoss open) =>
+            writtenOff.Any(loss => loss.Channel == open.Channel && loss.First <= open.Last && loss.Last >= open.First);
     }
+
+    /// <summary>Returns one range for each channel, which includes the intact history between its losses.</summary>
+    public static List<HistoryLoss> MergeByChannel(IEnumerable<HistoryLoss> losses) =>
+    [
+        .. losses.GroupBy(loss => loss.Channel).Select(own => new HistoryLoss(
+            own.Key, own.Min(loss => loss.First), own.Max(loss => loss.Last), own.Min(loss => loss.Since), own.Max(loss => loss.Until))),
+    ];
 
     /// <summary>Returns the write-offs, oldest first.</summary>
     public static async Task<IReadOnlyList<WriteOff>> ReadWriteOffsAsync(this OperationContext context, CancellationToken cancel)

@@ -81,6 +81,11 @@ internal sealed class ColdDamages(string? directory)
         }
     }
 
+    /// <summary>Returns the objects that this core has failed to repair alone, newest first.</summary>
+    /// <remarks>A wrong key file must not make it copy the whole history, so an object without a key waits for a write-off.</remarks>
+    public IEnumerable<KeyValuePair<ColdObject, ColdDamage>> ListForPeers(WriteOffSet writeOffs) =>
+        Repairs.Where(one => one.Value.Attempts > 0 && (Marks.KindOf(one.Key) != DamageKind.Keyless || writeOffs.Covers(one.Key)));
+
     public void NoteAttempt(ColdObject entry, long time)
     {
         lock (_gate)
@@ -124,6 +129,7 @@ internal sealed class ColdDamages(string? directory)
     {
         DamageKind.Moved => "it has another version ID in the store",
         DamageKind.Absent => "it is missing from the store",
+        DamageKind.Keyless => "its key is missing",
         _ => "it is altered or lost",
     };
 

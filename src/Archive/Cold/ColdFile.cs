@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Diagnostics;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
@@ -15,6 +16,7 @@ internal sealed class ColdFile : ArchiveFile
     private readonly SearchQuestion? _question;
     private readonly CancellationToken _cancel;
     private IOException? _failure;
+    private BitArray? _readable;
     private int _prefetched = -1;
 
     private ColdFile(ColdReader reader, ColdObject entry, List<ColdRow> rows, SearchQuestion? question, CancellationToken cancel)
@@ -31,8 +33,8 @@ internal sealed class ColdFile : ArchiveFile
 
     public override bool IsCold => true;
 
-    /// <summary>Gets whether the store works, but has not provided the object's table.</summary>
-    public bool IsLost => _failure is ColdStoreException { IsLost: true };
+    /// <summary>Gets whether the store works, but has not provided the object's table, or whether its key is missing.</summary>
+    public bool IsLost => _failure is ColdStoreException { IsLost: true } or MissingKeyException;
 
     /// <summary>Fetches the tables of objects. If that fails, the error is raised by the first read that depends on it.</summary>
     public static IEnumerable<ColdFile> Open(
@@ -45,8 +47,8 @@ internal sealed class ColdFile : ArchiveFile
             foreach (var (entry, table) in chunk.Zip(tables)) yield return OpenOne(entry, table);
         }
 
-        // The cache would hide whether an object that was missing is back.
-        Task<byte[][]> ReadTableAsync(ColdObject entry) => reader.Damages.Marks.KindOf(entry) == DamageKind.Absent
+        // The cache would hide whether an object that was missing is back, and cores would differ about an altered table.
+        Task<byte[][]> ReadTableAsync(ColdObject entry) => reader.Damages.Marks.KindOf(entry) is DamageKind.Absent or DamageKind.Unreadable
             ? reader.ReadAsync(entry, [ObjectFormat.TableOf(entry)], cancel)
             : reader.ReadCachedAsync(entry, ObjectFormat.TableOf(entry));
 
@@ -79,6 +81,15 @@ internal sealed class ColdFile : ArchiveFile
 
     /// <summary>Records that its events contradict the ledger or the other cores.</summary>
     public void MarkFalse() => _reader.Damages.AddFalse(Entry);
+
+    /// <summary>Returns whether the store has lost or altered a part of a block. That can take a download of the object.</summary>
+    /// <exception cref="IOException">The store does not work.</exception>
+    public bool IsAltered(ArchiveBlock block)
+    {
+        if (_failure is not null) return false;
+        _readable ??= _reader.Readable.Find(Entry) ?? FindReadable();
+        return !_readable[_offsets.BinarySearch(block.Offset)];
+    }
 
     public override void Read(long offset, Span<byte> bytes)
     {
@@ -113,6 +124,29 @@ internal sealed class ColdFile : ArchiveFile
     }
 
     private IOException Failed(IOException cause) => new($"cannot read {Path}: {cause.Message}", cause);
+
+    private BitArray FindReadable()
+    {
+        _question?.Turn?.ReserveMemory();
+        var readable = new BitArray(_rows.ConvertAll(IsReadable).ToArray());
+        _reader.Readable.Add(Entry, readable);
+        return readable;
+    }
+
+    private bool IsReadable(ColdRow row)
+    {
+        try
+        {
+            var front = Wait(_reader.ReadAsync(Entry, [row.Front], _cancel), _question, _cancel)[0];
+            var parts = ObjectFormat.PartsIn(row, front).Parts;
+            if (parts.Count > 0) Wait(_reader.ReadAsync(Entry, parts, _cancel), _question, _cancel);
+            return true;
+        }
+        catch (ColdStoreException failure)
+        {
+            return failure.IsLost ? false : throw Failed(failure);
+        }
+    }
 
     private void Read(int index, long from, Span<byte> bytes)
     {

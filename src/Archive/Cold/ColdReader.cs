@@ -28,6 +28,13 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null)
     /// <summary>Gets the lost and altered objects.</summary>
     public ColdDamages Damages { get; } = new(directory);
 
+    /// <summary>Gets how the objects looked when they were verified.</summary>
+    public VerifiedObjects Verified { get; init; } =
+        new(options is null || directory is null ? null : Path.Combine(directory, VerifiedObjects.FileName));
+
+    /// <summary>Gets which blocks of altered objects can still be read.</summary>
+    public ReadableBlocks Readable { get; } = new();
+
     public (long Fetched, long Requests, long Verified) Counts =>
         (Volatile.Read(ref _fetched), Volatile.Read(ref _requests), Volatile.Read(ref _verified));
 
@@ -35,10 +42,19 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null)
     public long RandomBelow(long bound) => options?.RandomBelow(bound) ?? ColdOptions.UnpredictableBelow(bound);
 
     /// <summary>Returns a key.</summary>
-    /// <exception cref="IOException">It is not configured.</exception>
+    /// <exception cref="MissingKeyException">It is not configured.</exception>
     public ColdKey KeyOf(string id) => Keys.FirstOrDefault(key => key.Id == id)
-        ?? Array.Find(ReadKeys(), key => key.Id == id) ?? throw new IOException(
+        ?? Array.Find(ReadKeys(), key => key.Id == id) ?? throw new MissingKeyException(
         $"the key with the ID {id} is missing: key_file has the key {Keys[0].Id}. Restore that file, or list the key in old_key_files");
+
+    /// <summary>Reads the keys again, because a core can be given further ones while it runs. The current one stays the same.</summary>
+    /// <exception cref="IOException">They cannot be read.</exception>
+    public ColdKey[] ReadKeys() =>
+        _keys = [.. (_keys ?? []).Concat(Options.ReadKeys().Select(key => new ColdKey(key))).DistinctBy(key => key.Id)];
+
+    /// <summary>Returns whether a key is among those that have been read.</summary>
+    /// <exception cref="IOException">The keys cannot be read.</exception>
+    public bool HasKey(string id) => Keys.Any(key => key.Id == id);
 
     /// <summary>Describes an object in the store; null if it is missing. A copy of a bucket has other version IDs.</summary>
     public async Task<StoredObject?> FindAsync(ColdObject entry, CancellationToken cancel) =>
@@ -73,6 +89,7 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null)
         }
         catch (ColdStoreException lost) when (lost.IsLost)
         {
+            Readable.Forget(entry);
             Damages.Add(entry, lost.Message, DamageKind.Absent);
             if (lost.IsAltered) Damages.Marks.Set(entry, DamageKind.Unreadable);
             throw;
@@ -88,10 +105,6 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null)
 
     private static IOException NotConfigured() =>
         new("part of the history is in a cold tier, but core.archive.cold is not configured. Restore that setting");
-
-    // A core can be given further keys while it runs. The current one stays the same.
-    private ColdKey[] ReadKeys() =>
-        _keys = [.. (_keys ?? []).Concat(Options.ReadKeys().Select(key => new ColdKey(key))).DistinctBy(key => key.Id)];
 
     private async Task<byte[][]> FetchAnyVersionAsync(ColdObject entry, IReadOnlyList<ColdPart> parts, CancellationToken cancel)
     {
@@ -120,3 +133,6 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null)
             ?? throw new ColdStoreException($"it has been altered in {Options.Store.Url}") { IsLost = true, IsAltered = true };
     }
 }
+
+/// <summary>A core has cold keys, but not that of an object.</summary>
+internal sealed class MissingKeyException(string message) : IOException(message);

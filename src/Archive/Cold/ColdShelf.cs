@@ -13,7 +13,8 @@ public sealed record ShelvedFile(string Name, string? Version, long Length, stri
 /// <remarks>All methods throw <see cref="IOException"/> if the store does not work or a key is missing.</remarks>
 /// <param name="options">The settings. Their domain must differ from the archive's, so that each deletes only its own objects.</param>
 /// <param name="days">For how long a file is locked.</param>
-public sealed class ColdShelf(ColdOptions options, int days)
+/// <param name="verifiedFile">The file that records how the objects looked when they were verified; null to keep that in memory.</param>
+public sealed class ColdShelf(ColdOptions options, int days, string? verifiedFile = null)
 {
     /// <summary>The largest file in bytes.</summary>
     public const int MaxBytes = 32 * 1024 * 1024;
@@ -22,7 +23,7 @@ public sealed class ColdShelf(ColdOptions options, int days)
 
     private static readonly TimeSpan LockMargin = TimeSpan.FromHours(1);
 
-    private readonly ColdReader _reader = new(options);
+    private readonly ColdReader _reader = new(options) { Verified = new(verifiedFile) };
     private readonly int _ownCopy = RandomNumberGenerator.GetInt32(SharedCopies, int.MaxValue / 2);
     private volatile bool _enforcesLocks;
 
@@ -77,21 +78,60 @@ public sealed class ColdShelf(ColdOptions options, int days)
     {
         _reader.KeyOf(file.Name[..ColdKey.IdDigits]);
         if (await LocateAsync(file, cancel) is not { } stored) return false;
-        if (LockOf(file.Name, now) is not { } until || IsLocked(stored)) return true;
-        return IsLocked(await Store.LockAsync(file.Name, stored.Version, until, cancel)) ? true
-            : throw new ColdStoreException($"{Store.Url} has ignored the lock on {file.Name}");
+        if (LockOf(file.Name, now) is { } until && !IsLocked(stored, until))
+        {
+            stored = await Store.LockAsync(file.Name, stored.Version, until, cancel);
+            if (!IsLocked(stored, until)) throw new ColdStoreException($"{Store.Url} has ignored the lock on {file.Name}");
+        }
 
-        bool IsLocked(StoredObject found) => found.Version is not null && found.LockedUntil >= until - LockMargin;
+        _reader.Verified.Add(file.Name, stored, isWhole: false);
+        return true;
     }
 
-    /// <summary>Lists the files of all keys.</summary>
+    /// <summary>Returns whether the key of a file is available.</summary>
+    public bool HasKey(ShelvedFile file) => _reader.HasKey(file.Name[..ColdKey.IdDigits]);
+
+    /// <summary>Returns whether an object exists with its length. It is read if it is archived, or has been written again.</summary>
+    public async Task<bool> IsUnalteredAsync(ShelvedFile file, CancellationToken cancel)
+    {
+        if (await LocateAsync(file, cancel) is not { } stored) return false;
+        var isSuspect = stored.IsArchived || _reader.Verified.HasChanged(file.Name, stored.Version, stored.Stamp);
+        if (isSuspect && await DownloadAsync(file.Name, stored, file.Hash, cancel) is null) return false;
+        _reader.Verified.Add(file.Name, stored, isWhole: isSuspect);
+        return true;
+    }
+
+    /// <summary>Extends the lock of an object unless it is known to last. Returns false if the store does not do that.</summary>
+    public async Task<bool> TryLockAsync(ShelvedFile file, DateTimeOffset now, CancellationToken cancel)
+    {
+        if (LockOf(file.Name, now) is not { } until || _reader.Verified.IsLocked(file.Name, until - LockMargin)) return true;
+        try
+        {
+            return await HasAsync(file, now, cancel);
+        }
+        catch (ColdStoreException)
+        {
+            return false; // The scrub reports the cause.
+        }
+    }
+
+    /// <summary>Saves how the objects looked when they were verified. One caller at a time.</summary>
+    /// <param name="count">The number of the objects that are still needed.</param>
+    /// <param name="names">Their names.</param>
+    public void SaveVerified(long count, IEnumerable<string> names)
+    {
+        _reader.Verified.Trim(count, names);
+        _reader.Verified.Save();
+    }
+
+    /// <summary>Lists the files of all keys, including those that the core has been given meanwhile.</summary>
     public async Task<StoreListing> ListAsync(CancellationToken cancel)
     {
-        var listing = new StoreListing();
-        foreach (var key in _reader.Keys)
+        var listing = new StoreListing(_reader.Verified);
+        foreach (var key in _reader.ReadKeys())
         {
             var entries = Store.ListLengthsAsync(ColdObject.PrefixOf(key, options.Domain), cancel);
-            await foreach (var (name, _, length) in entries.TakeWhile(_ => !listing.IsFull)) listing.Add(name, length);
+            await foreach (var listed in entries.TakeWhile(_ => !listing.IsFull)) listing.Add(listed);
         }
 
         return listing;
@@ -106,6 +146,9 @@ public sealed class ColdShelf(ColdOptions options, int days)
         new ColdWriter(_reader, _ => days) { Swept = Swept }
             .SweepAsync([new Dictionary<string, DateTimeOffset> { [""] = needed }], now, cancel);
 
+    private static bool IsLocked(StoredObject stored, DateTimeOffset until) =>
+        stored.Version is not null && stored.LockedUntil >= until - LockMargin;
+
     private string NameOf(ColdKey key, (string Hash, long Time) id, int copy) =>
         FormattableString.Invariant($"{ColdObject.NameOf(key, options.Domain, "", id.Time, id.Hash)[..^1]}{copy}");
 
@@ -119,6 +162,7 @@ public sealed class ColdShelf(ColdOptions options, int days)
     {
         if (await DownloadAsync(name, stored, null, cancel) is not { } plain || !isValid(plain)) return null;
         var file = new ShelvedFile(name, stored.Version, stored.Length, Convert.ToHexStringLower(SHA256.HashData(plain)));
+        _reader.Verified.Add(name, stored, isWhole: true);
         return await HasAsync(file, now, cancel) ? file : null;
     }
 
@@ -131,9 +175,9 @@ public sealed class ColdShelf(ColdOptions options, int days)
             await Store.ReadAsync(name, stored.Version, 0, bytes, cancel);
             return key.Decrypt(bytes, hash);
         }
-        catch (ColdStoreException lost) when (lost.IsLost && hash is null)
+        catch (ColdStoreException lost) when (lost.IsLost)
         {
-            return null; // Unreadable garbage must not block the other names.
+            return null;
         }
     }
 

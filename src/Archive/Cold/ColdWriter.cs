@@ -73,6 +73,49 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
             ? await FindDamageAsync(entry, stored, depth, now, cancel)
             : $"it is missing from {Store.Url}";
 
+    /// <summary>Verifies an object that has been found. Returns how it is damaged; null if it is intact.</summary>
+    /// <exception cref="IOException">The store does not work, or the key is missing.</exception>
+    public async Task<string?> VerifyAsync(ColdObject entry, StoredObject stored, ColdDepth depth, CancellationToken cancel)
+    {
+        if (stored.Length != entry.Length) return $"its length has been altered in {Store.Url}";
+        try
+        {
+            var table = await reader.VerifyAsync(entry, [ObjectFormat.TableOf(entry)], cancel);
+            foreach (var row in Choose(ObjectFormat.ReadTable(table[0]), depth))
+            {
+                var front = await reader.VerifyAsync(entry, [row.Front], cancel);
+                if (Choose(ObjectFormat.PartsIn(row, front[0]).Parts, depth) is [_, ..] parts)
+                    await reader.VerifyAsync(entry, parts, cancel);
+            }
+        }
+        catch (ColdStoreException lost) when (lost.IsLost)
+        {
+            return lost.Message;
+        }
+
+        if (depth == ColdDepth.Whole) reader.Readable.Forget(entry);
+        reader.Verified.Add(entry.Name, stored, isWhole: depth == ColdDepth.Whole);
+        return null;
+    }
+
+    /// <summary>Extends the lock of a verified object, if that is too short.</summary>
+    /// <exception cref="IOException">The store does not work, or ignores the lock.</exception>
+    public async Task LockAsync(ColdObject entry, StoredObject stored, DateTimeOffset now, CancellationToken cancel)
+    {
+        if (LockOf(entry, now) is not { } until || IsLocked(stored)) return;
+        await new SignatureFiles(reader).LockAllAsync(entry, until, cancel);
+        var locked = IsLocked(await Store.LockAsync(entry.Name, entry.Version, until, cancel))
+            ? stored with { LockedUntil = until - LockMargin }
+            : throw new ColdStoreException($"{Store.Url} has ignored the lock on {entry.Name}");
+        reader.Verified.Add(entry.Name, locked, isWhole: false);
+
+        bool IsLocked(StoredObject found) => found.Version is not null && found.LockedUntil >= until - LockMargin;
+    }
+
+    /// <summary>Returns whether an object needs a lock that the store has not confirmed yet.</summary>
+    public bool LacksLock(ColdObject entry, DateTimeOffset now) =>
+        LockOf(entry, now) is { } until && !reader.Verified.IsLocked(entry.Name, until - LockMargin);
+
     /// <summary>Tests once that the store enforces locks, if the settings ask for them.</summary>
     /// <exception cref="IOException">It does not, or does not work.</exception>
     public async Task RequireLocksAsync(CancellationToken cancel)
@@ -126,29 +169,10 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     private async Task<string?> FindDamageAsync(
         ColdObject entry, StoredObject stored, ColdDepth depth, DateTimeOffset now, CancellationToken cancel)
     {
-        if (stored.Length != entry.Length) return $"its length has been altered in {Store.Url}";
-        try
-        {
-            var table = await reader.VerifyAsync(entry, [ObjectFormat.TableOf(entry)], cancel);
-            foreach (var row in Choose(ObjectFormat.ReadTable(table[0]), depth))
-            {
-                var front = await reader.VerifyAsync(entry, [row.Front], cancel);
-                if (Choose(ObjectFormat.PartsIn(row, front[0]).Parts, depth) is [_, ..] parts)
-                    await reader.VerifyAsync(entry, parts, cancel);
-            }
-        }
-        catch (ColdStoreException lost) when (lost.IsLost)
-        {
-            return lost.Message;
-        }
-
+        if (await VerifyAsync(entry, stored, depth, cancel) is { } damage) return damage;
         await RequireLocksAsync(cancel);
-        if (LockOf(entry, now) is not { } until || IsLocked(stored)) return null;
-        await new SignatureFiles(reader).LockAllAsync(entry, until, cancel);
-        return IsLocked(await Store.LockAsync(entry.Name, entry.Version, until, cancel)) ? null
-            : throw new ColdStoreException($"{Store.Url} has ignored the lock on {entry.Name}");
-
-        bool IsLocked(StoredObject found) => found.Version is not null && found.LockedUntil >= until - LockMargin;
+        await LockAsync(entry, stored, now, cancel);
+        return null;
     }
 
     // Nobody can shorten a lock, so neither a wrong agreed time nor a wrong clock alone may lengthen it.

@@ -17,6 +17,9 @@ internal enum DamageKind : byte
 
     /// <summary>It is what was uploaded, but not what the cores ordered.</summary>
     False = 3,
+
+    /// <summary>The core lacks its key.</summary>
+    Keyless = 4,
 }
 
 /// <summary>The durable set of all damaged cold objects, by channel and last position. Each takes 9 bytes. Thread-safe.</summary>

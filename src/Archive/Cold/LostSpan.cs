@@ -1,3 +1,5 @@
+using System.Collections.ObjectModel;
+
 namespace Massif.Archive;
 
 /// <summary>Consecutive positions that are missing from an archive.</summary>
@@ -15,28 +17,25 @@ public sealed record LostSpan(string? Channel, ulong First, ulong Last)
     /// <summary>Gets the number of its lost events; null if unknown.</summary>
     public long? Events { get; init; }
 
-    /// <summary>Joins spans that touch. If more than a number remain, it also joins the closest ones, so that all stay covered.</summary>
-    public static List<LostSpan> Condense(IEnumerable<LostSpan> spans, int maxSpans)
+    /// <summary>Joins spans that touch. If more than about a number remain, it returns the newest ones of each channel.</summary>
+    /// <remarks>It never joins others, because a write-off of the result would accept a later loss between them.</remarks>
+    public static LostSpanCollection Condense(IEnumerable<LostSpan> spans, int maxSpans)
     {
-        var channels = spans.GroupBy(span => span.Channel).ToList();
-        var condensed = new List<LostSpan>();
-        foreach (var channel in channels)
+        var channels = spans.GroupBy(span => span.Channel).Select(JoinTouching).ToList();
+        var share = Math.Max(1, maxSpans / Math.Max(1, channels.Count));
+        return new([.. channels.SelectMany(own => own.TakeLast(share))], hasMore: channels.Exists(own => own.Count > share));
+    }
+
+    private static List<LostSpan> JoinTouching(IEnumerable<LostSpan> spans)
+    {
+        var joined = new List<LostSpan>();
+        foreach (var span in spans.OrderBy(span => span.First))
         {
-            var sorted = channel.OrderBy(span => span.First).ToList();
-            var starts = Enumerable.Range(1, sorted.Count - 1)
-                .Where(i => sorted[i].First > sorted[i - 1].Last + 1)
-                .OrderByDescending(i => sorted[i].First - sorted[i - 1].Last)
-                .Take((maxSpans / channels.Count) - 1)
-                .Append(0)
-                .ToHashSet();
-            for (var i = 0; i < sorted.Count; i++)
-            {
-                if (starts.Contains(i)) condensed.Add(sorted[i]);
-                else condensed[^1] = condensed[^1].Join(sorted[i]);
-            }
+            if (joined is [.., var before] && span.First <= before.Last + 1) joined[^1] = before.Join(span);
+            else joined.Add(span);
         }
 
-        return condensed;
+        return joined;
     }
 
     private LostSpan Join(LostSpan later) => this with
@@ -46,4 +45,13 @@ public sealed record LostSpan(string? Channel, ulong First, ulong Last)
         Until = Math.Max(Until, later.Until),
         Events = Events + later.Events,
     };
+}
+
+/// <summary>Some of the losses of an archive.</summary>
+/// <param name="spans">The losses.</param>
+/// <param name="hasMore">Whether others have been left out.</param>
+public sealed class LostSpanCollection(IList<LostSpan> spans, bool hasMore) : ReadOnlyCollection<LostSpan>(spans)
+{
+    /// <summary>Gets whether others have been left out.</summary>
+    public bool HasMore => hasMore;
 }

@@ -16,30 +16,40 @@ public sealed class StoreListing
 
     private readonly byte[] _salt = RandomNumberGenerator.GetBytes(16); // Nobody can choose a name that passes for another.
     private readonly List<ulong> _hashes = [];
+    private readonly VerifiedObjects _verified;
     private bool _isSorted;
+
+    internal StoreListing(VerifiedObjects verified) => _verified = verified;
 
     /// <summary>Gets whether it accepts no more entries, so that the store may have others.</summary>
     public bool IsFull => _hashes.Count == MaxEntries;
 
-    /// <summary>Adds an entry, unless it is full.</summary>
-    public void Add(string name, long length)
+    /// <summary>Adds an entry, unless it is full, or the object is archived.</summary>
+    public void Add(ListedObject listed)
     {
-        if (IsFull) return;
-        _hashes.Add(HashOf(name, length));
+        ArgumentNullException.ThrowIfNull(listed);
+        if (IsFull || listed.IsArchived) return;
+        var isVerified = !_verified.IsNew(listed.Name) && !_verified.HasChanged(listed.Name, listed.Version, listed.Stamp);
+        _hashes.Add(HashOf(listed.Name, listed.Length, isVerified));
         _isSorted = false;
     }
 
     /// <summary>Returns whether it has an object of a length, in any version.</summary>
-    public bool Has(string name, long length)
+    public bool Has(string name, long length) => HasVerified(name, length) || Contains(HashOf(name, length, isVerified: false));
+
+    /// <summary>Returns whether one of those versions has not been written since it was verified.</summary>
+    public bool HasVerified(string name, long length) => Contains(HashOf(name, length, isVerified: true));
+
+    private bool Contains(ulong hash)
     {
         if (!_isSorted) _hashes.Sort();
         _isSorted = true;
-        return _hashes.BinarySearch(HashOf(name, length)) >= 0;
+        return _hashes.BinarySearch(hash) >= 0;
     }
 
-    private ulong HashOf(string name, long length)
+    private ulong HashOf(string name, long length, bool isVerified)
     {
-        byte[] salted = [.. _salt, .. BitConverter.GetBytes(length), .. Encoding.UTF8.GetBytes(name)];
+        byte[] salted = [.. _salt, Convert.ToByte(isVerified), .. BitConverter.GetBytes(length), .. Encoding.UTF8.GetBytes(name)];
         return BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(salted));
     }
 }

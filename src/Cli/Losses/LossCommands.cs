@@ -9,6 +9,8 @@ namespace Massif.Cli;
 /// <summary><c>massif archive losses</c> and <c>massif archive write-off</c>.</summary>
 internal static class LossCommands
 {
+    private const string HasMore = "More history is lost. The older ranges are listed once these are repaired or written off.";
+
     public static Command CreateLosses()
     {
         var compare = new Option<bool>("--compare")
@@ -20,18 +22,22 @@ internal static class LossCommands
             "losses",
             "List the history that is lost within its retention: cold objects and seals that are missing or altered, and gaps and " +
             "damaged blocks that fewer than f + 1 cores can fill. It also lists the losses that have been written off.\n\n" +
-            "Exit status:\n0: No loss is open.\n1: A loss is open, or too few cores responded.\n2: Invalid arguments or configuration.")
+            "Exit status:\n0: No loss is open.\n1: A loss is open, the cold tier fails, or too few cores responded.\n" +
+            "2: Invalid arguments or configuration.")
         {
             compare, json,
         };
         command.Bind(async (parse, session, cancel) =>
         {
             if (parse.GetValue(compare)) await session.CompareColdStoreAsync(cancel);
-            var open = await session.ReadLossesAsync(cancel);
+            var losses = await session.ReadLossesAsync(cancel);
+            var open = losses.Open;
+            if (open.Count == 0) await session.RequireColdAccessAsync(cancel);
             var writeOffs = await session.ReadWriteOffsAsync(cancel);
-            if (parse.GetValue(json)) session.Show(ApiJson.Write(new Listing(open, writeOffs)));
+            if (parse.GetValue(json)) session.Show(ApiJson.Write(new Listing(open, writeOffs, losses.HasMore)));
             else if (open.Count + writeOffs.Count == 0) session.Show("No history is lost.");
             else Print(parse, open, writeOffs);
+            if (losses.HasMore) session.Say(HasMore);
             return open.Count == 0 ? ExitCodes.Ok : ExitCodes.Failed;
         });
         return command.WithExamples("massif archive losses", "massif archive losses --compare --json");
@@ -50,20 +56,27 @@ internal static class LossCommands
             if (result.Tokens is [{ Value: var text }] && WriteOffRequest.CheckReason(text) is { } error)
                 result.AddError($"--reason: {error}.");
         });
+        var merge = new Option<bool>("--merge")
+        {
+            Description = "Write off one range for each channel, if the losses are too many. This also accepts any later loss of the " +
+                "history between them.",
+        };
         var yes = Help.YesOption();
         var command = new Command(
             "write-off",
             "Accept that the history which \"massif archive losses\" lists as open is lost, so that status, check and backups succeed " +
             "again. The cores first compare their cold objects with the store. Searches then skip what cannot be read, and name its " +
-            "period. Nothing is deleted, and events that come back are found again. It requires the role admin.")
+            "period. Nothing is deleted, and events that come back are found again. It requires the role admin. " +
+            "A run covers about 256 ranges, and exits with 1 if more remain.")
         {
-            reason, yes,
+            reason, merge, yes,
         };
         command.Bind(async (parse, session, cancel) =>
         {
             session.Require(Feature.WriteOffs, LossApi.Requires);
             await session.CompareColdStoreAsync(cancel);
-            var open = await session.ReadLossesAsync(cancel);
+            var losses = await session.ReadLossesAsync(cancel);
+            var open = parse.GetValue(merge) ? LossOperations.MergeByChannel(losses.Open) : losses.Open;
             if (open.Count == 0)
             {
                 session.Show("No loss is open, so nothing was written off.");
@@ -71,14 +84,28 @@ internal static class LossCommands
             }
 
             Print(parse, open, []);
+            if (losses.HasMore) session.Say(HasMore);
+            await WarnOfLimitAsync(session, open.Count, cancel);
             session.Confirm(parse.GetValue(yes));
             await session.WriteOffAsync(open, parse.GetValue(reason)!, cancel);
-            await session.AwaitWrittenOffAsync(cancel);
+            var remaining = await session.AwaitWrittenOffAsync(open, cancel);
             session.Show(string.Create(CultureInfo.InvariantCulture, $"Losses written off: {open.Count}."));
+            if (remaining.Describe() is { } more) throw Failure.NotDone($"The write-off is recorded, but more {more}. Repeat the command.");
+            if (!remaining.IsKnown) throw Failure.NotDone("The write-off is recorded, but too few cores have listed what remains.");
         });
         return command.WithExamples(
             "massif archive write-off --reason \"A lifecycle rule deleted them\" --dry-run",
             "massif archive write-off --reason \"A lifecycle rule deleted them\"");
+    }
+
+    private static async Task WarnOfLimitAsync(DomainSession session, int added, CancellationToken cancel)
+    {
+        var excess = (await session.ReadWriteOffsAsync(cancel)).Count + added - LossApi.MaxWriteOffs;
+        if (excess <= 0) return;
+        session.Say(string.Create(
+            CultureInfo.InvariantCulture,
+            $"A domain stores {LossApi.MaxWriteOffs:N0} write-offs, so this drops up to {excess} of the oldest. " +
+            $"Their losses are open again, unless they have expired. With --merge, fewer are needed."));
     }
 
     private static void Print(ParseResult parse, IReadOnlyList<HistoryLoss> open, IReadOnlyList<WriteOff> writeOffs)
@@ -98,5 +125,5 @@ internal static class LossCommands
             reason);
     }
 
-    private sealed record Listing(IReadOnlyList<HistoryLoss> Open, IReadOnlyList<WriteOff> WrittenOff);
+    private sealed record Listing(IReadOnlyList<HistoryLoss> Open, IReadOnlyList<WriteOff> WrittenOff, bool HasMore);
 }

@@ -5,10 +5,10 @@ using Massif.Contracts;
 namespace Massif.Client;
 
 /// <summary>Which cores have just compared their cold objects with their store.</summary>
-/// <param name="Cores">The cores that have finished. Their listings flag every object that is missing or has another length.</param>
+/// <param name="Cores">The cores that have finished. Their listings flag every object that is missing or was overwritten.</param>
 /// <param name="Errors">Why each of the others has not, beginning with its ID.</param>
 /// <param name="IsConfirmed">Whether f + 1 cores have finished.</param>
-/// <param name="IsLocked">Whether f + 1 of those have verified that the store enforces Object Lock.</param>
+/// <param name="IsLocked">Whether f + 1 of those have verified that each readable object is locked for its retention.</param>
 /// <param name="LostSeals">How many objects with seals f + 1 of them lack, apart from those that are written off.</param>
 public sealed record ColdConfirmation(
     IReadOnlySet<string> Cores, IReadOnlyList<string> Errors, bool IsConfirmed, bool IsLocked, int LostSeals);

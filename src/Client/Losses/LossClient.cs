@@ -5,13 +5,18 @@ namespace Massif.Client;
 
 /// <summary>The history that a domain has lost, and that nobody has written off.</summary>
 /// <param name="Open">The losses, by channel and position.</param>
-/// <param name="IsKnown">Whether n - f cores have listed what they lack, or have no such list. Otherwise there may be more.</param>
+/// <param name="IsKnown">Whether n - f cores have listed all that they lack, or have no such list. Otherwise there may be more.</param>
 public sealed record DomainLosses(IReadOnlyList<HistoryLoss> Open, bool IsKnown)
 {
+    /// <summary>Gets whether f + 1 cores have left out older losses.</summary>
+    public bool HasMore { get; init; }
+
     /// <summary>Returns a sentence that names the first loss; null if there is none.</summary>
     public string? Describe() => Open switch
     {
         [] => null,
+        [var first, ..] when HasMore =>
+            FormattableString.Invariant($"history is lost in at least {Open.Count} ranges, such as {first.Describe()}"),
         [var only] => $"history is lost: {only.Describe()}",
         _ => FormattableString.Invariant($"history is lost in {Open.Count} ranges, such as {Open[0].Describe()}"),
     };
@@ -42,7 +47,7 @@ public static class LossClient
             var isKnown = known >= client.Options.AllCorrect;
             var responses = replies.Select(reply => reply.Response).OfType<LossesResponse>().ToList();
             if (isKnown || attempt == Attempts || known + replies.Count(reply => reply.IsStarting) < client.Options.AllCorrect)
-                return new(LossVote.Count(client.Options.Votes, responses), isKnown);
+                return LossVote.Summarize(client.Options.Votes, responses, spare: known - client.Options.AllCorrect);
             await Task.Delay(Pause, cancel);
         }
     }

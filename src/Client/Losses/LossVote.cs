@@ -12,6 +12,16 @@ internal static class LossVote
     // More than a correct core sends, with a range for each of its channels and its seals.
     private const int MaxRanges = 4 * LossApi.MaxRanges;
 
+    /// <summary>Returns the losses, and whether those are all. A core that has left some out may lack any position.</summary>
+    /// <param name="votes">The number of faults.</param>
+    /// <param name="responses">The responses of the cores that have sent one.</param>
+    /// <param name="spare">By how many the cores that have responded exceed n - f.</param>
+    public static DomainLosses Summarize(Votes votes, IReadOnlyList<LossesResponse> responses, int spare)
+    {
+        var partial = responses.Count(core => core.HasMore);
+        return new(Count(votes, responses), IsKnown: partial <= spare) { HasMore = partial >= votes.OneCorrect };
+    }
+
     /// <summary>Returns the losses, by channel and position.</summary>
     /// <param name="votes">The number of faults.</param>
     /// <param name="responses">The responses of the cores that have sent one.</param>

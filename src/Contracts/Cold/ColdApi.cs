@@ -41,7 +41,7 @@ public static class ColdApi
     public static ApiEndpoint<ColdConfirmRequest, ColdConfirmResponse> Confirm { get; } =
         new("confirmColdObjects", "/v1/cold/confirm", "Compare the cold catalog with the store")
         {
-            Description = "The first request with a `run` starts a comparison of the existence and length of every object, after the "
+            Description = "The first request with a `run` starts a comparison of every object with a listing of the store, after the "
                 + "one that is under way. Repeat the request until `is_done` is true.",
             Body = "Empty.",
             Errors = [400, 404],
@@ -112,7 +112,7 @@ public sealed record ColdConfirmRequest([MaxLength(ColdApi.RunDigits)] string Ru
 /// <summary>The state of a comparison with the store.</summary>
 /// <param name="IsDone">Whether it has ended.</param>
 /// <param name="Error">Why it has failed. Lost objects are no failure; the core's listing flags them.</param>
-/// <param name="IsLocked">Whether the core has verified that the store enforces Object Lock.</param>
+/// <param name="IsLocked">Whether the store enforces Object Lock, and each readable object is locked for its retention.</param>
 /// <param name="LostSeals">The number of lost objects with seals, apart from those that are written off.</param>
 public sealed record ColdConfirmResponse(bool IsDone, string? Error = null, bool IsLocked = false, int LostSeals = 0);
 

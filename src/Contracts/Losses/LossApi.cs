@@ -8,10 +8,10 @@ public static class LossApi
     /// <summary>The most losses in one decision, which keeps it far below the size limit of a signed text.</summary>
     public const int MaxLossesPerDecision = 256;
 
-    /// <summary>The number of ranges into which a core merges its lost objects, and its gaps.</summary>
+    /// <summary>The most ranges of lost objects, and of gaps, that a core lists at a time.</summary>
     public const int MaxRanges = 256;
 
-    /// <summary>The most write-offs that a domain stores. With the longest reasons, they take less than 2 MiB.</summary>
+    /// <summary>The number of write-offs beyond which the oldest are dropped. With the longest reasons, they take under 2 MiB.</summary>
     public const int MaxWriteOffs = 2_048;
 
     /// <summary>The most characters in a reason.</summary>
@@ -24,7 +24,8 @@ public static class LossApi
     public const string Requires = "Write-offs require";
 
     /// <summary>The commands that help with a loss.</summary>
-    public const string Remedy = "list it with: massif archive losses. Restore it, or accept it with: massif archive write-off";
+    public const string Remedy = "list it with: massif archive losses. If a cold store has it, run: massif cold adopt. "
+        + "Otherwise restore it, or accept it with: massif archive write-off";
 
     /// <summary>Gets how proposals and the history show a write-off.</summary>
     public static DecisionWording Wording { get; } = new(
@@ -62,11 +63,15 @@ public static class LossApi
     }
 }
 
-/// <summary>What one core lacks, and nobody has written off. If there are too many ranges, the closest ones are merged.</summary>
+/// <summary>What one core lacks, and nobody has written off.</summary>
 /// <param name="Objects">Its cold objects that are lost or altered.</param>
 /// <param name="Gaps">The gaps and damaged blocks of its archive within their retention.</param>
 /// <param name="Backfilling">Whether it is still trying to get those from elsewhere.</param>
-public sealed record LossesResponse(IReadOnlyList<HistoryLoss> Objects, IReadOnlyList<HistoryLoss> Gaps, bool Backfilling);
+public sealed record LossesResponse(IReadOnlyList<HistoryLoss> Objects, IReadOnlyList<HistoryLoss> Gaps, bool Backfilling)
+{
+    /// <summary>Gets whether older losses are left out. They are listed once these are repaired or written off.</summary>
+    public bool HasMore { get; init; }
+}
 
 /// <summary>A loss that administrators have accepted.</summary>
 /// <param name="Loss">What is lost.</param>

@@ -55,6 +55,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     /// <summary>Gets or sets the function that compares them with the store, and returns why that has failed, or null.</summary>
     public Func<Task<string?>> CompareSeals { get; set; } = static () => Task.FromResult<string?>(null);
 
+    /// <summary>Gets or sets the function that returns whether that comparison found them locked.</summary>
+    public Func<bool> AreSealsLocked { get; set; } = static () => true;
+
     /// <summary>Returns the options for a new archive; null without a cold tier.</summary>
     public ColdOptions? CreateOptions()
     {
@@ -124,7 +127,8 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
             }
         }
 
-        return comparison.IsCompleted ? new(true, comparison.GetAwaiter().GetResult(), tier.EnforcesLocks, LostSeals()) : new(false);
+        if (!comparison.IsCompleted) return new(false);
+        return new(true, comparison.GetAwaiter().GetResult(), tier.AreObjectsLocked && AreSealsLocked(), LostSeals());
 
         async Task<string?> CompareAsync() =>
             (await Task.WhenAll(tier.RequestComparison(), CompareSeals())).OfType<string>().FirstOrDefault();

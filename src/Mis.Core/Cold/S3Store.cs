@@ -58,6 +58,11 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
             {
                 throw Lost(name, "is in an archival storage class; restore it");
             }
+            catch (AmazonS3Exception error) when (
+                error.ErrorCode is "KMS.DisabledException" or "KMS.KMSInvalidStateException" or "KMS.NotFoundException")
+            {
+                throw Lost(name, $"has a KMS key that is disabled or deleted ({error.ErrorCode})");
+            }
             catch (Exception failure) when (failure is EndOfStreamException
                 || (failure is AmazonS3Exception error && (int)error.StatusCode is 400 or 404 or 416))
             {
@@ -90,8 +95,7 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
     public IAsyncEnumerable<(string Name, string? Version)> ListVersionsAsync(string prefix, CancellationToken cancel) =>
         ListLengthsAsync(prefix, cancel).Select(one => (one.Name, one.Version));
 
-    public async IAsyncEnumerable<(string Name, string? Version, long Length)> ListLengthsAsync(
-        string prefix, [EnumeratorCancellation] CancellationToken cancel)
+    public async IAsyncEnumerable<ListedObject> ListLengthsAsync(string prefix, [EnumeratorCancellation] CancellationToken cancel)
     {
         var request = new ListVersionsRequest { BucketName = _bucket, Prefix = _prefix + prefix, MaxKeys = VersionsPerPage };
         for (var pages = 1; await connection.RunAsync(0, TryListAsync, cancel) is { } page; pages++)
@@ -101,7 +105,7 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
                 if (one is { IsDeleteMarker: not true, Key: [.., not '/'] key } && key.StartsWith(request.Prefix, StringComparison.Ordinal))
                 {
                     var version = one is { VersionId: "null" or "", IsLatest: true } ? null : one.VersionId;
-                    yield return (key[_prefix.Length..], version, one.Size ?? -1);
+                    yield return Describe(one, version);
                 }
             }
 
@@ -160,6 +164,11 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
 
     // Some stores keep only whole seconds, and a lock must not end early.
     private static DateTime RoundUp(DateTimeOffset time) => DateTime.UnixEpoch.AddSeconds(time.AddTicks(-1).ToUnixTimeSeconds() + 1);
+
+    // Not every compatible store quotes it alike in a listing and in a header.
+    private static string? StampOf(string? entityTag) => entityTag?.Trim('"');
+
+    private static bool IsArchival(S3StorageClass? storageClass) => storageClass?.Value is "GLACIER" or "DEEP_ARCHIVE";
 
     private static async Task SkipAsync(Stream stream, long count, CancellationToken cancel)
     {
@@ -227,7 +236,11 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
         {
             var head = await s3.GetObjectMetadataAsync(_bucket, _prefix + name, version, cancel);
             var until = head.ObjectLockMode == ObjectLockMode.Compliance ? head.ObjectLockRetainUntilDate?.ToUniversalTime() : null;
-            return new(head.ContentLength, head.VersionId, until);
+            return new(head.ContentLength, head.VersionId, until)
+            {
+                Stamp = StampOf(head.ETag),
+                IsArchived = IsArchival(head.StorageClass) || head.ArchiveStatus is not null,
+            };
         }
         catch (AmazonS3Exception error) when ((int)error.StatusCode is 301 or 400 or 403 or 404)
         {
@@ -255,8 +268,13 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
 
     private ColdStoreException Lost(string name, string cause) => new($"{Url}: {name} {cause}") { IsLost = true };
 
-    private async IAsyncEnumerable<(string Name, string? Version, long Length)> ListCurrentAsync(
-        string prefix, [EnumeratorCancellation] CancellationToken cancel)
+    private ListedObject Describe(S3Object listed, string? version) => new(listed.Key[_prefix.Length..], version, listed.Size ?? -1)
+    {
+        Stamp = StampOf(listed.ETag),
+        IsArchived = IsArchival(listed.StorageClass),
+    };
+
+    private async IAsyncEnumerable<ListedObject> ListCurrentAsync(string prefix, [EnumeratorCancellation] CancellationToken cancel)
     {
         var request = new ListObjectsV2Request { BucketName = _bucket, Prefix = _prefix + prefix };
         for (var pages = 1; ; pages++)
@@ -265,7 +283,7 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
             foreach (var one in page.S3Objects ?? [])
             {
                 if (one.Key is [.., not '/'] key && key.StartsWith(request.Prefix, StringComparison.Ordinal))
-                    yield return (key[_prefix.Length..], null, one.Size ?? -1);
+                    yield return Describe(one, version: null);
             }
 
             if (page.IsTruncated != true) yield break;

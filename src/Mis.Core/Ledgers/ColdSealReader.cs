@@ -16,6 +16,7 @@ internal sealed class ColdSealReader(ColdShelf shelf, LostSeals lost)
     /// <inheritdoc cref="LedgerFiles.FetchMoved"/>
     public async Task<byte[]?> ReadAsync(MovedSeals moved, CancellationToken cancel)
     {
+        if (lost.Contains(moved.Bundle) && !shelf.HasKey(FileOf(moved))) return null;
         while (true)
         {
             var (file, bytes) = Join(FileOf(moved));

@@ -23,6 +23,7 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
     private readonly Dictionary<long, long> _partial = []; // The lengths of local files that lack a list.
     private TaskCompletionSource<string?>? _requested;
     private volatile string? _error;
+    private volatile bool _areLocked;
     private long _scrubbed = RandomNumberGenerator.GetInt32(int.MaxValue), _downUntil;
 
     public ColdSealReader Reader => LazyInitializer.EnsureInitialized(ref field, () => new(shelf, Lost));
@@ -37,6 +38,9 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
     public string? Error => _error ?? (Lost.Open(WriteOffs()) is [var bundle, ..]
         ? FormattableString.Invariant($"the cold seals of the ledger's bundle {bundle} are lost or altered")
         : null);
+
+    /// <summary>Gets whether the last comparison found a lasting lock on each readable object that needs one.</summary>
+    public bool AreLocked => _areLocked;
 
     /// <summary>Gets what the sweeps have done.</summary>
     public SweepCounts Swept => shelf.Swept;
@@ -56,22 +60,23 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
     /// <summary>Returns the number of lost and altered objects that are not written off.</summary>
     public int CountLost() => Lost.Open(WriteOffs()).Count;
 
-    /// <summary>Returns those objects as ranges of the ledger, with their periods.</summary>
+    /// <summary>Returns the newest of those objects as ranges of the ledger, with their periods, and whether there are more.</summary>
     /// <exception cref="IOException">The ledger is not available.</exception>
-    public async Task<List<HistoryLoss>> ListLossesAsync(CancellationToken cancel)
+    public async Task<(List<HistoryLoss> Losses, bool HasMore)> ListLossesAsync(CancellationToken cancel)
     {
         var bundles = Lost.Open(WriteOffs());
-        if (bundles.Count == 0) return [];
+        if (bundles.Count == 0) return ([], false);
         var ledger = new LedgerReader(scrubber.Tree ?? throw new IOException("the ledger is not checked yet"), new([]));
         var losses = new List<HistoryLoss>();
-        foreach (var span in LostSpan.Condense(bundles.Select(LostSeals.EntriesOf), LostSeals.MaxRanges))
+        var spans = LostSpan.Condense(bundles.Select(LostSeals.EntriesOf), LostSeals.MaxRanges);
+        foreach (var span in spans)
         {
             var first = (await ledger.ReadLeafAsync((long)span.First, cancel)).When;
             var last = (await ledger.ReadLeafAsync((long)span.Last, cancel)).When;
             losses.Add(new(HistoryLoss.Seals, span.First, span.Last, first < last ? first : last, last));
         }
 
-        return losses;
+        return (losses, spans.HasMore);
     }
 
     /// <summary>Requests a comparison with the store that begins after this call. Its result is the error, or null.</summary>
@@ -109,12 +114,14 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
         }
     }
 
-    /// <summary>Compares the existence and length of every object with the store. Returns why that has failed, or null.</summary>
+    /// <summary>Compares every object with a listing of the store. Returns why that has failed, or null.</summary>
     public async Task<string?> CompareAsync(CancellationToken cancel)
     {
         try
         {
             var listing = default(StoreListing);
+            var count = 0L;
+            var areLocked = true;
             for (var bundle = 0L; bundle < scrubber.Tree?.Bundles; bundle++)
             {
                 cancel.ThrowIfCancellationRequested();
@@ -126,11 +133,13 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
 
                 listing ??= await shelf.ListAsync(cancel);
                 var file = ColdSealReader.FileOf(moved);
-                var isListed = listing.Has(moved.Name, moved.Length);
-                if (!Lost.Contains(bundle) && !isListed && !await shelf.HasAsync(file, Now, cancel)) Lost.Add(bundle);
-                else if (Lost.Contains(bundle) && isListed && await shelf.ReadAsync(file, cancel) is not null) Lost.Remove(bundle);
+                count++;
+                await CompareAsync(bundle, file, listing, cancel);
+                areLocked &= Lost.Contains(bundle) || await shelf.TryLockAsync(file, Now, cancel);
             }
 
+            _areLocked = areLocked;
+            shelf.SaveVerified(count, ListNames());
             return null;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
@@ -158,6 +167,29 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
         {
             _error = $"the ledger's seals: {failure.Message}";
         }
+    }
+
+    private async Task CompareAsync(long bundle, ShelvedFile file, StoreListing listing, CancellationToken cancel)
+    {
+        if (!shelf.HasKey(file))
+        {
+            Lost.Add(bundle);
+        }
+        else if (Lost.Contains(bundle))
+        {
+            var isBack = listing.Has(file.Name, file.Length) && await shelf.ReadAsync(file, cancel) is not null;
+            if (isBack && await shelf.IsUnalteredAsync(file, cancel)) Lost.Remove(bundle);
+        }
+        else if (!listing.HasVerified(file.Name, file.Length) && !await shelf.IsUnalteredAsync(file, cancel))
+        {
+            Lost.Add(bundle);
+        }
+    }
+
+    private IEnumerable<string> ListNames()
+    {
+        for (var bundle = 0L; bundle < scrubber.Tree?.Bundles; bundle++)
+            if (MovedSeals.Read(Files, bundle) is { } moved) yield return moved.Name;
     }
 
     /// <inheritdoc cref="SealsCheck"/>
@@ -198,11 +230,19 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
 
     private async Task<bool> TryAdoptAsync(BundleSeals seals, MovedSeals? listed, CancellationToken cancel)
     {
-        var moved = listed is not null && await shelf.HasAsync(ColdSealReader.FileOf(listed), Now, cancel)
-            ? listed
-            : await ShelveAsync(seals, null, cancel);
+        var isThere = listed is not null && !IsWrittenOffAndKeyless(listed)
+            && await shelf.HasAsync(ColdSealReader.FileOf(listed), Now, cancel);
+        var moved = isThere ? listed : await ShelveAsync(seals, null, cancel);
         moved?.Write(Files);
         return moved is not null;
+    }
+
+    private bool HasKey(MovedSeals moved) => shelf.HasKey(ColdSealReader.FileOf(moved));
+
+    private bool IsWrittenOffAndKeyless(MovedSeals moved)
+    {
+        var entries = LostSeals.EntriesOf(moved.Bundle);
+        return !HasKey(moved) && WriteOffs().Covers(HistoryLoss.Seals, entries.First, entries.Last);
     }
 
     /// <summary>Returns an object that has been verified against the leaves. Without content, it only looks for one.</summary>
@@ -266,9 +306,10 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
         var next = default(MovedSeals);
         for (var i = 0; next is null && i < Math.Min(MaxSkipped, tree.Bundles); i++)
             next = MovedSeals.Read(Files, _scrubbed = (_scrubbed + 1) % tree.Bundles);
-        if (next is not null && !await shelf.HasAsync(ColdSealReader.FileOf(next), Now, cancel)) Lost.Add(next.Bundle);
+        if (next is not null && HasKey(next) && !await shelf.HasAsync(ColdSealReader.FileOf(next), Now, cancel)) Lost.Add(next.Bundle);
         foreach (var bundle in Lost.All.Shuffle())
         {
+            if (MovedSeals.Read(Files, bundle) is { } moved && !HasKey(moved)) continue;
             if (!await TryRepairAsync(tree, bundle, cancel)) return;
             Lost.Remove(bundle);
         }

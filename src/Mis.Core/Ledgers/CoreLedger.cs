@@ -44,7 +44,8 @@ public sealed class CoreLedger : IDisposable
         _coldStore = ColdStores.Open(cold);
         var shelf = new ColdShelf(
             new(_coldStore, cold.ReadKeys) { Domain = $"{config.Domain.Name}/seals", ObjectLock = cold.ObjectLock },
-            archive.Channels.Select(channel => channel.Days).Append(archive.Days).Max());
+            archive.Channels.Select(channel => channel.Days).Append(archive.Days).Max(),
+            Path.Combine(config.Options.DataDirectory, "verified-seals"));
         Cold = new(Scrubber, shelf, ColdSealPeers.Of(_client, config.Domain, config.Self.Id), archive.LimitBytes / ColdSeals.LimitShares)
         {
             Lost = new(Path.Combine(config.Options.DataDirectory, LostSeals.FileName)),
@@ -114,6 +115,18 @@ public sealed class CoreLedger : IDisposable
     /// <exception cref="LedgerGapException">It has not been checked yet.</exception>
     internal LedgerReader ReadChecked() =>
         Scrubber.IsChecked ? Current.Reader : throw new LedgerGapException("this core is checking its copy");
+
+    /// <summary>Returns the times of the entries around a position of the feed; null if it is not sealed, or precedes the ledger.</summary>
+    /// <exception cref="LedgerGapException">This core lacks that part of the ledger.</exception>
+    internal (DateTimeOffset Before, DateTimeOffset After)? FindTimes(ulong position)
+    {
+        var reader = new LedgerReader(Current.Reader.Tree, new([]));
+        var index = reader.FindFirstAsync(leaf => leaf.Position >= position, CancellationToken.None).GetAwaiter().GetResult();
+        if (index == 0 || index >= reader.Tree.Head.Size) return null;
+        return (TimeOf(index - 1), TimeOf(index));
+
+        DateTimeOffset TimeOf(long entry) => reader.ReadLeafAsync(entry, CancellationToken.None).GetAwaiter().GetResult().When;
+    }
 
     /// <summary>Gets the domain in its current epoch.</summary>
     internal DomainDescription Domain => _config.Domain;

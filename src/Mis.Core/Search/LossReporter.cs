@@ -19,11 +19,15 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
     /// <summary>Gets or sets what keeps the archive.</summary>
     public ArchiveKeeper? Keeper { get; set; }
 
-    /// <summary>Gets or sets the function that lists the lost cold seals.</summary>
-    public Func<CancellationToken, Task<List<HistoryLoss>>> Seals { get; set; } = static _ => Task.FromResult<List<HistoryLoss>>([]);
+    /// <summary>Gets or sets the function that lists lost cold seals, and returns whether there are more.</summary>
+    public Func<CancellationToken, Task<(List<HistoryLoss> Losses, bool HasMore)>> Seals { get; set; } =
+        static _ => Task.FromResult((new List<HistoryLoss>(), false));
 
     /// <summary>Gets or sets the function that counts them.</summary>
     public Func<int> CountSeals { get; set; } = static () => 0;
+
+    /// <inheritdoc cref="ArchiveLosses.FindTimes"/>
+    public Func<ulong, (DateTimeOffset Before, DateTimeOffset After)?> FindTimes { get; set; } = static _ => null;
 
     /// <summary>Handles <see cref="LossApi.Losses"/>. The reporter is null on a core without an archive.</summary>
     public static async Task RespondAsync(LossReporter? reporter, ApiRouter api, ApiCall<Empty> call)
@@ -36,9 +40,14 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
 
         try
         {
-            var (objects, gaps, isBackfilling) = reporter.ListEvents();
+            var events = reporter.ListEvents();
             var seals = await reporter.Seals(call.Cancel);
-            var response = new LossesResponse(Readable(objects.Concat(seals)), Readable(gaps), isBackfilling);
+            var response = events with
+            {
+                Objects = Readable(events.Objects.Concat(seals.Losses)),
+                Gaps = Readable(events.Gaps),
+                HasMore = events.HasMore || seals.HasMore,
+            };
             await api.SendJsonAsync(call.Context, response, call.Cancel);
         }
         catch (IOException failure) when (!call.Context.Response.HasStarted)
@@ -93,8 +102,12 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
     {
         if (Keeper is not { Archive: { } archive } keeper) throw new IOException("the archive of this replica is not open");
         var skipped = keeper.Gaps.Select(gap => (gap.First, gap.Last));
+        archive.Losses.FindTimes = FindTimes;
         var objects = archive.Losses.ListObjects(LossApi.MaxRanges);
         var gaps = archive.Losses.ListGaps(skipped, TimeProvider.System.GetUtcNow(), LossApi.MaxRanges);
-        return new([.. objects.Select(LossOf)], [.. gaps.Select(LossOf)], keeper.Healing?.IsBackfilling ?? false);
+        return new([.. objects.Select(LossOf)], [.. gaps.Select(LossOf)], keeper.Healing?.IsBackfilling ?? false)
+        {
+            HasMore = objects.HasMore || gaps.HasMore,
+        };
     }
 }

@@ -55,12 +55,14 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             LogSmallJournal(core.Logger, (long)Math.Ceiling(pacer.Budget.SafeJournalBytes / (1024.0 * 1024)));
         _cold = new(settings.Cold, core.Domain, ledger.Ledger is { } own ? new(own.Client, core.Domain) : null, core.Logger);
         var losses = _losses = new(() => host.State.Get<AgreedWriteOffs>().Current);
+        losses.FindTimes = position => ledger.Ledger?.FindTimes(position);
         if (ledger.Ledger?.Cold is { } seals)
         {
             seals.WriteOffs = () => losses.WriteOffs;
             _cold.SealError = () => seals.Error;
             _cold.SweptSeals = seals.Swept;
             _cold.LostSeals = losses.CountSeals = seals.CountLost;
+            _cold.AreSealsLocked = () => seals.AreLocked;
             _cold.CompareSeals = seals.RequestComparison;
             losses.Seals = seals.ListLossesAsync;
         }

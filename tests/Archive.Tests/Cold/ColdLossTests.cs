@@ -15,7 +15,7 @@ public sealed class ColdLossTests : IDisposable
         _core.Add(Batches);
     }
 
-    private IReadOnlyList<LostSpan> Lost => _core.Open.Losses.ListObjects(MaxSpans);
+    private LostSpanCollection Lost => _core.Open.Losses.ListObjects(MaxSpans);
 
     public void Dispose()
     {
@@ -34,7 +34,7 @@ public sealed class ColdLossTests : IDisposable
         _core.Archive.Reopen();
         Assert.Equal(1, _core.Tier.Status.Damaged);
         var expected = new LostSpan("", entry.First, entry.Last) { Since = entry.FirstTime, Until = entry.LastTime, Events = entry.Events };
-        Assert.Equal([expected], Lost);
+        Assert.Equal(expected, Assert.Single(Lost));
 
         _core.Settle();
         _store.Objects[entry.Name] = bytes;
@@ -98,16 +98,22 @@ public sealed class ColdLossTests : IDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_written_off_object_is_skipped_until_it_can_be_read_again(bool isAltered)
+    public void What_is_unreadable_of_a_written_off_object_is_skipped_until_it_can_be_read_again(bool isAltered)
     {
+        _core.Configure(cold => cold with { ObjectBytes = 1 << 20 });
+        _core.Open.Tidy(_core.Now, long.MaxValue);
+        var local = _core.Open.Blocks;
         _core.Offload();
         var (entry, bytes) = Lose(1);
+        var blocks = local.Where(block => block.File.Channel == "" && block.Head.First >= entry.First && block.Head.Last <= entry.Last)
+            .ToList();
         if (isAltered) _store.Objects[entry.Name] = [.. bytes[..^20], (byte)(bytes[^20] ^ 1), .. bytes[^19..]];
         Assert.Throws<IOException>(() => _core.Open.View.Read(entry.Last));
         _core.Settle();
 
         _core.Open.SetWriteOffs([new(null, 1, Batches)]);
-        Assert.Equal(_core.Archive.Expected().Count - entry.Events, _core.Events().Count);
+        Assert.True(blocks.Count > 1);
+        Assert.Equal(_core.Archive.Expected().Count - (isAltered ? blocks[^1].Head.Events : entry.Events), _core.Events().Count);
         Assert.True(_core.Offload() is { Damaged: 0, WrittenOff: 1, Error: null });
         Assert.Equal(0, _core.Open.Repair.CountDamaged(_core.Now));
         Assert.Empty(Lost);
@@ -184,10 +190,33 @@ public sealed class ColdLossTests : IDisposable
     }
 
     [Fact]
-    public void A_damaged_block_stays_known_after_a_restart_and_its_write_off_lets_an_offload_end()
+    public void The_missing_beginning_of_a_channel_stays_lost_after_the_shared_files_have_expired()
+    {
+        using var added = new ColdCore(_store);
+        var resumed = added.Now;
+        added.Open.Losses.FindTimes = _ => (resumed.AddMinutes(-2), resumed);
+        added.Open.SkipTo(11);
+        added.Open.Add(new(11, TestArchive.Received, "edge1", 7, 11, Samples.Packed(TestArchive.Received, "first")));
+        added.Open.Commit(12);
+        added.Offload();
+        added.Archive.Time.Pass(TimeSpan.FromDays(40));
+        added.Settle();
+        Assert.Equal(12UL, added.Open.Range.First);
+        var gap = Assert.Single(added.Open.Losses.ListGaps([(1, 10)], added.Now, MaxSpans));
+        Assert.Equal(("payments", 1UL, 10UL, TestArchive.Received / 100), (gap.Channel, gap.First, gap.Last, gap.Until / 100));
+        Assert.Equal(TimeSpan.FromMinutes(2).Ticks, (gap.Until - gap.Since) / 100);
+
+        added.Archive.Time.Pass(TimeSpan.FromDays(45));
+        Assert.Empty(added.Open.Losses.ListGaps([(1, 10)], added.Now, MaxSpans));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("payments")]
+    public void A_damaged_block_stays_known_after_a_restart_and_its_write_off_lets_an_offload_end(string channel)
     {
         _core.Open.Tidy(_core.Now, long.MaxValue);
-        var damaged = _core.Open.Blocks.First(block => block.File.Channel == "");
+        var damaged = _core.Open.Blocks.Where(block => block.File.Channel == channel).ElementAt(1);
         damaged.File.MarkDamaged(damaged.Offset);
         Assert.Equal(1, _core.Open.Repair.CountDamaged(_core.Now));
         _core.Archive.Reopen();
@@ -197,15 +226,27 @@ public sealed class ColdLossTests : IDisposable
         _core.Open.SetWriteOffs(reported);
         Assert.Null(_core.Offload().Error);
         Assert.Equal(0, _core.Tier.Offload(Batches));
+        Assert.False(_core.Open.View.Cold.Overlaps(channel, damaged.Head.First, damaged.Head.Last));
         Assert.Equal(_core.Archive.Expected().Count - damaged.Head.Events, _core.Events().Count);
     }
 
     [Fact]
-    public void Too_many_spans_are_joined_where_they_are_closest()
+    public void Too_many_spans_are_listed_newest_first_and_never_joined_across_intact_history()
     {
         LostSpan[] spans = [new("", 1, 2), new("", 3, 4), new("", 6, 6), new("", 20, 21)];
-        Assert.Equal([new("", 1, 4), new("", 6, 6), new("", 20, 21)], LostSpan.Condense(spans, 8));
-        Assert.Equal([new("", 1, 6), new("", 20, 21)], LostSpan.Condense(spans, 2));
+        Assert.Equal([new("", 1, 4), new("", 6, 6), new("", 20, 21)], LostSpan.Condense(spans, 3).ToList());
+        Assert.False(LostSpan.Condense(spans, 3).HasMore);
+
+        _core.Offload();
+        var newer = Lose(0).Entry;
+        var older = Lose(2).Entry;
+        Assert.Null(Compare());
+        foreach (var entry in new[] { newer, older })
+        {
+            var listed = _core.Open.Losses.ListObjects(maxSpans: 1);
+            Assert.Equal((entry.First, entry.Last, entry == newer), (listed.Single().First, listed.Single().Last, listed.HasMore));
+            _core.Open.SetWriteOffs(listed);
+        }
     }
 
     [Fact]

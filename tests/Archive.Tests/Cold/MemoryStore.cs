@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 
 namespace Massif.Archive.Tests;
 
-/// <summary>A cold store with faults.</summary>
+/// <summary>A cold store with faults. Replacing an array changes its stamp like a write, and changing it in place is bit rot.</summary>
 internal sealed class MemoryStore : IColdStore
 {
     public ConcurrentDictionary<string, byte[]> Objects { get; } = [];
@@ -11,6 +12,9 @@ internal sealed class MemoryStore : IColdStore
 
     /// <summary>Gets the names whose version is behind a delete marker.</summary>
     public HashSet<string> Hidden { get; } = [];
+
+    /// <summary>Gets the names that have an archival storage class.</summary>
+    public HashSet<string> Archived { get; } = [];
 
     /// <summary>Gets or sets names that only a listing of the whole store returns.</summary>
     public IEnumerable<string> Unstored { get; set; } = [];
@@ -46,6 +50,7 @@ internal sealed class MemoryStore : IColdStore
     public async Task ReadAsync(string name, string? version, long offset, Memory<byte> bytes, CancellationToken cancel)
     {
         await BeforeRead().ConfigureAwait(false);
+        if (Archived.Contains(name)) throw new ColdStoreException("it is archived") { IsLost = true };
         if ((Find(name)?.Length ?? 0) < offset + bytes.Length) throw new ColdStoreException("it is missing") { IsLost = true };
         Objects[name].AsMemory((int)offset, bytes.Length).CopyTo(bytes);
     }
@@ -75,6 +80,14 @@ internal sealed class MemoryStore : IColdStore
     {
     }
 
-    private StoredObject? Find(string name) => IsDown ? throw new ColdStoreException("the store is down")
-        : Objects.TryGetValue(name, out var bytes) ? new(bytes.Length, "1", DropsLocks ? null : Locks.GetValueOrDefault(name)) : null;
+    private StoredObject? Find(string name)
+    {
+        if (IsDown) throw new ColdStoreException("the store is down");
+        if (!Objects.TryGetValue(name, out var bytes)) return null;
+        return new(bytes.Length, "1", DropsLocks ? null : Locks.GetValueOrDefault(name))
+        {
+            Stamp = FormattableString.Invariant($"{RuntimeHelpers.GetHashCode(bytes)}"),
+            IsArchived = Archived.Contains(name),
+        };
+    }
 }

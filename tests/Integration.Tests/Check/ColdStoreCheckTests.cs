@@ -8,6 +8,15 @@ public sealed class ColdStoreCheckTests
     private static readonly ColdStoreReport Locked = new() { Store = "s3://logs", KeyId = "aa", ObjectLock = true };
 
     [Fact]
+    public void An_outage_is_a_problem_once_f_plus_1_cores_report_it()
+    {
+        var down = new ColdReport(Objects: 3, Error: "it is not mounted");
+        Assert.Empty(ColdStoreCheck.CheckAccess([("core1", down), ("core2", down with { Error = null })], faults: 1));
+        var finding = Assert.Single(ColdStoreCheck.CheckAccess([("core1", down), ("core2", down)], faults: 1));
+        Assert.Equal("Problem", $"{finding.Outcome}");
+    }
+
+    [Fact]
     public void Locked_or_separate_stores_are_fine()
     {
         Assert.Empty(ColdStoreCheck.Check([("core1", null)], isAllowed: false));

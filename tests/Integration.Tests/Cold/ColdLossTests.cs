@@ -34,7 +34,7 @@ public sealed class ColdLossTests
         var status = await rig.TryAsync("status");
         Assert.True(status.Code == 1 && status.Output.Contains("HISTORY IS LOST", StringComparison.Ordinal), status.Output);
         Assert.Matches("(?m)^history +PROBLEM +history is lost", (await rig.TryAsync("check")).Output);
-        await rig.RunAsync("archive", "write-off", "--reason", "deleted by mistake", "--dry-run");
+        await rig.RunAsync("archive", "write-off", "--reason", "deleted by mistake", "--merge", "--dry-run");
         var listed = await rig.TryAsync("archive", "losses", "--json");
         Assert.Equal(1, listed.Code);
         Assert.InRange(JsonElement.Parse(listed.Output).GetProperty("open")[0].GetProperty("events").GetInt32(), 20, 29);

@@ -111,7 +111,7 @@ public sealed class ColdSealsTests : IDisposable
         _store.IsDown = false;
         Assert.True(_store.Objects.TryRemove(name, out var bytes));
         Assert.Null(await core.Cold.CompareAsync(default));
-        var loss = Assert.Single(await core.Cold.ListLossesAsync(default));
+        var loss = Assert.Single((await core.Cold.ListLossesAsync(default)).Losses);
         Assert.Equal((256UL, 511UL, TimeSpan.FromSeconds(510)), (loss.First, loss.Last, loss.Until - loss.Since));
         core.Cold.Lost.Save();
         Assert.Equal([1], new LostSeals($"{core.Files.Name}.lost").All);
@@ -121,6 +121,42 @@ public sealed class ColdSealsTests : IDisposable
         _store.Objects[name] = bytes;
         Assert.Null(await core.Cold.CompareAsync(default));
         Assert.Empty(core.Cold.Lost.All);
+    }
+
+    [Fact]
+    public async Task A_comparison_finds_seals_that_are_overwritten_or_archived()
+    {
+        var core = await MovedAsync();
+        var name = MovedSeals.Read(core.Files, 0)!.Name;
+        _store.Objects[name] = new byte[_store.Objects[name].Length];
+        _store.Archived.Add(MovedSeals.Read(core.Files, 2)!.Name);
+        Assert.Null(await core.Cold.CompareAsync(default));
+        Assert.Equal([0, 2], core.Cold.Lost.All);
+    }
+
+    [Fact]
+    public async Task Seals_count_as_locked_only_once_the_older_ones_are()
+    {
+        var core = await MovedAsync();
+        var restarted = Restart(core, new byte[32]);
+        _store.Locks.Clear();
+        _store.DropsLocks = true;
+        Assert.Null(await restarted.CompareAsync(default));
+        Assert.False(restarted.AreLocked);
+        _store.DropsLocks = false;
+        Assert.Null(await restarted.CompareAsync(default));
+        Assert.Equal((true, 3), (restarted.AreLocked, _store.Locks.Count));
+    }
+
+    [Fact]
+    public async Task Seals_whose_key_is_lost_can_be_written_off()
+    {
+        var restarted = Restart(await MovedAsync(), [.. Enumerable.Repeat((byte)1, 32)]);
+        Assert.Null(await restarted.CompareAsync(default));
+        var loss = Assert.Single((await restarted.ListLossesAsync(default)).Losses);
+        restarted.WriteOffs = () => new([new(loss, "gone", "ann", default, 1)], 1);
+        await restarted.StepAsync(false, default);
+        Assert.Equal((767UL, null), (loss.Last, restarted.Error));
     }
 
     [Fact]
@@ -154,6 +190,12 @@ public sealed class ColdSealsTests : IDisposable
         var core = Create(peers);
         await core.Cold.StepAsync(false, default);
         return core;
+    }
+
+    private ColdSeals Restart(Core core, byte[] key)
+    {
+        var shelf = new ColdShelf(new(_store, () => [key]) { ObjectLock = true }, 30);
+        return new(core.Scrubber, shelf, new((_, _) => Task.FromResult<ColdSealsResponse?[]>([]), 1), localBytes: 0);
     }
 
     private Core Create(Core[]? peers = null, bool isEmpty = false, long localBytes = 0, ulong firstArchived = 0)

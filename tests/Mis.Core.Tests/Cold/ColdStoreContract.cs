@@ -50,7 +50,9 @@ internal static class ColdStoreContract
         Assert.Empty(await store.ListAsync("", default).ToListAsync());
         var bytes = RandomNumberGenerator.GetBytes(5_000_000);
         var stored = await store.PutAsync(Name, bytes);
-        Assert.Equal(new(bytes.Length, stored.Version, null), stored);
+        Assert.Equal(new(bytes.Length, stored.Version, null) { Stamp = stored.Stamp }, stored);
+        var listed = Assert.Single(await store.ListLengthsAsync(Name, default).ToListAsync());
+        Assert.Equal(new(Name, stored.Version, bytes.Length) { Stamp = stored.Stamp }, listed);
         Assert.Equal(stored, await store.PutAsync(Name, [1]));
         Assert.Equal(stored, await store.FindAsync(Name, stored.Version, default));
         Assert.Equal(SHA256.HashData(bytes), SHA256.HashData(await store.GetAsync(Name, 0, bytes.Length)));
@@ -63,7 +65,9 @@ internal static class ColdStoreContract
         await store.DeleteAsync(Name, stored.Version, default);
         await store.GetAsync(Name, 0, 1, stored.Version).FailsAsync("missing", isLost: true);
         await store.LockAsync(Name, null, DateTimeOffset.UtcNow, default).FailsAsync("missing", isLost: true);
-        Assert.Equal(0, (await store.PutAsync(Name, [])).Length);
+        var replaced = await store.PutAsync(Name, []);
+        Assert.Equal(0, replaced.Length);
+        Assert.NotNull(replaced.Stamp);
         await store.GetAsync(Name, 0, 1).FailsAsync("too short", isLost: true);
         await store.DeleteAsync(Name, null, default);
     }
@@ -84,7 +88,7 @@ internal static class ColdStoreContract
             using var store = open();
             var stored = await store.PutAsync("race", [.. Enumerable.Repeat((byte)length, length)]);
             Assert.All(await store.GetAsync("race", 0, stored.Length, stored.Version), one => Assert.Equal(stored.Length, one));
-            return stored;
+            return stored with { Stamp = null }; // That of a file changes when its temporary name is removed.
         }));
         Assert.Single(results.Distinct());
     }

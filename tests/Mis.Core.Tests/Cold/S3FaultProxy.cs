@@ -1,3 +1,4 @@
+using System.Text;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -14,6 +15,8 @@ internal enum S3Fault
     AccessDenied,
     InvalidObjectState,
     NotImplemented,
+    DisabledKmsKey,
+    Glacier,
     AlterBytes,
     DropLock,
     IgnoreRange,
@@ -63,12 +66,20 @@ internal sealed class S3FaultProxy : IAsyncDisposable
         _http.Dispose();
     }
 
+    private static byte[] AsArchived(HttpResponse response, byte[] body)
+    {
+        response.Headers["x-amz-storage-class"] = "GLACIER";
+        if (body.Length == 0) return body;
+        response.ContentLength = null;
+        return Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(body).Replace(">STANDARD<", ">GLACIER<", StringComparison.Ordinal));
+    }
+
     private async Task ForwardAsync(HttpContext context)
     {
         var fault = Fault(context.Request);
         var status = fault switch
         {
-            S3Fault.InvalidArgument => 400,
+            S3Fault.InvalidArgument or S3Fault.DisabledKmsKey => 400,
             S3Fault.AccessDenied or S3Fault.InvalidObjectState => 403,
             S3Fault.NotImplemented => 501,
             S3Fault.SlowDown => 503,
@@ -77,7 +88,8 @@ internal sealed class S3FaultProxy : IAsyncDisposable
         if (status > 0)
         {
             context.Response.StatusCode = status;
-            await context.Response.WriteAsync($"<Error><Code>{fault}</Code><Message>Rejected.</Message></Error>");
+            var code = fault == S3Fault.DisabledKmsKey ? "KMS.DisabledException" : $"{fault}";
+            await context.Response.WriteAsync($"<Error><Code>{code}</Code><Message>Rejected.</Message></Error>");
             return;
         }
 
@@ -93,6 +105,7 @@ internal sealed class S3FaultProxy : IAsyncDisposable
         context.Response.StatusCode = (int)response.StatusCode;
         foreach (var (name, values) in response.Headers.NonValidated.Concat(response.Content.Headers.NonValidated))
             if (name != "Transfer-Encoding") context.Response.Headers[name] = values.ToString();
+        if (fault == S3Fault.Glacier) body = AsArchived(context.Response, body);
         if (body.Length == 0) return;
         if (isRead && response.IsSuccessStatusCode)
         {

@@ -146,6 +146,21 @@ public sealed class S3StoreTests(SeaweedFs server) : IClassFixture<SeaweedFs>, I
     }
 
     [ToolFact(SeaweedFs.Tool)]
+    public async Task An_overwrite_an_archival_class_and_a_disabled_KMS_key_are_visible()
+    {
+        using var store = Open("plain");
+        var stored = await store.PutAsync("a", [1]);
+        await server.Client.PutObjectAsync(new() { BucketName = "plain", Key = $"{_prefix}/a", ContentBody = "x" });
+        Assert.NotEqual(stored.Stamp, (await store.ListLengthsAsync("a", default).SingleAsync()).Stamp);
+
+        _proxy.Fault = _ => S3Fault.Glacier;
+        Assert.True((await store.ListLengthsAsync("a", default).SingleAsync()).IsArchived);
+        Assert.True((await store.FindAsync("a", null, default))!.IsArchived);
+        _proxy.Fault = request => request.Headers.ContainsKey("Range") ? S3Fault.DisabledKmsKey : S3Fault.None;
+        await store.GetAsync("a", 0, 1).FailsAsync("KMS.DisabledException", isLost: true);
+    }
+
+    [ToolFact(SeaweedFs.Tool)]
     public async Task Outages_are_not_losses()
     {
         using var absent = Open("absent");

@@ -25,6 +25,16 @@ internal sealed class ColdStoreCheck : StateCheck
             ? [Finding.Problem($"{names}: cold objects are lost or altered", "see docs/operate/cold-tier.md#faults")]
             : [];
 
+    /// <summary>Reports if f + 1 cores have cold history that they can neither search nor compare with the store.</summary>
+    internal static IEnumerable<Finding> CheckAccess(IEnumerable<(string Id, ColdReport? Cold)> cores, int faults)
+    {
+        var failing = cores.Where(core => core.Cold is { Objects: > 0, Damaged: 0, Error: not null }).ToList();
+        if (failing.Count <= faults) yield break;
+        yield return Finding.Problem(
+            $"{string.Join(", ", failing.Select(core => core.Id))}: the cold tier fails, so its history is not confirmed",
+            "see the errors with: massif status");
+    }
+
     internal static IEnumerable<Finding> CheckDeletion(IEnumerable<(string Id, ColdReport? Cold)> cores) =>
         from core in cores
         where core.Cold?.Undeletable > 0
@@ -37,6 +47,7 @@ internal sealed class ColdStoreCheck : StateCheck
     protected override IEnumerable<Finding> Look(CheckedDomain domain) => Check(
         [.. domain.Answers.Select(core => (core.Id, core.Report.Retention?.ColdStore))], domain.Description.Has(Feature.ColdTier))
         .Concat(CheckDeletion(domain.Answers.Select(core => (core.Id, core.Report.Archive?.Cold))))
+        .Concat(CheckAccess(domain.Answers.Select(core => (core.Id, core.Report.Archive?.Cold)), domain.Description.Quorums.Faults))
         .Concat(CheckObjects(domain.Answers.Select(core => (core.Id, core.Report.Archive?.Cold))));
 
     private static IEnumerable<Finding> CheckStore(string store, List<(string Id, ColdStoreReport? Cold)> cores)

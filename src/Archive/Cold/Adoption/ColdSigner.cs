@@ -18,6 +18,7 @@ public sealed class ColdSigner
     private readonly ColdWriter _writer;
     private readonly Dictionary<string, ulong> _signedFrom = [];
     private bool _hasUnsigned, _isDone;
+    private bool _hasSkipped; // An object whose key was missing. The next start tries again.
 
     internal ColdSigner(string directory, Func<ColdCatalog> catalog, ColdReader reader, ColdWriter writer)
     {
@@ -54,14 +55,15 @@ public sealed class ColdSigner
             var entries = catalog.Find(channel, 0, last).Take(ObjectsPerStep).ToList();
             foreach (var entry in entries)
             {
-                if (_reader.Damages.Marks.KindOf(entry) != DamageKind.False) Store(entry, now, cancel);
+                if (!_reader.HasKey(entry.KeyId)) _hasSkipped = true;
+                else if (_reader.Damages.Marks.KindOf(entry) != DamageKind.False) Store(entry, now, cancel);
                 _signedFrom[channel] = entry.First;
             }
 
             if (entries.Count > 0) return true;
         }
 
-        AtomicFile.Write(_donePath, "1\n");
+        if (!_hasSkipped) AtomicFile.Write(_donePath, "1\n");
         _isDone = true;
         return false;
     }

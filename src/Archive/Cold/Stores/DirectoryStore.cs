@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Globalization;
 using System.Runtime.CompilerServices;
 using Massif.Storage;
 
@@ -94,8 +95,7 @@ public sealed class DirectoryStore(string path) : IColdStore
         ListLengthsAsync(prefix, cancel).Select(one => one.Name);
 
     /// <inheritdoc />
-    public async IAsyncEnumerable<(string Name, string? Version, long Length)> ListLengthsAsync(
-        string prefix, [EnumeratorCancellation] CancellationToken cancel)
+    public async IAsyncEnumerable<ListedObject> ListLengthsAsync(string prefix, [EnumeratorCancellation] CancellationToken cancel)
     {
         var pages = Walk(prefix).Chunk(NamesPerPage).GetEnumerator();
         var gate = new Lock();
@@ -103,7 +103,7 @@ public sealed class DirectoryStore(string path) : IColdStore
         {
             while (await RunAsync(0, _ => ReadPage(), cancel))
             {
-                foreach (var (name, length) in pages.Current.OfType<ListedFile>()) yield return (name, null, length);
+                foreach (var listed in pages.Current.OfType<ListedObject>()) yield return listed;
             }
         }
         finally
@@ -139,7 +139,11 @@ public sealed class DirectoryStore(string path) : IColdStore
         : throw new IOException($"invalid object name {name}");
 
     private static StoredObject? Describe(ForeignDirectory directory, string file) =>
-        directory.Describe(file) is { } entry ? new(entry.Kind == EntryKind.File ? entry.Length : 0, null, null) : null;
+        directory.Describe(file) is { } entry
+            ? new(entry.Kind == EntryKind.File ? entry.Length : 0, null, null) { Stamp = StampOf(entry) }
+            : null;
+
+    private static string StampOf(EntryInfo entry) => entry.Changed.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Creates the directories of a name, calls <paramref name="write"/> unless it is taken, and makes it durable.</summary>
     private static StoredObject? Create(ForeignDirectory directory, string[] parts, Action<ForeignDirectory, string> write)
@@ -206,7 +210,7 @@ public sealed class DirectoryStore(string path) : IColdStore
     }
 
     /// <summary>Returns null for each entry that is not listed, so that garbage fills pages, each of which has its time limit.</summary>
-    private static IEnumerable<ListedFile?> Walk(ForeignDirectory directory, string above, string prefix)
+    private static IEnumerable<ListedObject?> Walk(ForeignDirectory directory, string above, string prefix)
     {
         foreach (var part in directory.Names())
         {
@@ -214,14 +218,14 @@ public sealed class DirectoryStore(string path) : IColdStore
             var isListed = name.StartsWith(prefix, StringComparison.Ordinal);
             var isWanted = IsPart(part) && (isListed || prefix.StartsWith($"{name}/", StringComparison.Ordinal));
             var entry = isWanted ? directory.Describe(part) : null;
-            yield return isListed && entry is { Kind: EntryKind.File } ? new(name, entry.Length) : null;
+            yield return isListed && entry is { Kind: EntryKind.File } ? new(name, null, entry.Length) { Stamp = StampOf(entry) } : null;
             if (entry is not { Kind: EntryKind.Directory } || name.AsSpan().Count('/') + 1 >= MaxDepth) continue;
             using var below = directory.OpenDirectory(part);
             foreach (var found in below is null ? [] : Walk(below, $"{name}/", prefix)) yield return found;
         }
     }
 
-    private IEnumerable<ListedFile?> Walk(string prefix)
+    private IEnumerable<ListedObject?> Walk(string prefix)
     {
         using var root = OpenRoot();
         foreach (var found in root is null ? [] : Walk(root, "", prefix)) yield return found;
@@ -308,6 +312,4 @@ public sealed class DirectoryStore(string path) : IColdStore
             throw new ColdStoreException($"{Url} cannot be used: {failure.Message}{hint}");
         }
     }
-
-    private sealed record ListedFile(string Name, long Length);
 }

@@ -35,11 +35,13 @@ public interface IColdStore : IDisposable
         ListAsync(prefix, cancel).Select(name => (name, default(string)));
 
     /// <summary>Lists all versions with their lengths. By default, that takes a request for each.</summary>
-    async IAsyncEnumerable<(string Name, string? Version, long Length)> ListLengthsAsync(
-        string prefix, [EnumeratorCancellation] CancellationToken cancel)
+    async IAsyncEnumerable<ListedObject> ListLengthsAsync(string prefix, [EnumeratorCancellation] CancellationToken cancel)
     {
         await foreach (var (name, version) in ListVersionsAsync(prefix, cancel))
-            if (await FindAsync(name, version, cancel) is { } stored) yield return (name, version, stored.Length);
+        {
+            if (await FindAsync(name, version, cancel) is { } stored)
+                yield return new(name, version, stored.Length) { Stamp = stored.Stamp, IsArchived = stored.IsArchived };
+        }
     }
 
     /// <summary>Locks a small test object and tries to delete it. Returns null if the store refuses, and otherwise what is wrong.</summary>
@@ -50,12 +52,32 @@ public interface IColdStore : IDisposable
 /// <param name="Length">Its length in bytes.</param>
 /// <param name="Version">Its version ID; null if the store has no versions.</param>
 /// <param name="LockedUntil">The end of its retention in compliance mode, as read back from the store; null if it has none.</param>
-public sealed record StoredObject(long Length, string? Version, DateTimeOffset? LockedUntil);
+public sealed record StoredObject(long Length, string? Version, DateTimeOffset? LockedUntil)
+{
+    /// <summary>Gets a text that changes whenever the object is written, such as its ETag; null if the store has none.</summary>
+    public string? Stamp { get; init; }
+
+    /// <summary>Gets whether it has a storage class that can be read only after a restore.</summary>
+    public bool IsArchived { get; init; }
+}
+
+/// <summary>A version of an object in a listing.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Version">Its version ID; null for the current version of a store without versions.</param>
+/// <param name="Length">Its length in bytes.</param>
+public sealed record ListedObject(string Name, string? Version, long Length)
+{
+    /// <inheritdoc cref="StoredObject.Stamp"/>
+    public string? Stamp { get; init; }
+
+    /// <inheritdoc cref="StoredObject.IsArchived"/>
+    public bool IsArchived { get; init; }
+}
 
 /// <summary>A cold store did not do what was requested. The message names the store and the cause.</summary>
 public sealed class ColdStoreException(string message) : IOException(message)
 {
-    /// <summary>Gets whether the store works, but the object is missing, too short or archived.</summary>
+    /// <summary>Gets whether the store works, but the object is missing, too short, archived or has an unusable KMS key.</summary>
     public bool IsLost { get; init; }
 
     /// <summary>Gets whether it is lost because the store has returned other bytes.</summary>

@@ -79,8 +79,8 @@ internal sealed class StoreConnection(SimulatedStore store, ColdContext context,
     public IAsyncEnumerable<(string Name, string? Version)> ListVersionsAsync(string prefix, CancellationToken cancel) =>
         List(prefix).Select(one => (one.Name, one.Version)).ToAsyncEnumerable();
 
-    public IAsyncEnumerable<(string Name, string? Version, long Length)> ListLengthsAsync(string prefix, CancellationToken cancel) =>
-        List(prefix).ToAsyncEnumerable();
+    public IAsyncEnumerable<ListedObject> ListLengthsAsync(string prefix, CancellationToken cancel) =>
+        List(prefix).Select(one => new ListedObject(one.Name, one.Version, one.Length)).ToAsyncEnumerable();
 
     public Task<string?> TestLockAsync(CancellationToken cancel) => Complete(() =>
     {
