@@ -5,6 +5,7 @@ using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Ledger;
+using Massif.Storage;
 using static System.FormattableString;
 
 namespace Massif.Cli;
@@ -60,7 +61,7 @@ internal sealed class LedgerKeepCommand
     private static FileStream Lock(string directory)
     {
         Directory.CreateDirectory(directory);
-        return new(Path.Combine(directory, "lock"), FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
+        return RegularFile.Open(Path.Combine(directory, "lock"), FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
     }
 
     private IEnumerable<string> ErrorsOf(CommandResult result)

@@ -35,11 +35,6 @@ internal static class BodyFile
         if (frame.WrittenCount > 0) WriteFrame(file, frame);
     }
 
-    /// <summary>Reads the bodies of all intact frames. A missing file has none.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="onCorrupt">Called for a frame that is corrupt or incomplete.</param>
-    public static IEnumerable<Body> Read(string path, Action? onCorrupt = null) => Read(() => TryOpen(path), onCorrupt);
-
     /// <summary>Reads the bodies of all intact frames of a stream.</summary>
     public static IEnumerable<Body> Read(Func<Stream?> open, Action? onCorrupt = null)
     {
@@ -75,18 +70,6 @@ internal static class BodyFile
             return Body.ReadAll(bytes.AsMemory(0, decompressor.Unwrap(stored, bytes.AsSpan())));
         }
         catch (ZstdSharp.ZstdException)
-        {
-            return null;
-        }
-    }
-
-    private static FileStream? TryOpen(string path)
-    {
-        try
-        {
-            return File.Exists(path) ? new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete) : null;
-        }
-        catch (FileNotFoundException)
         {
             return null;
         }

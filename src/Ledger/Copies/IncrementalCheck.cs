@@ -150,5 +150,5 @@ public sealed class IncrementalCheck(LedgerFiles files, LedgerRepair repair, str
         + LengthOf(LedgerFiles.NameOf(bundle, ofSeals: false)) + LengthOf(LedgerFiles.SubjectsOf(bundle))
         + LengthOf(MovedSeals.NameOf(bundle));
 
-    private long LengthOf(string name) => new FileInfo(files.PathOf(name)) is { Exists: true } file ? file.Length : 0;
+    private long LengthOf(string name) => files.Tree.Describe(name)?.Length ?? 0;
 }

@@ -6,9 +6,9 @@ namespace Massif.Ledger;
 /// <remarks>
 /// <c>log</c> has the layout of c2sp.org/tlog-tiles and no personal data. <c>bodies</c> and <c>seals</c> have one file per bundle,
 /// <c>subjects</c> is a cache, and <c>damaged</c> has the last corrupt version of each file. Only <see cref="Sync"/> makes writes durable.
+/// A holder's copy can be on another party's file server, or come from a stranger, so links and special files in it are errors.
 /// </remarks>
-/// <param name="directory">The directory, which is created at the first write.</param>
-public sealed class LedgerFiles(string directory) : ILedgerSource
+public sealed class LedgerFiles : ILedgerSource
 {
     /// <summary>One response with bodies ends after this many bytes.</summary>
     public const int ResponseBytes = 2 * 1024 * 1024;
@@ -17,19 +17,35 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     public const int SealDaysDefault = 30;
 
     private const string Damaged = "damaged";
+    private const string Temporary = "tmp/new"; // It can contain bodies, so others must not read it.
 
     private readonly HashSet<string> _unsynced = [];
     private readonly Lock _syncing = new();
+
+    /// <summary>Uses a directory, which is created at the first write.</summary>
+    public LedgerFiles(string directory)
+        : this(directory, new(directory))
+    {
+    }
+
+    private LedgerFiles(string name, ForeignTree tree)
+    {
+        Name = name;
+        Tree = tree;
+    }
 
     /// <summary>Gets the lock that all writes take. A caller holds it to combine several steps.</summary>
     public Lock Gate { get; } = new();
 
     /// <inheritdoc />
-    public string Name => directory;
+    public string Name { get; }
 
     /// <summary>Gets or sets the function that returns a verified cold file, or null if it is lost. It throws during an outage.</summary>
     public Func<MovedSeals, CancellationToken, Task<byte[]?>> FetchMoved { get; set; } =
         static (_, _) => throw new IOException("core.archive.cold is not set");
+
+    /// <summary>Gets the files themselves.</summary>
+    internal ForeignTree Tree { get; }
 
     /// <summary>Returns the name of a tile's file, relative to the directory.</summary>
     public static string NameOf(Tile tile) => $"log/{tile.Path}";
@@ -56,20 +72,18 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     }
 
     /// <summary>Returns the full path of a file.</summary>
-    public string PathOf(string name) => Path.Combine(directory, name);
+    public string PathOf(string name) => Tree.PathOf(name);
 
     /// <summary>Reads a small file; null if it does not exist, and empty if it is too long to be valid.</summary>
     public byte[]? Read(string name)
     {
-        try
-        {
-            var file = new FileInfo(PathOf(name));
-            return !file.Exists ? null : file.Length > Proof.BytesMax ? [] : File.ReadAllBytes(file.FullName);
-        }
-        catch (IOException gone) when (gone is FileNotFoundException or DirectoryNotFoundException)
-        {
-            return null;
-        }
+        using var file = Tree.OpenFile(name);
+        if (file is null) return null;
+        var length = file.Length;
+        if (length > Proof.BytesMax) return [];
+        var bytes = new byte[length];
+        var count = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+        return count == bytes.Length ? bytes : bytes[..count];
     }
 
     /// <summary>Creates or replaces a file atomically.</summary>
@@ -88,9 +102,7 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     }
 
     /// <summary>Returns the names of all files below a folder.</summary>
-    public IEnumerable<string> NamesIn(string folder) => Directory.Exists(PathOf(folder))
-        ? Directory.EnumerateFiles(PathOf(folder), "*", SearchOption.AllDirectories).Select(path => Path.GetRelativePath(directory, path))
-        : [];
+    public IEnumerable<string> NamesIn(string folder) => Tree.NamesIn(folder);
 
     /// <summary>Deletes the damaged version of a file.</summary>
     public void DeleteDamaged(string name) => Delete($"{Damaged}/{name}");
@@ -100,10 +112,9 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     {
         lock (Gate)
         {
-            foreach (var path in new[] { PathOf(name), PathOf($"{Damaged}/{name}") }.Where(File.Exists))
+            foreach (var version in new[] { name, $"{Damaged}/{name}" })
             {
-                File.Delete(path);
-                _unsynced.Add(path);
+                if (Tree.Delete(version)) _unsynced.Add(version);
             }
         }
     }
@@ -111,7 +122,11 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     /// <summary>Keeps a copy of a corrupt file for inspection.</summary>
     public void SetAside(string name)
     {
-        lock (Gate) File.Copy(PathOf(name), Prepare($"{Damaged}/{name}"), overwrite: true);
+        lock (Gate)
+        {
+            using var corrupt = Tree.OpenFile(name);
+            if (corrupt is not null) Replace($"{Damaged}/{name}", corrupt.CopyTo);
+        }
     }
 
     /// <summary>Reads the bodies of a bundle, in no particular order.</summary>
@@ -119,7 +134,7 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     /// <param name="ofSeals">Whether to read those of the seals, or those of all other leaves.</param>
     /// <param name="onCorrupt">Called for each part that cannot be read.</param>
     public IEnumerable<Body> ReadBodies(long bundle, bool ofSeals, Action? onCorrupt = null) =>
-        BodyFile.Read(PathOf(NameOf(bundle, ofSeals)), onCorrupt);
+        BodyFile.Read(() => Tree.OpenFile(NameOf(bundle, ofSeals)), onCorrupt);
 
     /// <summary>Reads the bodies of a bundle's seals, including cold ones unless those are lost.</summary>
     /// <exception cref="LedgerGapException">The cold store does not work.</exception>
@@ -155,10 +170,11 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     {
         lock (Gate)
         {
-            var path = Prepare(NameOf(bundle, ofSeals));
-            using var file = new FileStream(path, FileMode.Append, FileAccess.Write, FileShare.ReadWrite);
+            var name = NameOf(bundle, ofSeals);
+            using var folder = CreateFolderOf(name);
+            using var file = folder.AppendFile(Path.GetFileName(name));
             BodyFile.Write(file, bodies);
-            _unsynced.Add(path);
+            _unsynced.Add(name);
             Delete(SubjectsOf(bundle));
         }
     }
@@ -169,13 +185,13 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
         lock (Gate)
         {
             var name = NameOf(bundle, ofSeals);
-            if (!File.Exists(PathOf(name))) return;
+            if (Tree.Describe(name) is null) return;
             Replace(name, file =>
             {
                 BodyFile.Write(file, ReadBodies(bundle, ofSeals).Where(keep));
                 file.Sync(); // The bodies that stay were durable before.
             });
-            if (new FileInfo(PathOf(name)).Length == 0) File.Delete(PathOf(name));
+            if (Tree.Describe(name) is { Length: 0 }) Tree.Delete(name);
             Delete(SubjectsOf(bundle));
         }
     }
@@ -198,41 +214,23 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
     {
         lock (_syncing) // A second caller must not return while the first is still syncing its files.
         {
-            string[] paths;
+            string[] names;
             lock (Gate)
             {
-                paths = [.. _unsynced];
+                names = [.. _unsynced];
                 _unsynced.Clear();
             }
 
             try
             {
-                SyncFiles(paths);
+                Tree.Sync(names);
             }
             catch
             {
-                lock (Gate) _unsynced.UnionWith(paths);
+                lock (Gate) _unsynced.UnionWith(names);
                 throw;
             }
         }
-    }
-
-    private void SyncFiles(string[] paths)
-    {
-        var folders = new HashSet<string>();
-        foreach (var path in paths)
-        {
-            lock (Gate)
-            {
-                using var file = File.Exists(path) ? File.OpenHandle(path, access: FileAccess.Write, share: FileShare.ReadWrite) : null;
-                if (file is not null) file.Sync();
-            }
-
-            for (var folder = Path.GetDirectoryName(path); folder?.Length >= directory.Length; folder = Path.GetDirectoryName(folder))
-                folders.Add(folder);
-        }
-
-        foreach (var folder in folders.Where(Directory.Exists)) DirectoryEntries.Sync(folder);
     }
 
     /// <inheritdoc />
@@ -245,27 +243,35 @@ public sealed class LedgerFiles(string directory) : ILedgerSource
 
     /// <summary>Returns whether a file of any kind has a readable body of one of some leaves.</summary>
     internal bool HasAnyBody(string name, IReadOnlySet<long> indexes) =>
-        BodyFile.Read(PathOf(name)).Any(body => indexes.Contains(body.Index));
+        BodyFile.Read(() => Tree.OpenFile(name)).Any(body => indexes.Contains(body.Index));
+
+    /// <summary>Returns the copy that is kept in a folder of this one.</summary>
+    internal LedgerFiles Below(string folder) => new(PathOf(folder), Tree.Below(folder));
 
     private void Replace(string name, Action<FileStream> write)
     {
         lock (Gate)
         {
-            var (path, temporary) = (Prepare(name), Prepare("tmp/new")); // It can contain bodies, so others must not read it.
-            AtomicFile.Write(path, write, temporary: temporary, sync: false);
-            _unsynced.Add(path);
+            using var target = CreateFolderOf(name);
+            using var staging = CreateFolderOf(Temporary);
+            var temporary = Path.GetFileName(Temporary);
+            staging.Delete(temporary); // Left by a crash.
+            try
+            {
+                using (var file = staging.CreateFile(temporary)) write(file);
+                staging.Move(temporary, target, Path.GetFileName(name));
+            }
+            catch
+            {
+                staging.Delete(temporary);
+                throw;
+            }
+
+            _unsynced.Add(name);
         }
     }
 
-    /// <summary>Creates the folders of a file, and returns its path. Only the owner can enter those outside <c>log</c>.</summary>
-    private string Prepare(string name)
-    {
-        var path = PathOf(name);
-        if (Directory.Exists(Path.GetDirectoryName(path))) return path;
-        Directory.CreateDirectory(directory);
-        if (!OperatingSystem.IsWindows() && name.Split('/') is [not "log" and var top, _, ..])
-            Directory.CreateDirectory(PathOf(top), UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        return path;
-    }
+    /// <summary>Opens or creates the folder of a file. Only the owner can enter those outside <c>log</c>.</summary>
+    private ForeignDirectory CreateFolderOf(string name) =>
+        Tree.CreateFolderOf(name, isPrivate: !name.StartsWith("log/", StringComparison.Ordinal));
 }

@@ -72,7 +72,7 @@ public sealed class LedgerRepair(LedgerFiles files, LedgerSources sources, Actio
             if (own is not null)
             {
                 SetAside(name);
-                File.Delete(files.PathOf(name));
+                files.Tree.Delete(name);
             }
         }
 

@@ -102,8 +102,7 @@ internal sealed class HolderCopy
         foreach (var tile in earlier.PartialTiles.Keys)
         {
             if (Tile.In(tree.Head.Size, tile.Level, tile.Index)?.Width != Tile.FullWidth) continue;
-            var folder = Path.GetDirectoryName(_files.PathOf(LedgerFiles.NameOf(tile)))!;
-            if (Directory.Exists(folder)) Directory.Delete(folder, recursive: true);
+            foreach (var name in _files.NamesIn(Path.GetDirectoryName(LedgerFiles.NameOf(tile))!).ToList()) Delete(name);
         }
     }
 
@@ -138,9 +137,8 @@ internal sealed class HolderCopy
 
     private void Delete(string name)
     {
-        File.Delete(_files.PathOf(name));
-        var folder = Path.GetDirectoryName(_files.PathOf(name))!;
-        if (!Directory.EnumerateFileSystemEntries(folder).Any()) Directory.Delete(folder);
+        _files.Tree.Delete(name);
+        _files.Tree.DeleteEmptyFolder(Path.GetDirectoryName(name)!);
     }
 
     private async Task CheckPartialsAsync(TileTree tree, IEnumerable<Tile> tiles, CancellationToken cancel)

@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Storage;
 using static System.FormattableString;
 
 namespace Massif.Ledger;
@@ -12,18 +13,22 @@ internal sealed class HolderEvidence(LedgerFiles files)
     private const int ReasonLengthMax = 1_000;
 
     /// <summary>Gets the reason of the newest fork; null if there is no such evidence.</summary>
-    public string? Fork => Directory.Exists(files.PathOf(Folder))
-        ? Directory.EnumerateDirectories(files.PathOf(Folder), "fork-*").Select(folder => Path.Combine(folder, "reason"))
-            .Where(File.Exists).OrderByDescending(File.GetLastWriteTimeUtc).Select(path => File.ReadLines(path).FirstOrDefault() ?? "")
-            .Select(line => line[..Math.Min(line.Length, ReasonLengthMax)]).FirstOrDefault()
-        : null;
+    public string? Fork
+    {
+        get
+        {
+            var reasons = ItemsOf("fork-").Select(item => $"{item}/reason").Where(name => files.Tree.Describe(name) is not null);
+            if (reasons.MaxBy(name => files.Tree.Describe(name)?.Modified) is not { } newest) return null;
+            var line = Encoding.UTF8.GetString(files.Read(newest) ?? []).Split('\n')[0];
+            return line[..Math.Min(line.Length, ReasonLengthMax)];
+        }
+    }
 
     /// <summary>Returns whether a head has been kept as the last of its origin.</summary>
     public bool HasEnded(TreeHead head) => files.Read($"{NameOf("recovery", head)}/{HolderCopy.CheckpointName}") is not null;
 
     /// <summary>Returns whether a recovery has ended an origin.</summary>
-    public bool HasEnded(string origin) =>
-        Directory.Exists(files.PathOf(Folder)) && Directory.EnumerateDirectories(files.PathOf(Folder), $"recovery-{IdOf(origin)}-*").Any();
+    public bool HasEnded(string origin) => ItemsOf($"recovery-{IdOf(origin)}-").Count > 0;
 
     /// <summary>Keeps the first checkpoint that conflicts with an endorsed one. Returns the folder.</summary>
     public string KeepFork(Checkpoint endorsed, Checkpoint offered, string policy, string reason)
@@ -47,7 +52,7 @@ internal sealed class HolderEvidence(LedgerFiles files)
     public string KeepOrigin(Checkpoint endorsed, long shared, byte[]? policy)
     {
         var (folder, size) = (NameOf("recovery", endorsed.Head), endorsed.Head.Size);
-        var kept = new LedgerFiles(files.PathOf(folder));
+        var kept = files.Below(folder);
         if (HasEnded(endorsed.Head)) return kept.Name;
         files.Write($"{folder}/policy", policy);
         foreach (var name in shared < size ? files.NamesIn("log/tile") : []) kept.Write(name, files.Read(name));
@@ -64,6 +69,14 @@ internal sealed class HolderEvidence(LedgerFiles files)
         files.Sync();
         kept.Commit(HolderCopy.CheckpointName, Encoding.UTF8.GetBytes($"{endorsed}"));
         return kept.Name;
+    }
+
+    private List<string> ItemsOf(string start)
+    {
+        using var folder = files.Tree.OpenFolder(Folder);
+        if (folder is null) return [];
+        var names = folder.Names().Where(name => name.StartsWith(start, StringComparison.Ordinal));
+        return [.. names.Where(name => folder.Describe(name)?.Kind == EntryKind.Directory).Select(name => $"{Folder}/{name}")];
     }
 
     private static string NameOf(string kind, TreeHead head) => Invariant($"{Folder}/{kind}-{IdOf(head.Origin)}-{head.Size}");

@@ -31,8 +31,9 @@ public sealed record EntryInfo(EntryKind Kind, long Length, long Modified, (ulon
 /// <summary>The Linux calls that work relative to an open directory, which .NET does not offer.</summary>
 internal static class EntryCalls
 {
-    public const int NotPermitted = 1, NoEntry = 2, Interrupted = 4, Exists = 17, NotImplemented = 38, NotSupported = 95;
+    public const int NotPermitted = 1, NoEntry = 2, Interrupted = 4, Exists = 17, NotImplemented = 38, NotEmpty = 39, NotSupported = 95;
     public const int ReadOnly = 0, CreateForWriting = 0x1 | 0x40 | 0x80, CloseOnExec = 0x80000, OnlyPath = 0x200000;
+    public const int WriteAtEnd = 0x1 | 0x400;
 
     // The result of statx(2), which unlike that of stat has the same layout on all processors.
     private const int StatusBytes = 256, ModeAt = 28, InodeAt = 32, LengthAt = 40, ChangedAt = 96, ModifiedAt = 112, DeviceAt = 136;

@@ -7,8 +7,8 @@ namespace Massif.Storage;
 /// <summary>An open directory that another party can write. Nothing in it is followed or opened, except files and directories.</summary>
 /// <remarks>
 /// With a link, that party could make this process read, overwrite or delete its own files. So every call takes one name, and works
-/// relative to the handle: nothing can be exchanged between a check and its use. Hard links are harmless, because no existing file is
-/// ever written. A failure is an <see cref="IOException"/>.
+/// relative to the handle: nothing can be exchanged between a check and its use. Hard links are harmless, because no existing byte is
+/// ever changed. A failure is an <see cref="IOException"/>.
 /// </remarks>
 public sealed class ForeignDirectory : IDisposable
 {
@@ -62,6 +62,25 @@ public sealed class ForeignDirectory : IDisposable
         return new(file ?? throw new IOException($"{Path} has disappeared"), FileAccess.Write);
     }
 
+    /// <summary>Opens a regular file for writing at its end, and creates it if nothing has that name.</summary>
+    public FileStream AppendFile(string name)
+    {
+        using var pinned = Pin(name, EntryKind.File);
+        if (pinned is null) return CreateFile(name);
+        var file = new FileStream(Reopen(pinned, PathOf(name), WriteAtEnd), FileAccess.Write);
+        file.Seek(0, SeekOrigin.End);
+        return file;
+    }
+
+    /// <summary>Removes a subdirectory. One that is missing or has entries is ignored.</summary>
+    public void DeleteIfEmpty(string name)
+    {
+        const int RemoveDirectory = 0x200;
+        var path = PathOf(name);
+        var result = Retry(() => UnlinkAt(_handle, Encode(name), RemoveDirectory));
+        if (result != 0 && LastError is not (NoEntry or NotEmpty or Exists)) throw Failure(path);
+    }
+
     /// <summary>Removes a name that is not a directory's. A missing one is ignored.</summary>
     public void Delete(string name)
     {
@@ -113,8 +132,8 @@ public sealed class ForeignDirectory : IDisposable
     // The kernel resolves this link to the very file of the handle, whatever has its name by now.
     private static string LinkOf(SafeFileHandle handle) => FormattableString.Invariant($"/proc/self/fd/{handle.DangerousGetHandle()}");
 
-    private static SafeFileHandle Reopen(SafeFileHandle pinned, string path) =>
-        EntryCalls.Open(WorkingDirectory, LinkOf(pinned), ReadOnly, path) ?? throw new IOException($"{path} has disappeared");
+    private static SafeFileHandle Reopen(SafeFileHandle pinned, string path, int flags = ReadOnly) =>
+        EntryCalls.Open(WorkingDirectory, LinkOf(pinned), flags, path) ?? throw new IOException($"{path} has disappeared");
 
     private Listing OpenNames()
     {
