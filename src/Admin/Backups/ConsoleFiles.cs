@@ -56,7 +56,7 @@ internal sealed class ConsoleFiles : IBackupFiles
 
     private IEnumerable<string> ListProposals()
     {
-        var folder = Path.Combine(_home, "proposals");
+        var folder = Path.Combine(DataDirectory, "proposals");
         return Directory.Exists(folder) ? Directory.GetFiles(folder, "*.proposal").Order(StringComparer.Ordinal) : [];
     }
 }

@@ -22,7 +22,8 @@ public sealed class ConsoleBackupTests : IDisposable
     [Fact]
     public async Task Accounts_keys_and_proposals_come_back_but_sessions_and_links_do_not()
     {
-        string[] saved = ["data/accounts.json", "data/people.json", "data/https.key", "proposals/a.proposal", "assets.yaml", "sso.secret"];
+        string[] saved =
+            ["data/accounts.json", "data/people.json", "data/https.key", "data/proposals/a.proposal", "assets.yaml", "sso.secret"];
         string[] leftOut = ["data/sessions.json", "data/links/abc", "data/first-link.key", "data/accounts.json.new"];
         foreach (var name in saved.Concat(leftOut)) _directory.Write($"console/{name}", name);
         File.AppendAllText(_directory["console/console.yaml"], "\nopenid: {issuer: 'https://sso.example', secret_file: sso.secret}\n");
