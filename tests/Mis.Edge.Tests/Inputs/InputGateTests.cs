@@ -64,7 +64,7 @@ public sealed class InputGateTests
     {
         var large = new Datagram(Peer, new byte[60_000]);
         var taken = 0;
-        while (_gate.Datagrams(0, [large]) == 1) taken++;
+        while (_gate.Datagrams(0, [large with { Peer = new(taken, 514) }]) == 1) taken++;
         Assert.Equal(DatagramMemory.InputBytesMax / 60_000, taken);
         Assert.Equal(1, _gate.Datagrams(0, [new(Peer, new byte[100])])); // Accepts what still fits.
         _gate.Took(0, [large]);
@@ -79,6 +79,34 @@ public sealed class InputGateTests
         var datagram = new Datagram(Peer, new byte[bytes]);
         Assert.InRange(Enumerable.Range(0, 100_000).TakeWhile(_ => _gate.Datagrams(0, [datagram]) == 1).Count(), 1, 99_999);
         Assert.Equal(1, _gate.Datagrams(1, [datagram]));
+    }
+
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(1, 64)]
+    [InlineData(5, 64)]
+    public void A_flood_of_datagrams_leaves_room_for_another_address(int flooders, int batchLength)
+    {
+        var memory = new DatagramMemory();
+        var queued = new Queue<Datagram[]>();
+        var floods = Enumerable.Range(1, flooders)
+            .Select(address => Enumerable.Repeat(new Datagram(new(address, 514), new byte[200]), batchLength).ToArray()).ToList();
+        var refused = 0;
+        for (var step = 0; step < 20_000; step++)
+        {
+            foreach (var flood in floods.Concat(floods).Concat(floods)) refused += batchLength - Offer(flood);
+            if (step % 10 == 0) Assert.Equal(1, Offer([new(Peer, new byte[200])]));
+            memory.Release(0, queued.Dequeue());
+        }
+
+        Assert.True(refused > 20_000);
+
+        int Offer(Datagram[] batch)
+        {
+            var taken = memory.Reserve(0, batch);
+            if (taken > 0) queued.Enqueue(batch[..taken]);
+            return taken;
+        }
     }
 
     [Fact]

@@ -143,6 +143,22 @@ public sealed class UdpCollectorTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_refused_datagram_does_not_cost_those_of_another_address_in_its_batch()
+    {
+        _sink.OnDatagrams = count => count == 3 ? 0 : count;
+        Bind(new() { ListenerId = 0, EndPoint = OwnAddress.AnyPort });
+        using var other = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
+        other.Bind(new IPEndPoint(IPAddress.Parse("127.0.0.2"), 0));
+        Send("flood"u8.ToArray());
+        other.SendTo("quiet"u8.ToArray(), _collector!.LocalEndPoint);
+        Send("flood"u8.ToArray());
+        Run();
+
+        Assert.Equal("quiet"u8.ToArray(), (await _sink.NextDatagram()).Datagram.Bytes.ToArray());
+        await Wait.UntilAsync(() => _collector.Counters.DroppedSinkFull == 2);
+    }
+
+    [Fact]
     public async Task What_the_kernel_drops_is_counted_as_the_kernel_counts_it()
     {
         if (!OperatingSystem.IsLinux()) return;

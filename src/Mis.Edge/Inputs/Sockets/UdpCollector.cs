@@ -225,12 +225,32 @@ public sealed class UdpCollector : IDisposable
             taken += _sink.Datagrams(_options.ListenerId, _batch.AsSpan(taken, count - taken));
         }
 
+        // The sink may have refused a datagram only because its address has used up its share.
+        for (var left = count; taken < left;)
+        {
+            left = RemoveAddressAt(taken, left);
+            if (taken < left) taken += _sink.Datagrams(_options.ListenerId, _batch.AsSpan(taken, left - taken));
+        }
+
         long bytes = 0;
         for (var i = 0; i < taken; i++) bytes += _batch[i].Bytes.Length;
         Interlocked.Add(ref _datagrams, taken);
         Interlocked.Add(ref _bytes, bytes);
         Interlocked.Add(ref _droppedSinkFull, count - taken);
         Array.Clear(_batch, 0, count); // Otherwise old datagrams would stay in memory while nothing arrives.
+    }
+
+    /// <summary>Removes a datagram of the batch and the later ones from its address. Returns the new length of the batch.</summary>
+    private int RemoveAddressAt(int first, int length)
+    {
+        var address = _batch[first].Peer.Address;
+        var kept = first;
+        for (var i = first + 1; i < length; i++)
+        {
+            if (!_batch[i].Peer.Address.Equals(address)) _batch[kept++] = _batch[i];
+        }
+
+        return kept;
     }
 
     private (IPEndPoint Peer, bool Allowed) Look(SocketAddress sender)
