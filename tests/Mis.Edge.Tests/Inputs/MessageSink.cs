@@ -15,6 +15,9 @@ internal sealed class MessageSink : IInputSink
     /// <summary>Gets or sets what the input waits for before it takes data.</summary>
     public Task Room { get; set; } = Task.CompletedTask;
 
+    /// <summary>Gets or sets what the input waits for after each message.</summary>
+    public Task Taken { get; set; } = Task.CompletedTask;
+
     /// <summary>Gets or sets when messages are durable.</summary>
     public Func<Task> OnDurable { get; set; } = () => Task.CompletedTask;
 
@@ -54,7 +57,7 @@ internal sealed class MessageSink : IInputSink
         {
             if (MemoryMarshal.TryGetArray(bytes, out var buffer)) LargestBuffer = Math.Max(LargestBuffer, buffer.Array!.Length);
             _messages.Add((bytes.ToArray(), peer, known));
-            return _blocked is { } blocked && bytes.Span.SequenceEqual(blocked.Bytes) ? new(blocked.Room) : ValueTask.CompletedTask;
+            return _blocked is { } blocked && bytes.Span.SequenceEqual(blocked.Bytes) ? new(blocked.Room) : new(Taken);
         }
     }
 

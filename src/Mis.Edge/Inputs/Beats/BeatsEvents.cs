@@ -27,8 +27,9 @@ internal sealed class BeatsEvents(InputContext context, int messageBytesMax)
     /// <summary>Reads one event and passes it on. Waits while the sink is full.</summary>
     /// <exception cref="EndOfStreamException">The stream ends within the event.</exception>
     /// <exception cref="TimeoutException">A large event arrived too slowly.</exception>
-    public async ValueTask PassAsync(Stream stream, int length, SessionSender sender, CancellationToken cancel)
+    public async ValueTask PassAsync(Stream stream, int length, SessionSender sender, SessionLink link)
     {
+        var cancel = link.Closed;
         if (length <= SmallBytesMax)
         {
             var json = new byte[length];
@@ -37,15 +38,17 @@ internal sealed class BeatsEvents(InputContext context, int messageBytesMax)
             return;
         }
 
-        using var memory = _large.Begin(sender.Peer.Address);
+        using var memory = _large.Begin(sender.Peer.Address, link.Close);
         var start = await ReadGrowingAsync(stream, length <= ParsedBytesMax ? length : messageBytesMax + 1, memory, cancel);
         if (start.Length == length)
         {
+            memory.Finish();
             await PassObjectAsync(start, sender);
             return;
         }
 
         await ReadInTimeAsync(token => SkipAsync(stream, length - start.Length, token), cancel);
+        memory.Finish();
         await sender.PassAsync(new(start, new() { MayHaveHeader = true, LeftOutBytes = length - start.Length }), context);
     }
 

@@ -71,7 +71,7 @@ internal sealed class BeatsSession(BeatsEvents events, TimeProvider time, Sessio
     private static bool IsDisconnect(Exception failure) => failure is IOException or ObjectDisposedException;
 
     private ValueTask PassAsync(Stream from, int length, SessionSender sender) =>
-        IsAbandoned ? throw new IOException("The sender has disconnected.") : events.PassAsync(from, length, sender, link.Closed);
+        IsAbandoned ? throw new IOException("The sender has disconnected.") : events.PassAsync(from, length, sender, link);
 
     private async Task<uint> StoreAsync(WindowReader reader)
     {

@@ -28,7 +28,7 @@ internal sealed class ForwardSession(ForwardOptions options, InputContext contex
 
     private static ReadOnlySpan<byte> OwnName => "massif-edge"u8;
 
-    private WaitingMemory.Request Memory => _memory ??= memory.Begin(_sender.Peer.Address);
+    private WaitingMemory.Request Memory => _memory ??= memory.Begin(_sender.Peer.Address, link.Close);
 
     public void Start(SessionSender sender)
     {
@@ -91,6 +91,7 @@ internal sealed class ForwardSession(ForwardOptions options, InputContext contex
             }
 
             _partial?.Dispose();
+            _memory?.Finish();
             if (_nonce is not null) Authenticate(rest[..(int)length]);
             else if (ForwardDecoder.Open(rest[..(int)length]) is { } request) await StoreAsync(request);
             rest = _partial is null ? rest[(int)length..] : rest[(int)length..].ToArray();

@@ -25,6 +25,19 @@ internal sealed class RateWatch : IDisposable
         _late.CancelAfter(MinimumRate.Period);
     }
 
+    /// <summary>Cancels the reading, unless it has ended. Thread-safe.</summary>
+    public void Cancel()
+    {
+        try
+        {
+            _late.Cancel();
+        }
+        catch (ObjectDisposedException)
+        {
+            // There is nothing left to cancel.
+        }
+    }
+
     public void Dispose()
     {
         _aborted.Dispose();

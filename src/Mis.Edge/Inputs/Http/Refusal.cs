@@ -53,6 +53,10 @@ internal sealed record Refusal(int Status, string Reason, string Text, int HecCo
     public static Refusal TooLarge(int bytesMax) =>
         new(StatusCodes.Status413PayloadTooLarge, "too_large", $"The request is larger than {bytesMax >> 20} MiB (max_request_mib)", 27);
 
+    /// <summary>Returns the refusal of a request that no retry would help, even while the listener is idle.</summary>
+    public static Refusal NeverFits(int memoryBytes) =>
+        TooLarge(memoryBytes) with { Text = $"The request needs more than {memoryBytes >> 20} MiB to decompress (max_request_mib)" };
+
     public static Refusal Malformed(string text) => new(StatusCodes.Status400BadRequest, "malformed", text, InvalidData);
 
     public static Refusal NotSupported(string text) =>

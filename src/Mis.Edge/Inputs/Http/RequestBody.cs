@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.IO.Compression;
 using System.IO.Pipelines;
+using Massif.Mis.Edge.Inputs.Sockets;
 using Microsoft.AspNetCore.Http;
 using ZstdSharp;
 using ZstdSharp.Unsafe;
@@ -14,6 +15,7 @@ internal static class RequestBody
     private const int ZstdWindowBits = 23; // RFC 9659 section 3: senders use at most 8 MiB.
     private const int SnappyRatioMax = 22; // At best, three bytes of a block copy 64.
     private const int Lz4Bytes = 8 * 1024 * 1024; // The largest block, compressed and decompressed.
+    private const int BufferedBytesMax = 1024 * 1024; // More would not fit beside the largest request and its decompressor.
 
     /// <summary>Returns the unpacked body. It is a new array, because the host keeps parts of it.</summary>
     /// <exception cref="RefusedRequestException">It is too large, broken, or packed in an unknown way.</exception>
@@ -21,13 +23,15 @@ internal static class RequestBody
     {
         var aborted = request.HttpContext.RequestAborted;
         using var rate = new RateWatch(time, aborted);
+        memory.AllowEviction(rate.Cancel);
         try
         {
-            return await ReadAsync(request.BodyReader, request.Headers.ContentEncoding.ToString(), memory, whole: null, rate);
+            var body = await ReadAsync(request.BodyReader, request.Headers.ContentEncoding.ToString(), memory, whole: null, rate);
+            return memory.TryKeep() ? body : throw new RefusedRequestException(Refusal.TooMany);
         }
         catch (OperationCanceledException) when (rate.Token.IsCancellationRequested && !aborted.IsCancellationRequested)
         {
-            throw new RefusedRequestException(Refusal.Slow);
+            throw new RefusedRequestException(memory.TryKeep() ? Refusal.Slow : Refusal.TooMany);
         }
     }
 
@@ -43,13 +47,20 @@ internal static class RequestBody
     private static async Task<ReadOnlyMemory<byte>> ReadAsync(
         PipeReader source, string encoding, BodyMemory.Share memory, ReadOnlyMemory<byte>? whole, RateWatch? rate)
     {
+        PipeReader? resumed = null;
         try
         {
             if (IsSnappy(encoding))
                 return UnpackSnappy((whole ?? await ReadAsync(source.AsStream(leaveOpen: true), memory, rate)).Span, memory);
-            // These decompressors need 8 MiB, which a sender must not occupy while it takes its time.
-            if (whole is null && encoding.ToUpperInvariant() is "LZ4" or "ZSTD")
-                return await UnpackAsync(await ReadAsync(source.AsStream(leaveOpen: true), memory, rate), encoding, memory);
+            // These decompressors need 8 MiB, which a sender gets only after it has sent its whole body or much of it.
+            if (rate is not null && encoding.ToUpperInvariant() is "LZ4" or "ZSTD")
+            {
+                var arriving = source.AsStream(leaveOpen: true);
+                var start = await ReadAsync(arriving, memory, rate, stopAt: BufferedBytesMax);
+                if (start.Length < BufferedBytesMax) return await UnpackAsync(start, encoding, memory);
+                source = resumed = PipeReader.Create(new ResumedStream(start, arriving, rate.Add));
+            }
+
             await using var stream = Unpack(source, encoding, memory, out var packed);
             var body = await ReadAsync(stream, memory, rate);
             return packed is { IsWhole: false } ? throw new InvalidDataException("The data is truncated or has trailing bytes.") : body;
@@ -67,9 +78,13 @@ internal static class RequestBody
                 _ => Refusal.Malformed(failure.Message),
             });
         }
+        finally
+        {
+            if (resumed is not null) await resumed.CompleteAsync(); // Returns its buffers to the pool.
+        }
     }
 
-    private static async Task<ReadOnlyMemory<byte>> ReadAsync(Stream stream, BodyMemory.Share memory, RateWatch? rate)
+    private static async Task<ReadOnlyMemory<byte>> ReadAsync(Stream stream, BodyMemory.Share memory, RateWatch? rate, int? stopAt = null)
     {
         memory.Take(FirstBytes);
         var (bytes, length) = (new byte[FirstBytes], 0);
@@ -80,6 +95,7 @@ internal static class RequestBody
             rate?.Add(count);
             length += count;
             if (length < bytes.Length) continue;
+            if (length >= stopAt) return bytes;
             var limit = memory.RequestBytesMax;
             if (length > limit) throw new RefusedRequestException(Refusal.TooLarge(limit));
             var next = length * 2 < limit ? length * 2 : limit + 1; // The extra byte shows that it is longer.

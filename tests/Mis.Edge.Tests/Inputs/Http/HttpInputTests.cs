@@ -241,6 +241,23 @@ public sealed class HttpInputTests : IAsyncDisposable
     }
 
     [Theory]
+    [InlineData("lz4")]
+    [InlineData("zstd")]
+    public async Task A_large_request_that_hardly_compresses_is_accepted(string encoding)
+    {
+        Start(options => options with { RequestMebibytesMax = 33 }); // This limit leaves the least spare memory.
+        var body = new byte[(32 * 1024 * 1024) + 1024];
+        new Random(1).NextBytes(body);
+        body.AsSpan().Replace((byte)'\n', (byte)' ');
+        body[0] = (byte)'x';
+        "\nlast"u8.CopyTo(body.AsSpan(^5));
+        var packed = Pack(body, encoding);
+        Assert.Equal(200, (await PostAsync("/", packed, encoding)).Status);
+        Assert.Equal("last", _sink.Texts[^1]);
+        Assert.Equal(400, (await PostAsync("/", packed[..3_000_000], encoding)).Status);
+    }
+
+    [Theory]
     [InlineData("snappy", SnappyStream, 200, 4)]
     [InlineData("x-snappy-framed", SnappyStream, 200, 4)]
     [InlineData("snappy", SnappyStream + "fe0200000000" + "0108000085fc936d74776f0a", 200, 5)] // Padding, and an uncompressed chunk.
@@ -320,8 +337,10 @@ public sealed class HttpInputTests : IAsyncDisposable
         var memory = new BodyMemory();
         using var one = memory.Begin(IPAddress.Parse("192.0.2.1"));
         using var other = memory.Begin(IPAddress.Parse("192.0.2.2"));
+        using var again = memory.Begin(one.Sender);
         one.Take(3 * Quarter);
-        Assert.Equal(503, Assert.Throws<RefusedRequestException>(() => one.Take(1)).Refusal.Status);
+        Assert.Equal(503, Assert.Throws<RefusedRequestException>(() => again.Take(1)).Refusal.Status);
+        Assert.Equal(413, Assert.Throws<RefusedRequestException>(() => one.Take(1)).Refusal.Status); // No retry would help.
         other.Take(Quarter);
         Assert.Throws<RefusedRequestException>(() => other.Take(1));
         one.Dispose();

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Collections.Concurrent;
 using System.IO.Pipelines;
 using System.Net;
 using System.Net.Sockets;
@@ -21,7 +22,7 @@ public sealed class ListenerMemoryTests
 
     private readonly FakeTimeProvider _time = new();
     private readonly MessageSink _sink = new();
-    private readonly HashSet<ForwardSession> _closed = [];
+    private readonly ConcurrentBag<ForwardSession> _closed = [];
     private readonly WaitingMemory _memory;
 
     public ListenerMemoryTests() => _memory = new(requestMebibytesMax: 8, _time); // 64 MiB in all.
@@ -46,21 +47,68 @@ public sealed class ListenerMemoryTests
     }
 
     [Fact]
+    public async Task Forward_senders_that_fill_the_memory_yield_to_another_address()
+    {
+        FillWithUnfinishedRequests();
+        var honest = Connect(host: 3);
+        var sending = SendAsync(honest, Request(2 * Mebibyte));
+        Assert.False(sending.IsCompleted);
+        await PassUntilAsync(() => sending.IsCompleted);
+        await sending;
+        Assert.Single(_sink.Messages);
+        Assert.NotEmpty(_closed);
+        Assert.DoesNotContain(honest, _closed);
+    }
+
+    [Fact]
+    public Task No_Forward_sender_is_evicted_while_the_edge_holds_up_the_memory() => Task.Run(() =>
+    {
+        // Without a synchronization context, each retry runs within the step of the clock.
+        _sink.Taken = new TaskCompletionSource().Task;
+        var request = Request(7 * Mebibyte);
+        for (var i = 0; i < 16; i++) _ = SendAsync(Connect(host: i % 2), request);
+        var stored = _sink.Messages.Count;
+        _ = SendAsync(Connect(host: 3), Request(4 * Mebibyte));
+        for (var retry = 0; retry < 40; retry++) _time.Advance(TimeSpan.FromMilliseconds(250));
+        Assert.Empty(_closed);
+        Assert.Equal(stored, _sink.Messages.Count);
+    });
+
+    [Fact]
+    public async Task HTTP_senders_that_fill_the_memory_yield_to_another_address()
+    {
+        var bodies = new BodyMemory(requestMebibytesMax: 8);
+        var hoarding = Enumerable.Range(0, 300).Select(i => ReadAsync(host: i % 2, 200_000, isWhole: false)).ToList();
+        Assert.InRange(bodies.Used, bodies.BytesMax - Mebibyte, bodies.BytesMax);
+        hoarding.RemoveAll(request => request.IsCompleted);
+
+        Assert.Equal(3 * Mebibyte, await ReadAsync(host: 3, 3 * Mebibyte, isWhole: true));
+
+        Assert.InRange(bodies.Used, bodies.BytesMax - (7 * Mebibyte), bodies.BytesMax);
+        var evicted = await Task.WhenAny(hoarding).WaitAsync(Wait.Hang);
+        Assert.Equal(Refusal.TooMany, (await Assert.ThrowsAsync<RefusedRequestException>(() => evicted)).Refusal);
+
+        async Task<int> ReadAsync(int host, int length, bool isWhole)
+        {
+            using var share = bodies.Begin(new([192, 0, 2, (byte)host]));
+            var rest = isWhole ? Stream.Null : new Pipe().Reader.AsStream();
+            var request = new DefaultHttpContext { Request = { Body = new ResumedStream(new byte[length], rest, _ => { }) } }.Request;
+            return (await RequestBody.ReadAsync(request, share, _time)).Length;
+        }
+    }
+
+    [Fact]
     public async Task Forward_requests_that_fill_the_memory_together_all_complete()
     {
         var request = Request(7 * Mebibyte);
-        var sessions = Enumerable.Range(0, 24).Select(Connect).ToList();
+        var sessions = Enumerable.Range(0, 24).Select(_ => Connect(host: 1)).ToList();
         var starts = sessions.ConvertAll(session => SendAsync(session, request.AsMemory(0, 3 * Mebibyte)));
         var all = Task.WhenAll(sessions.Select(async (session, i) =>
         {
             await starts[i];
             await SendAsync(session, request.AsMemory(3 * Mebibyte));
         }));
-        await Wait.UntilAsync(() =>
-        {
-            _time.Advance(TimeSpan.FromMilliseconds(250));
-            return all.IsCompleted;
-        });
+        await PassUntilAsync(() => all.IsCompleted);
         Assert.Equal((24, 0), (_sink.Messages.Count, _memory.Used));
     }
 
@@ -148,6 +196,22 @@ public sealed class ListenerMemoryTests
     {
         for (var at = 0; at < bytes.Length; at += ReadBytes)
             Assert.Null(await session.TookAsync(bytes.Slice(at, Math.Min(ReadBytes, bytes.Length - at))));
+    }
+
+    private Task PassUntilAsync(Func<bool> isDone) => Wait.UntilAsync(() =>
+    {
+        _time.Advance(TimeSpan.FromMilliseconds(250));
+        return isDone();
+    });
+
+    /// <summary>Two addresses take the shared memory and the spare area. Small requests fill what the large ones leave.</summary>
+    private void FillWithUnfinishedRequests()
+    {
+        foreach (var length in new[] { 6 * Mebibyte, Mebibyte / 2 })
+        {
+            byte[] unfinished = [.. Announce(7 * Mebibyte), .. new byte[length]];
+            for (var i = 0; i < 12; i++) _ = SendAsync(Connect(host: i % 2), unfinished);
+        }
     }
 
     private ForwardSession Connect(int host)
