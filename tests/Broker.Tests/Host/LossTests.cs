@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Contracts;
+using Massif.Reb.Protocol;
 using static Massif.Broker.Tests.Host.TestBroker;
 
 namespace Massif.Broker.Tests.Host;
@@ -70,6 +71,25 @@ public sealed class LossTests
         var lost = 301 - payloads.Count;
         Assert.Equal(Notice(overflow: lost), payloads[0]);
         Assert.Equal(Enumerable.Range(lost, 300 - lost), payloads[1..].Select(text => int.Parse(text, CultureInfo.InvariantCulture)));
+    }
+
+    [Theory]
+    [InlineData(0, StreamClass.Bulk, false)]
+    [InlineData(5, StreamClass.Bulk, true)]
+    [InlineData(0, StreamClass.Urgent, true)]
+    public void A_flood_displaces_no_message_if_it_has_a_rate_limit_or_another_class(int rate, StreamClass quiet, bool isKept)
+    {
+        _broker.Options.Clients["pub"] = new(ConnectionsMax: 1, MessagesPerSecond: rate);
+        _broker.Order(BundleOf("b", ["quiet"]), quiet);
+        var flooder = _broker.Connect("pub");
+        for (var i = 0; i < 200; i++)
+        {
+            flooder.Publish("a", new('x', 100_000));
+            _broker.Store();
+        }
+
+        _broker.Pass(1);
+        Assert.Equal(isKept, _broker.Connect("sub", "s").Payloads.Contains("quiet"));
     }
 
     [Fact]

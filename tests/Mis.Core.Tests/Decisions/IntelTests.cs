@@ -116,6 +116,15 @@ public sealed class IntelTests
     }
 
     [Fact]
+    public void An_analyst_can_remove_the_lists_with_which_another_user_has_filled_the_store()
+    {
+        for (var i = 0; i < IntelEdit.ListsMax; i++) Assert.Null(Submit(Edit($"list-{i}", Bad)));
+        Assert.Equal(RejectionCodes.Invalid, Submit(Edit("own", Good), "guest"));
+        Assert.Null(Submit(Edit("list-0", Bad) with { Records = null }, "guest"));
+        Assert.Null(Submit(Edit("own", Good), "guest"));
+    }
+
+    [Fact]
     public void A_rule_names_only_lists_that_exist()
     {
         Assert.Equal(RejectionCodes.Invalid, SetRules(Rule("one", "source.ip listed_in bad")));

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Security.Cryptography;
 using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
@@ -39,6 +40,19 @@ public sealed class PipelineHostTests : IDisposable
         host.Step(new(EdgeInputKind.Lost, InputNumber: 0, Count: 17), _now);
         host.Flush(_now);
         Assert.Equal(["edge started", "listener udp lost 17 messages before they could be read", "edge stopped"], Messages(host));
+    }
+
+    [Theory]
+    [InlineData("log.source.address", true)]
+    [InlineData("process.name", false)]
+    public void A_limit_per_address_keeps_a_flood_from_filling_the_spool(string key, bool hasRoom)
+    {
+        var host = Open($"pipeline:\n  - limit: {{events: 100, seconds: 60, key: [{key}]}}", spoolLimit: 256 * 1024);
+        for (var i = 0; i < 2_000; i++) Datagram(host, RandomNumberGenerator.GetHexString(500), app: $"app{i}-");
+        host.Step(new(EdgeInputKind.Datagram, Bytes: "quiet"u8.ToArray(), Peer: new(IPAddress.Parse("192.0.2.1"), 514)), _now);
+        Pass(host, 100);
+        Assert.Equal(hasRoom, host.Accepts);
+        if (hasRoom) Assert.Contains("quiet", Messages(host));
     }
 
     [Fact]
@@ -153,15 +167,15 @@ public sealed class PipelineHostTests : IDisposable
         _test.Dispose();
     }
 
-    private EdgeHost Open(string pipeline)
+    private EdgeHost Open(string pipeline, long spoolLimit = 1 << 30)
     {
         var errors = new ConfigErrors();
         var steps = TestPipeline.Read(pipeline, errors);
         SyslogUdpOptions[] inputs = [new("udp", Peer), new("other", Peer)];
-        var options = new EdgeOptions(inputs, 1 << 30, 5, 5) { Pipeline = steps };
+        var options = new EdgeOptions(inputs, spoolLimit, 5, 5) { Pipeline = steps };
         Assert.Empty(errors.Items);
         var parts = new SourceParts(
-            _domain, TestDomain.Index("edge1"), 0, _keys, _links, _disk, 1 << 30, 5, Guid.Empty, () => 4711, new());
+            _domain, TestDomain.Index("edge1"), 0, _keys, _links, _disk, spoolLimit, 5, Guid.Empty, () => 4711, new());
         var host = new EdgeHost(options, parts, _now);
         host.Step(new(EdgeInputKind.Bus, HostInput.OfLinkUp(TestDomain.Index("core1"))), _now);
         return host;

@@ -63,7 +63,7 @@ public sealed class ListenerMemoryTests
     [Fact]
     public Task No_Forward_sender_is_evicted_while_the_edge_holds_up_the_memory() => Task.Run(() =>
     {
-        // Without a synchronization context, each retry runs within the step of the clock.
+        // Without a synchronization context, each retry runs while the clock advances.
         _sink.Taken = new TaskCompletionSource().Task;
         var request = Request(7 * Mebibyte);
         for (var i = 0; i < 16; i++) _ = SendAsync(Connect(host: i % 2), request);
