@@ -60,6 +60,12 @@ internal static class ArchiveCommand
     {
         var directory = new Argument<string>("DIR") { Description = "A new or empty directory, or an earlier backup of this domain." };
         var verify = new Option<bool>("--verify") { Description = "Also verify the existing blocks, and replace damaged ones." };
+        var from = new Option<string?>("--from")
+        {
+            Description = "Take what no core has from this backup of the domain.",
+            HelpName = "BACKUP",
+        };
+        var identity = DomainBackupCommands.IdentityOption();
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var command = new Command(
             "backup",
@@ -69,21 +75,40 @@ internal static class ArchiveCommand
             "Exit status:\n0: The backup has every searchable event.\n1: It is incomplete, or the directory cannot be used.\n" +
             "2: Invalid arguments or configuration.")
         {
-            directory, verify, json,
+            directory, verify, from, identity, json,
         };
-        command.Bind((parse, session, cancel) => BackUpAsync(
-            session, Path.GetFullPath(parse.GetValue(directory)!), parse.GetValue(verify), parse.GetValue(json), cancel));
+        command.Bind((parse, session, cancel) =>
+        {
+            var fallback = OpenEvents(session, parse.GetValue(from), parse.GetValue(identity));
+            var path = Path.GetFullPath(parse.GetValue(directory)!);
+            return BackUpAsync(session, path, fallback, parse.GetValue(verify), parse.GetValue(json), cancel);
+        });
         return command.WithExamples("massif archive backup /mnt/backup/massif", "massif archive backup /mnt/backup/massif --verify");
     }
 
-    private static async Task BackUpAsync(DomainSession session, string directory, bool verifies, bool json, CancellationToken cancel)
+    private static BackupEvents? OpenEvents(DomainSession session, string? backup, string? identityFile)
+    {
+        if (backup is null) return identityFile is null ? null : throw Failure.Invalid("--identity requires --from.");
+        try
+        {
+            return new(new(backup, identityFile, session.Domain, skipsDamaged: true));
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw Failure.NotDone($"{backup} cannot be read: {failure.Message.TrimEnd('.')}.");
+        }
+    }
+
+    private static async Task BackUpAsync(
+        DomainSession session, string directory, BackupEvents? fallback, bool verifies, bool json, CancellationToken cancel)
     {
         if (!session.Domain.Has(Feature.ColumnarArchive)) throw Fail(Feature.ColumnarArchive.UpgradeMessage("this requires"));
         if (session.Client.IsRestricted) throw Fail("this requires access to all channels");
         using var client = session.Connect();
         try
         {
-            var result = await new ArchiveBackup(client, session.Domain, session.Say).RunAsync(directory, verifies, cancel);
+            var backup = fallback?.CreateArchiveBackup(client, session.Domain, session.Say) ?? new(client, session.Domain, session.Say);
+            var result = await backup.RunAsync(directory, verifies, cancel);
             var summary = string.Create(
                 CultureInfo.InvariantCulture,
                 $"Copied {result.Copied:N0} events. {directory} has {result.Events:N0} events in {result.Bytes / 1048576.0:N1} MiB.");

@@ -25,6 +25,9 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
     private const int Days = 300; // Nothing expires, but this limits a file to a month.
     private const int ChannelsMax = 64;
 
+    /// <summary>Gets the function that returns a source of what no core has, given the origin of the ledger.</summary>
+    internal Func<string, CopySource>? OpenFallback { get; init; }
+
     /// <summary>Copies what a directory lacks.</summary>
     /// <param name="directory">A backup of this domain, or a directory that is empty or does not exist.</param>
     /// <param name="verifies">Whether to verify the existing blocks first, and replace damaged ones.</param>
@@ -57,7 +60,9 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         if (last >= archive.Next) archive.SkipTo(last + 1);
         var writeOffs = await ReadWriteOffsAsync(cancel);
         archive.SetWriteOffs(WriteOffSpans.Of(writeOffs));
-        var copied = await Task.Run(() => Fill(archive, new(() => reader), verifies, cancel), cancel);
+        List<CopySource> sources = [.. CopySource.OfCores(client, domain)];
+        if (OpenFallback is not null) sources.Add(OpenFallback(checkpoint.Head.Origin));
+        var copied = await Task.Run(() => Fill(archive, sources, new(() => reader), verifies, cancel), cancel);
         var lacksNothing = !archive.View.HasGaps && archive.Repair.CountDamaged(TimeProvider.System.GetUtcNow()) == 0
             && Reaches("") && manifest.Channels.All(Reaches);
         archive.SetWriteOffs([]); // Whoever reads the manifest later does not know them.
@@ -133,13 +138,13 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         }
     }
 
-    private long Fill(EventArchive archive, SealCheck seals, bool verifies, CancellationToken cancel)
+    private long Fill(EventArchive archive, List<CopySource> sources, SealCheck seals, bool verifies, CancellationToken cancel)
     {
         var scrubber = new ArchiveScrubber(archive, seals, (block, reason) => warn($"WARNING: {block} failed verification: {reason}"));
         if (verifies) scrubber.Begin();
         while (scrubber.IsBusy) scrubber.Step(cancel);
         var fetcher = new CopyFetcher(
-            [.. CopySource.OfCores(client, domain)], domain.Quorums.Faults, seals,
+            sources, domain.Quorums.Faults, seals,
             (core, reason) => warn($"WARNING: rejected a copy from {core}: {reason}."));
         if (domain.Quorums.Faults > 0) archive.Repair.MarkSingleCore(fetcher.ReadHistory(cancel));
         var copied = 0L;
