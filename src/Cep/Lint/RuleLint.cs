@@ -38,10 +38,15 @@ public static class RuleLint
     private static IEnumerable<FieldClaim> Equalities(Claim claim) => claim.Tests.Where(test => test.Operator == FieldClaim.Equality)
         .SelectMany(test => test.Values.Select(value => test with { Values = [value] }));
 
-    private static string? OfExpression(FieldClaim test) =>
-        test.Operator == "matches" && Pattern.Compile(test.Values[0].Text, out _) is { StepsPerChar: > RuleBudget.MaxRuleSteps }
+    private static string? OfExpression(FieldClaim test)
+    {
+        if (test.Operator != "matches") return null;
+        var expression = test.Values[0].Text;
+        if (PosixClasses.WarningFor(expression) is { } warning) return warning;
+        return Pattern.Compile(expression, out _) is { StepsPerChar: > RuleBudget.MaxRuleSteps }
             ? $"{test} takes more steps per byte than a rule may, so it cannot match a long text. Repeat less, or use like."
             : null;
+    }
 
     private static string? OfValue(FieldClaim test)
     {

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Massif.Cep;
+using Massif.Cep.Lint;
 using Massif.Events;
 
 namespace Massif.Client.Queries;
@@ -13,6 +14,7 @@ internal static class EmptyResultHints
     /// <summary>Returns the hints for the parts of a valid query.</summary>
     public static IEnumerable<string> For(string query, IEnumerable<TypedWord> words)
     {
+        if (PosixClasses.WarningFor(query) is { } posix) yield return posix;
         TypedWord? value = null;
         foreach (var word in words)
         {

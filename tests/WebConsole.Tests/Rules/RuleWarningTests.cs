@@ -124,6 +124,15 @@ public sealed class RuleWarningTests
         StringComparison.Ordinal);
 
     [Fact]
+    public void A_class_of_grep_is_explained_in_a_rule_and_in_a_search()
+    {
+        const string Where = "message matches \"port [[:digit:]]{5}\"";
+        const string Advice = "POSIX classes are not supported. Write [0-9] instead of [[:digit:]].";
+        Assert.Equal([Advice], Warnings(Where, "threshold: 1"));
+        Assert.Contains(Advice, Client.Queries.TypedQuery.Parse(Where, new("", null)).HintsIfEmpty);
+    }
+
+    [Fact]
     public void The_template_counts_an_attempt_once()
     {
         const string Start = "Dec  1 10:00:00 web-1 sshd[810]: ";
