@@ -60,7 +60,7 @@ foreach (var step in steps)
 directory.Delete(recursive: true);
 File.WriteAllLines(Path.Combine(output, "configuration-keys.tsv"), lines);
 
-async Task<bool> ExploreAsync(string file, string template, IEnumerable<string> words)
+async Task<bool> ExploreAsync(string file, string template, IEnumerable<string> words, params string[] enclosing)
 {
     if (await ConfigProbe.UnknownKeysAsync(directory.FullName, file, template, []) is not []) return false;
     var section = template[(template.LastIndexOf('{') + 1)..];
@@ -76,11 +76,13 @@ async Task<bool> ExploreAsync(string file, string template, IEnumerable<string> 
         keys.RemoveAll(unknown.Contains);
     }
 
-    lines.Add($"{file}\t{template}\t{string.Join(' ', keys)}");
+    var accepted = string.Join(' ', keys);
+    lines.Add($"{file}\t{template}\t{accepted}");
+    if (enclosing.Contains(accepted)) return true; // A section that can contain itself would be explored without end.
     foreach (var key in keys)
     {
-        if (!await ExploreAsync(file, template.Replace("@", $"{key}: {{@}}"), candidates))
-            await ExploreAsync(file, template.Replace("@", $"{key}: [{{@}}]"), candidates);
+        if (!await ExploreAsync(file, template.Replace("@", $"{key}: {{@}}"), candidates, [.. enclosing, accepted]))
+            await ExploreAsync(file, template.Replace("@", $"{key}: [{{@}}]"), candidates, [.. enclosing, accepted]);
     }
 
     return true;
