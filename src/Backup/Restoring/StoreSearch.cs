@@ -52,7 +52,7 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
 
     private static BackupException TooMany() => new(Invariant($"more than {MaxObjects:N0} objects are newer than the backup"));
 
-    // A directory that is not mounted looks like a store in which nothing is newer.
+    // A wrong prefix looks like a store in which nothing is newer.
     private void RequireNotEmpty(long names)
     {
         if (names == 0 && backup.Manifest.PartsOf(Part.Cold).Any())
@@ -63,7 +63,7 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
     {
         try
         {
-            using var store = ColdStores.Open(settings);
+            using var store = ColdStores.Existing(ColdStores.Open(settings));
             var keys = options.ColdKeysWith(backup);
             var inventory = new ColdInventory(new(store, () => keys) { Domain = session.Domain.Name })
             {

@@ -55,6 +55,10 @@ internal sealed class ColdStoreOptions
             if (TextOf(_token) is not null && TextOf(_accessKey) is null)
                 result.AddError("--session-token-file requires --access-key-file.");
 
+            Option[] access = [_endpoint, _region, _pathStyle, _ca, _accessKey];
+            if (TextOf(_store) is null && Array.Find(access, option => result.GetResult(option) is { Implicit: false }) is { } unused)
+                result.AddError($"{unused.Name} requires --store.");
+
             string? TextOf(Option option) => result.GetResult(option)?.Tokens is [.., var last] ? last.Value : null;
         });
     }

@@ -35,6 +35,9 @@ public sealed class DirectoryStore(string path) : IColdStore
     /// <summary>Gets the time limit of a call, to which the time for its bytes is added.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>Makes it an outage if the store does not exist, rather than an empty store.</summary>
+    public void RequireExisting() => _wasSeen = true;
+
     /// <inheritdoc />
     public Task<StoredObject> CreateAsync(string name, Stream seekableContent, DateTimeOffset? lockUntil, CancellationToken cancel) =>
         RunAsync(seekableContent.Length, abandoned =>

@@ -41,7 +41,7 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
         if (_scan?.Id != call.Request.Id)
         {
             _scan?.End();
-            var options = service!.CreateOptions() ?? throw NoColdTier;
+            var options = OpenStore();
             var keys = Encoding.ASCII.GetString(body.Span).Split('\n').ToHashSet();
             var inventory = new ColdInventory(options)
             {
@@ -70,6 +70,12 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
         var copy = ArchiveCopy.Read(body, span) ?? throw new InvalidDataException("the body is malformed");
         var seals = new SealCheck(ledger!.ReadChecked);
         return new([await CreateAdopter().AddSealedAsync(span with { First = copy.First }, copy, seals, cancel)]);
+    }
+
+    private ColdOptions OpenStore()
+    {
+        var options = service?.CreateOptions() ?? throw NoColdTier;
+        return options with { Store = ColdStores.Existing(options.Store) };
     }
 
     private ColdAdopter CreateAdopter()
