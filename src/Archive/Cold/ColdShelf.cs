@@ -19,12 +19,10 @@ public sealed class ColdShelf(ColdOptions options, int days, string? verifiedFil
     /// <summary>The largest file in bytes.</summary>
     public const int MaxBytes = 32 * 1024 * 1024;
 
-    private const int SharedCopies = 4;
-
     private static readonly TimeSpan LockMargin = TimeSpan.FromHours(1);
 
     private readonly ColdReader _reader = new(options) { Verified = new(verifiedFile) };
-    private readonly int _ownCopy = RandomNumberGenerator.GetInt32(SharedCopies, int.MaxValue / 2);
+    private readonly CopyNumbers _copies = new(ColdOptions.UnpredictableBelow(long.MaxValue));
     private volatile bool _enforcesLocks;
 
     /// <summary>Gets what <see cref="SweepAsync"/> has done.</summary>
@@ -46,7 +44,7 @@ public sealed class ColdShelf(ColdOptions options, int days, string? verifiedFil
         if (options.ObjectLock && !_enforcesLocks && await Store.TestLockAsync(cancel) is { } error)
             throw new ColdStoreException($"Object Lock does not work: {error}");
         _enforcesLocks = true;
-        foreach (var copy in Enumerable.Range(0, SharedCopies).Append(_ownCopy + (int)(now.Ticks / TimeSpan.TicksPerHour)))
+        foreach (var copy in _copies.For(id.Hash, now))
         {
             using var stream = new MemoryStream(bytes);
             var name = NameOf(key, id, copy);

@@ -15,12 +15,8 @@ internal enum ColdDepth
 /// <param name="daysOf">Returns the retention of a channel.</param>
 internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
 {
-    private const int SharedCopies = 4;
-
     internal static readonly TimeSpan LockMargin = TimeSpan.FromHours(1);
 
-    // A faulty core can take all names that it can predict. This one changes hourly, which bounds the garbage in a broken store.
-    private readonly int _ownCopy = SharedCopies + (int)reader.RandomBelow(int.MaxValue / 2);
     private volatile bool _enforcesLocks;
 
     /// <summary>Gets whether a test has shown that the store enforces Object Lock.</summary>
@@ -29,6 +25,9 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     /// <summary>Gets what <see cref="SweepAsync"/> has done.</summary>
     public SweepCounts Swept { get; init; } = new();
 
+    /// <summary>Gets what chooses the names of its uploads.</summary>
+    public CopyNumbers Copies { get; } = new(reader.RandomBelow(long.MaxValue));
+
     private IColdStore Store => reader.Options.Store;
 
     /// <summary>Returns an object with some blocks that has been read back completely. Another core may have uploaded it.</summary>
@@ -36,8 +35,8 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     {
         using var content = new ObjectStream(blocks, reader.Keys[0], reader.Options.Domain);
         await RequireLocksAsync(cancel);
-        var (damage, own) = ("", _ownCopy + (int)(now.Ticks / TimeSpan.TicksPerHour));
-        foreach (var copy in Enumerable.Range(0, SharedCopies).Append(own).Select(content.Entry.AsCopy))
+        var damage = "";
+        foreach (var copy in Copies.For(content.Entry.Stem, now).Select(content.Entry.AsCopy))
         {
             content.Position = 0;
             var stored = await Store.FindAsync(copy.Name, null, cancel)
@@ -53,7 +52,8 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     public async Task<ColdObject?> LocateAsync(ColdObject known, ColdDepth depth, DateTimeOffset now, CancellationToken cancel)
     {
         // A faulty core can take the shared names, and hide a locked version behind another one or a delete marker.
-        var usual = Enumerable.Range(0, SharedCopies).Select(known.AsCopy).Prepend(known).Distinct().Select(one => (one.Name, one.Version));
+        var usual = Enumerable.Range(0, CopyNumbers.Shared).Select(known.AsCopy).Prepend(known).Distinct()
+            .Select(one => (one.Name, one.Version));
         var listed = Store.ListVersionsAsync(known.Stem, cancel)
             .Where(one => ColdObject.ParseName(one.Name) is not null && !ColdSignature.IsName(one.Name));
         await foreach (var (name, version) in usual.ToAsyncEnumerable().Concat(listed))

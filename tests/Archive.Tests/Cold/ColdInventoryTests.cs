@@ -109,6 +109,32 @@ public sealed class ColdInventoryTests : IDisposable
     }
 
     [Fact]
+    public async Task A_core_that_has_read_a_signature_cannot_take_all_its_names()
+    {
+        Offload(_core, signs: true);
+        var entry = _core.Objects[0];
+        var signature = _core.Tier.Signatures.Sign!(entry.Unplaced(), default);
+        for (var attempt = 0; attempt < 100; attempt++) _store.Objects[signature.NameAt(attempt)] = [1];
+        _core.Tier.Signatures.Store(entry, _core.Now, default);
+        Assert.Equal([signature], (await ScanAsync(new(Options()))).Single(one => one.Name == entry.Name).Signatures);
+    }
+
+    [Fact]
+    public void The_last_name_of_one_object_does_not_reveal_that_of_the_next()
+    {
+        using var faulty = new ColdCore(new());
+        Offload(faulty, signs: false);
+        var entries = faulty.Objects;
+        foreach (var entry in entries)
+        {
+            for (var copy = 0; copy < CopyNumbers.Shared; copy++) _store.Objects[entry.AsCopy(copy).Name] = [1];
+        }
+
+        Offload(_core, signs: false);
+        Assert.Equal(entries.Count, _core.Objects.Select(entry => entry.Name[entry.Stem.Length..]).Distinct().Count());
+    }
+
+    [Fact]
     public async Task An_outage_is_not_taken_for_damage()
     {
         Offload(_core, signs: false);

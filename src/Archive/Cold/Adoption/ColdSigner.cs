@@ -40,7 +40,9 @@ public sealed class ColdSigner
     {
         if (Sign is not { } sign) return;
         var signature = sign(entry.Unplaced(), cancel);
-        new SignatureFiles(_reader).WriteAsync(signature, _writer.LockOf(entry, now), cancel).GetAwaiter().GetResult();
+        var lockUntil = _writer.LockOf(entry, now);
+        new SignatureFiles(_reader).WriteAsync(signature, _writer.Copies.For(signature.Value, now), lockUntil, cancel)
+            .GetAwaiter().GetResult();
     }
 
     /// <summary>Signs some of the objects from a time without signatures. Returns whether there may be more.</summary>
