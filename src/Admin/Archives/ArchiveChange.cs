@@ -1,15 +1,7 @@
-using System.Text;
 using Massif.Client;
-using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.Admin;
-
-/// <summary>What one core expects from a change.</summary>
-/// <param name="Core">The core.</param>
-/// <param name="Preview">Its own word; null if it is unknown.</param>
-/// <param name="Error">Why it is unknown.</param>
-internal sealed record CorePreview(string Core, ArchivePreview? Preview, string? Error);
 
 /// <summary>A change of the section <c>archive</c> that is not signed yet.</summary>
 /// <param name="Archive">The new section.</param>
@@ -26,32 +18,7 @@ internal sealed record ArchivePlan(
 /// <param name="force">Whether up to f cores may be unable to use a new store, and its older objects may be deleted.</param>
 internal sealed class ArchiveChange(DomainSession session, ArchiveEdit edit, bool force)
 {
-    // After an earlier change, the cores reopen their archives within seconds.
-    private static readonly TimeSpan OpenTimeout = TimeSpan.FromSeconds(5), Interval = TimeSpan.FromMilliseconds(250);
-
     private int Faults => session.Domain.Quorums.Faults;
-
-    /// <summary>Has every core try a description, which changes nothing.</summary>
-    public static async Task<IReadOnlyList<CorePreview>> PreviewAsync(
-        DomainSession session, DomainDescription next, CancellationToken cancel)
-    {
-        var client = new BackupClient(session.Cores);
-        var text = Encoding.UTF8.GetBytes(DomainText.Of(next));
-        var began = TimeProvider.System.GetTimestamp();
-        return await Task.WhenAll(session.Domain.Replicas.Select(async core =>
-        {
-            var response = await client.PostAsync(core.Id, ColdApi.Preview.Path, text, cancel);
-            while (response.IsTransient && TimeProvider.System.GetElapsedTime(began) < OpenTimeout)
-            {
-                await Task.Delay(Interval, cancel);
-                response = await client.PostAsync(core.Id, ColdApi.Preview.Path, text, cancel);
-            }
-
-            return response.As<ArchivePreview>() is { } preview && preview.Keeps?.HasValidDays() != false
-                ? new CorePreview(core.Id, preview, null)
-                : new CorePreview(core.Id, null, response.Error ?? "its response is malformed");
-        }));
-    }
 
     /// <summary>Works out the new section, and what it means for each core.</summary>
     public async Task<ArchivePlan> PlanAsync(CancellationToken cancel)
@@ -68,7 +35,8 @@ internal sealed class ArchiveChange(DomainSession session, ArchiveEdit edit, boo
 
         // The first note is about the retention that the user has just replaced.
         var notes = adoption?.Notes.Skip(setsAllDays ? 1 : 0) ?? [];
-        return new(archive, archive != domain.Archive, next.ArchiveShortened, [.. notes], await PreviewAsync(session, next, cancel));
+        var cores = await ArchiveTrial.PreviewAsync(session, next, cancel);
+        return new(archive, archive != domain.Archive, next.ArchiveShortened, [.. notes], cores);
     }
 
     /// <summary>Gives the cores the keys and signs the change, or writes a proposal if it needs approval.</summary>
@@ -85,29 +53,9 @@ internal sealed class ArchiveChange(DomainSession session, ArchiveEdit edit, boo
             return new("The domain already has these settings." + (edit.Secrets().Count > 0 ? " The cores were given the keys." : ""));
         }
 
-        RequireUsable(plan);
+        ArchiveTrial.RequireUsable(session, plan.Archive, plan.Cores, force);
         var change = new DomainChange(session, yes) { BeforeSigning = GiveKeysAsync, IsQuiet = isQuiet };
         return await change.RunAsync(DomainEdit.Keep(session.Domain, plan.Archive), [], "", cancel);
-    }
-
-    private void RequireUsable(ArchivePlan plan)
-    {
-        var silent = plan.Cores.Where(core => core.Preview is null).ToList();
-        if (plan.Cores.Count - silent.Count <= Faults)
-            throw Failure.NotDone("Nothing was changed: too few cores have said what the change means for them. See: massif status");
-        if (!force && plan.Cores.Any(core => core.Preview?.Uncataloged is not null))
-        {
-            throw Failure.NotDone("Nothing was changed: the store has history of this domain that is older than the retention. "
-                + "Raise --days to keep it, or add --force to delete it.");
-        }
-
-        var isNewStore = plan.Archive.Cold is { } store && store.Location() != session.Domain.Archive?.Cold?.Location();
-        var failing = plan.Cores.Where(core => core.Preview is null ? isNewStore : core.Preview.StoreError is not null).ToList();
-        if (failing.Count == 0 || (force && failing.Count <= Faults)) return;
-        throw Failure.NotDone(
-            $"Nothing was changed: {string.Join(", ", failing.Select(core => core.Core))} did not confirm access to the store. "
-            + "Credentials and mounts belong on each machine; see docs/operate/cold-tier.md."
-            + (failing.Count <= Faults ? " To continue without that, add --force." : ""));
     }
 
     // Before the signature, so that no description names a key that only this machine has.

@@ -17,7 +17,7 @@ internal static class ArchiveUpgrade
         if (adoption.Archive.Cold is null) return (next, adoption.Notes);
 
         // Only a warning, because one faulty core must not be able to prevent an upgrade.
-        var warnings = from core in await ArchiveChange.PreviewAsync(session, next, cancel)
+        var warnings = from core in await ArchiveTrial.PreviewAsync(session, next, cancel)
                        where core.Preview?.StoreError is not null
                        select $"Warning: the events of {core.Core} stay local until it can use the store: {core.Preview!.StoreError}";
         return (next, [.. adoption.Notes, .. warnings]);

@@ -66,7 +66,7 @@ internal static class ProposalSubmission
         var (next, errors) = NextDomain.Read(before, proposal);
         if (next is null) throw Failure.NotDone($"The proposal cannot be submitted: {string.Join("; ", errors)}");
         await KeyHandover.CheckAsync(session, next, cancel);
-        if (next.RestartState is null && !force) await RequireNoLossAsync(session, next, cancel);
+        if (next.RestartState is null && !force) await RequireNoLossAsync(session, proposal, next, cancel);
         await EvidenceGuard.CheckAsync(session, next, cancel);
         var isOwn = session.Directory.Resume(proposal);
         if (next.RestartState is null)
@@ -98,11 +98,13 @@ internal static class ProposalSubmission
         ]);
     }
 
-    /// <summary>Repeats the checks of <c>domain remove</c> and <c>domain replace</c>, because days may have passed.</summary>
-    private static async Task RequireNoLossAsync(DomainSession session, DomainDescription next, CancellationToken cancel)
+    /// <summary>Repeats the checks of a removal, a replacement and a new store, because days may have passed.</summary>
+    private static async Task RequireNoLossAsync(
+        DomainSession session, SignedText proposal, DomainDescription next, CancellationToken cancel)
     {
         try
         {
+            await ArchiveTrial.RequireStoreAsync(session, proposal, next, cancel);
             foreach (var node in session.Domain.Members.Where(node => !NextDomain.IsSame(node, next[node.Index])).ToList())
             {
                 if (node.Role == NodeRole.Core)

@@ -48,6 +48,7 @@ internal static class ArchiveSettingLines
         }
 
         if (preview.StoreError is { } error) yield return $"cannot use the store: {error}";
+        if (preview.IsStoreUntried) yield return "tries the store when the proposal is submitted";
         if (preview.Expired is { } expired) yield return $"will delete {Describe(expired)}";
         else if (plan.Shortened.Count > 0) yield return "no event expires at once";
         if (preview.Uncataloged is { } old)

@@ -14,6 +14,9 @@ public sealed record ArchivePreview
     /// <summary>Gets why it cannot write, read or lock objects in the domain's store. Absent if it can, or would not use it.</summary>
     public string? StoreError { get; init; }
 
+    /// <summary>Gets whether it has not contacted a new store, because the description lacks the required approvals.</summary>
+    public bool IsStoreUntried { get; init; }
+
     /// <summary>Gets what the shorter retention would delete. Absent if nothing.</summary>
     public ArchiveLoss? Expired { get; init; }
 

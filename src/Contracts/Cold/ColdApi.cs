@@ -72,7 +72,8 @@ public static class ColdApi
     public static ApiEndpoint<Empty, ArchivePreview> Preview { get; } =
         new("previewArchive", "/v1/archive/preview", "Try a description's retention and cold store")
         {
-            Description = "The core deletes nothing. It writes and deletes a test object in a store that is new to it.",
+            Description = "The core deletes nothing. It writes and deletes a test object in a store that is new to it; under an approval "
+                + "rule, only if the description has all signatures.",
             Body = "The text of the description.",
             Errors = [400],
             RequiresAdmin = true,

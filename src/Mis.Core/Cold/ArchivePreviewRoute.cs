@@ -31,7 +31,7 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
 
         try
         {
-            await api.SendJsonAsync(call.Context, await PreviewAsync(next, timeout.Token), timeout.Token);
+            await api.SendJsonAsync(call.Context, await PreviewAsync(next, body.GetValueOrDefault(), timeout.Token), timeout.Token);
         }
         catch (IOException failure) when (!call.Context.Response.HasStarted)
         {
@@ -86,7 +86,14 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
         }
     }
 
-    private async Task<ArchivePreview> PreviewAsync(DomainDescription next, CancellationToken cancel)
+    // Otherwise one administrator could send the cores' requests and credentials to any server, or create directories on them.
+    private static bool IsApproved(DomainDescription domain, ReadOnlySpan<byte> description)
+    {
+        if (domain.Operators.Any(one => domain.Approvals.Missing(DecisionKind.Domain, [one]) is null)) return true;
+        return SignedText.TryParse(description, out var signed) && signed.Kind == DecisionKind.Domain && signed.Verify(domain) is null;
+    }
+
+    private async Task<ArchivePreview> PreviewAsync(DomainDescription next, ReadOnlyMemory<byte> text, CancellationToken cancel)
     {
         if (config?.Options.ArchiveIn(config.Domain) is not { } present) return new();
         var archive = find?.Invoke() ?? throw new IOException("its archive is not open");
@@ -102,8 +109,10 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
             SharedChannels = [.. after.Channels.Keys.Where(name => after.DaysOf(name) > after.Days && losses.IsInSharedFiles(name))],
         };
 
-        // The record of a directory's existence belongs to the store in use.
         var isMoved = after.Cold?.Location() != before.Cold?.Location();
+        if (isMoved && after.Cold is not null && !IsApproved(config.Domain, text.Span)) return preview with { IsStoreUntried = true };
+
+        // The record of a directory's existence belongs to the store in use.
         using var store = wanted.Cold is { } cold ? ColdStores.Open(isMoved ? cold with { SeenFile = null } : cold) : null;
         if (store is not null && after.Cold != before.Cold)
         {
