@@ -18,6 +18,9 @@ internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger, VotingClie
 {
     private (long Bundle, ILookup<long, Body>? Bodies) _seals = (-1, null);
 
+    /// <summary>Gets what copies the seals.</summary>
+    public SealSaver Seals => new(run, ledger, FindSealAsync);
+
     private long Last => run.Point.LedgerSize - 1;
 
     /// <summary>Returns whether the cores' history continues from a point.</summary>
@@ -59,12 +62,9 @@ internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger, VotingClie
         run.Erased.UnionWith(await ledger.ReadErasedAsync(run.Point.LedgerSize, cancel)); // The cores no longer have those either.
         var outdated = run.PartsOf(Part.Bodies).Where(part => part.Count > 0 || part.Id != ErasuresIn(part.First, part.Last));
         foreach (var part in outdated.ToList()) await ReplaceAsync(part, cancel);
-        foreach (var kind in new[] { Part.Bodies, Part.Seals })
-        {
-            foreach (var (first, last) in Coverage.Holes(run.PartsOf(kind), 0, Last))
-                await foreach (var (part, content) in FetchBodiesAsync(kind, first, last, cancel)) run.Add(part, content.Span);
-        }
-
+        foreach (var (first, last) in Coverage.Holes(run.PartsOf(Part.Bodies), 0, Last))
+            await foreach (var (part, content) in FetchBodiesAsync(first, last, cancel)) run.Add(part, content.Span);
+        await Seals.SaveAsync(cancel);
         if (run.PartsOf(Part.Bodies).Sum(part => part.Count) is > 0 and var missing)
             run.AddShortfall(Invariant($"The bodies of {missing:N0} ledger entries are missing, because no core has them."));
     }
@@ -92,7 +92,7 @@ internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger, VotingClie
     // The backup may be encrypted, so the bodies that stay come from the cores again. If those lack some, the old part is worth more.
     private async Task ReplaceAsync(Part old, CancellationToken cancel)
     {
-        var fetched = await FetchBodiesAsync(Part.Bodies, old.First, old.Last, cancel).ToListAsync(cancel);
+        var fetched = await FetchBodiesAsync(old.First, old.Last, cancel).ToListAsync(cancel);
         var (count, lacking) = (fetched.Sum(one => one.Part.Count), fetched.Sum(one => one.Part.Lacking ?? 0));
         if (count > 0 && (count != old.Count || lacking != old.Lacking))
         {
@@ -106,14 +106,14 @@ internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger, VotingClie
     }
 
     private async IAsyncEnumerable<(Part Part, ReadOnlyMemory<byte> Content)> FetchBodiesAsync(
-        string kind, long first, long last, [EnumeratorCancellation] CancellationToken cancel)
+        long first, long last, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var (content, missing, ofSeals) = (new ArrayBufferWriter<byte>(), (Count: 0L, Sum: 0L), kind == Part.Seals);
-        await foreach (var (index, leaf, body) in ledger.ReadAsync(first, leaf => leaf.Kind == LeafKind.Seal == ofSeals, cancel))
+        var (content, missing) = (new ArrayBufferWriter<byte>(), (Count: 0L, Sum: 0L));
+        await foreach (var (index, leaf, body) in ledger.ReadAsync(first, leaf => leaf.Kind != LeafKind.Seal, cancel))
         {
             if (index > last) break;
             if (leaf.Commitment is null || (leaf.IsErasable && run.Erased.Contains(index))) continue;
-            if ((body ?? (ofSeals ? await FindSealAsync(index, leaf, cancel) : null)) is { } present) present.Write(content);
+            if (body is { } present) present.Write(content);
             else missing = (missing.Count + 1, missing.Sum + index);
             if (content.WrittenCount < Part.TargetBytes || index == last) continue;
             yield return Close(index);
@@ -123,12 +123,11 @@ internal sealed class LedgerSaver(BackupRun run, LedgerReader ledger, VotingClie
         yield return Close(last);
 
         (Part, ReadOnlyMemory<byte>) Close(long end) => (
-            ofSeals ? new(kind, first, end) { Count = missing.Count }
-                : new(kind, first, end) { Count = missing.Count, Lacking = missing.Sum, Id = ErasuresIn(first, end) },
+            new(Part.Bodies, first, end) { Count = missing.Count, Lacking = missing.Sum, Id = ErasuresIn(first, end) },
             content.WrittenMemory);
     }
 
-    /// <summary>Asks all cores for the body of a seal. Null if n - f respond without it: it has then expired with its events.</summary>
+    /// <summary>Asks all cores for the body of a seal. Null if n - f respond without it: it has then expired, or is lost.</summary>
     private async Task<Body?> FindSealAsync(long index, Leaf seal, CancellationToken cancel)
     {
         // A response that has bodies may have ended before this one.
