@@ -671,7 +671,8 @@ paths:
     post:
       operationId: previewArchive
       summary: Try a description's retention and cold store
-      description: The core deletes nothing. It writes and deletes a test object in a store that is new to it.
+      description: The core deletes nothing. It writes and deletes a test object in a store that is new to it; under an approval
+        rule, only if the description has all signatures.
       parameters:
       - $ref: '#/components/parameters/User'
       requestBody:
@@ -730,6 +731,34 @@ paths:
         "403":
           $ref: '#/components/responses/Error'
         "404":
+          $ref: '#/components/responses/Error'
+        "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/cold/descriptions:
+    post:
+      operationId: readColdDescriptions
+      summary: Get the descriptions in this core's cold store that follow one
+      parameters:
+      - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        description: The text of a description.
+        content:
+          application/octet-stream: {}
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ChainResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "409":
           $ref: '#/components/responses/Error'
         "413":
           $ref: '#/components/responses/Error'
@@ -3173,7 +3202,7 @@ components:
     ArchivePreview:
       type: object
       description: What a description would mean for the archive of one core.
-      required: [has_own_store, shared_channels]
+      required: [has_own_store, is_store_untried, shared_channels]
       properties:
         keeps:
           $ref: '#/components/schemas/DomainArchive'
@@ -3185,6 +3214,9 @@ components:
           type: string
           description: Why it cannot write, read or lock objects in the domain's store. Absent if it can, or would not use
             it.
+        is_store_untried:
+          type: boolean
+          description: Whether it has not contacted a new store, because the description lacks the required approvals.
         expired:
           $ref: '#/components/schemas/ArchiveLoss'
           description: What the shorter retention would delete. Absent if nothing.

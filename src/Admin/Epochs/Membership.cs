@@ -43,8 +43,9 @@ internal static class Membership
             var start = string.Join(", ", made.Select(node => Start(session, node.Node)));
             if (session.Domain.Replicas.Count == 1 && cores > 1)
                 session.Say("From then on, events wait in the edges until two of the new cores run.");
-            return await new DomainChange(session, yes)
-                .RunAsync(DomainEdit.Next(session.Domain, nodes), made, $"Now start the new node: {start}", cancel);
+            var next = DomainEdit.Next(session.Domain, nodes);
+            if (next.Quorums.Faults > session.Domain.Quorums.Faults) await SpanGuard.WarnAsync(session, next, made, cancel);
+            return await new DomainChange(session, yes).RunAsync(next, made, $"Now start the new node: {start}", cancel);
         }
         finally
         {

@@ -75,6 +75,7 @@ internal static class Recovery
 
             var next = DomainEdit.Restart(session.Domain, nodes, Digest.Read(Convert.FromHexString(chosen.Hash)), id, states.Notes(chosen));
             await KeyHandover.WarnAsync(session, next, states.Wiped, cancel);
+            await SpanGuard.WarnAsync(session, next, made, cancel);
             var delivery = new RestartDelivery(session, client, next, chosen.Bytes, states.OfVoters());
             var change = new DomainChange(session, options.Yes) { Send = delivery.SendAsync, OnProposed = delivery.Keep };
             return await change.RunAsync(next, made, Note(replaced, delivery), cancel);

@@ -1,5 +1,6 @@
 using Massif.Client;
 using Massif.Domain;
+using Massif.Provisioning;
 
 namespace Massif.Admin;
 
@@ -29,6 +30,30 @@ internal static class SpanGuard
         throw Failure.NotDone(
             $"Nothing was changed: {refusal.Reason}.{assumption}",
             $"{remedy}. If a core lies, or to give up those events, add --force.");
+    }
+
+    /// <summary>Warns if the new cores of an addition or recovery keep too little for the searches that work now.</summary>
+    /// <remarks>Nothing is deleted while one core that stays needs it, and their files can be edited only after the change.</remarks>
+    public static async Task WarnAsync(DomainSession session, DomainDescription next, IReadOnlyList<NewNode> made, CancellationToken cancel)
+    {
+        if (!made.Any(node => node.Node.Role == NodeRole.Core)) return;
+        var reported = ArchiveCoverages.Of(await session.Cores.GetStatusAsync(cancel));
+        var rank = Math.Min(session.Domain.Quorums.OneCorrect, reported.Count);
+        if (ReplacementRule.Assume("", reported, rank).Keeps is not { } keeps) return;
+        if (FindShortening(session, keeps, reported, next, made) is not { } shortening) return;
+        session.Say($"WARNING: searches will cover less history, because {shortening}. Before you start a new core, copy core.archive "
+            + "from the node.yaml of an old one to its own.");
+    }
+
+    /// <summary>Returns why the cores of the next epoch would keep less than some settings; null if f + 1 keep enough.</summary>
+    public static string? FindShortening(
+        DomainSession session, DomainArchive keeps, IReadOnlyList<ArchiveCoverage> reported, DomainDescription next,
+        IReadOnlyList<NewNode> made)
+    {
+        var cores = next.Replicas.Select(core => made.FirstOrDefault(node => node.Id == core.Id) is { } added
+            ? SuccessorOf(session, core.Id, added.NodeText)
+            : reported.FirstOrDefault(one => one.Core == core.Id));
+        return ReplacementRule.Shortening(keeps, [.. cores.OfType<ArchiveCoverage>()], next.Quorums.Faults);
     }
 
     private static string RemedyFor(DomainDescription domain, string core)

@@ -7,7 +7,7 @@ namespace Massif.Archive;
 /// <summary>Chooses the numbers that make up the names under which a core tries to store a file.</summary>
 /// <remarks>A faulty core can take all names that it can predict, and sees those that were used before.</remarks>
 /// <param name="secret">A random number that only this core knows.</param>
-internal sealed class CopyNumbers(long secret)
+public sealed class CopyNumbers(long secret)
 {
     /// <summary>How many numbers all cores try first, from 0 on, so that they share their files.</summary>
     public const int Shared = 4;

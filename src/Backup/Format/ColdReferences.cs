@@ -13,11 +13,26 @@ internal sealed class ColdReferences(ColdSettings? store, IReadOnlyList<byte[]> 
 
     /// <summary>Returns the store of a domain, or else the one at a URL; null if there is neither.</summary>
     /// <remarks>Cores report only the host of a custom endpoint. Without the endpoint, the request would go to Amazon.</remarks>
-    public static ColdSettings? FindStore(DomainDescription domain, string? url) => domain.Archive?.Cold switch
+    /// <param name="domain">The domain.</param>
+    /// <param name="url">What the cores have reported.</param>
+    /// <param name="access">The user's options, without a URL. They take precedence.</param>
+    public static ColdSettings? FindStore(DomainDescription domain, string? url, ColdSettings? access)
     {
-        { } cold => new(cold.Url, KeyFile: "") { Endpoint = cold.Endpoint, Region = cold.Region, PathStyle = cold.PathStyle },
-        null => url is null || url.Contains(" at ", StringComparison.Ordinal) ? null : new(url, KeyFile: ""),
-    };
+        access ??= new("", KeyFile: "");
+        if (domain.Archive?.Cold is { } cold)
+        {
+            return access with
+            {
+                Url = cold.Url,
+                Endpoint = access.Endpoint ?? cold.Endpoint,
+                Region = access.Region ?? cold.Region,
+                PathStyle = access.PathStyle ?? cold.PathStyle,
+            };
+        }
+
+        if (url is null || (url.Contains(" at ", StringComparison.Ordinal) && access.Endpoint is null)) return null;
+        return access with { Url = url.Split(" at ")[0] };
+    }
 
     /// <summary>Returns the sentence for objects that cannot be restored.</summary>
     public static string DescribeLoss(IReadOnlyList<ColdObject> lost) =>

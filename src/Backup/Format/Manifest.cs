@@ -33,6 +33,9 @@ internal sealed record Manifest(
     /// <summary>Gets whether that store enforced Object Lock when the cores last compared their catalogs with it.</summary>
     public bool IsColdStoreLocked { get; init; }
 
+    /// <summary>Gets the retention of f + 1 cores, which their <c>node.yaml</c> can raise. Release 0.3.0 leaves it out.</summary>
+    public DomainArchive? Retention { get; init; }
+
     /// <summary>Gets what the run could not fetch, one sentence each.</summary>
     public IReadOnlyList<string> Shortfalls { get; init; } = [];
 

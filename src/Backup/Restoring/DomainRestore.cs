@@ -27,6 +27,9 @@ internal sealed record RestoreOptions(string Directory, string? Identity, bool S
     /// <summary>Gets the cold store in which to look for newer objects; null to look through the cores.</summary>
     public ColdSettings? Store { get; init; }
 
+    /// <summary>Gets how this machine reaches a store that was not named; null for the defaults.</summary>
+    public ColdSettings? Access { get; init; }
+
     /// <summary>Gets keys of the cold store.</summary>
     public IReadOnlyList<byte[]> StoreKeys { get; init; } = [];
 
@@ -35,6 +38,9 @@ internal sealed record RestoreOptions(string Directory, string? Identity, bool S
 
     /// <summary>Gets whether the cold store is not used.</summary>
     public bool WithoutCold { get; init; }
+
+    /// <summary>Gets whether the cores may keep less than those of the lost domain, or lack a cold key.</summary>
+    public bool Force { get; init; }
 
     /// <summary>Returns the keys in a backup, which begin with the current one, and then those that were given.</summary>
     public IReadOnlyList<byte[]> ColdKeysWith(OpenBackup backup) =>
@@ -104,6 +110,7 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             var notes = backup.Manifest.Attestation.ToNotes().ToList();
             if (newer.Objects.Count > 0) notes.Add(FeedContinuation.NoteOf(newer.PlanFor(backup.Manifest).LastPosition));
             var next = DomainEdit.Restart(present, nodes, Digest.Of(state.Span), id, notes);
+            if (!options.Force) await RequireRetentionAsync(next, made, newer.LaterArchive ?? present.Archive, cancel);
             ListKeys(next);
             foreach (var line in newer.DescribeLeftOut(backup.Manifest).SkipLast(1)) session.Say(line);
             session.StopIfDryRun(DomainDifference.Between(present, next).Prepend($"restore the domain from {options.Directory}"));
@@ -127,6 +134,23 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
         {
             foreach (var node in made) node.Dispose();
         }
+    }
+
+    // Unlike in any other change, no core stays that needs the older events, so the cores would delete their cold objects.
+    private async Task RequireRetentionAsync(DomainDescription next, List<NewNode> made, DomainArchive? latest, CancellationToken cancel)
+    {
+        var keeps = backup.Manifest.Retention ?? latest;
+        if (keeps is null) return;
+        if (latest is not null)
+        {
+            var wasShortened = DomainDescription.Parse(backup.Manifest.Description).Domain!.Archive?.ShorterIn(latest).Any() is true;
+            keeps = wasShortened ? latest : keeps.AtLeast(latest);
+        }
+
+        var reported = ArchiveCoverages.Of(await session.Cores.GetStatusAsync(cancel));
+        if (SpanGuard.FindShortening(session, keeps with { Cold = null }, reported, next, made) is not { } shortening) return;
+        throw new BackupException($"the lost domain kept events for longer: {shortening}. Nothing was changed. Set these days under "
+            + "core.archive in the node.yaml of each core, and restart it. To let the older events expire, add --force");
     }
 
     private void ListKeys(DomainDescription next)

@@ -1,5 +1,6 @@
 using Massif.Admin;
 using Massif.Archive;
+using Massif.Client;
 using Massif.Domain;
 using Massif.Mis.Core.Cold;
 
@@ -16,6 +17,9 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
 
     public static NewerHistory None { get; } = new([], 0, 0, []);
 
+    /// <summary>Gets the section <c>archive</c> of the store's newest description, unless the administrator's is as new.</summary>
+    public DomainArchive? LaterArchive { get; init; }
+
     /// <summary>Looks in the store.</summary>
     /// <exception cref="BackupException">The store cannot be listed.</exception>
     public static async Task<NewerHistory> FindAsync(
@@ -25,16 +29,37 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
         var own = DomainDescription.Parse(manifest.Description).Domain!;
         if (options.Descriptions.FirstOrDefault(given => given.Name != own.Name) is { } other)
             throw Failure.Invalid($"--description names the domain {other.Name}, but the backup is of {own.Name}.");
-        var later = backup.Later.Select(step => step.Domain).Concat(options.Descriptions);
-        var timeline = ColdTimeline.Of([own, .. later, session.Domain], manifest.Point.Origin);
-        var found = await new StoreSearch(session, backup, options, timeline).RunAsync(cancel);
+        if (!session.Domain.Has(Feature.ColdTier)) return None;
+        var keys = options.ColdKeysWith(backup);
+        if (options.Store is null) await ColdRestore.GiveKeysAsync(session, keys, cancel);
         var canAdopt = session.Domain.Has(Feature.SignedColdObjects);
+        var later = LaterEpochs.None;
+        var chainError = default(string);
+        try
+        {
+            DomainDescription[] trusted = [own, .. options.Descriptions, session.Domain];
+            if (canAdopt) later = await new ChainSearch(session, options, keys).RunAsync(trusted, cancel);
+        }
+        catch (IOException failure)
+        {
+            chainError = failure.Message; // The domain may have no store, and the listing tells more about one that fails.
+        }
+
+        var known = backup.Later.Select(step => step.Domain).Concat(options.Descriptions);
+        var timeline = ColdTimeline.Of([own, .. known, session.Domain], manifest.Point.Origin).With(later.Signers);
+        var found = await new StoreSearch(session, backup, options, timeline).RunAsync(cancel);
+        if (!options.Force) await RequireKeysAsync(session, keys, found, cancel);
         var sorted = NewerObjects.Sort(found, canAdopt ? timeline : null, (ulong)manifest.Point.Position, manifest.Attestation.Time);
+        if (chainError is not null && sorted.LeftOut.Count > 0)
+            throw new BackupException($"the descriptions in the cold store cannot be read ({chainError}). Nothing was changed. Try again");
         return new(
             [.. sorted.Plan.Objects.Select(entry => entry.ToLine())],
             sorted.LeftOut.Count,
             sorted.LeftOut.Sum(one => one.Entry?.Events ?? 0),
-            [.. sorted.LeftOut.Take(MaxExamples).Select(one => $"{one.Name}: {one.Cause}")]);
+            [.. sorted.LeftOut.Take(MaxExamples).Select(one => $"{one.Name}: {one.Cause}")])
+        {
+            LaterArchive = later.Newest?.Epoch > session.Domain.Epoch ? later.Newest.Archive : null,
+        };
     }
 
     public RestorePlan PlanFor(Manifest manifest) => new(
@@ -46,10 +71,29 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
     {
         if (LeftOut == 0) yield break;
         yield return $"The restore leaves out {BackupSummary.Count(LeftOut, "cold object", "cold objects")} newer than the backup, "
-            + $"with at least {BackupSummary.Count(LeftOutEvents, "event", "events")}:";
+            + $"with at least {BackupSummary.Count(LeftOutEvents, "event", "events")}. They cannot be adopted later:";
         foreach (var example in Examples) yield return $"  {new string([.. example.Where(c => !char.IsControl(c))])}";
         var store = manifest.ColdStore?.Split(" at ")[0] ?? "URL";
         yield return FormattableString.Invariant(
             $"Read them with: massif cold export --store {store} --key FILE --since {manifest.Attestation.Time:s}Z");
+    }
+
+    // The restored domain uses the positions of every object that it leaves out, so a key that is supplied later comes too late.
+    private static async Task RequireKeysAsync(
+        DomainSession session, IReadOnlyList<byte[]> given, IReadOnlyList<FoundObject> found, CancellationToken cancel)
+    {
+        var missing = found.Where(one => one.Kind == FoundKind.OtherKey).Select(one => ColdKeys.IdOf(one.Name)).ToHashSet();
+        var fingerprints = given.Select(ColdKeys.FingerprintOf).ToList();
+        if (session.IsDryRun) missing.ExceptWith(fingerprints.Select(ColdKeys.IdOf)); // The cores were not given them.
+        if (session.Domain.Archive?.Cold?.Key is { } current && !fingerprints.Contains(current))
+        {
+            var cores = await new ColdKeyClient(session.Cores).GetAsync(cancel);
+            if (!cores.SelectMany(core => core.Keys).Select(ColdKeys.FingerprintOf).Contains(current)) missing.Add(ColdKeys.IdOf(current));
+        }
+
+        if (missing.Count == 0) return;
+        var ids = string.Join(", ", missing.Order(StringComparer.Ordinal).Take(MaxExamples));
+        throw new BackupException($"the cold key with the ID {ids} is missing. Nothing was changed. Add it with --key FILE. "
+            + "With --force, the events that are newer than the backup and need that key can never be adopted");
     }
 }

@@ -33,11 +33,9 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
     /// <exception cref="BackupException">The store cannot be listed.</exception>
     public async Task<IReadOnlyList<FoundObject>> RunAsync(CancellationToken cancel)
     {
-        if (!session.Domain.Has(Feature.ColdTier)) return [];
         if (options.Store is { } given) return await ListDirectlyAsync(given, cancel);
-        await ColdRestore.GiveKeysAsync(session, options.ColdKeysWith(backup), cancel);
         if (Merge(await ListThroughCoresAsync(cancel)) is { } objects) return objects;
-        if (ColdReferences.FindStore(session.Domain, url: null) is { } store && options.ColdKeysWith(backup).Count > 0)
+        if (ColdReferences.FindStore(session.Domain, url: null, options.Access) is { } store && options.ColdKeysWith(backup).Count > 0)
             return await ListDirectlyAsync(store, cancel);
 
         var hasStore = _hasColdCore || session.Domain.Archive?.Cold is not null || backup.Manifest.ColdStore is not null
@@ -131,7 +129,7 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
     private List<FoundObject>? Merge(List<List<FoundObject>> lists)
     {
         var votes = new Votes(session.Domain.Quorums.Faults);
-        var merged = votes.GroupItems(lists, KeyOf).Select(alike => alike.First() with
+        var merged = votes.GroupItems(lists, KeyOf).Select(alike => alike.MaxBy(found => found.Kind == FoundKind.OtherKey)! with
         {
             Entry = alike.Key.Entry,
             Signatures = [.. alike.SelectMany(found => found.Signatures).Distinct()],

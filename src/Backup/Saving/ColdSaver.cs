@@ -58,7 +58,7 @@ internal sealed class ColdSaver(BackupRun run, VotingClient client, DomainDescri
         run.ColdStore = await FindStoreAsync(cancel) ?? run.ColdStore;
         if (options.Verifies)
         {
-            var store = options.Store ?? ColdReferences.FindStore(domain, run.ColdStore);
+            var store = options.Store ?? ColdReferences.FindStore(domain, run.ColdStore, options.Access);
             _references = new(store, [.. options.StoreKeys, .. keys.SelectMany(core => core.Keys)]);
         }
 

@@ -24,6 +24,9 @@ internal sealed record BackupOptions(string Directory, IReadOnlyList<string> Rec
     /// <summary>Gets the store in which objects are verified; null for that of the cores.</summary>
     public ColdSettings? Store { get; init; }
 
+    /// <summary>Gets how this machine reaches the store of the cores; null for the defaults.</summary>
+    public ColdSettings? Access { get; init; }
+
     /// <summary>Gets keys for that, besides those of the cores.</summary>
     public IReadOnlyList<byte[]> StoreKeys { get; init; } = [];
 }
@@ -73,6 +76,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
             Erased = earlier?.Erased ?? [],
             ColdStore = earlier?.ColdStore,
             IsColdStoreLocked = earlier?.IsColdStoreLocked ?? false,
+            Retention = await ReadRetentionAsync(client, cancel) ?? earlier?.Retention,
         });
         BackupSummary summary;
         try
@@ -124,6 +128,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         await saver.SaveChainAsync(cancel);
         await saver.SaveAsync(cancel);
         await new EventSaver(run, client, session.Domain, ledger, options, session.Say).SaveAsync(cancel);
+        await new LedgerSaver(run, ledger, client, session.Domain).Seals.RetryAsync(cancel); // With no response from before the events.
         if (isEncrypted)
         {
             await evidence.SaveRecordsAsync(cancel);
@@ -133,6 +138,12 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         var records = BackupSummary.Count(state.Records.Count, "record", "records");
         session.Say($"WARNING: the backup is not encrypted, so kept evidence ({records}) and its key are left out. "
             + "To include them, use a new directory with --recipient.");
+    }
+
+    private async Task<DomainArchive?> ReadRetentionAsync(VotingClient client, CancellationToken cancel)
+    {
+        var cores = ArchiveCoverages.Of(await client.GetStatusAsync(cancel));
+        return ReplacementRule.Assume("", cores, session.Domain.Quorums.OneCorrect).Keeps is { } keeps ? keeps with { Cold = null } : null;
     }
 
     private async Task ReportCompletionAsync(VotingClient client, TimeSpan age, CancellationToken cancel)

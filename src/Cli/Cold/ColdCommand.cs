@@ -20,7 +20,7 @@ internal static class ColdCommand
     /// <summary>Returns the warning about objects that the known cores have not signed.</summary>
     public static string DescribeUnvouched(long objects, OfflineColdStore store) =>
         $"WARNING: no signatures vouch for {ColdFindings.Count(objects, "object")}, and whoever has the key can forge one. "
-        + (store.KnowsCores ? "If other cores wrote them, add their --description." : "To check the signatures, add --description.");
+        + (store.KnowsCores ? "If earlier cores wrote them, add their --description." : "To check the signatures, add --description.");
 
     private static Command CreateAdopt()
     {

@@ -28,7 +28,7 @@ internal static class ColdExportCommand
         command.SetAction(async (parse, cancel) =>
         {
             var question = selection.Read(parse);
-            using var store = options.Open(parse);
+            using var store = await options.OpenAsync(parse, cancel);
             return await RunAsync(parse, store, question, cancel);
         });
         return command.WithExamples("massif cold export --store /mnt/cold --key cold.key \"source.ip == 10.0.0.5\" --since 400d");
@@ -44,6 +44,7 @@ internal static class ColdExportCommand
         var printed = new PrintedPositions();
         var domain = default(string);
         var unvouched = 0L;
+        var hasMatch = false;
         await foreach (var found in inventory.ScanAsync(cancel))
         {
             findings.Add(found);
@@ -67,11 +68,13 @@ internal static class ColdExportCommand
 
         store.RequireNotEmpty(inventory);
         findings.Print(parse);
+        if (!hasMatch) parse.InvocationConfiguration.Error.WriteLine("0 events match. For the times in the store, run: massif cold ls");
         if (unvouched > 0) parse.InvocationConfiguration.Error.WriteLine(ColdCommand.DescribeUnvouched(unvouched, store));
         return findings.HasUnreadable || !findings.Has(FoundKind.Events) ? ExitCodes.Failed : ExitCodes.Ok;
 
         void Write(byte[] bytes, bool isVouched)
         {
+            hasMatch = true;
             var json = Encoding.UTF8.GetString(bytes);
             output.WriteLine(Output.Json(parse, isVouched ? json : json[..^1] + Unvouched));
         }

@@ -15,7 +15,8 @@ internal static class ColdListCommand
 
     public static Command CreateVerify() => Create(
         "verify",
-        "Read and verify every object in a cold store. It needs no domain.\n\nExit status:\n0: Every object is intact, there is no hole, "
+        "Read and verify every object in a cold store. It needs no domain, so it cannot tell if the oldest or newest are missing."
+        + "\n\nExit status:\n0: Every object is intact, there is no hole, "
         + "and with --description f + 1 cores have signed each.\n1: One of these does not apply, or the store cannot be read.\n"
         + "2: Invalid arguments.",
         verifies: true).WithExamples("massif cold verify --store /mnt/cold --key cold.key --key old.key --description domain.yaml");
@@ -28,7 +29,7 @@ internal static class ColdListCommand
         options.AddTo(command);
         command.SetAction(async (parse, cancel) =>
         {
-            using var store = options.Open(parse);
+            using var store = await options.OpenAsync(parse, cancel);
             return await RunAsync(parse, store, verifies, parse.GetValue(json), cancel);
         });
         return command;
@@ -77,7 +78,8 @@ internal static class ColdListCommand
         if (unvouched > 0) error.WriteLine(ColdCommand.DescribeUnvouched(unvouched, store));
         var isSound = objects > 0 && !findings.HasUnreadable && holes.Count == 0 && periods.Omitted == 0
             && (unvouched == 0 || !store.KnowsCores);
-        return isSound || !verifies ? ExitCodes.Ok : ExitCodes.Failed;
+        var isListed = objects > 0 || !findings.HasUnreadable;
+        return (verifies ? isSound : isListed) ? ExitCodes.Ok : ExitCodes.Failed;
     }
 
     private static void PrintPeriods(ParseResult parse, List<ColdPeriod> periods)

@@ -55,16 +55,16 @@ internal sealed class ColdStoreOptions
             if (TextOf(_token) is not null && TextOf(_accessKey) is null)
                 result.AddError("--session-token-file requires --access-key-file.");
 
-            Option[] access = [_endpoint, _region, _pathStyle, _ca, _accessKey];
-            if (TextOf(_store) is null && Array.Find(access, option => result.GetResult(option) is { Implicit: false }) is { } unused)
-                result.AddError($"{unused.Name} requires --store.");
-
             string? TextOf(Option option) => result.GetResult(option)?.Tokens is [.., var last] ? last.Value : null;
         });
     }
 
     /// <summary>Returns the store; null if none is given. Its keys come from <see cref="ReadKeys"/>.</summary>
-    public ColdSettings? Read(ParseResult parse) => parse.GetValue(_store) is not { } store ? null : new(UrlOf(store)!, "")
+    public ColdSettings? Read(ParseResult parse) =>
+        parse.GetValue(_store) is { } store ? ReadAccess(parse) with { Url = UrlOf(store)! } : null;
+
+    /// <summary>Returns how to reach a store, without its URL.</summary>
+    public ColdSettings ReadAccess(ParseResult parse) => new("", "")
     {
         Endpoint = parse.GetValue(_endpoint) is { } endpoint ? S3Syntax.EndpointOf(endpoint) : null,
         Region = parse.GetValue(_region),

@@ -39,7 +39,7 @@ internal sealed class OfflineColdStore(ColdOptions options, ColdTimeline? timeli
     /// <summary>Fails if a scan has seen nothing, because a wrong path or an unmounted directory looks like an empty store.</summary>
     public void RequireNotEmpty(ColdInventory inventory)
     {
-        if (inventory.Names == 0) throw Failure.NotDone($"{Url} is empty, or does not exist.");
+        if (inventory.Names == 0) throw Failure.NotDone($"{Url} is not the top of a cold store, is empty, or does not exist.");
     }
 
     public void Dispose() => options.Store.Dispose();
@@ -51,8 +51,8 @@ internal sealed class OfflineColdOptions
     private readonly ColdStoreOptions _store = new(isRequired: true);
     private readonly Option<string[]> _descriptions = new("--description")
     {
-        Description = "A domain.yaml whose cores' signatures count. Repeat it for cores that have been replaced. Without it, nothing "
-            + "is vouched for.",
+        Description = "A domain.yaml whose cores' signatures count, like those of the later descriptions in the store. Repeatable. "
+            + "Without it, nothing is vouched for.",
         HelpName = "FILE",
     };
 
@@ -69,14 +69,16 @@ internal sealed class OfflineColdOptions
         command.Add(_name);
     }
 
-    public OfflineColdStore Open(ParseResult parse)
+    public async Task<OfflineColdStore> OpenAsync(ParseResult parse, CancellationToken cancel)
     {
         var descriptions = (parse.GetValue(_descriptions) ?? []).Select(Load).ToList();
         var names = descriptions.Select(description => description.Name).Append(parse.GetValue(_name)).OfType<string>().Distinct().ToList();
         if (names.Count > 1) throw Failure.Invalid($"--name and --description must be of one domain, but name {string.Join(", ", names)}.");
         var keys = _store.ReadKeys(parse);
         var options = new ColdOptions(ColdStores.Open(_store.Read(parse)!), () => keys) { Domain = names.SingleOrDefault("") };
-        return new(options, descriptions.Count == 0 ? null : ColdTimeline.Of(descriptions, origin: null));
+        if (descriptions.Count == 0) return new(options, null);
+        var later = await StoredChain.FollowAsync(descriptions, present => StoredChain.ReadFollowersAsync(options, present, cancel));
+        return new(options, ColdTimeline.Of(descriptions, origin: null).With(later.Signers));
     }
 
     public static DomainDescription Load(string file)

@@ -54,6 +54,7 @@ internal static class DomainBackupCommands
                 ColdEvents = parse.GetValue(coldEvents) is { } choice ? Enum.Parse<ColdEvents>(choice, ignoreCase: true) : ColdEvents.Auto,
                 KeepDays = parse.GetValue(keepDays),
                 Store = store.Read(parse),
+                Access = store.ReadAccess(parse),
                 StoreKeys = store.ReadKeys(parse),
             };
             if (!options.Verifies && (options.Store is not null || options.StoreKeys.Count > 0))
@@ -89,12 +90,16 @@ internal static class DomainBackupCommands
         var domain = OperatorAccess.DomainOption();
         var descriptions = new Option<string[]>("--description")
         {
-            Description = "A description from after the backup, whose cores may have signed newer cold objects. Repeatable.",
+            Description = "A description from after the backup that the cold store lacks. Its cores' signatures count. Repeatable.",
             HelpName = "FILE",
         };
         var withoutCold = new Option<bool>("--without-cold")
         {
             Description = "Do not use the cold store. Its events that are newer than the backup can then never be adopted.",
+        };
+        var force = new Option<bool>("--force")
+        {
+            Description = "Restore even if a cold key is missing, or the cores keep fewer days than the lost ones did.",
         };
         var command = new Command(
             "restore",
@@ -106,7 +111,7 @@ internal static class DomainBackupCommands
             "objects are lost or left out, or the restore is not finished.\n" +
             "2: Invalid arguments or configuration.\n6: A proposal was written, which needs approval.")
         {
-            directory, identity, verify, json, lost, newKeys, skip, descriptions, withoutCold, domain, yes,
+            directory, identity, verify, json, lost, newKeys, skip, descriptions, withoutCold, force, domain, yes,
         };
         store.AddTo(command);
         command.Validators.Add(result =>
@@ -123,12 +128,14 @@ internal static class DomainBackupCommands
                 NewKeys = parse.GetValue(newKeys),
                 Yes = parse.GetValue(yes),
                 Store = store.Read(parse),
+                Access = store.ReadAccess(parse),
                 StoreKeys = store.ReadKeys(parse),
                 Descriptions = [.. (parse.GetValue(descriptions) ?? []).Select(OfflineColdOptions.Load)],
                 WithoutCold = parse.GetValue(withoutCold),
+                Force = parse.GetValue(force),
             };
             if (!parse.GetValue(verify)) return await RestoreAsync(session, options, cancel);
-            var summary = await VerifyAsync(session, Open(session, options), store.Read(parse), store.ReadKeys(parse), cancel);
+            var summary = await VerifyAsync(session, Open(session, options), options, cancel);
             var verdict = summary.Complete ? $"Verified {options.Directory}" : $"{options.Directory} is incomplete";
             return Print(parse, session, summary, parse.GetValue(json), $"{verdict}. It has {summary.Contents()}.");
         });
@@ -158,12 +165,12 @@ internal static class DomainBackupCommands
     }
 
     private static async Task<BackupSummary> VerifyAsync(
-        DomainSession session, OpenBackup backup, ColdSettings? store, IReadOnlyList<byte[]> keys, CancellationToken cancel)
+        DomainSession session, OpenBackup backup, RestoreOptions options, CancellationToken cancel)
     {
         // The store may have moved, so the newest description counts.
         var domain = backup.Later is [.., var newest] ? newest.Domain : session.Domain;
-        store ??= ColdReferences.FindStore(domain, backup.Manifest.ColdStore);
-        var references = new ColdReferences(store, [.. keys, .. backup.ColdKeys]);
+        var store = options.Store ?? ColdReferences.FindStore(domain, backup.Manifest.ColdStore, options.Access);
+        var references = new ColdReferences(store, [.. options.StoreKeys, .. backup.ColdKeys]);
         var errors = await references.VerifyAsync(backup.Manifest, backup.ReadColdObjects(), cancel);
         var summary = BackupSummary.Of(backup.Manifest);
         return summary with { Gaps = [.. summary.Gaps, .. errors] };

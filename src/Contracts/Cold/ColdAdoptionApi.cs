@@ -54,6 +54,15 @@ public static class ColdAdoptionApi
             RequiresAdmin = true,
         };
 
+    /// <summary>Gets <c>POST /v1/cold/descriptions</c>.</summary>
+    public static ApiEndpoint<Empty, ChainResponse> Descriptions { get; } =
+        new("readColdDescriptions", "/v1/cold/descriptions", "Get the descriptions in this core's cold store that follow one")
+        {
+            Body = "The text of a description.",
+            Errors = [404, 409, 413],
+            RequiresAdmin = true,
+        };
+
     /// <summary>Gets <c>POST /v1/cold/adopt</c>.</summary>
     public static ApiEndpoint<Empty, ColdVerdicts> Adopt { get; } =
         new("adoptColdObjects", "/v1/cold/adopt", "Fill gaps with cold objects that f + 1 cores have signed")

@@ -63,6 +63,17 @@ public static class ReplacementRule
         return null;
     }
 
+    /// <summary>Returns why the cores of a new epoch would search less far back than so far; null if f + 1 keep enough.</summary>
+    /// <param name="keeps">What a search has covered so far.</param>
+    /// <param name="cores">The cores whose settings are known.</param>
+    /// <param name="faults">f in the new epoch.</param>
+    public static string? Shortening(DomainArchive keeps, IReadOnlyList<ArchiveCoverage> cores, int faults)
+    {
+        var lacking = cores.Where(core => Shortfall(keeps, core.Keeps) is not null).ToList();
+        if (lacking.Count == 0 || cores.Count - lacking.Count > faults) return null;
+        return $"{string.Join(", ", lacking.Select(core => core.Core))} would keep {Shortfall(keeps, lacking[0].Keeps)}";
+    }
+
     /// <summary>Returns what a core that does not respond is taken to keep: whatever f others do, for it may be the one more.</summary>
     public static ArchiveCoverage Assume(string core, IReadOnlyList<ArchiveCoverage> remaining, int faults)
     {

@@ -31,6 +31,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     /// <inheritdoc cref="ColdSigner.Sign"/>
     public Func<ColdObject, CancellationToken, ColdSignature>? Sign { get; set; }
 
+    /// <inheritdoc cref="ColdSigner.Chain"/>
+    public LocalChain? Chain { get; set; }
+
     /// <summary>Gets the clock.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
@@ -190,7 +193,8 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     /// <summary>Does a bounded piece of the work that is due. Returns whether there may be more.</summary>
     public bool Step(EventArchive archive, CancellationToken cancel)
     {
-        archive.Cold!.Signatures.Sign = Sign;
+        archive.Cold!.Signatures.Chain = Chain;
+        archive.Cold.Signatures.Sign = Sign;
         var hasWorked = archive.Cold.Step(Time.GetUtcNow(), cancel);
         if (_adoptionError is not null && archive.Repair.FindGaps().Count == 0) _adoptionError = null;
         return hasWorked;

@@ -91,6 +91,49 @@ public sealed class ArchiveSettingTests
         Assert.Contains("the archives give up: days from 500 to 7", shortened, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task An_addition_warns_and_a_restore_fails_if_the_new_cores_keep_less()
+    {
+        const string Archive = "  archive: {days: 400}\n";
+        await using var rig = new RestoreRig(
+            options => options with { Replicas = 1 }, domain => domain.Edit("core1", "\ncore:\n", $"\ncore:\n{Archive}"));
+        var it = rig.It;
+        await rig.StartAsync();
+        var added = await rig.TryAsync("domain", "add", "core", "core2", "core3", "core4", "--address", "127.0.0.1", "--dry-run");
+        Assert.Contains("core2, core3, core4 would keep 30 days instead of 400", added.Error, StringComparison.Ordinal);
+
+        await rig.RunAsync("domain", "backup", rig.Backup);
+        await rig.StopAsync(rig.Nodes);
+        it.Edit("core1", Archive, "");
+        await rig.FailsAsync("core1 would keep 30 days instead of 400", "domain", "restore", rig.Backup, "--new-keys", "--yes");
+    }
+
+    [Fact]
+    public async Task Under_an_approval_rule_the_cores_touch_a_new_store_only_for_a_proposal_with_all_signatures()
+    {
+        await using var rig = new RestoreRig(options => options with { Replicas = 1 });
+        var it = rig.It;
+        await rig.StartAsync();
+        await ChangeAsync(rig, "domain", "add", "operator", "bob", "--role", "admin");
+        await File.WriteAllTextAsync(it.At("new.yaml"), DomainText.Of(it.Description) + "approvals:\n  domain: {admins: 2}\n");
+        await ChangeAsync(rig, "domain", "apply", it.At("new.yaml"));
+
+        var (code, output, error) = await rig.TryAsync(
+            "archive", "set", "--cold", $"file://{it.At("mount/store")}", "--cold-key", WriteKey(it, 'a'), "--yes");
+        Assert.True(code == 6, output + error);
+        Assert.False(Directory.Exists(it.At("mount")));
+        var proposal = Directory.GetFiles(Path.Combine(it.Home, "proposals")).Single();
+        var signed = await Cli.CommandLineTests.Run(
+            "proposal", "sign", proposal, "--yes", "--domain", Path.Combine(it.Home, "clients", "bob"));
+        Assert.True(signed.Code == 0, signed.Error);
+
+        await File.WriteAllTextAsync(it.At("mount"), "");
+        await rig.FailsAsync("did not confirm access", "proposal", "submit", proposal);
+        File.Delete(it.At("mount"));
+        await rig.RunAsync("proposal", "submit", proposal);
+        Assert.True(Directory.Exists(it.At("mount/store")));
+    }
+
     private static string WriteKey(LiveDomain domain, char digit)
     {
         var file = domain.At($"{digit}.key");

@@ -118,6 +118,89 @@ public sealed class ColdAdoptionTests
         Assert.Equal(early, await rig.SearchAsync("early or newer"));
     }
 
+    [Fact]
+    public async Task A_restore_learns_of_later_cores_from_the_store_and_refuses_to_lose_history()
+    {
+        await using var rig = new RestoreRig(options => options);
+        var it = rig.It;
+        await rig.StartAsync();
+        Storage.AtomicFile.Write(it.At("key"), new string('a', 64), isPrivate: true);
+        await ChangeAsync(rig, "archive", "set", "--cold", $"file://{it.At("cold")}", "--cold-key", it.At("key"));
+        await rig.RunAsync("domain", "backup", rig.Backup);
+        await rig.BackUpNodesAsync();
+        CopyDirectory(it.Home, it.At("old-home"));
+
+        Storage.AtomicFile.Write(it.At("new-key"), new string('b', 64), isPrivate: true);
+        await ChangeAsync(rig, "archive", "set", "--days", "400", "--cold-key", it.At("new-key"));
+        foreach (var core in (string[])["core1", "core2", "core3"])
+        {
+            await it.StopHereAsync(core);
+            await rig.RunAsync("domain", "replace", core, "--yes", "--force");
+            it.ReadDescription();
+            await it.StartHereAsync(core);
+            await it.InEpochAsync();
+            await it.ReadyAsync(rig.Nodes);
+            await OffloadAsync(rig, $"with{core}"); // After one object, the new core cuts its objects like the others.
+        }
+
+        var newer = await OffloadAsync(rig, "newer"); // The backup knows only one of the cores that sign it.
+        string[] keys = ["--key", it.At("key"), "--key", it.At("new-key")];
+        string[] list = ["cold", "ls", "--store", it.At("cold"), "--description", it.At("old-home/domain.yaml"), "--json"];
+        var newest = (await CommandLineTests.Run([.. list, .. keys])).Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)[^1];
+        Assert.True(JsonElement.Parse(newest).GetProperty("vouched").GetBoolean(), newest);
+
+        await rig.StopAsync(rig.Nodes);
+        Directory.Move(it.Home, it.At("lost-home"));
+        Directory.Move(it.At("old-home"), it.Home);
+        it.ReadDescription();
+        await rig.StartFromBackupsAsync(rig.Nodes);
+        await rig.FailsAsync("Add it with --key FILE", "domain", "restore", rig.Backup, "--yes");
+        string[] restore = ["domain", "restore", rig.Backup, "--yes", .. keys];
+
+        Directory.Move(it.At("cold"), it.At("unmounted"));
+        Directory.CreateDirectory(it.At("cold"));
+        await rig.FailsAsync("is missing or not mounted", restore);
+        Directory.Delete(it.At("cold"));
+        Directory.Move(it.At("unmounted"), it.At("cold"));
+        await rig.FailsAsync("30 days instead of 400", restore);
+
+        var descriptions = Path.GetDirectoryName(Directory.GetFiles(it.At("cold"), "epoch.6.*", SearchOption.AllDirectories)[0])!;
+        Directory.Move(descriptions, it.At("descriptions"));
+        Assert.Contains("leaves out", await DryRunAsync([.. restore, "--store", it.At("cold")]), StringComparison.Ordinal);
+        var described = await DryRunAsync([.. restore, "--store", it.At("cold"), "--description", it.At("lost-home/domain.yaml")]);
+        Assert.DoesNotContain("leaves out", described, StringComparison.Ordinal);
+        Directory.Move(it.At("descriptions"), descriptions);
+
+        await rig.RunAsync([.. restore, "--force"]);
+        it.ReadDescription();
+        await it.ReadyAsync(rig.Nodes);
+        Assert.Equal(newer, await rig.SearchAsync("newer"));
+
+        async Task<string> DryRunAsync(string[] arguments)
+        {
+            var (code, output, error) = await rig.TryAsync([.. arguments, "--dry-run"]);
+            Assert.True(code == 0, output + error);
+            return output + error;
+        }
+    }
+
+    private static async Task ChangeAsync(RestoreRig rig, params string[] arguments)
+    {
+        await rig.RunAsync([.. arguments, "--yes"]);
+        rig.It.ReadDescription();
+        await rig.It.InEpochAsync();
+        await rig.It.ReadyAsync(rig.Nodes);
+    }
+
+    /// <summary>Copies a domain directory without the data of its running nodes.</summary>
+    private static void CopyDirectory(string from, string to)
+    {
+        Directory.CreateDirectory(to);
+        foreach (var file in Directory.GetFiles(from)) File.Copy(file, Path.Combine(to, Path.GetFileName(file)));
+        foreach (var folder in Directory.GetDirectories(from).Where(folder => Path.GetFileName(folder) != "data"))
+            CopyDirectory(folder, Path.Combine(to, Path.GetFileName(folder)));
+    }
+
     private static List<string> Objects(LiveDomain domain) =>
         [.. Directory.GetFiles(domain.At("cold"), "*-*", SearchOption.AllDirectories).Order().OrderBy(ColdSignature.IsName)];
 

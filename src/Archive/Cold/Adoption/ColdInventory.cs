@@ -44,6 +44,7 @@ public sealed class ColdInventory(ColdOptions options)
         Names = 0;
         await foreach (var (text, _) in options.Store.ListVersionsAsync("", cancel))
         {
+            if (StoredDescriptions.IsName(text)) continue;
             Names++;
             var name = ObjectName.Parse(text);
             if (name is null)
@@ -59,7 +60,7 @@ public sealed class ColdInventory(ColdOptions options)
             }
             else if (!keys.Contains(name.KeyId))
             {
-                if (!name.IsSignature) yield return new(text, FoundKind.OtherKey) { Cause = $"it needs the key with the ID {name.KeyId}" };
+                if (!name.IsSignature) yield return FoundObject.OfOtherKey(text);
             }
             else
             {

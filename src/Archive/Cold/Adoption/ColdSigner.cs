@@ -17,6 +17,7 @@ public sealed class ColdSigner
     private readonly ColdReader _reader;
     private readonly ColdWriter _writer;
     private readonly Dictionary<string, ulong> _signedFrom = [];
+    private volatile LocalChain? _storedChain;
     private bool _hasUnsigned, _isDone;
     private bool _hasSkipped; // An object whose key was missing. The next start tries again.
 
@@ -34,6 +35,9 @@ public sealed class ColdSigner
     /// <remarks>It throws <see cref="IOException"/> if it cannot sign yet.</remarks>
     public Func<ColdObject, CancellationToken, ColdSignature>? Sign { get; set; }
 
+    /// <summary>Gets or sets the descriptions, which are stored before the first signature of an epoch; null for none.</summary>
+    public LocalChain? Chain { get; set; }
+
     /// <summary>Stores the signature of an upload. Until then, the upload must not be recorded. For any thread.</summary>
     /// <exception cref="IOException">The store does not work.</exception>
     public void Store(ColdObject entry, DateTimeOffset now, CancellationToken cancel)
@@ -41,6 +45,12 @@ public sealed class ColdSigner
         if (Sign is not { } sign) return;
         var signature = sign(entry.Unplaced(), cancel);
         var lockUntil = _writer.LockOf(entry, now);
+        if (Chain is { } chain && chain.Epoch != _storedChain?.Epoch)
+        {
+            new StoredDescriptions(_reader.Options).WriteAsync(chain, _writer.Copies, now, lockUntil, cancel).GetAwaiter().GetResult();
+            _storedChain = chain;
+        }
+
         new SignatureFiles(_reader).WriteAsync(signature, _writer.Copies.For(signature.Value, now), lockUntil, cancel)
             .GetAwaiter().GetResult();
     }

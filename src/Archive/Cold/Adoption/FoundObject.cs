@@ -37,6 +37,10 @@ public sealed record FoundObject(string Name, FoundKind Kind)
     /// <summary>Gets why it cannot be read; null if it can.</summary>
     public string? Cause { get; init; }
 
+    /// <summary>Returns an object whose key was not given.</summary>
+    public static FoundObject OfOtherKey(string name) =>
+        new(name, FoundKind.OtherKey) { Cause = $"it needs the key with the ID {ObjectName.Parse(name)?.KeyId}" };
+
     /// <summary>Returns the hash of the domain's name in the name of an object.</summary>
     public static string DomainTagOf(string name) => ObjectName.Parse(name)?.DomainTag ?? "";
 }

@@ -30,8 +30,20 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
     public void Map()
     {
         Map(ColdAdoptionApi.Scan, ScanAsync);
+        Map(ColdAdoptionApi.Descriptions, ReadDescriptionsAsync);
         Map(ColdAdoptionApi.Adopt, AdoptAsync);
         Map(ColdAdoptionApi.AddEvents, AddEventsAsync);
+    }
+
+    private async Task<ChainResponse> ReadDescriptionsAsync(ApiCall<Empty> call, CancellationToken cancel)
+    {
+        var body = await RequestBody.ReadAsync(call.Context, SignedText.BytesMax, cancel);
+        var present = DomainDescription.Parse(Encoding.UTF8.GetString(body.Span)).Domain
+            ?? throw new InvalidDataException("the body is not a valid description");
+        var options = OpenStore();
+        using var store = options.Store;
+        var followers = await StoredChain.ReadFollowersAsync(options, present, cancel);
+        return new([.. followers.Select(step => Encoding.UTF8.GetString(step.Text.ToFile()))]);
     }
 
     // It needs neither a state nor an open archive, so a core that waits for a restore can do it.

@@ -16,7 +16,12 @@ internal static class ColdListings
     public static FoundObject Read(ColdListing listing)
     {
         if (ColdObject.Parse(listing.Entry) is not { } entry)
-            return new(listing.Name, FoundKind.Unreadable) { Cause = listing.Cause ?? "it is malformed" };
+        {
+            var locked = FoundObject.OfOtherKey(listing.Name);
+            return listing.Cause == locked.Cause ? locked
+                : new(listing.Name, FoundKind.Unreadable) { Cause = listing.Cause ?? "it is malformed" };
+        }
+
         return new(entry.Name, FoundKind.Events)
         {
             Entry = entry,

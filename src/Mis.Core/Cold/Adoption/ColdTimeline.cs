@@ -48,6 +48,13 @@ public sealed record ColdTimeline(string Domain, IReadOnlyDictionary<string, ulo
         return new(descriptions[0].Name, origins, [.. descriptions.Select(one => ColdSigners.Of(one) with { Faults = faults })]);
     }
 
+    /// <summary>Adds the cores of later epochs. The largest f of all epochs applies to them.</summary>
+    public ColdTimeline With(IReadOnlyList<ColdSigners> later)
+    {
+        var faults = Epochs.Concat(later).Max(epoch => epoch.Faults);
+        return this with { Epochs = [.. Epochs, .. later.Select(epoch => epoch with { Faults = faults })] };
+    }
+
     /// <summary>Returns whether a signature is valid and from a core of the domain.</summary>
     public bool Knows(ColdSignature signature) =>
         signature.Domain == Domain && Epochs.Any(epoch => epoch.Keys.Contains(signature.Key)) && ColdSigning.IsValid(signature);

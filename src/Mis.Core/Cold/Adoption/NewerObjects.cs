@@ -40,6 +40,6 @@ internal sealed record NewerObjects(RestorePlan Plan, IReadOnlyList<FoundObject>
     {
         ColdStanding.Vouched => "it overlaps an adopted object",
         ColdStanding.Abandoned => "it is from another timeline than the backup",
-        _ => "fewer than f + 1 known cores have signed it; for cores that came after the backup, a restore needs --description",
+        _ => "fewer than f + 1 known cores have signed it; if the store lacks the description of later cores, add --description",
     };
 }

@@ -88,6 +88,12 @@ internal sealed class RestoreRig(Func<DomainMakerOptions, DomainMakerOptions> ch
     public async Task LoseAsync(IEnumerable<string> nodes)
     {
         await StopAsync(nodes);
+        await StartFromBackupsAsync(nodes);
+    }
+
+    /// <summary>Replaces the directories of stopped nodes with their backups, and starts them.</summary>
+    public async Task StartFromBackupsAsync(IEnumerable<string> nodes)
+    {
         foreach (var node in nodes)
         {
             var home = Path.GetDirectoryName(It.NodeFile(node))!;
