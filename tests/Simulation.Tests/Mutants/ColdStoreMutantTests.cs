@@ -39,7 +39,7 @@ public sealed class ColdStoreMutantTests
             find: "IsLocked(await Store.LockAsync(entry.Name, entry.Version, until, cancel))",
             replace: "await Store.LockAsync(entry.Name, entry.Version, until, cancel) is not null",
             killedBy: "Locked", from: 10_012),
-        Of("An upload has only the names that a faulty core can take", "src/Archive/Cold/CopyNumbers.cs",
+        Of("An upload has only the names that a faulty core can take", "src/Archive/Cold/Stores/CopyNumbers.cs",
             find: ".Append(own)",
             replace: "",
             killedBy: "Uploaded", from: 10_000),
