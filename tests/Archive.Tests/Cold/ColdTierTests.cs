@@ -309,6 +309,29 @@ public sealed class ColdTierTests : IDisposable
     }
 
     [Fact]
+    public async Task An_object_is_not_adopted_where_the_archive_has_events()
+    {
+        _core.Offload();
+        _peer.Add(Batches);
+        _peer.Open.Tidy(_peer.Now, long.MaxValue);
+        await _peer.AdoptFromAsync(_core);
+        Assert.Empty(_peer.Objects);
+        _peer.AssertComplete();
+    }
+
+    [Fact]
+    public void A_lost_object_is_replaced_with_another_copy_in_the_store()
+    {
+        _core.Offload();
+        var entry = _core.Objects[0];
+        Assert.True(_store.Objects.TryRemove(entry.Name, out var bytes));
+        _store.Objects[entry.AsCopy(1).Name] = bytes;
+        _core.Archive.Time.Pass(TimeSpan.FromHours(2));
+        Assert.Equal(0, _core.Settle().Damaged);
+        _core.AssertComplete();
+    }
+
+    [Fact]
     public async Task A_lost_object_does_not_hide_older_ones_from_a_new_core_and_another_store_adopts_nothing()
     {
         _core.Offload();

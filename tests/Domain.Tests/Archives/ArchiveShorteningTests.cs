@@ -37,5 +37,12 @@ public sealed class ArchiveShorteningTests : IDisposable
         Assert.Single(ArchiveShortening.Between(stored, stored with { Cold = new("s3://logs", new('b', 64)) }));
     }
 
+    [Fact]
+    public void A_stale_node_file_shortens_nothing()
+    {
+        var own = new ArchiveSettings("archive", Days: 30, LimitBytes: 1) { HasOwnDays = true };
+        Assert.Equal(400, own.Within(_present.Archive).Days);
+    }
+
     private bool IsRejected(DomainDescription next) => NextDomain.Failures(_present, next).Any(failure => failure.Key == "archive");
 }

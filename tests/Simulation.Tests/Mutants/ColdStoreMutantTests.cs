@@ -10,22 +10,15 @@ public sealed class ColdStoreMutantTests
     private const string KeyFile = "src/Archive/Cold/ColdKey.cs";
     private const string ComparisonFile = "src/Archive/Losses/CatalogComparison.cs";
     private const string ViewFile = "src/Archive/ArchiveView.cs";
-    private const string PlanFile = "src/Archive/Cold/Adoption/RestorePlan.cs";
     private const string PeersFile = "src/Mis.Core/Cold/ColdPeers.cs";
     private const string NewerFile = "src/Mis.Core/Cold/Adoption/NewerObjects.cs";
     private const string AdopterFile = "src/Mis.Core/Cold/Adoption/ColdAdopter.cs";
-    private const string SettingsFile = "src/Domain/Nodes/ArchiveSettings.cs";
-    private const string ReplacementFile = "src/Domain/Archives/ReplacementRule.cs";
 
     public static IReadOnlyList<Mutant> Mutants { get; } =
     [
         Of("An upload is not read back", WriterFile,
             find: "await FindDamageAsync(entry, ColdDepth.Whole, now, cancel)) is null",
             replace: "await FindDamageAsync(entry, ColdDepth.Table, now, cancel)) is null",
-            killedBy: "CopyKept", from: 10_000),
-        Of("A copy is dropped without reading its object again", TierFile,
-            find: ".Where(entry => !_verified.ContainsKey(entry))",
-            replace: ".Take(0)",
             killedBy: "CopyKept", from: 10_000),
         Of("A copy is dropped before its upload", TierFile,
             find: "!_files.Cold.Uncovered(file.Blocks).Any() && ",
@@ -39,10 +32,6 @@ public sealed class ColdStoreMutantTests
             find: "IsLocked(await Store.LockAsync(entry.Name, entry.Version, until, cancel))",
             replace: "await Store.LockAsync(entry.Name, entry.Version, until, cancel) is not null",
             killedBy: "Locked", from: 10_012),
-        Of("An upload has only the names that a faulty core can take", "src/Archive/Cold/Stores/CopyNumbers.cs",
-            find: ".Append(own)",
-            replace: "",
-            killedBy: "Uploaded", from: 10_000),
         Of("An object is deleted once any core no longer needs it", WriterFile,
             find: "floors.Exists(",
             replace: "floors.TrueForAll(",
@@ -67,14 +56,6 @@ public sealed class ColdStoreMutantTests
             find: "if (old is null) continue;",
             replace: "if (old?.Last is null or > 0) continue;",
             killedBy: "ExpiredDeleted", from: 10_014),
-        Of("An object is adopted although the archive has its positions", HistoryFile,
-            find: " || Has(entry.Channel)) return false;",
-            replace: ") return false;",
-            killedBy: "ExactlyOnce|Crash", from: 10_000),
-        Of("A damaged object is not looked for in the store", TierFile,
-            find: ": Wait(_writer.LocateAsync(entry, ColdDepth.Whole, now, cancel));",
-            replace: ": null;",
-            killedBy: "Repaired", from: 10_000),
         Of("The scrub reads no object", TierFile,
             find: "Wait(_writer.FindDamageAsync(_scrubbing.Current, ColdDepth.Sample, now, cancel))",
             replace: "default(string)",
@@ -91,10 +72,6 @@ public sealed class ColdStoreMutantTests
             find: "Damages.Marks.Save();",
             replace: "",
             killedBy: "LossStaysReported", from: 10_000),
-        Of("A write-off hides an object that is back", ViewFile,
-            find: "(block.File is ColdFile cold ? cold.IsLost : block.IsDamaged) && ",
-            replace: "",
-            killedBy: "Recovered", from: 10_000),
         Of("A search skips a lost object that is not written off", ViewFile,
             find: "block.IsDamaged) && WriteOffs.Covers(block);",
             replace: "block.IsDamaged);",
@@ -102,10 +79,6 @@ public sealed class ColdStoreMutantTests
         Of("An upload is not signed", TierFile,
             find: "Signatures.Store(entry, now, cancel);",
             replace: "",
-            killedBy: "Restored", from: 10_000),
-        Of("A restore does not record the hole at the end of a channel", PlanFile,
-            find: "if (next <= LastPosition) yield",
-            replace: "if (next == 0) yield",
             killedBy: "Restored", from: 10_000),
         Of("The catalog of one core is adopted", PeersFile,
             find: "_votes.GroupItems(lists, entry => entry.Unplaced())",
@@ -115,10 +88,6 @@ public sealed class ColdStoreMutantTests
             find: "ErrorsIn(replies) is { Length: > 0 } errors",
             replace: "ErrorsIn(replies) is { Length: > 9_999 } errors",
             killedBy: "ObjectKept", from: 10_000),
-        Of("A restore adopts what too few cores have signed", NewerFile,
-            find: "one.Standing == ColdStanding.Vouched",
-            replace: "one.Standing != ColdStanding.Abandoned",
-            killedBy: "NothingForged", from: 10_000),
         Of("A restore adopts another timeline", NewerFile,
             find: "one.Standing == ColdStanding.Vouched",
             replace: "one.Standing != ColdStanding.Unvouched",
@@ -127,14 +96,6 @@ public sealed class ColdStoreMutantTests
             find: "judgment is null || judgment.Standing == ColdStanding.Unvouched",
             replace: "judgment is null",
             killedBy: "NothingForged", from: 10_000),
-        Of("A stale node.yaml shortens the retention of the domain", SettingsFile,
-            find: "Days = Math.Max(ownDays, domain.Days),",
-            replace: "Days = HasOwnDays ? Days : domain.Days,",
-            killedBy: "Searchable|Recovered|Restored|ObjectKept|Locked", from: 10_000),
-        Of("A core is replaced by one that keeps less", ReplacementFile,
-            find: "if (successor is not null && Shortfall",
-            replace: "if (successor is { Core: \"\" } && Shortfall",
-            killedBy: "Searchable|Recovered|Restored|ObjectKept|Locked", from: 10_000),
     ];
 
     public static TheoryData<string> Names => [.. Mutants.Select(mutant => mutant.Name)];

@@ -26,6 +26,7 @@ internal static class MutantCompiler
         [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("Massif.Simulation")]
         [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("Massif.Mis.Core")]
         [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("Massif.Broker.Tests")]
+        [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("Massif.Archive.Tests")]
         """;
 
     private const string UsingsOfTests = "global using Massif.Tests.Support;\nglobal using Xunit;\n";

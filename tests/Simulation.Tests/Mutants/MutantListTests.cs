@@ -34,6 +34,7 @@ public sealed class MutantListTests
             .. TypedFieldMutants.Mutants, .. SliceMutants.Mutants, .. TuningMutants.Mutants, .. FuelMutants.Mutants,
             .. TimingMutants.Mutants, .. ChainMutants.Mutants, ChainMutants.OfSequence,
             .. OnDemandMutants.Mutants, .. LedgerMutants.Mutants, .. ColdVouchingMutants.Mutants, .. ShorteningMutants.Mutants,
+            .. RareColdMutants.Mutants,
             .. LedgerQuotaMutants.Mutants, .. TimeResetMutants.Mutants,
             .. AttestationMutants.Mutants, .. CatchUpMutants.Mutants, .. SigningMutants.Mutants,
             .. AuditMutants.Mutants, .. BrokerMutants.Mutants, .. RegisterMutants.Mutants, .. ProcessMutants.Mutants,

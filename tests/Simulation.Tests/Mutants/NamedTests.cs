@@ -48,7 +48,7 @@ internal sealed class NamedTests(string testClass, string folder, string project
 
     /// <summary>Tests that need projects which reference the mutated one are compiled separately.</summary>
     private static bool IsSeparate(string project, string folder) =>
-        project == "Broker" || Path.GetFileName(folder) is "Renewals" or "Rights"
+        project is "Broker" or "Archive" || Path.GetFileName(folder) is "Renewals" or "Rights"
         || folder is "tests/Simulation.Tests/Quiet" or "tests/Simulation.Tests/Incidents";
 
     private static Assembly Load(string project, string folder, CSharpCompilation sources, string name) => IsSeparate(project, folder)
@@ -65,6 +65,6 @@ internal sealed class NamedTests(string testClass, string folder, string project
             .Select((parameter, index) => Convert.ChangeType(words[index + 1], parameter.ParameterType, CultureInfo.InvariantCulture));
         var instance = Activator.CreateInstance(tests);
         using var owned = instance as IDisposable;
-        return Record.Exception(() => method.Invoke(instance, [.. arguments]));
+        return Record.Exception(() => (method.Invoke(instance, [.. arguments]) as Task)?.GetAwaiter().GetResult());
     }
 }

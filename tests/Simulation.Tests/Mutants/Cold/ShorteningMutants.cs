@@ -15,6 +15,10 @@ public sealed class ShorteningMutants
         Of("The cold store is removed silently", "[.. lines, \"the cold store is removed\"]", "lines", Store),
         Of("The cold store is moved silently", "store.Location() != next.Location()", "store.Url.Length == 0", Store),
         Of("A key is dropped silently", "Except(next.AllKeys())", "Except(store.AllKeys())", "A_key_cannot_be_dropped_silently"),
+        new("A stale node.yaml shortens the retention of the domain", "src/Domain/Nodes/ArchiveSettings.cs",
+            Find: "Days = Math.Max(ownDays, domain.Days),",
+            Replace: "Days = HasOwnDays ? Days : domain.Days,",
+            Replicas: 4, KilledBy: "A_stale_node_file_shortens_nothing"),
     ];
 
     private static readonly NamedTests Tests =
