@@ -10,7 +10,7 @@ public sealed class ColdVouchingMutants
 
     internal static readonly Mutant[] Mutants =
     [
-        Of("f cores vouch for an object", "> epoch.Faults", ">= epoch.Faults", Quorum),
+        Of("f cores vouch for an object", ") > epoch.Faults", ") >= epoch.Faults", Quorum),
         Of("One core vouches twice", ".Distinct().Count(", ".Count(", Quorum),
         Of("Retired cores vouch for later positions", "entry.Last <= epoch.LastPosition && ", "", Quorum),
         Of("An abandoned timeline is adopted", "alike.Where(Has).ToList()", "alike.ToList()", Quorum),
