@@ -1,4 +1,3 @@
-using Massif.Archive;
 using Massif.Archive.Copies;
 using Massif.Client;
 using Massif.Domain;
