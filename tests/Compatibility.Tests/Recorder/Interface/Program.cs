@@ -77,7 +77,7 @@ async Task<bool> ExploreAsync(string file, string template, IEnumerable<string> 
     }
 
     var accepted = string.Join(' ', keys);
-    lines.Add($"{file}\t{template}\t{accepted}");
+    await RecordAsync(file, template, keys);
     if (enclosing.Contains(accepted)) return true; // A section that can contain itself would be explored without end.
     foreach (var key in keys)
     {
@@ -86,6 +86,14 @@ async Task<bool> ExploreAsync(string file, string template, IEnumerable<string> 
     }
 
     return true;
+}
+
+// Keys that exclude each other, such as aliases, go on separate lines.
+async Task RecordAsync(string file, string template, IReadOnlyList<string> keys)
+{
+    var excluded = await ConfigProbe.UnknownKeysAsync(directory.FullName, file, template, keys) ?? [];
+    lines.Add($"{file}\t{template}\t{string.Join(' ', keys.Except(excluded))}");
+    if (excluded.Length > 0 && excluded.Length < keys.Count) await RecordAsync(file, template, excluded);
 }
 
 static (string, string) Output(string content, string kind) =>
