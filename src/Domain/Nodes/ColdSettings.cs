@@ -12,6 +12,8 @@ public sealed record ColdSettings(string Url, string KeyFile)
     private static readonly string[] AccessKeys =
         ["ca_file", "credentials", "access_key_file", "secret_key_file", "session_token_file", "scrub_seconds", "encryption", "kms_key"];
 
+    private static readonly string[] StoreKeys = ["url", "key_file", "old_key_files", "endpoint", "region", "path_style", "object_lock"];
+
     /// <summary>Gets the files with earlier keys, which only decrypt.</summary>
     public IReadOnlyList<string> OldKeyFiles { get; init; } = [];
 
@@ -96,7 +98,7 @@ public sealed record ColdSettings(string Url, string KeyFile)
     internal static ColdSettings Read(YamlMap map, string data, string archive, string directory)
     {
         var settings = In(data);
-        if (map.Entries.Count == 0 || map.Entries.Keys.Except(AccessKeys).Any())
+        if (StoreKeys.Any(map.Has) || !AccessKeys.Any(map.Has))
         {
             settings = settings.For(DomainColdStore.ReadLocation(map)) with
             {

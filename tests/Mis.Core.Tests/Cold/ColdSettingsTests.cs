@@ -37,6 +37,8 @@ public sealed class ColdSettingsTests : IDisposable
     [InlineData("url: 's3://logs/../a', key_file: k", "needs a prefix")]
     [InlineData("url: 'file:///srv/x/../data/cold', key_file: k", "is inside /srv/data")]
     [InlineData("url: 'file:///srv/archive', key_file: k", "is inside /srv/archive")]
+    [InlineData("url: 's3://logs', key_file: k, object_lok: true", "unknown key")]
+    [InlineData("scrub_seconds: 60, ca_flie: ca.pem", "unknown key")]
     [InlineData("url: 'file:///srv/cold', key_file: k, object_lock: true", "requires an s3:// URL")]
     [InlineData("url: 's3://logs', key_file: k, access_key_file: id", "secret_key_file: is required")]
     [InlineData("url: 's3://logs', key_file: k, kms_key: alias/cold", "requires encryption: aws:kms")]
