@@ -23,6 +23,9 @@ internal sealed class DomainChange(DomainSession session, bool yes)
     /// <summary>Gets what runs after the user has agreed, and before the change is signed; null for nothing.</summary>
     public Func<CancellationToken, Task>? BeforeSigning { get; init; }
 
+    /// <summary>Gets what prints further warnings, after the change has been explained and before it is confirmed.</summary>
+    public Func<CancellationToken, Task>? Warn { get; init; }
+
     /// <summary>Gets whether the differences go to standard error, because standard output is reserved for JSON.</summary>
     public bool IsQuiet { get; init; }
 
@@ -60,6 +63,7 @@ internal sealed class DomainChange(DomainSession session, bool yes)
         if (next.Approvals.For(DecisionKind.Domain) is { Admins: > 1 } rule
             && next.Operators.Count(one => one.Role == OperatorRole.Admin) == rule.Admins && next.Approvals != session.Domain.Approvals)
             session.Say("Warning: the rule needs every administrator. If one key is lost, the domain can never be changed or recovered.");
+        if (Warn is not null) await Warn(cancel);
         if (!session.IsDryRun) session.Confirm(yes);
         await KeyHandover.CheckAsync(session, next, cancel);
         await EvidenceGuard.CheckAsync(session, next, cancel);

@@ -44,8 +44,12 @@ internal static class Membership
             if (session.Domain.Replicas.Count == 1 && cores > 1)
                 session.Say("From then on, events wait in the edges until two of the new cores run.");
             var next = DomainEdit.Next(session.Domain, nodes);
-            if (next.Quorums.Faults > session.Domain.Quorums.Faults) await SpanGuard.WarnAsync(session, next, made, cancel);
-            return await new DomainChange(session, yes).RunAsync(next, made, $"Now start the new node: {start}", cancel);
+            var raisesFaults = next.Quorums.Faults > session.Domain.Quorums.Faults;
+            var change = new DomainChange(session, yes)
+            {
+                Warn = raisesFaults ? end => SpanGuard.WarnAsync(session, next, made, end) : null,
+            };
+            return await change.RunAsync(next, made, $"Now start the new node: {start}", cancel);
         }
         finally
         {
