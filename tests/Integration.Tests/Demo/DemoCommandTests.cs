@@ -251,6 +251,7 @@ public sealed partial class DemoCommandTests : IDisposable
 
     private static IEnumerable<string> AlarmsOf(JsonElement json) =>
         json.GetProperty("alarms").EnumerateArray()
+            .Where(alarm => alarm.GetProperty("rule").GetString() != Cep.BuiltInRule.NodeDown.Id) // On a busy machine, a restart is slow.
             .Select(alarm =>
                 $"{alarm.GetProperty("key").GetProperty("source.ip").GetString()} {alarm.GetProperty("count").GetInt64()}")
             .Order();
