@@ -14,6 +14,7 @@ public sealed class ArchiveView
 
     private readonly ImmutableList<ArchiveBlock>[] _packed, _fresh;
     private readonly ColdReader? _reader;
+    private readonly Dictionary<string, ulong> _apartFrom;
 
     /// <summary>Takes the view.</summary>
     /// <param name="packed">The packed files.</param>
@@ -31,6 +32,7 @@ public sealed class ArchiveView
         (_packed, _fresh, Unwritten) = ([.. packed.Select(file => file.Blocks)], [.. fresh.Select(file => file.Blocks)], tail.From);
         WriteOffs = writeOffs ?? WriteOffSet.Empty;
         Apart = starts.Runs(tail.Next - 1);
+        _apartFrom = Apart.Keys.ToDictionary(name => name, starts.ApartFrom);
         Reaches = FindReaches(ArchiveFiles.RunsOfShared(files, Cold, tail.From), starts);
         var first = Reaches[ChannelSplitter.Others].First;
         var events = Cold.Events + files.Sum(file => Cold.Overlaps(file.Channel, file.First, file.Last)
@@ -162,7 +164,8 @@ public sealed class ArchiveView
         var near = WithCold(files.Take(taken).SelectMany(blocks => blocks), newest).OrderByDescending(block => block.Head.Last).ToList();
         span = span with { First = Math.Max(span.First, CompleteFrom(span, near)) };
         if (span.First > span.Last) return null;
-        var copy = new CopyReader(span).Read(near.Where(block => Overlaps(block.Head.First, block.Head.Last)));
+        var needed = near.Where(block => Overlaps(block.Head.First, block.Head.Last) && !IsSharedWithout(block, span.Channels));
+        var copy = new CopyReader(span).Read(needed);
         return copy with { SingleCoreUntil = SingleCoreUntil };
 
         bool Overlaps(ulong first, ulong last) => first <= span.Last && last >= span.First;
@@ -278,16 +281,25 @@ public sealed class ArchiveView
     private static DateTimeOffset? TimeOf(long? nanoseconds) =>
         nanoseconds is { } time ? DateTimeOffset.UnixEpoch.AddTicks(time / TimeSpan.NanosecondsPerTick) : null;
 
+    // Such a block is not read, so that its loss does not take the channel with it. A block that is not packed has all channels.
+    private bool IsSharedWithout(ArchiveBlock block, ChannelSelection channels) =>
+        block.File is { Channel: ChannelSplitter.Others } and not BlockFile { IsPacked: false }
+        && channels.Only is { } only && _apartFrom.TryGetValue(only, out var apart) && block.Head.First >= apart;
+
     /// <summary>Returns the first position from which the selected channels are complete up to the end of a span.</summary>
     private ulong CompleteFrom(ArchiveSpan span, List<ArchiveBlock> descending)
     {
         var shared = Math.Min(Unwritten, span.Last + 1);
         foreach (var head in descending.Where(block => block.File.Channel == ChannelSplitter.Others).Select(block => block.Head))
             if (head.Last + 1 >= shared) shared = Math.Min(shared, head.First);
+
+        // A written-off hole in the shared files takes nothing from a channel that was apart there.
+        if (span.Channels.Only is { } only && _apartFrom.TryGetValue(only, out var apart))
+            shared = Range.Channels.ContainsKey(only) ? 0 : Math.Min(shared, Math.Max(Range.First, apart));
         return Apart.Where(one => span.Channels.Has(one.Key))
             .Select(one => one.Value.Where(run => run.First <= span.Last && run.Last >= span.Last).Min(run => (ulong?)run.First)
                 ?? span.Last + 1)
-            .Append(span.Channels.Only is { } only && Apart.ContainsKey(only) && Range.Channels.ContainsKey(only) ? 0 : shared)
+            .Append(shared)
             .Max();
     }
 }

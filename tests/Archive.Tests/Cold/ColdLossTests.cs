@@ -1,3 +1,5 @@
+using Massif.Archive.Copies;
+
 namespace Massif.Archive.Tests;
 
 /// <summary>A loss is found without a search, stays known, and is skipped only while it is written off and cannot be read.</summary>
@@ -158,6 +160,45 @@ public sealed class ColdLossTests : IDisposable
         added.Open.SetWriteOffs(reported);
         added.HealFrom(_core);
         Assert.Equal(_core.Archive.Expected(), added.Events());
+    }
+
+    [Fact]
+    public async Task A_lost_shared_object_keeps_no_successor_from_copying_a_channel_with_its_own_files()
+    {
+        var payments = new ChannelSelection("payments", []);
+        _core.Offload();
+        var expected = CountPayments(_core);
+        var (lost, _) = Lose(1);
+        Compare();
+
+        // The successor has a hole in place of the lost object, and passes the channel on in its turn.
+        using var successor = new ColdCore(_store);
+        using var next = new ColdCore(_store);
+        await SucceedAsync(successor, _core);
+        await SucceedAsync(next, successor);
+        Assert.NotEqual(0, expected);
+        Assert.Equal(expected, CountPayments(next));
+
+        async Task SucceedAsync(ColdCore added, ColdCore peer)
+        {
+            added.Open.SkipTo(Batches + 1);
+            added.Open.SetWriteOffs([new("", lost.First, lost.Last)]);
+            await added.Tier.AdoptAsync([.. _core.Tier.List("", long.MaxValue).Where(entry => entry != lost)], added.Now, default);
+            added.HealFrom(peer);
+        }
+
+        int CountPayments(ColdCore core)
+        {
+            var count = 0;
+            for (var last = (ulong)Batches; last > 0;)
+            {
+                var copy = core.Open.View.Copy(new(payments, 1, last))!;
+                count += copy.Batches.Sum(part => part.Batch.Count);
+                last = copy.First - 1;
+            }
+
+            return count;
+        }
     }
 
     [Fact]
