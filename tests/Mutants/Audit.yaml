@@ -1,0 +1,115 @@
+# Defects in the order of claims (T17), in the audit trail and in the history's limits.
+
+- name: A claim is recorded twice
+  patches:
+    - file: src/Replicated/Audit/AuditTrail.cs
+      find: 'account.Times.Contains(claim.Time.UtcTicks)'
+      replace: 'account.Times.Count < 0'
+  test: AuditTrailTests.A_claim_is_recorded_once_also_in_the_next_epoch_and_after_it_is_forgotten
+
+- name: A forgotten claim is recorded again
+  patches:
+    - file: src/Replicated/Audit/AuditTrail.cs
+      find: '<= account.Floor'
+      replace: '< account.Floor'
+  test: AuditTrailTests.A_claim_is_recorded_once_also_in_the_next_epoch_and_after_it_is_forgotten
+
+- name: Claims have no quota
+  patches:
+    - file: src/Replicated/Audit/AuditTrail.cs
+      find: '> BurstBytes * NanosecondsPerByte'
+      replace: '> long.MaxValue - 1'
+  test: AuditTrailTests.A_flood_uses_up_only_the_quota_of_its_claimant_which_refills
+
+- name: An idle claimant saves up without a limit
+  patches:
+    - file: src/Replicated/Audit/AuditTrail.cs
+      find: 'Math.Max(account.FullAt, time)'
+      replace: 'account.FullAt'
+  test: AuditTrailTests.A_flood_uses_up_only_the_quota_of_its_claimant_which_refills
+
+- name: A claim names another claimant
+  patches:
+    - file: src/Replicated/Audit/AuditTrail.cs
+      find: 'record.Claimant is null && '
+      replace: ''
+  test: AuditTrailTests.A_claimant_makes_only_records_of_its_own
+
+- name: A core claims a sign-in
+  patches:
+    - file: src/Replicated/Audit/AuditTrail.cs
+      find: ' && AuditAction.IsOf(record.Action, Claim.IsCore(claimant))'
+      replace: ''
+  test: AuditTrailTests.A_claimant_makes_only_records_of_its_own
+
+- name: An operator claims for a user
+  patches:
+    - file: src/Replicated/Audit/AuditTrail.cs
+      find: 'record.User == owner'
+      replace: 'owner.Length > 0'
+  test: AuditTrailTests.A_claimant_makes_only_records_of_its_own
+
+- name: Level 2 accepts a claim for a token
+  patches:
+    - file: src/Replicated/Audit/AuditTrail.cs
+      find: 'domain.Has(Feature.Tokens) && '
+      replace: ''
+  test: AuditTrailTests.A_personal_console_claims_for_tokens_from_level_3
+
+- name: A token does more than search
+  patches:
+    - file: src/Replicated/Audit/AuditTrail.cs
+      find: 'is AuditAction.Search or'
+      replace: 'is AuditAction.Search or AuditAction.Export or'
+  test: AuditTrailTests.A_personal_console_claims_for_tokens_from_level_3
+
+- name: A claim is dated in the future
+  patches:
+    - file: src/Replicated/Audit/AuditTrail.cs
+      find: 'claim.IsAhead(time)'
+      replace: 'time < 0'
+  test: AuditTrailTests.A_claim_from_the_future_is_rejected
+
+- name: A block displaces a decision
+  patches:
+    - file: src/Replicated/Decisions/DecisionHistory.cs
+      find: 'domain.Has(Feature.Audit)'
+      replace: 'domain.FeatureLevel < 0'
+  test: AuditTrailTests.Automatic_changes_displace_no_decision
+
+- name: A claim asks for no cut (T17)
+  patches:
+    - file: src/Reb.Protocol/Order/TotalOrder.cs
+      find: '_statements.Want(Agreed.Height + (ulong)_claims.Count);'
+      replace: ''
+  test: ClaimTests.Claims_are_ordered_once_in_an_idle_group_which_then_rests
+  arguments: [4]
+
+- name: An ordered claim keeps waiting (T17)
+  patches:
+    - file: src/Reb.Protocol/Order/TotalOrder.cs
+      find: '_claims.Remove(value.Request);'
+      replace: ''
+  test: ClaimTests.Claims_are_ordered_once_in_an_idle_group_which_then_rests
+  arguments: [4]
+
+- name: A claim starts a cut (T17)
+  patches:
+    - file: src/Reb.Protocol/Order/TotalOrder.cs
+      find: '_claims.Put(claimant, claim);'
+      replace: '_requests.Add(claim);'
+  test: ClaimTests.A_claim_that_only_one_replica_gets_starts_no_cut_and_no_view
+
+- name: Claims come before decisions (T17)
+  patches:
+    - file: src/Reb.Protocol/Order/TotalOrder.Views.cs
+      find: '_requests.FirstOrDefault() ?? _claims.First'
+      replace: '_claims.First ?? _requests.FirstOrDefault()'
+  test: ClaimTests.A_flood_of_claims_delays_neither_a_decision_nor_another_claimant
+
+- name: A claimant has many places (T17)
+  patches:
+    - file: src/Reb.Protocol/Order/ClaimQueue.cs
+      find: 'place < 0'
+      replace: 'place < int.MaxValue'
+  test: ClaimTests.A_flood_of_claims_delays_neither_a_decision_nor_another_claimant

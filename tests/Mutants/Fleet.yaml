@@ -1,0 +1,107 @@
+# Defects in the rules of the fleet.
+
+- name: The cores believe an edge (A4)
+  patches:
+    - file: src/Replicated/Fleet/AgreedFleet.cs
+      find: 'now) is not null'
+      replace: 'now) is ""'
+  test: FleetTests.An_edge_enrolls_nobody_without_a_usable_token
+
+- name: An expired token enrolls (A4)
+  patches:
+    - file: src/Replicated/Fleet/AgreedFleet.cs
+      find: 'edge, now)'
+      replace: 'edge, default)'
+  test: FleetTests.An_edge_enrolls_nobody_without_a_usable_token
+
+- name: A revoked token enrolls (A4)
+  patches:
+    - file: src/Replicated/Fleet/FleetHandler.cs
+      find: 'RemoveAll(one => one.Id() == id)'
+      replace: 'RemoveAll(one => false)'
+  test: FleetTests.An_edge_enrolls_nobody_without_a_usable_token
+
+- name: A batch has any number of requests (A4)
+  patches:
+    - file: src/Replicated/Fleet/ReplicatedFleet.cs
+      find: 'position <'
+      replace: 'position <='
+  test: FleetTests.Requests_and_retirements_are_bounded
+
+- name: A retired agent stays (A5)
+  patches:
+    - file: src/Replicated/Fleet/FleetHandler.cs
+      find: 'leaving.Contains(one.Name)'
+      replace: 'false'
+  test: FleetTests.A_retired_agent_cannot_repeat_its_request_but_its_name_is_free
+
+- name: A retired key returns (A5)
+  patches:
+    - file: src/Replicated/Fleet/FleetHandler.cs
+      find: ', Roster.Find(name)?.Key'
+      replace: ''
+  test: FleetTests.A_retired_agent_cannot_repeat_its_request_but_its_name_is_free
+
+- name: A change replaces an unseen revision (A6)
+  patches:
+    - file: src/Replicated/Fleet/FleetHandler.cs
+      find: 'set.Replaces !='
+      replace: 'set.Replaces >'
+  test: FleetTests.Invalid_and_concurrent_changes_are_rejected
+
+- name: A configuration in force is dropped (A6)
+  patches:
+    - file: src/Replicated/Fleet/FleetHandler.cs
+      find: ' && !inForce.Contains(all[i])'
+      replace: ''
+  test: FleetTests.Old_revisions_make_room_but_never_one_in_force_or_the_one_just_replaced
+
+- name: A new core signs an empty fleet (A1)
+  patches:
+    - file: src/Mis.Core/Host/Replica.cs
+      find: 'Order.LacksStart ? null : state.Get<AgreedFleet>'
+      replace: 'state.Get<AgreedFleet>'
+  scenario: Fleet
+  replicas: 4
+  violates: [NoEmptyFleet]
+  seed: 0
+
+- name: An edge takes a manifest of f cores (A2)
+  patches:
+    - file: src/Mis.Edge/Fleet/FleetFollower.cs
+      find: 'Quorums.OneCorrect'
+      replace: 'Quorums.Faults'
+  scenario: Fleet
+  replicas: 4
+  violates: [OnlyAgreed, AgentsCanVerify]
+  seed: 0
+
+- name: An edge does not verify a manifest (A2)
+  patches:
+    - file: src/Mis.Edge/Fleet/FleetFollower.cs
+      find: '!offer.Signers(domain).Any()'
+      replace: '_ticks < 0'
+  scenario: Fleet
+  replicas: 4
+  violates: [AgentsCanVerify]
+  seed: 0
+
+- name: An edge takes an older manifest (A2)
+  patches:
+    - file: src/Mis.Edge/Fleet/FleetFollower.cs
+      find: '!offer.Manifest.IsAfter(Newest)'
+      replace: '_ticks < 0'
+  scenario: Fleet
+  replicas: 4
+  violates: [NeverOlder]
+  seed: 0
+
+- name: An edge takes any text (A3)
+  patches:
+    - file: src/Mis.Edge/Fleet/FleetFollower.cs
+      find: ' || FleetManifest.HashOf(text) != wanted'
+      replace: ''
+  scenario: Fleet
+  replicas: 4
+  violates: [OnlyAgreed, Progress]
+  seed: 0

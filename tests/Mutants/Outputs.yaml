@@ -1,0 +1,161 @@
+# Defects in the feed of the cores and in the gateway. Forwarding.yaml has those of the forwarding between them.
+
+- name: A list of outputs that one replica sends is believed
+  patches:
+    - file: src/Outputs/Gateway/GatewayHost.cs
+      find: 'count < _domain.Quorums.OneCorrect'
+      replace: 'count < 1'
+  scenario: Outputs
+  replicas: 4
+  violates: [AckedIsWritten, OnlyAgreed, Progress]
+  seed: 21
+
+- name: The gateway acknowledges before its disk has synced (F5)
+  patches:
+    - file: src/Outputs/Gateway/GatewayHost.cs
+      find: "        _unsynced.Enqueue((_ticket + 1, report.Output, report.Run, output.Progress.Position));\n"
+      replace: "        output.OnStored(output.Progress.Position);\n"
+  scenario: Outputs
+  replicas: 4
+  violates: [AckedIsWritten]
+  seed: 35
+
+- name: The payload of an item is not hashed (F4)
+  patches:
+    - file: src/Outputs/Gateway/GatewayOutput.cs
+      find: "        if (Digest.Of(payload.Span) != head.PayloadHash) return Verdict.NotEntitled;\n"
+      replace: ''
+  scenario: Outputs
+  replicas: 4
+  violates: [OnlyAgreed]
+  seed: 43
+
+- name: Forged items are handed on with the true one (F4)
+  patches:
+    - file: src/Outputs/Gateway/GatewayOutput.cs
+      find: 'if (item.Digest == digest) _writers'
+      replace: '_writers'
+  scenario: Outputs
+  replicas: 4
+  violates: [OnlyAgreed, InOrder]
+  seed: 21
+
+- name: A gateway without its state begins where one replica says (F5)
+  patches:
+    - file: src/Outputs/Gateway/GatewayOutput.cs
+      find: 'last.Select(one => one.Position).OrderDescending().ElementAt(_domain.Quorums.Faults)'
+      replace: 'last.Select(one => one.Position).Max()'
+  scenario: Outputs
+  replicas: 4
+  violates: [AckedIsWritten, BeginsWhereDecided]
+  seed: 1
+
+- name: A gateway goes on where it first was
+  patches:
+    - file: src/Outputs/Gateway/ProgressLog.cs
+      find: '_outputs[BinaryPrimitives.ReadUInt32LittleEndian(body)] = Read(body);'
+      replace: '_outputs.TryAdd(BinaryPrimitives.ReadUInt32LittleEndian(body), Read(body));'
+  scenario: Outputs
+  replicas: 4
+  violates: [AckedIsWritten]
+  seed: 14
+
+- name: The mark of a destination is not stored
+  patches:
+    - file: src/Outputs/Gateway/ProgressLog.cs
+      find: "        progress.Mark.Span.CopyTo(bytes.AsSpan(HeadBytes));\n"
+      replace: ''
+  scenario: Outputs
+  replicas: 4
+  violates: [ExactlyOnce]
+  seed: 14
+
+- name: Gateways do not hear of new outputs
+  patches:
+    - file: src/Mis.Core/Feeds/OutputProtocol.cs
+      find: "        foreach (var gateway in _up) _kernel.Parts.Links.TrySend(gateway, OutputFrames.Build(agreed));\n"
+      replace: ''
+  scenario: Outputs
+  replicas: 4
+  violates: [Progress]
+  seed: 1
+
+- name: A paused output keeps its replica busy
+  patches:
+    - file: src/Mis.Core/Feeds/OutputProtocol.cs
+      find: 'if (!session.Definition.Paused) next ='
+      replace: 'next ='
+  scenario: Outputs
+  replicas: 4
+  violates: [Progress]
+  seed: 4
+
+- name: What a replica has deleted is nothing for the output (F7)
+  patches:
+    - file: src/Mis.Core/Feeds/OutputSession.cs
+      find: 'out var item) is false) break;'
+      replace: 'out var item) is false) item = null;'
+  scenario: Outputs
+  replicas: 4
+  violates: [OnlyAgreed]
+  seed: 27
+
+- name: Of what a replica has deleted only the border is looked for (F7)
+  patches:
+    - file: src/Mis.Core/Feeds/OutputSession.cs
+      find: "            if (Has(below)) here = below;\n"
+      replace: "            if (Has(below)) break;\n"
+  scenario: Outputs
+  replicas: 4
+  violates: [NoGap]
+  seed: 110
+
+- name: An output begins before the cut of its definition
+  patches:
+    - file: src/Replicated/Feeds/AgreedFeed.cs
+      find: '? Position : 0'
+      replace: '? Head : 0'
+  scenario: Outputs
+  replicas: 4
+  violates: [BeginsWhereDecided]
+  seed: 0
+
+- name: The number of a removed output is used again
+  patches:
+    - file: src/Replicated/Feeds/AgreedFeed.cs
+      find: '_state.NumberNext++'
+      replace: '(uint)named.Count + 1'
+  scenario: Outputs
+  replicas: 4
+  violates: [OnlyAgreed]
+  seed: 3
+
+- name: A snapshot leaves out the cut under way
+  patches:
+    - file: src/Replicated/Feeds/AgreedFeed.cs
+      find: '_state.Cut = _cut.Count > 0 ?'
+      replace: '_state.Cut = _cut.Count < 0 ?'
+  scenario: Outputs
+  replicas: 4
+  violates: [EqualFeed]
+  seed: 59
+
+- name: The events of a selection lose their places in the batch
+  patches:
+    - file: src/Mis.Core/Feeds/ItemMaker.cs
+      find: 'chosen.Add((ushort)(index | flag))'
+      replace: 'chosen.Add((ushort)chosen.Count)'
+  scenario: Outputs
+  replicas: 4
+  violates: [OnlyAgreed]
+  seed: 3
+
+- name: A batch is selected whole if one of its events is
+  patches:
+    - file: src/Mis.Core/Feeds/ItemMaker.cs
+      find: 'if (chosen.Count == index && refused.IsEmpty) return'
+      replace: 'if (chosen.Count > 0) return'
+  scenario: Outputs
+  replicas: 4
+  violates: [OnlyAgreed]
+  seed: 3
