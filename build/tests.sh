@@ -75,7 +75,7 @@ run_phase() { # phase, lanes, filter expression, projects...
   [[ -z $passes ]] || for project; do rm -f "$passes/$project.$phase"; done
 }
 
-# Sets $passes to the directory in which the tests record what has passed on the present files. See tests/Support/ResumingFramework.cs.
+# Sets $passes to the directory in which the tests record what has passed on the present files. See tests/Harness/ResumingFramework.cs.
 find_passes() { # whether to restart
   local tree records=$root/.build/passed
   tree=$(cd "$root" && { env | grep '^MASSIF_TEST_' || true; find . \( -name .git -o -name .build -o -name bin -o -name obj -o -name TestResults \) -prune \
@@ -133,9 +133,9 @@ run_tier() { # tier, filter
   esac
   if [[ ${CI:-} == true ]]; then fail_skips=true; fi
   # A filter that matches projects selects all their tests. Any other filter selects tests by name in all projects.
-  for project in tests/*"$filter"*/*.csproj; do [[ ! -f $project ]] || projects+=("$project"); done
+  for project in tests/*"$filter"*/*.Tests.csproj; do [[ ! -f $project ]] || projects+=("$project"); done
   if (( ! ${#projects[@]} )); then
-    projects=(tests/*/*.csproj)
+    projects=(tests/*/*.Tests.csproj)
     expression+="&FullyQualifiedName~$filter"
   fi
   for project in $(longest_first "${projects[@]}"); do

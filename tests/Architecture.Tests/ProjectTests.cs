@@ -119,6 +119,23 @@ public sealed class ProjectTests
         Assert.All(Repository.Projects, project => Assert.DoesNotContain(project.Packages, IsOfTests));
     }
 
+    /// <summary>What test projects share is in a library: tests/Harness, or one of tests/Harness.* if it needs product code.</summary>
+    [Fact]
+    public void A_test_project_neither_links_sources_nor_references_another_test_project()
+    {
+        // The benchmarks ship, so they cannot use the harness. A reference to them would make tests depend on every node.
+        const string SharedWithBenchmarks = "ShipperBodies.cs";
+        Assert.All(Repository.TestProjects, project =>
+        {
+            Assert.All(project.LinkedSources, source => Assert.Equal(SharedWithBenchmarks, Path.GetFileName(source)));
+            Assert.DoesNotContain(project.References, reference => reference.EndsWith(".Tests", StringComparison.Ordinal));
+        });
+    }
+
+    [Fact]
+    public void The_harness_of_every_test_project_references_no_product_project() =>
+        Assert.Empty(Repository.TestProjects.Single(project => project.Name == "Harness").References);
+
     private static bool IsAkka(string assembly) => assembly.StartsWith("Akka", StringComparison.Ordinal);
 
     private static bool IsProject(string name) => Repository.Projects.Any(project => project.Name == name);

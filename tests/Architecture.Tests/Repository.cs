@@ -9,11 +9,13 @@ internal static class Repository
 
     public static IReadOnlyList<ProjectFile> Projects { get; } = [.. ProjectsIn("src", "benchmarks")];
 
+    public static IReadOnlyList<ProjectFile> TestProjects { get; } = [.. ProjectsIn("tests")];
+
     /// <summary>C# sources of the product, without generated files.</summary>
     public static IEnumerable<SourceFile> Sources() => Projects.SelectMany(SourcesOf);
 
     /// <summary>C# sources of the tests, without generated files.</summary>
-    public static IEnumerable<SourceFile> TestSources() => ProjectsIn("tests").SelectMany(SourcesOf);
+    public static IEnumerable<SourceFile> TestSources() => TestProjects.SelectMany(SourcesOf);
 
     private static IEnumerable<ProjectFile> ProjectsIn(params string[] folders) => folders
         .SelectMany(folder => Directory.GetFiles(Path.Combine(Root, folder), "*.csproj", SearchOption.AllDirectories))
@@ -45,6 +47,9 @@ internal sealed record SourceFile(ProjectFile Project, string Path)
 internal sealed record ProjectFile(
     string Name, string Directory, IReadOnlyList<string> References, IReadOnlyList<string> Packages, bool IsDeterministic)
 {
+    /// <summary>Gets the sources that the project file names, beyond those of its directory.</summary>
+    public IReadOnlyList<string> LinkedSources { get; private init; } = [];
+
     public static ProjectFile Read(string path)
     {
         var xml = XDocument.Load(path);
@@ -53,9 +58,12 @@ internal sealed record ProjectFile(
             Path.GetDirectoryName(path)!,
             [.. Includes(xml, "ProjectReference").Select(reference => Path.GetFileNameWithoutExtension(reference.Replace('\\', '/')))],
             [.. Includes(xml, "PackageReference")],
-            xml.Descendants("IsDeterministicCore").Any(element => element.Value == "true"));
+            xml.Descendants("IsDeterministicCore").Any(element => element.Value == "true"))
+        {
+            LinkedSources = [.. Includes(xml, "Compile").SelectMany(paths => paths.Split(';'))],
+        };
     }
 
     private static IEnumerable<string> Includes(XDocument xml, string element) =>
-        xml.Descendants(element).Select(reference => reference.Attribute("Include")!.Value);
+        xml.Descendants(element).Select(reference => reference.Attribute("Include")?.Value).OfType<string>();
 }

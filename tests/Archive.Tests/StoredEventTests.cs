@@ -39,7 +39,7 @@ public abstract class StoredEventTests(int level)
     {
         using var archive = new TestArchive(level);
         byte[][] lines = [[0x3C, 0x31, 0x33, 0x3E, 0xFF, 0xFE, 0x41], [0xC3], Encoding.Latin1.GetBytes("<13>Nov 20 12:00:01 h a: façade")];
-        archive.Add(Archive.Tests.Samples.Batch(TestArchive.Received, lines));
+        archive.Add(Massif.Tests.Support.Samples.Batch(TestArchive.Received, lines));
         archive.Open.Commit(2);
         Assert.Equal(archive.Expected(), archive.Events(archive.All()));
     }

@@ -18,7 +18,7 @@ public sealed class LedgerClientTests
     [InlineData(new[] { 0, -1, -1, -1 }, 0, true)]
     public async Task A_revision_that_fewer_than_f_plus_1_cores_confirm_comes_with_a_warning(int[] revisions, int proven, bool warns)
     {
-        using var certificates = new TestDomain();
+        using var certificates = new ApiDomain();
         using Key k1 = NewKey(), k2 = NewKey(), k3 = NewKey(), k4 = NewKey();
         Key[] keys = [k1, k2, k3, k4];
         var cores = certificates.Domain.Replicas.Select((core, i) => core with { EndToEndKeys = new(null!, keys[i].PublicKey) }).ToList();

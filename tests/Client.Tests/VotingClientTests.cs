@@ -209,7 +209,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task A_replica_of_another_domain_is_not_believed()
     {
-        using var other = new TestDomain();
+        using var other = new ApiDomain();
         var addresses = _replicas.Options.Replicas
             .Select(address => address with { PublicKey = other.Domain.Find(address.Id)!.PublicKey });
         using var client = new VotingClient(_replicas.Options with { Replicas = [.. addresses] });

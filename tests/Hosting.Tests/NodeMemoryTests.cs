@@ -1,5 +1,4 @@
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Telemetry;
 
 namespace Massif.Hosting.Tests;

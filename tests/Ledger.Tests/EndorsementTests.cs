@@ -2,7 +2,7 @@ namespace Massif.Ledger.Tests;
 
 public sealed class EndorsementTests : IDisposable
 {
-    private static readonly TestDomain Domain = TestHolder.Domain;
+    private static readonly LedgerDomain Domain = TestHolder.Domain;
 
     private readonly TestLedger _ledger = TestLedger.Of(250);
     private readonly TestHolder _first = new(), _second = new("holder2");
@@ -24,7 +24,7 @@ public sealed class EndorsementTests : IDisposable
         Assert.Null(await AskAsync(_first, witness));
         await _second.FollowAsync(_ledger.Grow(40));
         var policy = Policy.Parse(
-            DomainPolicy.TextOf(Domain.Description, TestDomain.Origin, DomainPolicy.HoldersOf(Domain.Description), [witness.Key]));
+            DomainPolicy.TextOf(Domain.Description, LedgerDomain.Origin, DomainPolicy.HoldersOf(Domain.Description), [witness.Key]));
         Assert.Null(policy.Check(await BestAsync(7, _first.Report(witness), _second.Report())));
         Assert.EndsWith("1 of the 2 required cosignatures of Holders", policy.Check(await BestAsync(7, _first.Report(witness))));
         Assert.EndsWith("required cosignatures of Witnesses", policy.Check(await BestAsync(7, _first.Report(), _second.Report())));

@@ -55,10 +55,10 @@ public sealed class ErasureTests : IDisposable
         await _copy.FillAsync(_ledger);
         _ledger.AddErasure(Erased);
         await _copy.FillAsync(_ledger);
-        var (domain, reader) = (new TestDomain(), await _copy.OpenAsync(_ledger.Tree.Head));
+        var (domain, reader) = (new LedgerDomain(), await _copy.OpenAsync(_ledger.Tree.Head));
         foreach (var size in new long[] { 300, 301 })
         {
-            var head = new TreeHead(TestDomain.Origin, size, await reader.Tree.HashAsync(new(0, size), default));
+            var head = new TreeHead(LedgerDomain.Origin, size, await reader.Tree.HashAsync(new(0, size), default));
             foreach (var index in new[] { Erased - 1, Erased + 1, 298 })
             {
                 var entry = await reader.ReadAsync(index, default);

@@ -103,7 +103,7 @@ public sealed class HolderTests : IDisposable
     [Fact]
     public async Task A_checkpoint_without_f_plus_1_cosignatures_is_rejected()
     {
-        var (own, other) = (TestHolder.Domain.Sign(_ledger.Tree.Head, "core1"), new TestDomain("other").Sign(_ledger.Tree.Head, "core2"));
+        var (own, other) = (TestHolder.Domain.Sign(_ledger.Tree.Head, "core1"), new LedgerDomain("other").Sign(_ledger.Tree.Head, "core2"));
         _holder.Cores = _ledger;
         var error = await Assert.ThrowsAsync<LedgerGapException>(
             () => _holder.It.FollowAsync(own with { Signatures = [.. own.Signatures, other.Signatures[1]] }, default));

@@ -11,7 +11,7 @@ namespace Massif.Ledger.Tests;
 [Trait(Tier.Name, Tier.System)]
 public sealed class IndependentTests : IDisposable
 {
-    private readonly TestDomain _domain = new();
+    private readonly LedgerDomain _domain = new();
     private readonly TestCopy _copy = new();
 
     public void Dispose() => _copy.Dispose();
@@ -38,7 +38,7 @@ public sealed class IndependentTests : IDisposable
 
         foreach (var size in new[] { 1, 255, 256, 1_000, 65_536, 69_999 })
         {
-            var head = new TreeHead(TestDomain.Origin, size, await ledger.Tree.HashAsync(new(0, size), default));
+            var head = new TreeHead(LedgerDomain.Origin, size, await ledger.Tree.HashAsync(new(0, size), default));
             var path = (await ledger.Tree.PathAsync(Merkle.ConsistencyRanges(size, 70_000), default)).Select(Base64Text.Of).ToList();
             string[] start = ["consistency", Write("earlier", _domain.Sign(head, "core1")), "log/checkpoint"];
             Assert.Equal((0, $"70000 extends {size}"), await VerifyAsync([.. start, .. path]));

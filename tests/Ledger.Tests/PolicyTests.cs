@@ -6,9 +6,9 @@ public sealed class PolicyTests
 {
     private const string TooFew = "the checkpoint has 1 of the 2 required cosignatures of Cores";
 
-    private static readonly TestDomain Ours = new();
-    private static readonly TestDomain Theirs = new("theirs");
-    private static readonly TreeHead Head = new(TestDomain.Origin, 5, Digest.Of([5]));
+    private static readonly LedgerDomain Ours = new();
+    private static readonly LedgerDomain Theirs = new("theirs");
+    private static readonly TreeHead Head = new(LedgerDomain.Origin, 5, Digest.Of([5]));
 
     [Fact]
     public void Any_f_plus_1_cores_suffice()
@@ -70,7 +70,7 @@ public sealed class PolicyTests
     {
         var others = string.Concat("holder1 holder2 holder3 outside".Split(' ').Select(id => $"witness {id} {Ours.CosignerKeyOf(id)}\n"));
         var groups = "group Holders 2 holder1 holder2 holder3\ngroup Witnesses 1 outside\ngroup All all Cores Holders Witnesses\n";
-        var policy = Policy.Parse(DomainPolicy.TextOf(Ours.Description, TestDomain.Origin)
+        var policy = Policy.Parse(DomainPolicy.TextOf(Ours.Description, LedgerDomain.Origin)
             .Replace("quorum Cores", $"{others}{groups}quorum All", StringComparison.Ordinal));
         Assert.Equal(error, policy.Check(Ours.Sign(Head, signers.Split(' '))));
     }

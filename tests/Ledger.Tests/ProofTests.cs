@@ -7,7 +7,7 @@ namespace Massif.Ledger.Tests;
 
 public sealed class ProofTests
 {
-    private static readonly TestDomain Ours = new();
+    private static readonly LedgerDomain Ours = new();
     private static readonly byte[] Single = TestLedger.Batch(("events", "first"), ("events", "second"));
     private static readonly byte[] Mixed =
         TestLedger.Batch(("payments", "secret card"), ("events", "public one"), ("payments", "secret pin"), ("events", "public two"));
@@ -116,7 +116,7 @@ public sealed class ProofTests
     public async Task The_policy_of_another_domain_with_the_same_name_rejects_a_proof()
     {
         var proof = await AlarmAsync();
-        var error = Assert.Throws<FormatException>(() => ProofVerifier.Verify(proof, new TestDomain("theirs").Policy));
+        var error = Assert.Throws<FormatException>(() => ProofVerifier.Verify(proof, new LedgerDomain("theirs").Policy));
         Assert.Equal("the checkpoint has no signature by a log key of this policy", error.Message);
     }
 

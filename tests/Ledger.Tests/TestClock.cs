@@ -9,7 +9,7 @@ internal sealed class TestClock : TimeProvider
 
     public override long GetTimestamp() => _elapsed.Ticks;
 
-    public override DateTimeOffset GetUtcNow() => TestDomain.Now + _elapsed;
+    public override DateTimeOffset GetUtcNow() => LedgerDomain.Now + _elapsed;
 
     public void Advance(TimeSpan time) => _elapsed += time;
 }

@@ -14,7 +14,7 @@ internal sealed class TestHolder : IDisposable, ILedgerSource
         It = Create();
     }
 
-    public static TestDomain Domain { get; } = new();
+    public static LedgerDomain Domain { get; } = new();
 
     public TestCopy Copy { get; } = new();
 

@@ -12,7 +12,7 @@ internal sealed class TestLedger : ILedgerSource
     private readonly TreeEdge _edge = new();
     private readonly Dictionary<Tile, byte[]> _full = [];
     private readonly SaltSource _salts = new(default);
-    private string _origin = TestDomain.Origin;
+    private string _origin = LedgerDomain.Origin;
     private TileTree? _tree;
     private ulong _position;
     private ulong _sealed;

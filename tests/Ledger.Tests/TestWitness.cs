@@ -98,7 +98,7 @@ internal sealed class TestWitness : HttpMessageHandler
         if (old != latest.Size) return (409, $"{latest.Size}\n");
         if (!IsConsistent(old, latest.Root, size, root, [.. hashes.Select(Convert.FromBase64String)])) return (422, "");
         _latest[origin] = (size, root);
-        var (time, stamp) = (TestDomain.Now.ToUnixTimeSeconds(), new byte[8]);
+        var (time, stamp) = (LedgerDomain.Now.ToUnixTimeSeconds(), new byte[8]);
         BinaryPrimitives.WriteInt64BigEndian(stamp, time);
         var value = SignatureAlgorithm.Ed25519.Sign(_key, Encoding.UTF8.GetBytes($"cosignature/v1\ntime {time}\n{head}\n"));
         return (200, $"\u2014 unknown.example AAAAAAAA\n\u2014 {Name} {Convert.ToBase64String([.. KeyId, .. stamp, .. value])}\n");

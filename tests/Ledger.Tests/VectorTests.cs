@@ -12,7 +12,7 @@ public sealed class VectorTests
 
     internal static readonly string Folder = Path.GetFullPath("../../../../../docs/reference/proof-vectors", AppContext.BaseDirectory);
 
-    private static readonly TestDomain Ours = new();
+    private static readonly LedgerDomain Ours = new();
 
     [Fact]
     public async Task The_vectors_are_what_the_library_writes_and_have_the_listed_results()
@@ -64,8 +64,8 @@ public sealed class VectorTests
         var files = new Dictionary<string, string>
         {
             ["vectors.tsv"] = "",
-            ["cores.policy"] = DomainPolicy.TextOf(Ours.Description, TestDomain.Origin),
-            ["holder.policy"] = DomainPolicy.TextOf(Ours.Description, TestDomain.Origin, [holder], []),
+            ["cores.policy"] = DomainPolicy.TextOf(Ours.Description, LedgerDomain.Origin),
+            ["holder.policy"] = DomainPolicy.TextOf(Ours.Description, LedgerDomain.Origin, [holder], []),
         };
         var (alarm, batch) = (await ledger.ProveAsync(1, signed), await ledger.ProveEventAsync(seal, 1, mixed, "events", 2, signed));
         var (stated, result) = (Ours.State(batch, "core1", "core2"), ResultOf("edge1/7/21/2", Line));

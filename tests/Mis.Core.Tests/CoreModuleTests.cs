@@ -13,7 +13,7 @@ public sealed class CoreModuleTests
     [Fact]
     public async Task Every_endpoint_of_the_contracts_is_served_by_one_module()
     {
-        using var domain = new TestDomain();
+        using var domain = new ApiDomain();
         var model = new FakeReplica("core1");
         await using var api = await CoreApi.StartAsync(OwnAddress.AnyPort, domain.Identity("core1"), domain.Trust, model);
         var declared = typeof(ApiEndpoint).Assembly.GetTypes()

@@ -16,7 +16,7 @@ public sealed class CorrelationTests : IDisposable
     private static readonly RuleSet Rules = RuleSet.Of(FakeReplica.Rule);
 
     private static readonly StreamIncarnation Incarnation = new(new(4, StreamClass.Bulk), 7);
-    private readonly TestDomain _test = new();
+    private readonly ApiDomain _test = new();
 
     [Fact]
     public void A_snapshot_restores_an_equal_state_that_goes_on_equally()

@@ -6,7 +6,7 @@ namespace Massif.Mis.Core.Tests;
 
 public sealed class DecisionHistoryTests : IDisposable
 {
-    private readonly TestDomain _test = new();
+    private readonly ApiDomain _test = new();
     private readonly TestState _state;
     private long _second;
 

@@ -7,7 +7,7 @@ namespace Massif.Mis.Core.Tests;
 public sealed class DeliveredBatchesTests : IDisposable
 {
     private static readonly StreamIncarnation Incarnation = new(new(4, StreamClass.Bulk), 7);
-    private readonly TestDomain _test = new();
+    private readonly ApiDomain _test = new();
 
     [Fact]
     public void The_chain_names_every_digest_and_only_the_last_ones_are_kept()

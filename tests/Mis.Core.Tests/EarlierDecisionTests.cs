@@ -1,7 +1,5 @@
 using Massif.Domain;
 using Massif.Reb.Kernel;
-using Massif.Reb.Tests.Kernel;
-using Massif.Storage.Tests;
 
 namespace Massif.Mis.Core.Tests;
 
@@ -10,7 +8,7 @@ public sealed class EarlierDecisionTests : IDisposable
 {
     private const string Rules = "rules: [{id: one, version: 1, title: One, where: exists source.ip, key: [source.ip]}]\n";
 
-    private readonly TestDomain _test = new();
+    private readonly ApiDomain _test = new();
     private readonly NodeKeys _keys = NodeKeys.Create();
     private readonly Telemetry.Counters _counters = new();
     private readonly DomainDescription _domain;

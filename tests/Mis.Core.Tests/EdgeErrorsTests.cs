@@ -9,7 +9,7 @@ namespace Massif.Mis.Core.Tests;
 /// <summary>What edges say of their blocks, as all cores see it.</summary>
 public sealed class EdgeErrorsTests : IDisposable
 {
-    private readonly TestDomain _test = new();
+    private readonly ApiDomain _test = new();
     private readonly EdgeErrors _errors;
     private ulong _batches;
 

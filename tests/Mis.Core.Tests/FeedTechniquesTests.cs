@@ -5,7 +5,7 @@ namespace Massif.Mis.Core.Tests;
 
 public sealed class FeedTechniquesTests : IDisposable
 {
-    private readonly TestDomain _test = new();
+    private readonly ApiDomain _test = new();
 
     public void Dispose() => _test.Dispose();
 

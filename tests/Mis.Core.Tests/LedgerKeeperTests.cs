@@ -2,7 +2,6 @@ using System.Text;
 using Massif.Ledger;
 using Massif.Mis.Core.Ledgers;
 using Massif.Reb.Protocol;
-using Massif.Storage.Tests;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Massif.Mis.Core.Tests;

@@ -16,7 +16,7 @@ public sealed class RuleChangesTests : IDisposable
     private const string Two = "{id: two, version: 1, title: Two, where: exists source.ip, key: [source.ip]}";
     private const string Three = "id: three, version: 1, title: Three, where: exists source.ip, key: [source.ip]";
 
-    private readonly TestDomain _test = new();
+    private readonly ApiDomain _test = new();
 
     public void Dispose() => _test.Dispose();
 
@@ -83,7 +83,7 @@ public sealed class RuleChangesTests : IDisposable
     }
 
     /// <summary>A replica with the administrators ann and bob.</summary>
-    private sealed class Kept(TestDomain test)
+    private sealed class Kept(ApiDomain test)
     {
         private readonly TestState _test = new(
             test.With(new("ann", OperatorRole.Admin, null!), new("bob", OperatorRole.Admin, null!)), RuleSet.Of(FakeReplica.Rule));

@@ -8,7 +8,7 @@ public sealed class SettingOrderTests : IDisposable
 {
     private static readonly DateTimeOffset Now = DateTimeOffset.FromUnixTimeSeconds(1_700_000_000);
 
-    private readonly TestDomain _test = new();
+    private readonly ApiDomain _test = new();
 
     [Theory]
     [InlineData("verbosity", "warning", null)]

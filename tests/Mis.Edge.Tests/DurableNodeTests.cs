@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
 using Massif.Provisioning;

@@ -2,14 +2,12 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Mis.Edge.Inputs.SyslogTcp;
 using Massif.Mis.Edge.Inputs.SyslogUdp;
 using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 
 namespace Massif.Mis.Edge.Tests;

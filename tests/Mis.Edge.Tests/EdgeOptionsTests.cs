@@ -1,6 +1,5 @@
 using System.Net;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Events;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Sockets;

@@ -4,13 +4,11 @@ using System.Text;
 using System.Text.Json;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Tests.Inputs;
 using Massif.Provisioning;
 using Massif.Reb.Kernel;
-using Massif.Reb.Tests.Kernel;
 
 namespace Massif.Mis.Edge.Tests;
 

@@ -3,11 +3,9 @@ using System.Net;
 using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Inputs;
 using Massif.Reb.Kernel;
-using Massif.Reb.Tests.Kernel;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Edge.Tests;

@@ -2,7 +2,6 @@ using System.Text.Json;
 using Massif.Events;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 
 namespace Massif.Mis.Edge.Tests;

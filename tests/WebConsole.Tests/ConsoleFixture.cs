@@ -1,6 +1,4 @@
 using System.Text;
-using Massif.Archive.Tests;
-using Massif.Client.Tests;
 using Massif.WebConsole.Access;
 using Microsoft.Playwright;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using Massif.Client.Tests;
 using Massif.WebConsole.Access;
 using Xunit.Abstractions;
 

@@ -5,7 +5,7 @@ using NSec.Cryptography;
 
 namespace Massif.Simulation;
 
-/// <summary>Keys that are the same in every run. Tests of other projects compile this file too.</summary>
+/// <summary>Keys that are the same in every run.</summary>
 internal static class SeededKeys
 {
     /// <summary>Returns the private keys that belong to a text.</summary>

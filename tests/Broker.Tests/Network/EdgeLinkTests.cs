@@ -4,7 +4,6 @@ using System.Net.Sockets;
 using System.Threading.Channels;
 using Massif.Broker.Network;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Events;
 using Massif.Hosting;
 using Massif.Mis.Edge;

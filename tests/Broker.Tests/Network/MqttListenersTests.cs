@@ -7,7 +7,6 @@ using System.Threading.Channels;
 using Massif.Broker.Network;
 using Massif.Domain;
 using Massif.Hosting;
-using Massif.Outputs.Tests.Destinations.Syslog;
 using Massif.Provisioning;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging.Abstractions;

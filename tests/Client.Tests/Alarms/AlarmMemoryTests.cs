@@ -6,7 +6,7 @@ namespace Massif.Client.Tests;
 
 public sealed class AlarmMemoryTests : IDisposable
 {
-    private readonly TestDomain _domain = new();
+    private readonly ApiDomain _domain = new();
     private readonly ClientOptions _options;
 
     public AlarmMemoryTests()

@@ -9,7 +9,7 @@ namespace Massif.Client.Tests;
 /// <summary>A client that asks again and again has the alarms that the replicas keep, whatever they drop.</summary>
 public sealed class DroppedAlarmsTests : IDisposable
 {
-    private readonly TestDomain _domain = new();
+    private readonly ApiDomain _domain = new();
     private readonly ClientOptions _options;
     private readonly string?[] _errors = new string?[4];
     private AlarmMemory _memory = new();

@@ -6,9 +6,7 @@ using Massif.Broker.Queues;
 using Massif.Broker.Sessions;
 using Massif.Domain;
 using Massif.Reb.Registers;
-using Massif.Reb.Tests.Kernel;
 using Massif.Storage;
-using Massif.Storage.Tests;
 
 namespace Massif.Compatibility.Tests.Data;
 

@@ -11,7 +11,6 @@ using Massif.Reb.Links;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
-using Massif.Storage.Tests;
 
 namespace Massif.Compatibility.Tests.Fuzzing;
 

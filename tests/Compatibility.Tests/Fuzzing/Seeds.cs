@@ -6,7 +6,6 @@ using Massif.Compatibility.Tests.Replay;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
-using Massif.Mis.Edge.Tests.Inputs.Files;
 using Massif.Reb.Links;
 
 namespace Massif.Compatibility.Tests.Fuzzing;

@@ -4,7 +4,6 @@ using Massif.Compatibility.Tests.Replay;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Wire;
-using Massif.Storage.Tests;
 
 namespace Massif.Compatibility.Tests.Hostile;
 

@@ -1,6 +1,5 @@
 using Massif.Compatibility.Tests.Replay;
 using Massif.Domain;
-using Massif.Storage.Tests;
 
 namespace Massif.Compatibility.Tests.Hostile;
 

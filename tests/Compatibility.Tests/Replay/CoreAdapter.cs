@@ -6,7 +6,6 @@ using Massif.Mis.Core;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Order;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Posts;

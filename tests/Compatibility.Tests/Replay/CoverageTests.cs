@@ -3,7 +3,6 @@ using System.Text.Json;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Protocol;
-using Massif.Storage.Tests;
 using Massif.Vault.Custody;
 
 namespace Massif.Compatibility.Tests.Replay;

@@ -7,7 +7,6 @@ using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Detection;
-using Massif.Storage.Tests;
 
 namespace Massif.Compatibility.Tests.Replay;
 

@@ -6,7 +6,6 @@ using Massif.Domain;
 using Massif.Reb.Links;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 using NSec.Cryptography;
 

@@ -1,6 +1,5 @@
 using System.Text;
 using Massif.Integration.Tests.Cli;
-using Massif.Outputs.Tests.Destinations.Syslog;
 
 namespace Massif.Integration.Tests.Agents;
 

@@ -4,7 +4,6 @@ using System.Net;
 using System.Text;
 using Massif.Events;
 using Massif.Integration.Tests.BadDays;
-using Massif.Outputs.Tests.Destinations.Syslog;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Agents;

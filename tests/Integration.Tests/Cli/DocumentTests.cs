@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Massif.Outputs.Tests.Destinations.Syslog;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;

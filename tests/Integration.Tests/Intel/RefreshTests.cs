@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using System.Text;
 using Massif.Integration.Tests.BadDays;
 using Massif.Mis.Edge.GeoIp;
-using Massif.Mis.Edge.Tests.GeoIp;
 
 namespace Massif.Integration.Tests.Intel;
 

@@ -1,6 +1,5 @@
 using Massif.Integration.Tests.BadDays;
 using Massif.Integration.Tests.Cli;
-using Massif.Mis.Edge.Tests.Inputs.Files;
 using YamlDotNet.RepresentationModel;
 
 namespace Massif.Integration.Tests.Windows;

@@ -15,7 +15,7 @@ public sealed class AlarmCasesTests : IDisposable
 {
     private static readonly RuleSet Rules = RuleSet.Of(FakeReplica.Rule with { CloseSeconds = 100 });
 
-    private readonly TestDomain _test = new();
+    private readonly ApiDomain _test = new();
     private readonly Counters _counters = new();
     private readonly AlarmCases _cases;
     private readonly Correlation _correlation;

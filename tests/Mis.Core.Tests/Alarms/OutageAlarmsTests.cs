@@ -13,7 +13,7 @@ public sealed class OutageAlarmsTests : ICorrelationOutput, IDisposable
 {
     private const ushort Edge = 4;
 
-    private readonly TestDomain _test = new();
+    private readonly ApiDomain _test = new();
     private readonly List<Alarm> _raised = [];
     private OutageAlarms _outages;
     private long _time = 1_800_000_000_000_000_000;

@@ -6,10 +6,8 @@ using Massif.Events;
 using Massif.Mis.Core;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 using Massif.RuleFiles;
-using Massif.Storage.Tests;
 
 namespace Massif.Tests.Support;
 

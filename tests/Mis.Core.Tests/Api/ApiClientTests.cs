@@ -9,7 +9,7 @@ namespace Massif.Mis.Core.Tests;
 /// <summary>An attacker with the certificates of cores takes all that the API gives, and an operator is still answered.</summary>
 public sealed class ApiClientTests : IAsyncLifetime, IDisposable
 {
-    private readonly TestDomain _domain = new();
+    private readonly ApiDomain _domain = new();
     private readonly FakeReplica _replica = new("core1");
     private readonly CancellationTokenSource _timeout = new(Wait.Hang);
     private readonly List<IDisposable> _open = [];

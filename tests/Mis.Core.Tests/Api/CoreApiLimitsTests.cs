@@ -9,7 +9,7 @@ namespace Massif.Mis.Core.Tests;
 /// <summary>The API with hostile clients: with or without a certificate, they must not block other clients.</summary>
 public sealed class CoreApiLimitsTests : IAsyncLifetime, IDisposable
 {
-    private readonly TestDomain _domain = new();
+    private readonly ApiDomain _domain = new();
     private readonly FakeReplica _replica = new("core1");
     private readonly CancellationTokenSource _timeout = new(Wait.Hang);
     private readonly List<IDisposable> _open = [];

@@ -9,7 +9,7 @@ namespace Massif.Mis.Core.Tests;
 /// <summary>The API over real TLS on loopback, with a fake replica.</summary>
 public sealed class CoreApiTests : IAsyncLifetime, IDisposable
 {
-    private readonly TestDomain _domain = new();
+    private readonly ApiDomain _domain = new();
     private readonly FakeReplica _replica = new("core1");
     private readonly CancellationTokenSource _timeout = new(Wait.Hang);
     private readonly List<HttpClient> _clients = [];
@@ -145,7 +145,7 @@ public sealed class CoreApiTests : IAsyncLifetime, IDisposable
     [InlineData("none")]
     public async Task Nobody_else_is_let_in(string who)
     {
-        using var other = new TestDomain("other");
+        using var other = new ApiDomain("other");
         var certificate = who switch
         {
             "wrong_role" => _domain.Certificate("edge", "edge1"),

@@ -5,7 +5,7 @@ namespace Massif.Mis.Core.Tests;
 /// <summary>The feed over real TLS: pages and streams with cursors.</summary>
 public sealed class FeedApiTests : IAsyncLifetime, IDisposable
 {
-    private readonly TestDomain _domain = new();
+    private readonly ApiDomain _domain = new();
     private readonly FakeReplica _replica = new("core1");
     private readonly CancellationTokenSource _timeout = new(Wait.Hang);
     private CoreApi _api = null!;

@@ -10,7 +10,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     : IAsyncLifetime, IDisposable, IClassFixture<OpenApiTests.SharedArchive>
 {
     private readonly OpenApiDocument _document = new();
-    private readonly TestDomain _domain = new();
+    private readonly ApiDomain _domain = new();
     private readonly FakeReplica _replica = new("core1") { Lie = WithEverything };
     private readonly CancellationTokenSource _timeout = new(Wait.Hang);
     private string _digest = "";

@@ -6,7 +6,7 @@ public sealed class OperatorCertificatesTests : IDisposable
 {
     /// <summary>Half a day off: certificates end at whole seconds, and a day more or less must not hang on one.</summary>
     private readonly FakeTimeProvider _time = new(DateTimeOffset.UtcNow.AddHours(12));
-    private readonly TestDomain _domain = new();
+    private readonly ApiDomain _domain = new();
     private readonly List<string> _warnings = [];
 
     public void Dispose() => _domain.Dispose();

@@ -12,7 +12,7 @@ namespace Massif.Mis.Core.Tests;
 /// <summary>Which requests of a core's API get a record of their own.</summary>
 public sealed class ReadAuditTests : IAsyncLifetime, IDisposable
 {
-    private readonly TestDomain _domain = new();
+    private readonly ApiDomain _domain = new();
     private readonly FakeReplica _replica = new("core1");
     private readonly AuditQueue _queue = new(TimeProvider.System);
     private CoreApi _api = null!;

@@ -176,7 +176,7 @@ public sealed class ReadLimitTests(ReadLimitTests.Core core) : IClassFixture<Rea
     /// <summary>One attack in the channel events, and one in payments.</summary>
     public sealed class Core : IAsyncLifetime, IDisposable
     {
-        private readonly TestDomain _certificates = new();
+        private readonly ApiDomain _certificates = new();
         private KeptArchive _archive = null!;
         private CoreApi _api = null!;
 

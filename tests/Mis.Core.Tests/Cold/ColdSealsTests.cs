@@ -1,6 +1,5 @@
 using System.Text;
 using Massif.Archive;
-using Massif.Archive.Tests;
 using Massif.Contracts;
 using Massif.Ledger;
 using Massif.Mis.Core.Ledgers;

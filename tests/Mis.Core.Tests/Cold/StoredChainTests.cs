@@ -1,5 +1,4 @@
 using Massif.Archive;
-using Massif.Archive.Tests;
 using Massif.Domain;
 using Massif.Mis.Core.Cold;
 using Massif.Provisioning;

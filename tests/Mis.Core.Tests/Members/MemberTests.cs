@@ -21,7 +21,7 @@ public sealed class MemberTests : IDisposable
         "rules: [{id: texts, version: 1, title: Texts, where: message contains Invalid, key: [source.ip], " +
         "threshold: 3, window_seconds: 60}]\n";
 
-    private readonly TestDomain _test = new();
+    private readonly ApiDomain _test = new();
     private readonly FreePorts _ports = new();
     private readonly RuleSet _rules = RuleFile.Parse("rules", RulesText, new())!;
 

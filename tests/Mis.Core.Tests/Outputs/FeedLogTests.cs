@@ -2,7 +2,6 @@ using Massif.Mis.Core.Feeds;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Feeds;
-using Massif.Storage.Tests;
 
 namespace Massif.Mis.Core.Tests.Outputs;
 

@@ -3,7 +3,6 @@ using Massif.Contracts;
 using Massif.Mis.Core.Feeds;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
-using Massif.Storage.Tests;
 
 namespace Massif.Mis.Core.Tests.Outputs;
 

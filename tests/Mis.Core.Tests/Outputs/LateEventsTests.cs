@@ -6,7 +6,6 @@ using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated;
 using Massif.Replicated.Feeds;
-using Massif.Storage.Tests;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Core.Tests.Outputs;
@@ -21,7 +20,7 @@ public sealed class LateEventsTests
     [InlineData(FeatureLevels.Level2, StreamClass.Urgent, 0, 0)] // The domain has no such channel.
     public void The_feed_records_the_deadline_and_counts_late_events_by_edge(int level, StreamClass stream, int deadline, int late)
     {
-        using var test = new TestDomain();
+        using var test = new ApiDomain();
         var (feed, counters) = (new Feed(new MemoryDisk(), 64 * 1024 * 1024), new Counters());
         _ = new ReplicatedState(test.At(level), RuleSet.Empty, feed, counters);
         var batch = FakeReplica.Logins(100, 10); // One each second.

@@ -6,9 +6,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
-using Massif.Storage.Tests;
 
 namespace Massif.Mis.Core.Tests.Outputs;
 
@@ -199,7 +197,7 @@ public sealed class RefillTests
         public Core(int index, uint since, MemoryDisk? disk = null)
         {
             _disk = disk ?? new() { ForbidsUnsyncedReads = true };
-            using var test = new TestDomain();
+            using var test = new ApiDomain();
             var nodes = test.Domain.Nodes.Select(node => node with { Since = node.Index.Value == index ? since : 1 }).ToArray();
             var domain = new DomainDescription("test", 1, 0, 0, 1, demo: false, nodes, test.Domain.Channels, test.Domain.Protocol);
             Kernel = new(new(domain, new((ushort)index), null!, null!, null!, _links, _disk, 1 << 26, 5, static () => 1, new()));

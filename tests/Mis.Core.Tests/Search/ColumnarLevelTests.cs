@@ -4,7 +4,6 @@ using Massif.Events;
 using Massif.Mis.Core.Feeds;
 using Massif.Reb.Protocol;
 using Massif.Replicated;
-using Massif.Storage.Tests;
 
 namespace Massif.Mis.Core.Tests;
 
@@ -19,7 +18,7 @@ public sealed class ColumnarLevelTests
     [InlineData(FeatureLevels.Level3, true, 200)]
     public void A_columnar_batch_has_events_only_from_the_level_of_its_encoding(int level, bool isTyped, int events)
     {
-        using var test = new TestDomain();
+        using var test = new ApiDomain();
         var feed = new Feed(new MemoryDisk(), 64 * 1024 * 1024);
         var state = new ReplicatedState(test.At(level), RuleSet.Of(FakeReplica.Rule), feed, new());
         var batch = FakeReplica.Logins(1, 200);

@@ -1,4 +1,3 @@
-using Massif.Domain.Tests;
 using Massif.Get.Ossim;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;

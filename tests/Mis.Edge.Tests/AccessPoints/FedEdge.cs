@@ -3,7 +3,6 @@ using System.Net;
 using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Get.Framing.Relp;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
@@ -13,7 +12,6 @@ using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Parsers;
 using Massif.Reb.Kernel;
 using Massif.Reb.Source;
-using Massif.Reb.Tests.Kernel;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Edge.Tests.AccessPoints;

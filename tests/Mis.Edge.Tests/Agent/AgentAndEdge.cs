@@ -4,14 +4,11 @@ using System.Text;
 using System.Text.Json;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Get.Framing.Relp;
 using Massif.Get.Parsers;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.Agent;
 using Massif.Reb.Kernel;
 using Massif.Reb.Source;
-using Massif.Reb.Tests.Kernel;
 
 namespace Massif.Mis.Edge.Tests.Agent;
 

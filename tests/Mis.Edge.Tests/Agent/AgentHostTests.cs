@@ -4,7 +4,6 @@ using System.Text;
 using System.Text.Json;
 using Massif.Get.Framing.Relp;
 using Massif.Get.Parsers;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.Agent;
 using Massif.Mis.Edge.Inputs;
 

@@ -1,5 +1,4 @@
 using System.Text;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.Agent;
 
 namespace Massif.Mis.Edge.Tests.Agent;

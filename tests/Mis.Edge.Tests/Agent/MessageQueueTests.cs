@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using Massif.Mis.Edge.Agent;
-using Massif.Reb.Tests.Kernel;
 
 namespace Massif.Mis.Edge.Tests.Agent;
 

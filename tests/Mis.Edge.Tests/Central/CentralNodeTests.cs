@@ -3,7 +3,6 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Hosting;
 using Massif.Mis.Edge.Agent;
 using Massif.Mis.Edge.Central;

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.Collections;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Tests.Inputs;

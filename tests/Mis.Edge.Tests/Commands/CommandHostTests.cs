@@ -1,7 +1,6 @@
 using System.Net;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Enforcers;
 using Massif.Mis.Edge.Inputs.SyslogTcp;
@@ -9,7 +8,6 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 using Massif.Telemetry;
 

@@ -1,6 +1,5 @@
 using Massif.Mis.Edge.Commands;
 using Massif.Reb.Protocol;
-using Massif.Storage.Tests;
 
 namespace Massif.Mis.Edge.Tests.Commands;
 

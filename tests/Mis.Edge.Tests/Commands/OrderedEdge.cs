@@ -3,7 +3,6 @@ using System.Text;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Events;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Inputs.SyslogUdp;
@@ -12,7 +11,6 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 using Massif.Telemetry;
 

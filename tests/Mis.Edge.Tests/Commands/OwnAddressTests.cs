@@ -29,7 +29,7 @@ public sealed class OwnAddressTests
     [Fact]
     public void Only_addresses_that_others_can_know_are_named()
     {
-        var own = new SurroundingsReader().Read(new Domain.Tests.TestDomain().Describe(), isStopped: true);
+        var own = new SurroundingsReader().Read(new TestDomain().Describe(), isStopped: true);
         Assert.True(own.IsStopped);
         Assert.Contains(AddressRange.Parse("127.0.0.1", out _)!.Value, own.Never.Keys);
         Assert.DoesNotContain(own.Own, CommandLimits.IsSpecial);

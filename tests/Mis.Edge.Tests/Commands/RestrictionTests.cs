@@ -1,6 +1,5 @@
 using System.Net;
 using Massif.Contracts;
-using Massif.Domain.Tests;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Enforcers;
 using Massif.Mis.Edge.Enforcers.Nftables;

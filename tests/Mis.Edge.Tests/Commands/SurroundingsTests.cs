@@ -1,6 +1,4 @@
 using System.Runtime.InteropServices;
-using Massif.Domain.Tests;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.Commands;
 
 namespace Massif.Mis.Edge.Tests.Commands;

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Massif.Configuration;
 using Massif.Get.Parsers;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.GeoIp;
 using Massif.Mis.Edge.Tests.Pipeline;
 

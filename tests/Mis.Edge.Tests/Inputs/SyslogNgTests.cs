@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Gelf;
 using Massif.Mis.Edge.Inputs.Http;

@@ -7,7 +7,6 @@ using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Sockets;
-using Massif.Outputs.Tests.Destinations.Syslog;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Massif.Mis.Edge.Tests.Inputs;

@@ -1,5 +1,4 @@
 using Massif.Configuration;
-using Massif.Domain.Tests;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Mis.Edge.AccessPoints;

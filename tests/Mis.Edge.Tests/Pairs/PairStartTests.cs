@@ -1,5 +1,4 @@
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Hosting;
 using Massif.Provisioning;
 using Microsoft.Extensions.Logging.Abstractions;

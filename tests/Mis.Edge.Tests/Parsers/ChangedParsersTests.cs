@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net.Sockets;
 using System.Text;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Events;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs.SyslogTcp;

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Massif.Integration.Tests;
 
 namespace Massif.Mis.Edge.Tests.Parsers;
 

@@ -4,7 +4,6 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Events;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.Parsers;
 using Massif.Provisioning;
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Events;
 using Massif.Mis.Edge.Inputs.SyslogTcp;
 using Massif.Mis.Edge.Inputs.SyslogUdp;
@@ -10,7 +9,6 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 
 namespace Massif.Mis.Edge.Tests.Pipeline;

@@ -3,13 +3,11 @@ using System.Security.Cryptography;
 using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Events;
 using Massif.Mis.Edge.Inputs.SyslogUdp;
 using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Source;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 
 namespace Massif.Mis.Edge.Tests.Pipeline;

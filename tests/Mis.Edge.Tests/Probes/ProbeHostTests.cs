@@ -3,10 +3,8 @@ using System.Text;
 using System.Text.Json;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Reb.Kernel;
 using Massif.Reb.Source;
-using Massif.Reb.Tests.Kernel;
 
 namespace Massif.Mis.Edge.Tests.Probes;
 

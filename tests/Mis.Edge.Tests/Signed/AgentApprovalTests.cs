@@ -1,5 +1,4 @@
 using Massif.Domain;
-using Massif.Domain.Tests.Approvals;
 using Massif.Mis.Edge.Agent;
 
 namespace Massif.Mis.Edge.Tests.Signed;

@@ -1,7 +1,6 @@
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Mis.Edge.Agent;
 using Massif.Mis.Edge.Collections;
 using Massif.Mis.Edge.Commands;
@@ -10,7 +9,6 @@ using Massif.Mis.Edge.Enforcers.Programs;
 using Massif.Mis.Edge.Inputs.Files;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 
 namespace Massif.Mis.Edge.Tests.Signed;

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Hosting;
 using Massif.Mis.Edge.Sources;
 using Massif.Provisioning;

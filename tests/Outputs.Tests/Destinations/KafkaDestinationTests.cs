@@ -95,7 +95,7 @@ public sealed class KafkaDestinationTests : IDisposable
     public async Task Over_TLS_only_a_broker_with_the_right_certificate_gets_the_password()
     {
         var folder = Directory.CreateTempSubdirectory("massif-kafka-").FullName;
-        var certificates = new TestCertificates(folder, OwnAddress.Value);
+        var certificates = new ServerCertificates(folder, OwnAddress.Value);
         await using var broker = new KafkaLogin(certificates);
         var password = Path.Combine(folder, "password");
         await File.WriteAllTextAsync(password, "secret\n");
@@ -114,7 +114,7 @@ public sealed class KafkaDestinationTests : IDisposable
     public async Task With_OAuth_the_broker_gets_a_token_from_the_token_endpoint()
     {
         var folder = Directory.CreateTempSubdirectory("massif-kafka-").FullName;
-        var certificates = new TestCertificates(folder, OwnAddress.Value);
+        var certificates = new ServerCertificates(folder, OwnAddress.Value);
         await using var broker = new KafkaLogin(certificates);
         var (secret, loginCa) = (Path.Combine(folder, "secret"), Path.Combine(folder, "login.pem"));
         await File.WriteAllTextAsync(secret, "secret\n");

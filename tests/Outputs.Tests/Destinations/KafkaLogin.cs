@@ -23,7 +23,7 @@ internal sealed class KafkaLogin : IAsyncDisposable
     private readonly X509Certificate2 _certificate;
     private readonly Task _serving;
 
-    public KafkaLogin(TestCertificates certificates)
+    public KafkaLogin(ServerCertificates certificates)
     {
         using var pem = X509Certificate2.CreateFromPemFile(certificates.ServerFile, certificates.KeyFile);
         _certificate = X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pfx), null);

@@ -114,7 +114,7 @@ public sealed class RabbitMqDestinationTests(RabbitMqServer server) : IClassFixt
             Assert.Empty((await destination.WriteAsync(Blocks.Of("edge1", 1, 1), default)).Refused);
 
         await FailsToOpenAsync(options with { Access = access with { CaFile = null } }, "certificate");
-        var other = new TestCertificates(Directory.CreateTempSubdirectory("massif-ca-").FullName, OwnAddress.Value);
+        var other = new ServerCertificates(Directory.CreateTempSubdirectory("massif-ca-").FullName, OwnAddress.Value);
         await FailsToOpenAsync(options with { Access = access with { CaFile = other.AuthorityFile } }, "certificate");
         Directory.Delete(Path.GetDirectoryName(other.AuthorityFile)!, recursive: true);
     }

@@ -28,7 +28,7 @@ public sealed class RabbitMqServer : IAsyncLifetime
 
     public string PasswordFile => Path.Combine(_folder, "password");
 
-    internal TestCertificates Certificates { get; private set; } = null!;
+    internal ServerCertificates Certificates { get; private set; } = null!;
 
     public async Task InitializeAsync()
     {

@@ -4,7 +4,6 @@ using Massif.Outputs.Gateway;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Wire;
-using Massif.Storage.Tests;
 
 namespace Massif.Outputs.Tests.Gateway;
 

@@ -35,7 +35,7 @@ public sealed class MailTests : IDisposable
     [InlineData(MailTls.Tls)]
     public async Task It_checks_the_certificate_before_it_sends_the_password(MailTls tls)
     {
-        var files = new TestCertificates(_folder, OwnAddress.Value);
+        var files = new ServerCertificates(_folder, OwnAddress.Value);
         using var pem = X509Certificate2.CreateFromPemFile(files.ServerFile, files.KeyFile);
         using var certificate = X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pkcs12), null);
         await using var server = await MailServer.StartAsync(certificate, isSecure: tls == MailTls.Tls);

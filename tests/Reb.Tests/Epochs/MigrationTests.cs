@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text;
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
@@ -8,6 +9,7 @@ using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Order;
 using Massif.Reb.Tests.Kernel;
 using Massif.Replicated;
+using Massif.Replicated.Feeds;
 
 namespace Massif.Reb.Tests.Epochs;
 
@@ -38,7 +40,7 @@ public sealed class MigrationTests : IDisposable
         _world.Add = kernel =>
         {
             _kernels[kernel.Self.Index] = kernel;
-            _states[kernel.Self.Index] = new TestState(kernel.Parts.Domain).State;
+            _states[kernel.Self.Index] = new(kernel.Parts.Domain, RuleSet.Empty, new UnreadFeed(), new());
             foreach (var application in _states[kernel.Self.Index].Applications) kernel.Add(application);
         };
         _world.StartAll();
@@ -215,5 +217,16 @@ public sealed class MigrationTests : IDisposable
         _world.Kill(core);
         _world.Start(core, disk);
         _world.Pass(1_000);
+    }
+
+    private sealed class UnreadFeed() : AgreedFeed(0)
+    {
+        protected override void Store(FeedRecord record)
+        {
+        }
+
+        protected override void OnHeadMoved()
+        {
+        }
     }
 }

@@ -4,7 +4,6 @@ using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Broadcast;
 using Massif.Reb.Wire;
 using Massif.Storage;
-using Massif.Storage.Tests;
 
 namespace Massif.Reb.Tests.Kernel;
 

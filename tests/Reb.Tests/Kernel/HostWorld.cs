@@ -1,5 +1,4 @@
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;

@@ -1,4 +1,3 @@
-using Massif.Domain.Tests;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 

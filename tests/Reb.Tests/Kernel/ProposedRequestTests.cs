@@ -1,6 +1,5 @@
 using System.Buffers;
 using Massif.Domain;
-using Massif.Domain.Tests.Approvals;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Order;
 using Massif.Reb.Wire;

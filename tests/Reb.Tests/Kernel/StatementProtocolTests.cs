@@ -1,6 +1,5 @@
 using System.Buffers;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;

@@ -1,5 +1,4 @@
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;

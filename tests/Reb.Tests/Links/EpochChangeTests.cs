@@ -1,7 +1,6 @@
 using System.Net;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Reb.Links;
 
 namespace Massif.Reb.Tests.Links;

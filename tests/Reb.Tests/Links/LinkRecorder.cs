@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Reb.Links;
 
 namespace Massif.Reb.Tests.Links;

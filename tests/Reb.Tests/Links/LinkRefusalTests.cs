@@ -2,7 +2,6 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Reb.Links;
 using Microsoft.Extensions.Time.Testing;
 

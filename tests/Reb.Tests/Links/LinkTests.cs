@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using Massif.Configuration;
-using Massif.Domain.Tests;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Microsoft.Extensions.Time.Testing;

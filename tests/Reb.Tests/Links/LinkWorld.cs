@@ -4,7 +4,6 @@ using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Reb.Links;
 
 namespace Massif.Reb.Tests.Links;

@@ -1,6 +1,5 @@
 using System.Net;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Reb.Links;
 using Microsoft.Extensions.Time.Testing;
 

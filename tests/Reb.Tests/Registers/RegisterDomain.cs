@@ -4,7 +4,6 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Protocols.Start;
 using Massif.Reb.Registers;
-using Massif.Reb.Tests.Kernel;
 using Massif.Telemetry;
 
 namespace Massif.Reb.Tests.Registers;

@@ -1,6 +1,5 @@
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 using Massif.Storage;
 using Massif.Telemetry;

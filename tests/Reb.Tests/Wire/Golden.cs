@@ -1,8 +1,9 @@
+using System.Security.Cryptography;
+using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Reb.Protocol;
-using Massif.Simulation;
+using NSec.Cryptography;
 
 namespace Massif.Reb.Tests.Wire;
 
@@ -40,14 +41,23 @@ internal static class Golden
     {
         var nodes = TestDomain.Members.Select((member, i) =>
         {
-            using var keys = SeededKeys.Of(member.Id);
+            using var keys = PrivateKeysOf(member.Id);
             var address = member.Role == NodeRole.Core ? (HostPort?)new HostPort("127.0.0.1", 1) : null;
             return new DomainNode(
                 new((ushort)i), member.Id, member.Role, [], address, keys.Tls.ExportSubjectPublicKeyInfo(), keys.Public);
         });
         var domain = new DomainDescription("golden", 1, 0, 1, 1, false, [.. nodes], [new("events", StreamClass.Bulk, ChannelPaths.Copies)],
             new());
-        using var own = SeededKeys.Of(id);
+        using var own = PrivateKeysOf(id);
         return new(domain, TestDomain.Index(id), own.Agreement);
+    }
+
+    private static NodeKeys PrivateKeysOf(string id)
+    {
+        byte[] Secret(string use) => SHA256.HashData(Encoding.UTF8.GetBytes($"{use} key of {id}"));
+        return new(
+            ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = Secret("tls") }),
+            Key.Import(KeyAgreementAlgorithm.X25519, Secret("agreement"), KeyBlobFormat.RawPrivateKey),
+            Key.Import(SignatureAlgorithm.Ed25519, Secret("signature"), KeyBlobFormat.RawPrivateKey));
     }
 }

@@ -41,7 +41,7 @@ internal sealed class DayRun
 
     public static List<DayAlarm> Of(IEnumerable<DayLine> lines)
     {
-        using var domain = new TestDomain();
+        using var domain = new ApiDomain();
         var state = new TestState(domain.With(), Rules).State;
         var run = new DayRun(state);
         foreach (var minute in lines.OrderBy(line => line.Time).GroupBy(line => line.Time.ToUnixTimeSeconds() / 60))

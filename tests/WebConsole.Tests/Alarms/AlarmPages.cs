@@ -1,4 +1,3 @@
-using Massif.Archive.Tests;
 using Massif.Domain;
 using Microsoft.Playwright;
 

@@ -1,8 +1,6 @@
 using System.Globalization;
 using System.Net;
 using System.Text;
-using Massif.Archive.Tests;
-using Massif.Client.Tests;
 using Massif.WebConsole.Access;
 using Xunit.Abstractions;
 

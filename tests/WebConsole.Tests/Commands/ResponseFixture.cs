@@ -1,5 +1,4 @@
 using System.Text;
-using Massif.Archive.Tests;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Edge.Parsers;

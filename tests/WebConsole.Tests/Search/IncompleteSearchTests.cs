@@ -1,5 +1,3 @@
-using Massif.Archive.Tests;
-
 namespace Massif.WebConsole.Tests;
 
 /// <summary>The console when only some cores have the older events. It stops a core, so it has a fixture of its own.</summary>

@@ -1,5 +1,4 @@
 using Massif.Client;
-using Massif.Client.Tests;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.Live.Pages;
 

@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Massif.Archive.Tests;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;

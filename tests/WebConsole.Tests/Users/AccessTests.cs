@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using Massif.Client.Tests;
 using Massif.WebConsole.Access;
 
 namespace Massif.WebConsole.Tests;

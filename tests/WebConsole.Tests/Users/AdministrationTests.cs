@@ -1,6 +1,5 @@
 using System.Text;
 using Massif.Admin;
-using Massif.Archive.Tests;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.RegularExpressions;
-using Massif.Archive.Tests;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;

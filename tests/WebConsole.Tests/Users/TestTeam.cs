@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using Massif.Archive;
-using Massif.Client.Tests;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;

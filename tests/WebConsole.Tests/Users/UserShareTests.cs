@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
 using Massif.Client;
-using Massif.Client.Tests;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.WebConsole.Access;

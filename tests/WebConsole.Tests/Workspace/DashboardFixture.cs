@@ -1,5 +1,4 @@
 using System.Text;
-using Massif.Archive.Tests;
 
 namespace Massif.WebConsole.Tests;
 

@@ -5,7 +5,6 @@ using Massif.Provisioning;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
-using Massif.Storage.Tests;
 
 namespace Massif.Integration.Tests.BadDays;
 

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
-using Massif.Outputs.Tests.Destinations.Syslog;
 using Massif.Provisioning;
 using Massif.Telemetry;
 

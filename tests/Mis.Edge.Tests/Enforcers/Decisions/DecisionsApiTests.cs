@@ -4,7 +4,6 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
 using Massif.Domain;
-using Massif.Outputs.Tests.Destinations.Syslog;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Enforcers.Decisions;

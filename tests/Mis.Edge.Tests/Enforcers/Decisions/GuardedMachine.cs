@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using Massif.Integration.Tests;
 
 namespace Massif.Mis.Edge.Tests.Enforcers.Decisions;
 

@@ -10,7 +10,6 @@ using Massif.Events;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Beats;
 using Massif.Mis.Edge.Parsers;
-using Massif.Outputs.Tests.Destinations.Syslog;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Beats;

@@ -1,6 +1,5 @@
 using System.Text;
 using Massif.Domain;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.Inputs.Containers;
 using NSec.Cryptography;
 

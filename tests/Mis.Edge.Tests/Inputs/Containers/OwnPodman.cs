@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Formats.Tar;
-using Massif.Integration.Tests;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Containers;
 

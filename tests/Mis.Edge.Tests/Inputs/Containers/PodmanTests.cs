@@ -1,5 +1,4 @@
 using System.Text;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.Inputs.Containers;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Containers;

@@ -1,8 +1,7 @@
 using System.Text;
 using System.Xml.Linq;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.Inputs.Files;
-using static Massif.Mis.Edge.Tests.Inputs.Files.EvtxWriter;
+using static Massif.Tests.Support.EvtxWriter;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Files;
 

@@ -1,5 +1,4 @@
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Files;
 

@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.Inputs.Files;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Files;

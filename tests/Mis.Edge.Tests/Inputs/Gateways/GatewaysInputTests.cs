@@ -1,7 +1,6 @@
 using System.Net.Security;
 using System.Net.Sockets;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs.Gateways;
 

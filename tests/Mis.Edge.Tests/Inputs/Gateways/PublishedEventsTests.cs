@@ -1,13 +1,11 @@
 using System.Buffers;
 using System.Text;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Events;
 using Massif.Mis.Edge.Tests.AccessPoints;
 using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Source;
-using Massif.Reb.Tests.Kernel;
 using Massif.Reb.Wire;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Gateways;

@@ -5,7 +5,6 @@ using System.Text;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs.Http;
 using Massif.Mis.Edge.Inputs.Sockets;
-using Massif.Outputs.Tests.Destinations.Syslog;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Http;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using Massif.Integration.Tests;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Journal;
 

@@ -3,7 +3,6 @@ using Confluent.Kafka;
 using Massif.Configuration;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Kafka;
-using Massif.Outputs.Tests.Destinations;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Kafka;
 

@@ -4,7 +4,6 @@ using System.Text;
 using System.Threading.Channels;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Integration.Tests;
 using Massif.Mis.Edge.Inputs.Kubernetes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

@@ -1,7 +1,5 @@
 using Massif.Get.Records;
 using Massif.Get.Records.Otlp;
-using Massif.Integration.Tests;
-using Massif.Outputs.Tests.Destinations.Syslog;
 using static Massif.Benchmarks.ShipperBodies;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Shippers;

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Massif.Integration.Tests;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Shippers;
 

@@ -1,6 +1,5 @@
 using System.IO.Pipes;
 using Massif.Domain;
-using Massif.Domain.Tests;
 using Massif.Mis.Edge.Inputs.StandardInput;
 
 namespace Massif.Mis.Edge.Tests.Inputs.StandardInput;
