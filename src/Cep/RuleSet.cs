@@ -76,7 +76,7 @@ public sealed class RuleSet
             + ((long)(StreamTable.BytesPerEvent + (rule.CountsAlarms ? AlarmEvidence.Bytes : 0)) * limits.Occurrences));
         return Math.Min((1 + edges) * tables, KeyTable.BytesMaxInAll(Rules.Length * (1 + edges), limits))
             + (edges * (long)limits.StreamsPerEdge * EdgeState.StreamBytes)
-            + (Rules.Any(rule => rule.Model is not null) ? 2 * limits.CaseBytes : 0)
+            + (Rules.Any(rule => rule.Model is not null) ? 2 * limits.InstanceBytes : 0)
             + (ProcessDefinition.VersionsMax * Rules.Sum(rule => rule.Model?.MemoryBytes ?? 0))
             + (HaveChains ? OpenAlarms.Most * (1L + OpenAlarm.AlarmsMax) * AlarmEvidence.Bytes : 0)
             + (OpenAlarms.Most * (OpenAlarm.BytesMax + (long)Rules.Select(rule => rule.KeyBytesMax).DefaultIfEmpty().Max()));

@@ -39,7 +39,7 @@ public abstract class ReplicatedParts(DomainDescription domain, Counters counter
     public AgreedIntel Intel => Get<AgreedIntel>();
 
     /// <summary>Gets what users did with alarms.</summary>
-    public AlarmCases Cases => Get<AlarmCases>();
+    public AlarmTriage Triage => Get<AlarmTriage>();
 
     /// <summary>Gets the commands to edges.</summary>
     public CommandBook Commands => Get<CommandBook>();

@@ -80,7 +80,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedWorkspace.Create(this));
         Add(ReplicatedLosses.Create(this, feed));
         Complete(
-            authorizer, domain.Has(Feature.Receipts) ? null : new Level1ReplayCheck(Cases, Commands),
+            authorizer, domain.Has(Feature.Receipts) ? null : new Level1ReplayCheck(Triage, Commands),
             context => Find<LedgerQuotas>()?.Check(context.Decision, context.Time));
     }
 }

@@ -37,7 +37,7 @@ public sealed class DecisionMakerTests : IAsyncLifetime, IDisposable
         var alarms = Enumerable.Range(1, 8).Select(number => $"{number:x32}").ToList();
         var errors = await Task.WhenAll(alarms.Select(id => MakeAsync(DecisionKind.Alarms, $"do: acknowledge\nalarms: [\"{id}\"]")));
         Assert.All(errors, Assert.Empty);
-        Assert.All(alarms, id => Assert.Single(_order.Cases.Find(id)!.Notes));
+        Assert.All(alarms, id => Assert.Single(_order.Triage.Find(id)!.Notes));
     }
 
     [Theory]
@@ -48,7 +48,7 @@ public sealed class DecisionMakerTests : IAsyncLifetime, IDisposable
         Begin(level);
         foreach (var action in new[] { "close", "reopen", "close" })
             Assert.Empty(await MakeAsync(DecisionKind.Alarms, $"do: {action}\nalarms: [\"{1:x32}\"]"));
-        Assert.Equal((AlarmState.Closed, 3), (_order.Cases.Find($"{1:x32}")!.State, _order.History.Count));
+        Assert.Equal((AlarmState.Closed, 3), (_order.Triage.Find($"{1:x32}")!.State, _order.History.Count));
     }
 
     [Theory]

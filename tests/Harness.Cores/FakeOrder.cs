@@ -23,7 +23,7 @@ public sealed class FakeOrder(DomainDescription domain)
 
     public PeopleList PeopleNow => State.People.List;
 
-    public AlarmCases Cases => State.Cases;
+    public AlarmTriage Triage => State.Triage;
 
     /// <summary>Gets the rules as an operator decided them, and when; empty before the first decision.</summary>
     public (string Text, long Version) Rules
@@ -61,7 +61,7 @@ public sealed class FakeOrder(DomainDescription domain)
         lock (_gate) return query(State);
     }
 
-    public AlarmCasesPage CasesAfter(long change) => Query(state => state.Cases.After(change));
+    public TriagePage TriageAfter(long change) => Query(state => state.Triage.After(change));
 
     public CommandPage CommandsAfter(long change) => Query(state => state.Commands.After(change));
 

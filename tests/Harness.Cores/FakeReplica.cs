@@ -106,7 +106,7 @@ public sealed class FakeReplica(string id, int alarmsKept = AlarmStore.CapacityD
     public Func<Alarm, bool> Takes { get; set; } = static _ => true;
 
     /// <summary>Gets what people did with alarms, if there is no order.</summary>
-    public AlarmCases Cases => _idle.Value.Cases;
+    public AlarmTriage Triage => _idle.Value.Triage;
 
     /// <summary>Gets or sets what judges and orders decisions; null to take all and order none.</summary>
     public FakeOrder? Order { get; set; }
@@ -226,7 +226,7 @@ public sealed class FakeReplica(string id, int alarmsKept = AlarmStore.CapacityD
     public async Task<AlarmPage> GetAlarmsAsync(long after, int limit, long? known, bool withMoves, CancellationToken cancel)
     {
         await Silence.WaitAsync(cancel);
-        if (ListsOrderedAlarms) return Order!.Query(state => state.Cases.Store.After(after, limit, known, withMoves));
+        if (ListsOrderedAlarms) return Order!.Query(state => state.Triage.Store.After(after, limit, known, withMoves));
         lock (_store)
         {
             var page = _store.After(after, limit, known, withMoves);

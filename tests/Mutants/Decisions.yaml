@@ -123,14 +123,14 @@
 
 - name: A verdict is recorded at level 1
   patches:
-    - file: src/Replicated/Alarms/AlarmCases.cs
+    - file: src/Replicated/Alarms/AlarmTriage.cs
       find: 'action.Verdict is not null && !_hasCodes'
       replace: 'action.Verdict is not null && _change < 0'
   test: TriageTests.Level_1_has_no_verdicts
 
 - name: An alarm that fires again keeps its verdict
   patches:
-    - file: src/Replicated/Alarms/AlarmCases.cs
+    - file: src/Replicated/Alarms/AlarmTriage.cs
       find: 'State = AlarmState.Open, Verdict = null'
       replace: 'State = AlarmState.Open'
   test: TriageTests.A_verdict_lasts_until_the_alarm_reopens

@@ -17,7 +17,7 @@
 - name: A case can end without its response
   patches:
     - file: src/Cep/Processes/GoalTable.cs
-      find: 'endsCase && IsWaiting(next) ? Over : next'
+      find: 'endsInstance && IsWaiting(next) ? Over : next'
       replace: 'next'
   test: ProcessPropertyTests.Findings_equal_those_of_the_reference
 
@@ -37,7 +37,7 @@
 
 - name: People are compared in one order only
   patches:
-    - file: src/Cep/Cases/CaseMonitor.cs
+    - file: src/Cep/Instances/InstanceMonitor.cs
       find: '? rules.Activity : -1'
       replace: '? -1 : -1'
   test: ProcessPropertyTests.Findings_equal_those_of_the_reference
@@ -51,7 +51,7 @@
 
 - name: The horizon is one too short
   patches:
-    - file: src/Cep/Cases/CaseMonitor.cs
+    - file: src/Cep/Instances/InstanceMonitor.cs
       find: 'steps <= one'
       replace: 'steps < one'
   test: ProcessPropertyTests.Findings_equal_those_of_the_reference
@@ -72,14 +72,14 @@
 
 - name: Every deviation raises an alarm
   patches:
-    - file: src/Cep/Cases/CaseMonitor.cs
-      find: 'CaseMarks.Deviated | '
+    - file: src/Cep/Instances/InstanceMonitor.cs
+      find: 'InstanceMarks.Deviated | '
       replace: ''
   test: ProcessPropertyTests.Findings_equal_those_of_the_reference
 
 - name: A prediction that comes true is withdrawn
   patches:
-    - file: src/Cep/Cases/CaseMonitor.cs
+    - file: src/Cep/Instances/InstanceMonitor.cs
       find: 'isViolated: true'
       replace: 'isViolated: false'
   test: ProcessPropertyTests.Findings_equal_those_of_the_reference
@@ -93,70 +93,70 @@
 
 - name: A repeated activity postpones the deadline
   patches:
-    - file: src/Cep/Cases/CaseMonitor.cs
+    - file: src/Cep/Instances/InstanceMonitor.cs
       find: ' && !rules.IsWaiting(before.Goals[goal])'
       replace: ''
   test: ProcessTests.A_deadline_counts_from_the_first_unanswered_activity
 
 - name: Timers ignore held events
   patches:
-    - file: src/Cep/Cases/ProcessEngine.cs
+    - file: src/Cep/Instances/ProcessEngine.cs
       find: 'one.Held is null && '
       replace: ''
   test: ProcessTests.A_held_response_meets_its_deadline
 
 - name: Replayed events join live cases
   patches:
-    - file: src/Cep/Cases/ProcessEngine.cs
+    - file: src/Cep/Instances/ProcessEngine.cs
       find: 'isReplayed ? process.TableOf(edge) : '
       replace: ''
   test: ProcessTests.Replayed_cases_follow_the_lines_of_their_edge
 
 - name: Expiry leaves predictions open
   patches:
-    - file: src/Cep/Cases/CaseMonitor.cs
+    - file: src/Cep/Instances/InstanceMonitor.cs
       find: 'WithdrawAll(Expiry);'
       replace: ''
   test: ProcessTests.Expiry_withdraws_predictions
 
 - name: Eviction leaves predictions open
   patches:
-    - file: src/Cep/Cases/ProcessEngine.cs
+    - file: src/Cep/Instances/ProcessEngine.cs
       find: 'monitor.WithdrawAll(one.Last);'
       replace: ''
   test: ProcessTests.A_flood_evicts_only_cases_of_its_edge_and_finished_ones_first
 
 - name: Edges have no share of their own
   patches:
-    - file: src/Cep/Cases/CaseEviction.cs
+    - file: src/Cep/Instances/InstanceEviction.cs
       find: 'one => one.Owner'
       replace: 'one => 0'
   test: ProcessTests.A_flood_evicts_only_cases_of_its_edge_and_finished_ones_first
 
 - name: Grace swaps the events of one edge
   patches:
-    - file: src/Cep/Cases/GraceOrder.cs
+    - file: src/Cep/Instances/GraceOrder.cs
       find: 'IsSameStream(held[i], held[at]) || '
       replace: ''
   test: ProcessTests.Grace_is_limited
 
 - name: Grace swaps nothing
   patches:
-    - file: src/Cep/Cases/GraceOrder.cs
+    - file: src/Cep/Instances/GraceOrder.cs
       find: '= hasChoice ?'
       replace: '= false ?'
   test: ProcessTests.Grace_is_limited
 
 - name: Old cases misread the new activities
   patches:
-    - file: src/Cep/Cases/ProcessMigration.cs
+    - file: src/Cep/Instances/ProcessMigration.cs
       find: 'version.MapFrom(next.Model);'
       replace: ''
   test: ProcessPropertyTests.A_restore_at_any_point_changes_nothing_and_every_prediction_is_settled_once
 
 - name: A restore forgets when to release events
   patches:
-    - file: src/Cep/Cases/ProcessSnapshot.cs
+    - file: src/Cep/Instances/ProcessSnapshot.cs
       find: 'Hold(one, one.Release)'
       replace: 'Hold(one, 0)'
   test: ProcessPropertyTests.A_restore_at_any_point_changes_nothing_and_every_prediction_is_settled_once
@@ -191,7 +191,7 @@
 
 - name: Withdrawals displace the work of people
   patches:
-    - file: src/Replicated/Alarms/AlarmCases.cs
+    - file: src/Replicated/Alarms/AlarmTriage.cs
       find: '_withdrawn.Count > 0'
       replace: 'false'
   test: ProcessRuleTests.A_flood_of_withdrawals_reopens_nothing
@@ -199,7 +199,7 @@
 # It shows only if a core restores a snapshot with cases, and so proves that the scenario does that.
 - name: A restored core forgets its cases
   patches:
-    - file: src/Cep/Cases/ProcessSnapshot.cs
+    - file: src/Cep/Instances/ProcessSnapshot.cs
       find: 'processes.Add(process);'
       replace: ''
   scenario: Processes

@@ -79,7 +79,7 @@
 
 - name: A wrong time deletes exceptions
   patches:
-    - file: src/Replicated/Alarms/AlarmCases.cs
+    - file: src/Replicated/Alarms/AlarmTriage.cs
       find: '> 0 && !_keepsEnded)'
       replace: '> 0)'
   test: TimeResetTests.An_exception_outlives_a_wrong_time

@@ -2,14 +2,14 @@
 
 - name: A condition suppresses all alarms
   patches:
-    - file: src/Replicated/Alarms/AlarmCases.cs
+    - file: src/Replicated/Alarms/AlarmTriage.cs
       find: ' && exception.Where is null'
       replace: ''
   test: TuningTests.Excepted_events_are_counted_and_hide_no_others
 
 - name: Batches are counted instead of events
   patches:
-    - file: src/Replicated/Alarms/AlarmCases.cs
+    - file: src/Replicated/Alarms/AlarmTriage.cs
       find: 'Held + events'
       replace: 'Held + 1'
   test: TuningTests.Excepted_events_are_counted_and_hide_no_others
@@ -102,7 +102,7 @@
 
 - name: Triage ends a condition
   patches:
-    - file: src/Replicated/Alarms/AlarmCases.cs
+    - file: src/Replicated/Alarms/AlarmTriage.cs
       find: 'one => one.Number == action.Exception'
       replace: 'one => false'
   test: TuningTests.It_needs_the_rights_for_editing_the_rule
@@ -110,7 +110,7 @@
 - name: Conditions exceed their limit
   patches:
     - file: src/Replicated/Rules/TuningHandler.cs
-      find: 'cases.LimitError()'
+      find: 'triage.LimitError()'
       replace: 'null'
   test: TuningTests.Their_number_is_bounded
 

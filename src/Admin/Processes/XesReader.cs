@@ -3,13 +3,13 @@ using System.Xml;
 namespace Massif.Admin;
 
 /// <summary>Reads an event log in XES (IEEE 1849) as a stream. The events of a trace keep their order, whatever their times are.</summary>
-internal sealed class XesReader(CaseLog log, CaseLogOptions options)
+internal sealed class XesReader(ProcessLog log, ProcessLogOptions options)
 {
     private const string NameKey = "concept:name", LifecycleKey = "lifecycle:transition";
-    private readonly CaseTime _times = new(options.Zone, options.TimeFormat);
+    private readonly ProcessLogTime _times = new(options.Zone, options.TimeFormat);
 
     /// <summary>Adds the traces of a file to the log, and returns the log.</summary>
-    public CaseLog Read(TextReader text, CancellationToken cancel)
+    public ProcessLog Read(TextReader text, CancellationToken cancel)
     {
         while (text.Peek() is ' ' or '\r' or '\n') text.Read();
         using var xml = ProcessFile.OpenXml(text);
@@ -39,7 +39,7 @@ internal sealed class XesReader(CaseLog log, CaseLogOptions options)
 
     private void ReadTrace(XmlReader xml)
     {
-        var (name, steps) = ("", new List<CaseStep>());
+        var (name, steps) = ("", new List<ProcessStep>());
         foreach (var child in ChildrenOf(xml))
         {
             if (child == "event") ReadEvent(xml, steps);
@@ -47,12 +47,12 @@ internal sealed class XesReader(CaseLog log, CaseLogOptions options)
         }
 
         if (name.Length == 0 && options.Case is { } key) throw new FormatException($"line {LineOf(xml)}: the trace has no {key}");
-        while (name.Length == 0 || log.Cases.ContainsKey(name)) name = $"{name} (trace {log.Cases.Count + 1})".TrimStart();
+        while (name.Length == 0 || log.Instances.ContainsKey(name)) name = $"{name} (trace {log.Instances.Count + 1})".TrimStart();
         var time = steps.Find(step => step.Time > 0).Time;
         foreach (var step in steps) log.Add(name, step with { Time = time = Math.Max(time, step.Time) });
     }
 
-    private void ReadEvent(XmlReader xml, List<CaseStep> steps)
+    private void ReadEvent(XmlReader xml, List<ProcessStep> steps)
     {
         var (line, activity, person, lifecycle, time) = (LineOf(xml), "", "", "", 0L);
         foreach (var _ in ChildrenOf(xml))

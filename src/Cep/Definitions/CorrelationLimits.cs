@@ -39,7 +39,7 @@ public sealed record CorrelationLimits
     public int StreamsPerEdge { get; init; } = 16;
 
     /// <summary>Maximum bytes of the cases of all processes together; above it, a quarter is evicted. Default 48 MiB.</summary>
-    public long CaseBytes { get; init; } = 48 * 1024 * 1024;
+    public long InstanceBytes { get; init; } = 48 * 1024 * 1024;
 
     /// <summary>Most event ids in an alarm; further events are only counted. Default 1,024: an alarm stays below 20 kB.</summary>
     public int EventsPerAlarm { get; init; } = 1_024;

@@ -131,7 +131,7 @@ public sealed class CorrelationEngine
     {
         get
         {
-            long keys = _state.Cases.Evicted, events = 0;
+            long keys = _state.Instances.Evicted, events = 0;
             foreach (var table in _state.Tables)
             {
                 keys += table.ForgottenKeys;
@@ -146,7 +146,7 @@ public sealed class CorrelationEngine
     public IReadOnlyList<ProcessStatistics> Processes =>
     [
         .. _rules.Rules.Where(rule => rule.Model is not null).Select(rule => rule.Definition.Id).Select(id =>
-            _state.Cases.Processes.Find(process => process.Rule.Id == id)?.Statistics ?? new(id, 0, 0, 0, 0, 0, 0, 0)),
+            _state.Instances.Processes.Find(process => process.Rule.Id == id)?.Statistics ?? new(id, 0, 0, 0, 0, 0, 0, 0)),
     ];
 
     /// <summary>Returns the seq of the last processed batch of a stream; 0 if there was none, or if the stream was forgotten.</summary>
@@ -202,7 +202,7 @@ public sealed class CorrelationEngine
         var replayed = EventTime.Never;
         foreach (var time in matches.Replayed)
             if (EdgeState.IsPast(time, LatestTime)) replayed = Math.Max(replayed, time);
-        if (replayed != EventTime.Never) _state.Cases.OnReplayedTime(edge.Edge, replayed);
+        if (replayed != EventTime.Never) _state.Instances.OnReplayedTime(edge.Edge, replayed);
         FlushFindings(output);
         if (replayed != EventTime.Never) RaiseAbsent(edge.Replayed, replayed, output);
         _batches++;
@@ -215,7 +215,7 @@ public sealed class CorrelationEngine
     {
         get
         {
-            var next = Math.Min(_state.Open.FirstDue?.Due ?? KeyTable.Never, _state.Cases.Deadline);
+            var next = Math.Min(_state.Open.FirstDue?.Due ?? KeyTable.Never, _state.Instances.Deadline);
             if (_rules.HaveAbsence)
             {
                 foreach (var table in _state.Live)
@@ -231,7 +231,7 @@ public sealed class CorrelationEngine
     {
         ArgumentNullException.ThrowIfNull(output);
         AdoptRules(output);
-        _state.Cases.OnTime(LatestTime);
+        _state.Instances.OnTime(LatestTime);
         FlushFindings(output);
         if (_rules.HaveAbsence) RaiseAbsent(_state.Live, LatestTime - AnswerDelayNanoseconds, output);
         while (_state.Open.FirstDue is { } alarm && alarm.Due <= LatestTime) Tell(alarm, output);
@@ -240,7 +240,7 @@ public sealed class CorrelationEngine
     /// <summary>Adapts restored cases to changed rules, which can withdraw predictions. The next batch or time does it too.</summary>
     public void AdoptRules(ICorrelationOutput output)
     {
-        _state.Cases.AdoptRules();
+        _state.Instances.AdoptRules();
         FlushFindings(output);
     }
 
@@ -251,7 +251,7 @@ public sealed class CorrelationEngine
         foreach (var open in _state.Open.All.Where(one => one.Table.Edge is null && one.Latest.Time > LatestTime).ToList())
             End(open, output);
         foreach (var table in _state.Live) table?.ForgetAfter(LatestTime);
-        _state.Cases.ForgetAfter(LatestTime);
+        _state.Instances.ForgetAfter(LatestTime);
         FlushFindings(output);
     }
 
@@ -265,7 +265,7 @@ public sealed class CorrelationEngine
     public void Finish(ICorrelationOutput output)
     {
         AdoptRules(output);
-        _state.Cases.Finish();
+        _state.Instances.Finish();
         FlushFindings(output);
         while (_state.Open.FirstDue is { } alarm) Tell(alarm, output);
     }
@@ -304,7 +304,7 @@ public sealed class CorrelationEngine
             if (_rules.Rules[match.Rule].Kind == RuleKind.Process)
             {
                 if (taken >= prefetched)
-                    (_, prefetched) = (_state.Cases.Prefetch(matches.Items[taken..]), taken + ProcessEngine.PrefetchCount);
+                    (_, prefetched) = (_state.Instances.Prefetch(matches.Items[taken..]), taken + ProcessEngine.PrefetchCount);
                 Follow(stream, match, matches.KeyOf(match), time, output);
                 continue;
             }
@@ -319,9 +319,9 @@ public sealed class CorrelationEngine
 
     private void Follow(StreamProgress stream, in RuleMatch match, ReadOnlySpan<byte> key, long time, ICorrelationOutput output)
     {
-        var origin = _state.Cases.OriginOf(new(stream.Stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
-        var item = new CaseEvent(EventLink.To(origin, stream.LastSeq, match.Index), time, LatestTime, match.Value, match.Count);
-        _state.Cases.Take(match, key, item);
+        var origin = _state.Instances.OriginOf(new(stream.Stream, match.Channel < 0 ? OtherChannel : _channels[match.Channel]));
+        var item = new InstanceEvent(EventLink.To(origin, stream.LastSeq, match.Index), time, LatestTime, match.Value, match.Count);
+        _state.Instances.Take(match, key, item);
         PublishFindings(output);
     }
 
@@ -334,7 +334,7 @@ public sealed class CorrelationEngine
     /// <summary>Publishes what processes have found. Other rules do not count predictions, because those can be withdrawn.</summary>
     private void PublishFindings(ICorrelationOutput output)
     {
-        while (_state.Cases.Raised.TryDequeue(out var found))
+        while (_state.Instances.Raised.TryDequeue(out var found))
         {
             output.OnAlarm(found);
             if (found.Revision == 1) _alarms++;

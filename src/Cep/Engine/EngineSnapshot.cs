@@ -35,7 +35,7 @@ internal static class EngineSnapshot
     public static void Write(IBufferWriter<byte> destination, RuleSet rules, EngineState state)
     {
         destination.Write(Magic);
-        if (state.Cases.Processes.Count > 0) destination.WriteByte(WithProcesses);
+        if (state.Instances.Processes.Count > 0) destination.WriteByte(WithProcesses);
         destination.WriteByte(rules.HaveChains ? WithEvidence : Version);
         var edges = state.Edges.OrderBy(edge => edge.Edge, StringComparer.Ordinal).ToArray();
         destination.WriteInt32(edges.Length);
@@ -46,7 +46,7 @@ internal static class EngineSnapshot
         WriteTables(destination, rules, LiveEvents, state.Live, places);
         for (var edge = 0; edge < edges.Length; edge++) WriteTables(destination, rules, edge, edges[edge].Replayed, places);
         OpenAlarmsForm.Write(destination, state.Open, edges, places);
-        if (state.Cases.Processes.Count > 0) ProcessSnapshot.Write(destination, state.Cases.Processes);
+        if (state.Instances.Processes.Count > 0) ProcessSnapshot.Write(destination, state.Instances.Processes);
     }
 
     public static EngineState Read(ReadOnlySpan<byte> snapshot, RuleSet rules, CorrelationLimits limits, RuleSet? previous)
@@ -88,7 +88,7 @@ internal static class EngineSnapshot
         }
 
         OpenAlarmsForm.Read(ref reader, digests, state, edges, streams.Length);
-        if (hasProcesses) ProcessSnapshot.Read(ref reader, [.. rules.Rules, .. previous?.Rules ?? []], state.Cases.Processes);
+        if (hasProcesses) ProcessSnapshot.Read(ref reader, [.. rules.Rules, .. previous?.Rules ?? []], state.Instances.Processes);
 
         return reader.AtEnd ? state : throw new FormatException("There are extra bytes after the snapshot.");
     }

@@ -17,7 +17,7 @@ internal sealed class EngineState
     {
         (_rules, _limits, Streams, _total) = (rules, limits, streams, new(streams));
         _pool = new(limits.Occurrences / 4);
-        Cases = new(rules, limits, CorrelationEngine.AnswerDelayNanoseconds);
+        Instances = new(rules, limits, CorrelationEngine.AnswerDelayNanoseconds);
         Live = new KeyTable?[rules.Rules.Length];
         foreach (var edge in edges)
         {
@@ -35,10 +35,10 @@ internal sealed class EngineState
     public IReadOnlyCollection<EdgeState> Edges => _edges.Values;
 
     /// <summary>Gets how many keys were removed because there was no room.</summary>
-    public long ForgottenKeys => _total.ForgottenKeys + Cases.Evicted;
+    public long ForgottenKeys => _total.ForgottenKeys + Instances.Evicted;
 
     /// <summary>Gets the cases of processes.</summary>
-    public ProcessEngine Cases { get; }
+    public ProcessEngine Instances { get; }
 
     /// <summary>Gets the alarms whose attacks may still go on.</summary>
     public OpenAlarms Open { get; } = new();

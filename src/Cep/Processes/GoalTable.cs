@@ -64,7 +64,7 @@ internal sealed class GoalTable
     /// <summary>Returns the fewest steps to a violation, 0 if none is reachable, and whether every way to the end has one.</summary>
     public (short Steps, bool IsInevitable) OutlookOf(int netState, byte state) => _outlook[(netState * States) + state];
 
-    public byte Next(byte state, int activity, bool endsCase)
+    public byte Next(byte state, int activity, bool endsInstance)
     {
         var next = Goal.Kind switch
         {
@@ -77,6 +77,6 @@ internal sealed class GoalTable
             ProcessGoalKind.Responds or ProcessGoalKind.Never when activity == Other => Set,
             _ => state,
         };
-        return endsCase && IsWaiting(next) ? Over : next;
+        return endsInstance && IsWaiting(next) ? Over : next;
     }
 }

@@ -11,7 +11,7 @@ internal struct GoalStates
 }
 
 /// <summary>Where a case is in its model.</summary>
-internal struct CasePosition
+internal struct ModelPosition
 {
     /// <summary>The net's state before the first activity.</summary>
     public const int New = -1;
@@ -64,19 +64,19 @@ internal sealed class ProcessModel
     public static long Nanoseconds(TimeSpan time) => time.Ticks * TimeSpan.NanosecondsPerTick;
 
     /// <summary>Returns the position of a case whose earlier events are unknown.</summary>
-    public CasePosition AfterUnknownPast()
+    public ModelPosition AfterUnknownPast()
     {
-        var position = new CasePosition { Net = Net.Anywhere };
+        var position = new ModelPosition { Net = Net.Anywhere };
         for (var goal = 0; goal < Goals.Length; goal++) position.Goals[goal] = Goals[goal].AfterUnknownPast;
         return position;
     }
 
-    public bool HasEnded(in CasePosition position) => position.Net != CasePosition.New && Net.HasEnded(position.Net);
+    public bool HasEnded(in ModelPosition position) => position.Net != ModelPosition.New && Net.HasEnded(position.Net);
 
     /// <summary>Moves a case by one activity, and returns whether the net allows it, and a bit for each goal that it violates.</summary>
-    public (bool Fits, int Violated) Step(ref CasePosition position, int activity)
+    public (bool Fits, int Violated) Step(ref ModelPosition position, int activity)
     {
-        if (position.Net == CasePosition.New)
+        if (position.Net == ModelPosition.New)
             position = Definition.JoinsMidway && !Net.IsOnlyFirst(activity) ? AfterUnknownPast() : default;
         var (fits, violated) = (Net.Allows(position.Net, activity), 0);
         position.Net = Net.Next(position.Net, activity);

@@ -97,7 +97,7 @@ internal static class AlarmCommand
         var shown = wanted.Where(alarm => listing.All || NeedsWork(work.StateOf(alarm.Id, now))).ToList();
         if (listing.Cases)
         {
-            foreach (var one in shown.Select(alarm => work.Cases.GetValueOrDefault(alarm.Id)).OfType<AlarmCase>())
+            foreach (var one in shown.Select(alarm => work.Triage.GetValueOrDefault(alarm.Id)).OfType<AlarmCase>())
                 await output.WriteLineAsync(Output.Json(parse, Encoding.UTF8.GetString(one.ToJson())));
         }
         else if (listing.Json)
@@ -115,7 +115,7 @@ internal static class AlarmCommand
                     alarm.Last,
                     new(alarm.Severity, Output.ColourOf(alarm.Severity)),
                     Output.StateOf(work, work.StateOf(alarm.Id, now)),
-                    work.Cases.GetValueOrDefault(alarm.Id)?.Assignee ?? "",
+                    work.Triage.GetValueOrDefault(alarm.Id)?.Assignee ?? "",
                     Output.RuleName(alarm.Rule, alarm.Title) + (alarm.Lists == "" ? "" : $" ({alarm.Lists})"),
                     Key(alarm),
                     count,
@@ -204,7 +204,7 @@ internal static class AlarmCommand
     {
         var now = TimeProvider.System.GetUtcNow();
         if (work.Answered) output.WriteLine($"state     {YamlMap.Word(work.StateOf(id, now))}{EndOf(work, id, now)}");
-        if (work.Cases.GetValueOrDefault(id) is { } one)
+        if (work.Triage.GetValueOrDefault(id) is { } one)
         {
             if (one.Verdict is { } verdict) output.WriteLine($"verdict   {VerdictWording.NameOf(verdict)}");
             if (one.Assignee is { } who) output.WriteLine($"who       {who}");
@@ -223,7 +223,7 @@ internal static class AlarmCommand
 
     private static string EndOf(AlarmWork work, string id, DateTimeOffset now)
     {
-        var (one, state) = (work.Cases.GetValueOrDefault(id), work.StateOf(id, now));
+        var (one, state) = (work.Triage.GetValueOrDefault(id), work.StateOf(id, now));
         var end = state == AlarmState.Closed ? one?.ClosedUntil : state == AlarmState.Snoozed ? one?.SnoozedUntil : null;
         return end is { } time && time > now ? $" until {time.ToString("yyyy-MM-dd HH:mm'Z'", CultureInfo.InvariantCulture)}" : "";
     }

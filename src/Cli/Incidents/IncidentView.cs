@@ -169,7 +169,7 @@ internal static partial class IncidentView
         last = Time(alarm.Last),
         count = alarm.Count,
         target = alarm.Target is var (name, value) ? new { field = name, value } : null,
-        verdict = work.Cases.GetValueOrDefault(alarm.Id)?.Verdict is { } verdict ? YamlMap.Word(verdict) : null,
+        verdict = work.Triage.GetValueOrDefault(alarm.Id)?.Verdict is { } verdict ? YamlMap.Word(verdict) : null,
     };
 
     private static IEnumerable<string> Next(IncidentInfo info)

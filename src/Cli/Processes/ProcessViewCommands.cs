@@ -58,7 +58,7 @@ internal static class ProcessViewCommands
         {
             var (goals, cases, open) = (rule.Process!.Goals.Count, view.CountsOf(rule.Id), view.OpenOf(rule.Id)?.Count);
             if (isJson)
-                Output.PrintJson(parse, new { rule = rule.Id, title = rule.Title, cases = CasesOf(view, rule), open_findings = open });
+                Output.PrintJson(parse, new { rule = rule.Id, title = rule.Title, cases = CountsOf(view, rule), open_findings = open });
             table.Row(
                 rule.Id, Number(goals), Number(cases?.Started), Number(cases?.Running), Number(cases?.Fitting), Number(cases?.Deviated),
                 Number(cases?.Violated), Number(open), Output.Printable(rule.Title));
@@ -69,7 +69,7 @@ internal static class ProcessViewCommands
         return ExitCodes.Ok;
     }
 
-    private static JsonObject? CasesOf(ProcessView view, RuleDefinition rule) => view.CountsOf(rule.Id) is not { } cases ? null : new()
+    private static JsonObject? CountsOf(ProcessView view, RuleDefinition rule) => view.CountsOf(rule.Id) is not { } cases ? null : new()
     {
         ["started"] = cases.Started,
         ["running"] = cases.Running,
@@ -91,7 +91,7 @@ internal static class ProcessViewCommands
             @case = rule.Key,
             net = new { start = process.Net.Start, end = process.Net.End, transitions },
             goals = process.Goals.Select(goal => new { name = goal.Name, requires = ProcessWording.Of(goal) }),
-            cases = CasesOf(view, rule),
+            cases = CountsOf(view, rule),
             findings = view.OpenOf(rule.Id)?.Select(alarm => JsonNode.Parse(alarm.Json)),
         });
     }
@@ -101,7 +101,7 @@ internal static class ProcessViewCommands
         var (output, net) = (parse.InvocationConfiguration.Output, process.Net);
         output.WriteLine($"{Output.Printable(rule.Title)}\ncase   {Join(rule.Key)}\nstart  {Join(net.Start)}");
         output.WriteLine($"end    {(net.End.Count > 0 ? Join(net.End) : "when no transition is enabled")}");
-        if (CasesOf(view, rule) is { } cases) output.WriteLine($"cases  {Join(cases.Select(one => $"{one.Value} {one.Key}"))}");
+        if (CountsOf(view, rule) is { } cases) output.WriteLine($"cases  {Join(cases.Select(one => $"{one.Value} {one.Key}"))}");
         Table("transitions", ["ACTIVITY", "FROM", "TO"], net.Transitions, one =>
             [one.Activity is "" ? "(silent)" : one.Activity, string.Join(", ", one.From), string.Join(", ", one.To)]);
         Table("goals", ["GOAL", "REQUIRES"], process.Goals, goal => [goal.Name, ProcessWording.Of(goal)]);

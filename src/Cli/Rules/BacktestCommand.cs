@@ -55,9 +55,9 @@ internal static class BacktestCommand
             "per day. For a process, it reports the cases, how many fit the model, and the findings per goal.\n\n" +
             "Exit status:\n0: All input was read.\n1: Some input could not be read.\n2: Invalid arguments, or an error in a file.")
         {
-            Rule, Input, Lines.App, Lines.Zone, From, To, File, Only, Json, Domain, CaseLogInput.Strict,
+            Rule, Input, Lines.App, Lines.Zone, From, To, File, Only, Json, Domain, ProcessLogInput.Strict,
         };
-        foreach (var option in CaseLogInput.Options) command.Add(option);
+        foreach (var option in ProcessLogInput.Options) command.Add(option);
         command.Validators.Add(result =>
         {
             var isOfDomain = result.GetResult(From) is not null || result.GetResult(To) is not null;
@@ -65,7 +65,7 @@ internal static class BacktestCommand
                 result.AddError("Specify log files with --input, or a start time with --from to read a domain's stored events.");
             else if (isOfDomain && (result.GetResult(Lines.App) ?? result.GetResult(Lines.Zone)) is not null)
                 result.AddError("--app and --timezone apply only to the log files of --input.");
-            else if (isOfDomain && CaseLogInput.Options.FirstOrDefault(option => result.GetResult(option) is not null) is { } misplaced)
+            else if (isOfDomain && ProcessLogInput.Options.FirstOrDefault(option => result.GetResult(option) is not null) is { } misplaced)
                 result.AddError($"{misplaced.Name} applies only to the files of --input.");
         });
         command.SetAction(RunAsync);
@@ -101,7 +101,7 @@ internal static class BacktestCommand
         else BacktestReport.Print(parse, shown, wanted);
         foreach (var warning in result.Warnings(run))
             await parse.InvocationConfiguration.Error.WriteLineAsync($"Warning: {Output.Printable(warning)}");
-        return result.IsIncomplete || (parse.GetValue(CaseLogInput.Strict) && result.Notes.Count > 0) ? ExitCodes.Failed : ExitCodes.Ok;
+        return result.IsIncomplete || (parse.GetValue(ProcessLogInput.Strict) && result.Notes.Count > 0) ? ExitCodes.Failed : ExitCodes.Ok;
     }
 
     /// <summary>Returns the rules as the domain would evaluate them.</summary>
@@ -123,8 +123,8 @@ internal static class BacktestCommand
         {
             if (session is null)
             {
-                if (CaseLogInput.Read(parse, parse.GetValue(Input)!, rules, parse.GetValue(Lines.Zone), cancel) is { } log)
-                    return CaseBacktest.Run(log, rules, cancel);
+                if (ProcessLogInput.Read(parse, parse.GetValue(Input)!, rules, parse.GetValue(Lines.Zone), cancel) is { } log)
+                    return ProcessBacktest.Run(log, rules, cancel);
                 var ofLogs = Backtest.Of(
                     parse.GetValue(Input)!, rules, ParserSet.Standard.Translator, Lines.Of(parse), progress.Tell, cancel);
                 progress.End();

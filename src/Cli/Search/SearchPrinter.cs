@@ -169,7 +169,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         // An empty table does not prove that no event matched, and then the case-insensitive form would match too.
         if (request.Where is null || (request.Kind is not (SearchKind.Events or SearchKind.Count) && await HasMatchAsync(cancel))) return;
         foreach (var hint in KnownValues.HintsFor(request.Where)) await Error.WriteLineAsync($"Hint: {Output.Printable(hint)}");
-        if (await CaseCheck.FindAsync(request, client.SearchAsync, cancel) is { } caseless)
+        if (await LetterCaseCheck.FindAsync(request, client.SearchAsync, cancel) is { } caseless)
             await Error.WriteLineAsync($"Field comparisons are case-sensitive. This query has matches: {Output.Printable(caseless)}");
     }
 

@@ -20,7 +20,7 @@ public sealed record AlarmWork
     public bool Answered { get; init; }
 
     /// <summary>Gets the cases by the id of their alarm. Nobody did anything with other alarms.</summary>
-    public ImmutableDictionary<string, AlarmCase> Cases { get; init; } =
+    public ImmutableDictionary<string, AlarmCase> Triage { get; init; } =
         ImmutableDictionary.Create<string, AlarmCase>(StringComparer.Ordinal);
 
     /// <summary>Gets the exceptions, oldest first, with those that have ended.</summary>
@@ -30,13 +30,13 @@ public sealed record AlarmWork
     internal long Change { get; init; }
 
     /// <summary>Returns the state of an alarm.</summary>
-    public AlarmState StateOf(string alarm, DateTimeOffset now) => Cases.GetValueOrDefault(alarm)?.StateAt(now) ?? AlarmState.Open;
+    public AlarmState StateOf(string alarm, DateTimeOffset now) => Triage.GetValueOrDefault(alarm)?.StateAt(now) ?? AlarmState.Open;
 }
 
 /// <summary>Compares what the replicas say about the work on alarms. A pure function.</summary>
 internal static class AlarmWorkVote
 {
-    private const int CasesMax = 40_000; // Replicas keep at most 4 MiB of them, which is less than half as many.
+    private const int AlarmsMax = 40_000; // Replicas keep at most 4 MiB of them, which is less than half as many.
 
     /// <summary>Returns what f + 1 replicas report identically, with what was known before.</summary>
     /// <param name="options">The replicas.</param>
@@ -47,7 +47,7 @@ internal static class AlarmWorkVote
         var read = answers.Select(answer => ApiJson.TryRead<AlarmCasesResponse>(answer)).OfType<AlarmCasesResponse>().ToList();
         if (read.Count < options.OneCorrect) return before with { Answered = false };
 
-        var cases = before.Cases.ToBuilder();
+        var cases = before.Triage.ToBuilder();
         foreach (var text in options.Votes.JsonItems(read.Select(answer => answer.Cases)))
         {
             if (AlarmCase.FromJson(text) is { } next && !(cases.GetValueOrDefault(next.Alarm)?.Change >= next.Change))
@@ -61,11 +61,11 @@ internal static class AlarmWorkVote
         // One core cannot lower this; otherwise a false case would make every client request all cases again and again.
         var told = options.Votes.ReachedByCorrect(read.Select(answer => answer.Change));
         // The domain may have been restarted with an earlier state, or there are too many old cases.
-        var isOld = reached < before.Change || cases.Count > CasesMax;
+        var isOld = reached < before.Change || cases.Count > AlarmsMax;
         return new()
         {
             Answered = true,
-            Cases = cases.ToImmutable(),
+            Triage = cases.ToImmutable(),
             Exceptions = [.. ExceptionsOf(options.Votes, read)],
             Change = isOld ? -1 : isWhole ? reached : Math.Max(told, before.Change),
         };

@@ -39,7 +39,7 @@ public sealed record IncidentCase(IncidentInfo Info, CaseFile File)
     /// <summary>Completes a case with the notes that only its alarms have: those from before an upgrade or a split.</summary>
     public static IncidentCase Of(IncidentInfo info, CaseFile file, AlarmWork work)
     {
-        var triaged = info.Incident.Alarms.Select(alarm => work.Cases.GetValueOrDefault(alarm.Id)).OfType<AlarmCase>().ToList();
+        var triaged = info.Incident.Alarms.Select(alarm => work.Triage.GetValueOrDefault(alarm.Id)).OfType<AlarmCase>().ToList();
         var known = file.Entries.Select(entry => (entry.Time, entry.By)).ToHashSet();
         var others = from one in triaged
                      from note in one.Notes

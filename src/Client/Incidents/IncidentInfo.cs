@@ -31,7 +31,7 @@ public sealed record IncidentInfo(Incident Incident, AlarmState State, IReadOnly
         var (state, assignees) = (AlarmState.Closed, (SortedSet<string>?)null); // Most incidents are of nobody.
         foreach (var alarm in incident.Alarms)
         {
-            var one = work.Cases.GetValueOrDefault(alarm.Id);
+            var one = work.Triage.GetValueOrDefault(alarm.Id);
             if (one?.Assignee is { } name) (assignees ??= new(StringComparer.Ordinal)).Add(name);
             var its = one?.StateAt(now) ?? AlarmState.Open;
             if (Urgency(its) > Urgency(state)) state = its;

@@ -89,12 +89,12 @@ public sealed record AlarmCase(string Alarm, long Change)
         : this with { Notes = Notes.RemoveAt(0).Add(note), NotesOmitted = NotesOmitted + 1 };
 
     /// <summary>Returns it as JSON; equal ones give equal bytes.</summary>
-    public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, AlarmCaseJson.Readable.AlarmCase);
+    public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, AlarmWorkJson.Readable.AlarmCase);
 
     /// <summary>Reads what <see cref="ToJson"/> returned; null if it is something else.</summary>
     public static AlarmCase? FromJson(string json)
     {
-        var one = AlarmCaseJson.TryRead(json, AlarmCaseJson.Readable.AlarmCase);
+        var one = AlarmWorkJson.TryRead(json, AlarmWorkJson.Readable.AlarmCase);
         return one is { Alarm: not null, Notes.IsDefault: false } ? one : null;
     }
 }
@@ -138,12 +138,12 @@ public sealed record AlarmException(
     public bool HoldsAt(DateTimeOffset now) => now < Until;
 
     /// <summary>Returns it as JSON; equal ones give equal bytes.</summary>
-    public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, AlarmCaseJson.Readable.AlarmException);
+    public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, AlarmWorkJson.Readable.AlarmException);
 
     /// <summary>Reads what <see cref="ToJson"/> returned; null if it is something else.</summary>
     public static AlarmException? FromJson(string json)
     {
-        var one = AlarmCaseJson.TryRead(json, AlarmCaseJson.Readable.AlarmException);
+        var one = AlarmWorkJson.TryRead(json, AlarmWorkJson.Readable.AlarmException);
         return one is { Rule: not null, Key.IsDefault: false, By: not null, Reason: not null } ? one : null;
     }
 }
@@ -155,10 +155,10 @@ public sealed record AlarmException(
     Converters = [typeof(AlarmStateConverter), typeof(AlarmVerdictConverter)])]
 [JsonSerializable(typeof(AlarmCase))]
 [JsonSerializable(typeof(AlarmException))]
-internal sealed partial class AlarmCaseJson : JsonSerializerContext
+internal sealed partial class AlarmWorkJson : JsonSerializerContext
 {
     /// <summary>Gets the context that does not escape quotes, signs and letters.</summary>
-    public static AlarmCaseJson Readable => Relaxed.Context;
+    public static AlarmWorkJson Readable => Relaxed.Context;
 
     /// <summary>Reads a text; null if it is something else, because a faulty replica may send anything.</summary>
     public static T? TryRead<T>(string json, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type)
@@ -177,7 +177,7 @@ internal sealed partial class AlarmCaseJson : JsonSerializerContext
     /// <summary>Created at its first use, because the order of static fields in a partial class is not defined.</summary>
     private static class Relaxed
     {
-        public static readonly AlarmCaseJson Context = new(new JsonSerializerOptions(Default.Options)
+        public static readonly AlarmWorkJson Context = new(new JsonSerializerOptions(Default.Options)
         {
             Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         });

@@ -23,7 +23,7 @@ internal sealed class AlarmModule(LedgerModule ledger) : CoreModule
         });
         api.Map(AlarmApi.Events, call => EventsAsync(api, new(api.Model, ledger.Ledger), call));
         api.MapJson(AlarmApi.Cases, async call =>
-            ToResponse(await api.Model.QueryAsync(state => state.Cases.After(call.Request.After), call.Cancel)));
+            ToResponse(await api.Model.QueryAsync(state => state.Triage.After(call.Request.After), call.Cancel)));
     }
 
     /// <summary>
@@ -101,9 +101,9 @@ internal sealed class AlarmModule(LedgerModule ledger) : CoreModule
     }
 
     // The counts are separate from the exceptions because they change often, and f + 1 cores must send identical exceptions.
-    private static AlarmCasesResponse ToResponse(AlarmCasesPage page) => new(
+    private static AlarmCasesResponse ToResponse(TriagePage page) => new(
         page.Change,
-        [.. page.Cases.Select(json => new RawJson<AlarmCase>(json))],
+        [.. page.Changed.Select(json => new RawJson<AlarmCase>(json))],
         [.. page.Exceptions.Select(one => new RawJson<AlarmException>(one.Exception.ToJson()))],
         [
             .. page.Exceptions.Where(one => one.LastHeld is not null)

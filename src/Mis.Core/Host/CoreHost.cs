@@ -110,7 +110,7 @@ public sealed class CoreHost
     public Correlation Correlation => State.Correlation;
 
     /// <summary>Gets the work of people on alarms.</summary>
-    public AlarmCases Cases => State.Cases;
+    public AlarmTriage Triage => State.Triage;
 
     /// <summary>Gets the commands to edges.</summary>
     public CommandBook Commands => State.Commands;

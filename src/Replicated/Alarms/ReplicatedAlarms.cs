@@ -11,18 +11,18 @@ internal static class ReplicatedAlarms
 
     public static StateModule Create(ModuleSet state)
     {
-        var cases = new AlarmCases(state.Counters, state.Domain);
+        var triage = new AlarmTriage(state.Counters, state.Domain);
         return new(
-            null, [cases], [new AlarmsHandler(cases)],
+            null, [triage], [new AlarmsHandler(triage)],
             [
-                new("alarm triage state, with a copy of it", 4L * AlarmCases.BytesMax), // As JSON and as objects.
+                new("alarm triage state, with a copy of it", 4L * AlarmTriage.BytesMax), // As JSON and as objects.
                 new("stored alarms, with their copies in snapshots and checkpoints", 3 * (AlarmStore.BytesDefault + AlarmBytes)),
             ]);
     }
 
     public static StateModule CreateIncidents(ModuleSet state, Action<IncidentChange> changed)
     {
-        var incidents = new AgreedIncidents(state.Get<AlarmCases>().Store, Inventory, state.Counters) { Changed = changed };
+        var incidents = new AgreedIncidents(state.Get<AlarmTriage>().Store, Inventory, state.Counters) { Changed = changed };
         return new(Feature.Incidents, [incidents], [], [new("incidents and links, with their copies", IncidentGrouper.MemoryBytes)]);
 
         AgreedIncidents.Inventory Inventory()

@@ -19,7 +19,7 @@ internal sealed class CaseDesk(ModuleSet state, AgreedFeed feed) : ICasework
 
     public IncidentBook Book => state.Get<AgreedIncidents>().Book;
 
-    private AlarmCases Triage => state.Get<AlarmCases>();
+    private AlarmTriage Triage => state.Get<AlarmTriage>();
 
     public static AlarmId IdOf(string text) => AlarmId.TryParse(text, out var id) ? id : default;
 

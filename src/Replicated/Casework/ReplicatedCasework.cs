@@ -10,7 +10,7 @@ internal static class ReplicatedCasework
     public static StateModule Create(ModuleSet state, AgreedFeed feed)
     {
         var desk = new CaseDesk(state, feed);
-        if (state.Domain.Has(Feature.Incidents)) state.Get<AlarmCases>().Casework = desk;
+        if (state.Domain.Has(Feature.Incidents)) state.Get<AlarmTriage>().Casework = desk;
         state.Get<AgreedIncidents>().Changed += desk.Follow;
         var files = new CaseFiles(state.Counters, state.Domain.Has(Feature.StoreReserves));
         return new(

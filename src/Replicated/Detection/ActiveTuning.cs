@@ -6,7 +6,7 @@ using Massif.Replicated.Alarms;
 namespace Massif.Replicated.Detection;
 
 /// <summary>The switches and conditions that are in effect, compiled. It is only a cache of the replicated state.</summary>
-internal sealed class ActiveTuning(RuleSwitches switches, AlarmCases cases, bool hasFuel)
+internal sealed class ActiveTuning(RuleSwitches switches, AlarmTriage triage, bool hasFuel)
 {
     private (RuleSet, DisabledRules, long Change) _source;
     private (DateTimeOffset From, DateTimeOffset? Until) _valid;
@@ -21,9 +21,9 @@ internal sealed class ActiveTuning(RuleSwitches switches, AlarmCases cases, bool
     /// <summary>Brings it up to date for an agreed time, in nanoseconds since 1970 UTC.</summary>
     public ActiveTuning At(RuleSet rules, long time)
     {
-        var (now, source) = (DateTimeOffset.UnixEpoch.AddTicks(time / 100), (rules, switches.Current, cases.LastChange));
+        var (now, source) = (DateTimeOffset.UnixEpoch.AddTicks(time / 100), (rules, switches.Current, triage.LastChange));
         if (source == _source && now >= _valid.From && !(now >= _valid.Until)) return this;
-        var (off, exceptions) = (switches.Current.At(now), cases.ConditionsAt(now).ToList());
+        var (off, exceptions) = (switches.Current.At(now), triage.ConditionsAt(now).ToList());
         var ends = off.Values.Select(one => one.Until).Concat(exceptions.Select(one => (DateTimeOffset?)one.Until));
         (_source, _valid) = (source, (now, ends.Min()));
         if (!Disabled.SetEquals(off.Keys)) Disabled = [.. off.Keys];

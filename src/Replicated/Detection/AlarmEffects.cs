@@ -18,12 +18,12 @@ internal sealed class AlarmEffects(ModuleSet state, AgreedFeed feed)
 
     public void Raise(Alarm alarm, RuleSet rules)
     {
-        state.Get<AlarmCases>().Casework?.OnAlarm(alarm);
+        state.Get<AlarmTriage>().Casework?.OnAlarm(alarm);
         feed.Add(state.Domain.Has(Feature.ExtendedRules) ? alarm.WithAttack(rules) : alarm);
         state.Get<AgreedPolicy>().OnAlarm(alarm);
         _keeper?.OnAlarm(alarm, rules);
         if (_reactions.Rules != rules) _reactions = new(rules, state.Domain.Demo);
-        if (_reactions.OrderOf(alarm) is { } order && state.Get<AlarmCases>().Find(order.Alarm) is not { State: AlarmState.Closed })
+        if (_reactions.OrderOf(alarm) is { } order && state.Get<AlarmTriage>().Find(order.Alarm) is not { State: AlarmState.Closed })
             state.Get<CommandBook>().Automatic.React(order);
     }
 }

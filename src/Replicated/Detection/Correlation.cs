@@ -19,7 +19,7 @@ namespace Massif.Replicated.Detection;
 public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 {
     private readonly DomainDescription _domain;
-    private readonly AlarmCases _cases;
+    private readonly AlarmTriage _triage;
     private readonly Action<Alarm, RuleSet>? _raised;
     private readonly ImmutableArray<string> _channels;
     private CorrelationEngine _engine;
@@ -45,18 +45,18 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <param name="domain">The domain.</param>
     /// <param name="rules">The rules until an operator decides others.</param>
     /// <param name="counters">The metrics.</param>
-    /// <param name="cases">Stores the alarms and applies exceptions; null for new ones.</param>
+    /// <param name="triage">Stores the alarms and applies exceptions; null for new ones.</param>
     /// <param name="raised">Receives each stored revision of an alarm, with the current rules.</param>
     public Correlation(
-        DomainDescription domain, RuleSet rules, Counters counters, AlarmCases? cases = null, Action<Alarm, RuleSet>? raised = null)
+        DomainDescription domain, RuleSet rules, Counters counters, AlarmTriage? triage = null, Action<Alarm, RuleSet>? raised = null)
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(rules);
         ArgumentNullException.ThrowIfNull(counters);
-        (_domain, _cases, _raised) = (domain, cases ?? new(counters), raised);
+        (_domain, _triage, _raised) = (domain, triage ?? new(counters), raised);
         (Clocks, _inTime) = (new(domain), new(domain));
         Switches = new(domain);
-        _tuning = new(Switches, _cases, HasFuel);
+        _tuning = new(Switches, _triage, HasFuel);
         _costAlarms = new(Store, counters, this);
         _channels = [.. domain.Channels.Select(channel => channel.Name)];
         rules = rules.At(domain.Has(Feature.TypedFields));
@@ -95,7 +95,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     public IReadOnlyList<ProcessStatistics> Processes => _engine.Processes;
 
     /// <summary>Gets the alarms that are kept.</summary>
-    public AlarmStore Store => _cases.Store;
+    public AlarmStore Store => _triage.Store;
 
     /// <summary>Gets whether rules and exceptions have a limited number of steps for each event.</summary>
     internal bool HasFuel => _domain.Has(Feature.BoundedPatterns);
@@ -226,7 +226,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         }
 
         if (IsDisabled(alarm.RuleId) && !Store.Has(alarm.Id)) return;
-        if (!_cases.Takes(alarm)) return;
+        if (!_triage.Takes(alarm)) return;
         var isFirst = !Store.Has(alarm.Id); // Also of a later revision: an exception can have held back the earlier ones.
         if (_domain.Has(Feature.Triage)) alarm = alarm.WithTarget(Store.TargetOf(alarm.Id) ?? _targets.Find(alarm));
         alarm = alarm.WithLists(Store.ListsOf(alarm.Id));
@@ -245,7 +245,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     }
 
     /// <inheritdoc />
-    public bool IsSuppressed(Alarm alarm) => IsDisabled(alarm.RuleId) || _cases.IsSuppressed(alarm);
+    public bool IsSuppressed(Alarm alarm) => IsDisabled(alarm.RuleId) || _triage.IsSuppressed(alarm);
 
     /// <inheritdoc />
     public bool IsDisabled(string rule) => Switches.Current.Switches.Count > 0 && Tuning.Disabled.Contains(rule);
@@ -304,7 +304,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         alarm = Incidents?.Continue(alarm) ?? alarm;
         // A prediction that the store has dropped may still have effects that its withdrawal must end.
         if (isStored ? !Store.Add(alarm) : !isWithdrawn || IsSuppressed(alarm)) return;
-        if (isStored && isWithdrawn) _cases.Withdraw(alarm.Id, _inTime.Agreed);
+        if (isStored && isWithdrawn) _triage.Withdraw(alarm.Id, _inTime.Agreed);
         _alarmsDropped.Value = Store.Dropped;
         _raised?.Invoke(alarm, Rules);
     }
@@ -326,7 +326,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         Incidents?.Learn(matches, stream.Edge, _channels, _inTime.Agreed, _engine.LatestTime);
         _targets.BeginBatch(stream, header.Instance.Seq, payload, header.UnpackedLength);
         if (Tuning.Filter is { } filter)
-            foreach (var (number, events) in filter.Apply(matches, _targets.Unpack)) _cases.CountSuppressed(number, events);
+            foreach (var (number, events) in filter.Apply(matches, _targets.Unpack)) _triage.CountSuppressed(number, events);
         var outcome = _engine.OnBatch(stream, header.Instance.Seq, matches, this);
         if (outcome == BatchOutcome.Unreadable) _unreadable.Add();
         if (outcome == BatchOutcome.Correlated) _costAlarms.Raise(matches, Rules, stream, header.Instance.Seq, _inTime.Agreed);

@@ -10,7 +10,7 @@ internal static class ReplicatedDetection
     public static StateModule Create(ModuleSet state, RuleSet rules, AgreedFeed feed)
     {
         var effects = new AlarmEffects(state, feed);
-        var correlation = new Correlation(state.Domain, rules, state.Counters, state.Get<AlarmCases>(), effects.Raise)
+        var correlation = new Correlation(state.Domain, rules, state.Counters, state.Get<AlarmTriage>(), effects.Raise)
         {
             Incidents = state.Find<AgreedIncidents>(),
         };

@@ -15,7 +15,7 @@ internal static class ReplicatedEvidence
         var evidence = new AgreedEvidence(state.Domain, state.Get<AgreedLedger>(), custody) { Quotas = state.Find<LedgerQuotas>() };
         return new(
             Feature.Evidence, [evidence],
-            [new EvidenceHandler(evidence, state.Get<AlarmCases>().Store, custody), new RetentionHandler(state.Domain, evidence)],
+            [new EvidenceHandler(evidence, state.Get<AlarmTriage>().Store, custody), new RetentionHandler(state.Domain, evidence)],
             [new("index of kept evidence, with its copies", 5 * ((EvidenceLimits.MaxRecords * 1536L) + EvidenceUsage.MaxBacklog))]);
     }
 }

@@ -7,7 +7,7 @@ using Massif.Replicated.Decisions;
 namespace Massif.Replicated.Level1;
 
 /// <summary>The replay checks of release 0.1.0, which has one per kind and stores their state in the applications.</summary>
-internal sealed class Level1ReplayCheck(AlarmCases cases, CommandBook commands) : IReplayCheck
+internal sealed class Level1ReplayCheck(AlarmTriage triage, CommandBook commands) : IReplayCheck
 {
     private static readonly TimeSpan AlarmsAge = TimeSpan.FromDays(1);
     private static readonly TimeSpan CommandsAge = TimeSpan.FromMinutes(10);
@@ -20,7 +20,7 @@ internal sealed class Level1ReplayCheck(AlarmCases cases, CommandBook commands) 
         var decision = context.Decision;
         return decision.Kind switch
         {
-            DecisionKind.Alarms when decision.Time.ToUnixTimeSeconds() <= cases.Level1Signed.GetValueOrDefault(decision.Operator) =>
+            DecisionKind.Alarms when decision.Time.ToUnixTimeSeconds() <= triage.Level1Signed.GetValueOrDefault(decision.Operator) =>
                 new(RejectionCodes.Superseded, $"\"{decision.Operator}\" did something with alarms at the same time or later; do it again"),
             DecisionKind.Alarms => ReceiptLog.CheckAge(context, AlarmsAge),
             DecisionKind.Commands => ReceiptLog.CheckAge(context, CommandsAge)
@@ -32,7 +32,7 @@ internal sealed class Level1ReplayCheck(AlarmCases cases, CommandBook commands) 
     public void Record(DecisionContext context, PastDecision? entry, Rejection? rejection)
     {
         if (entry is null) return;
-        if (entry.Kind == DecisionKind.Alarms) Add(cases.Level1Signed, entry.Operator, entry, AlarmsAge);
+        if (entry.Kind == DecisionKind.Alarms) Add(triage.Level1Signed, entry.Operator, entry, AlarmsAge);
         if (entry.Kind == DecisionKind.Commands) Add(commands.Level1Seen, KeyOf(context.Decision), entry, 2 * CommandsAge);
     }
 

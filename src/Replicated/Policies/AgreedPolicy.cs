@@ -36,15 +36,15 @@ public sealed class AgreedPolicy : StoredState, IOrderedApplication
 
     private readonly DomainDescription _domain;
     private readonly AgreedAssets _assets;
-    private readonly AlarmCases _cases;
+    private readonly AlarmTriage _triage;
     private readonly CommandBook _book;
     private readonly ContextLog _log;
     private PolicyState _state = new();
     private Compiled? _compiled;
 
-    internal AgreedPolicy(DomainDescription domain, AgreedAssets assets, AlarmCases cases, CommandBook book, ContextLog log)
+    internal AgreedPolicy(DomainDescription domain, AgreedAssets assets, AlarmTriage triage, CommandBook book, ContextLog log)
         : base("policy", Format, domain.FeatureLevel) =>
-        (_domain, _assets, _cases, _book, _log) = (domain, assets, cases, book, log);
+        (_domain, _assets, _triage, _book, _log) = (domain, assets, triage, book, log);
 
     /// <summary>Gets the policy and its effect at the end of the last cut. A change replaces this object.</summary>
     public PolicyResponse Current => _state.Published;
@@ -57,7 +57,7 @@ public sealed class AgreedPolicy : StoredState, IOrderedApplication
 
     private bool HasPolicy => Current.Revision > 0;
 
-    private PolicyInputs Inputs => new(_assets.Revision, _cases.LastChange, _book.LastChange, _domain.Epoch);
+    private PolicyInputs Inputs => new(_assets.Revision, _triage.LastChange, _book.LastChange, _domain.Epoch);
 
     /// <inheritdoc />
     public void BeginCut(long time)
@@ -177,7 +177,7 @@ public sealed class AgreedPolicy : StoredState, IOrderedApplication
             ?? throw new FormatException("This version cannot read the response policy of the domain."));
 
     private Compiled Use(ResponsePolicy policy) =>
-        _compiled = new(_assets.Current, policy, new(_state, policy, _cases, _log), new(_state, policy, _book, _log));
+        _compiled = new(_assets.Current, policy, new(_state, policy, _triage, _log), new(_state, policy, _book, _log));
 
     /// <summary>A policy with the assets against which it was resolved.</summary>
     private sealed record Compiled(Assets Assets, ResponsePolicy Policy, ContextSwitcher Contexts, PolicyCommands Commands)

@@ -6,7 +6,7 @@ using Massif.Replicated.Alarms;
 namespace Massif.Replicated.Policies;
 
 /// <summary>Starts and ends the contexts of one policy (rules X1 to X5 in docs/internals/protocols/policies.md).</summary>
-internal sealed class ContextSwitcher(PolicyState state, ResponsePolicy policy, AlarmCases cases, ContextLog log)
+internal sealed class ContextSwitcher(PolicyState state, ResponsePolicy policy, AlarmTriage triage, ContextLog log)
 {
     /// <summary>The maximum number of contexts started by live alarms, by replayed alarms, by analysts and by operators each.</summary>
     private const int MaxActive = 64;
@@ -215,7 +215,7 @@ internal sealed class ContextSwitcher(PolicyState state, ResponsePolicy policy, 
 
     private bool HasPermanentProhibitions() => policy.Rules.Any(rule => rule is { IsPermission: false, Context: ResponsePolicy.Always });
 
-    private bool IsClosed(string alarm) => cases.Find(alarm) is { State: AlarmState.Closed };
+    private bool IsClosed(string alarm) => triage.Find(alarm) is { State: AlarmState.Closed };
 
     private RunningContext? Find(ActiveContext key, bool isReplayed = false) =>
         state.Contexts.Find(running => running.Key == key && running.IsReplayed == isReplayed);

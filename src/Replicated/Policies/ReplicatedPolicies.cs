@@ -13,7 +13,7 @@ internal static class ReplicatedPolicies
     {
         var assets = state.Get<AgreedAssets>();
         var log = new ContextLog(state.History, state.Counters);
-        var policy = new AgreedPolicy(state.Domain, assets, state.Get<AlarmCases>(), state.Get<CommandBook>(), log);
+        var policy = new AgreedPolicy(state.Domain, assets, state.Get<AlarmTriage>(), state.Get<CommandBook>(), log);
         return new(
             Feature.Policies, [policy], [new PolicyHandler(policy, assets), new ContextsHandler(policy, authorizer)],
             [new("response policy and contexts, with copies", 8 * (PolicyReader.MaxBytes + (1024L * CommandBook.AutomaticMax)))]);

@@ -14,7 +14,7 @@ internal static class ReplicatedRules
         var earlier = new EarlierRules(state.Domain);
         var policy = state.Get<AgreedPolicy>();
         var handler = new RulesHandler(
-            state.Domain, state.Get<Correlation>(), earlier, state.History, state.Get<AgreedIntel>(), state.Get<AlarmCases>(),
+            state.Domain, state.Get<Correlation>(), earlier, state.History, state.Get<AgreedIntel>(), state.Get<AlarmTriage>(),
             policy.ActsWithoutApproval);
         return new(null, [earlier], [handler], [new("earlier rules, with a copy of them", 4L * EarlierRules.LengthMax)]);
     }
@@ -22,8 +22,8 @@ internal static class ReplicatedRules
     public static StateModule CreateTuning(ModuleSet state)
     {
         var correlation = state.Get<Correlation>();
-        var handler = new TuningHandler(correlation, state.Get<AlarmCases>(), state.Get<AgreedPolicy>().ActsWithoutApproval);
-        var bytes = 16 * 1024L * (RuleSwitches.Most + AlarmCases.ExceptionsMax);
+        var handler = new TuningHandler(correlation, state.Get<AlarmTriage>(), state.Get<AgreedPolicy>().ActsWithoutApproval);
+        var bytes = 16 * 1024L * (RuleSwitches.Most + AlarmTriage.ExceptionsMax);
         return new(Feature.Tuning, [correlation.Switches], [handler], [new("disabled rules and conditions of exceptions", bytes)]);
     }
 }

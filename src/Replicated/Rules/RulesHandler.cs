@@ -15,7 +15,7 @@ namespace Massif.Replicated.Rules;
 /// <summary>Replaces the detection rules.</summary>
 internal sealed class RulesHandler(
     DomainDescription domain, Correlation correlation, EarlierRules earlier, DecisionHistory history, AgreedIntel intel,
-    AlarmCases cases, Func<RuleDefinition, bool> actsWithoutApproval)
+    AlarmTriage triage, Func<RuleDefinition, bool> actsWithoutApproval)
     : DecisionHandler<RulesHandler.Request>(DecisionKind.Rules, correlation.Name)
 {
     public override (string Text, long Version)? Current => correlation.DecidedRules;
@@ -58,8 +58,8 @@ internal sealed class RulesHandler(
         correlation.Switches.ForgetRemoved(request.Rules);
         var kept = request.Rules.Rules.Select(rule => rule.Definition).Where(rule => rule.Process is null).ToLookup(rule => rule.Id);
         var who = context.Decision.PersonName ?? context.Decision.Operator;
-        foreach (var orphan in cases.ConditionsAt(entry.Time).Where(one => !kept.Contains(one.Rule)).ToList())
-            cases.Apply(new TuningEdit(TuningEdit.Unexcept, [orphan.Rule], Exception: orphan.Number), who, entry.Time);
+        foreach (var orphan in triage.ConditionsAt(entry.Time).Where(one => !kept.Contains(one.Rule)).ToList())
+            triage.Apply(new TuningEdit(TuningEdit.Unexcept, [orphan.Rule], Exception: orphan.Number), who, entry.Time);
     }
 
     internal sealed record Request(string Text, RuleSet Rules, string? Replaces);

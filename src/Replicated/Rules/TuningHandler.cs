@@ -11,7 +11,7 @@ using static System.FormattableString;
 namespace Massif.Replicated.Rules;
 
 /// <summary>Disables and enables rules, and adds and ends exceptions with a condition.</summary>
-internal sealed class TuningHandler(Correlation correlation, AlarmCases cases, Func<RuleDefinition, bool> actsWithoutApproval)
+internal sealed class TuningHandler(Correlation correlation, AlarmTriage triage, Func<RuleDefinition, bool> actsWithoutApproval)
     : DecisionHandler<TuningEdit>(DecisionKind.Tuning, correlation.Switches.Name)
 {
     private const int CharactersPerRule = 8_000; // All conditions of a rule can run for each of its matches.
@@ -38,7 +38,7 @@ internal sealed class TuningHandler(Correlation correlation, AlarmCases cases, F
     protected override void Apply(TuningEdit request, DecisionContext context, PastDecision entry)
     {
         var who = context.Decision.PersonName ?? context.Decision.Operator;
-        if (request.Do is TuningEdit.Except or TuningEdit.Unexcept) cases.Apply(request, who, entry.Time);
+        if (request.Do is TuningEdit.Except or TuningEdit.Unexcept) triage.Apply(request, who, entry.Time);
         else Switches.Set(Switches.After(request, who, entry.Time));
     }
 
@@ -46,17 +46,17 @@ internal sealed class TuningHandler(Correlation correlation, AlarmCases cases, F
     {
         if (edit.Exception is { } number)
         {
-            var exists = cases.ConditionsAt(now).Any(one => one.Number == number && one.Rule == edit.Rules[0]);
+            var exists = triage.ConditionsAt(now).Any(one => one.Number == number && one.Rule == edit.Rules[0]);
             return exists ? null : Invariant($"there is no active exception {number} with a condition for {edit.Rules[0]}");
         }
 
         if (limitsPatterns && edit.Where is { } where && ExcessIn(where, now) is { } excess) return excess;
         if (correlation.Rules.TuningError(edit.Rules, edit.Where, correlation.HasFuel) is { } error) return error;
         if (!correlation.HasFuel && CostlyExpressions.ErrorInException(edit.Where) is { } cost) return cost;
-        var used = cases.ConditionsAt(now).Where(one => one.Rule == edit.Rules[0]).Sum(one => one.Where!.Length);
+        var used = triage.ConditionsAt(now).Where(one => one.Rule == edit.Rules[0]).Sum(one => one.Where!.Length);
         if (used + edit.Where?.Length > CharactersPerRule)
             return Invariant($"the conditions of one rule's exceptions can have {CharactersPerRule} characters in all; end some");
-        if (edit.Do == TuningEdit.Except) return cases.LimitError();
+        if (edit.Do == TuningEdit.Except) return triage.LimitError();
         var after = Switches.After(edit, "", now);
         return after.Count > RuleSwitches.Most || after.Sum(one => one.Rules.Count) > TuningEdit.RulesMax
             ? Invariant($"at most {TuningEdit.RulesMax} rules can be disabled, by {RuleSwitches.Most} decisions; remove some rules")
@@ -65,7 +65,7 @@ internal sealed class TuningHandler(Correlation correlation, AlarmCases cases, F
 
     private string? ExcessIn(string where, DateTimeOffset now)
     {
-        var used = PatternCost.Sum(cases.ConditionsAt(now).Select(one => correlation.CostOfException(one.Where!)));
+        var used = PatternCost.Sum(triage.ConditionsAt(now).Select(one => correlation.CostOfException(one.Where!)));
         var budget = new PatternBudget(PatternCost.OfExceptions, used);
         return !EventFilter.TryParse(where, out _, out var error, budget: budget) && budget.IsExceeded ? $"where: {error}" : null;
     }

@@ -9,7 +9,7 @@ internal sealed class AlarmWorkWatch(VotingClient client, WatchOptions options, 
 {
     private readonly SemaphoreSlim _gate = new(1);
     private volatile AlarmWork _now = AlarmWork.None;
-    private (object? Cases, long Minute) _evictedAt;
+    private (object? Triage, long Minute) _evictedAt;
 
     /// <summary>Gets what is known. Pages get it from <see cref="UserWork"/>.</summary>
     public AlarmWork Now => _now;
@@ -24,7 +24,7 @@ internal sealed class AlarmWorkWatch(VotingClient client, WatchOptions options, 
         try
         {
             var work = await client.GetAlarmWorkAsync(_now, cancel);
-            var at = ((object)work.Cases, time.GetUtcNow().UtcTicks / TimeSpan.TicksPerMinute);
+            var at = ((object)work.Triage, time.GetUtcNow().UtcTicks / TimeSpan.TicksPerMinute);
             if (work.Answered && _evictedAt != at && await new CaseReader(client).ReadEvictedAsync(Cep.Assets.None, cancel) is { } evicted)
                 Evicted = evicted.ToDictionary(one => one.Incident.Id);
             (_now, _evictedAt) = (work, at);

@@ -15,7 +15,7 @@ internal sealed class UserWork(AlarmWorkWatch watch, ConsoleContext context, Cur
     public bool IsKnown => watch.Now != AlarmWork.None;
 
     /// <summary>Gets an object that is another one after each change.</summary>
-    public object Version => watch.Now.Cases;
+    public object Version => watch.Now.Triage;
 
     /// <summary>Gets whether the visitor may work with alarms.</summary>
     public bool MayWork => user.MayDecide(DecisionKind.Alarms);
@@ -27,11 +27,11 @@ internal sealed class UserWork(AlarmWorkWatch watch, ConsoleContext context, Cur
     public ImmutableArray<AlarmExceptionReport>? Exceptions => user.Channels is null ? watch.Now.Exceptions : null;
 
     /// <summary>Gets everybody who worked with alarms, to choose one.</summary>
-    public IEnumerable<string> Names => watch.Now.Cases.Values.Select(one => one.Assignee).OfType<string>().Distinct().Order();
+    public IEnumerable<string> Names => watch.Now.Triage.Values.Select(one => one.Assignee).OfType<string>().Distinct().Order();
 
     /// <summary>Returns what people did with an alarm that the visitor may see; null if nobody did anything.</summary>
     /// <remarks>A note can be about a whole incident and quote any channel, so a restricted user sees no text.</remarks>
-    public AlarmCase? Find(string alarm) => watch.Now.Cases.GetValueOrDefault(alarm) is not { } one ? null
+    public AlarmCase? Find(string alarm) => watch.Now.Triage.GetValueOrDefault(alarm) is not { } one ? null
         : !context.IsRestricted ? one
         : one with { Notes = [.. one.Notes.Select(note => note.Text is null || note.By is null ? note : note with { Text = "(hidden)" })] };
 

@@ -61,7 +61,7 @@ public sealed class ProcessPropertyTests
     {
         for (var run = 0; run < 20; run++)
         {
-            var (rule, limits) = (DrawTimed(), new CorrelationLimits { CaseBytes = _random.Next(3_000, 12_000) });
+            var (rule, limits) = (DrawTimed(), new CorrelationLimits { InstanceBytes = _random.Next(3_000, 12_000) });
             var (plain, restored) = (new ProcessRig(rule, limits), new ProcessRig(rule, limits));
             for (var step = 0; step < 200; step++)
             {

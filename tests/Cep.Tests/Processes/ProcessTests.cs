@@ -107,7 +107,7 @@ public sealed class ProcessTests
     [Fact]
     public void A_flood_evicts_only_cases_of_its_edge_and_finished_ones_first()
     {
-        var rig = new ProcessRig(RuleOf(Choice), new() { CaseBytes = 10_000 });
+        var rig = new ProcessRig(RuleOf(Choice), new() { InstanceBytes = 10_000 });
         rig.Send("a", "quiet", "two");
         rig.Send("a", "oldest");
         for (var i = 0; i < 100; i++) rig.Send("ab", $"finished{i}");

@@ -29,8 +29,8 @@ public sealed class AlarmWorkTests
         var first = Count(AlarmWork.None, Says(5, Case(Id, 5, AlarmState.Closed)), Says(5, Case(Id, 5, AlarmState.Closed)), null, null);
         Assert.Equal(5, first.Change);
         var next = Count(first, Says(6, Case(Other, 6, AlarmState.Closed)), Says(6, Case(Other, 6, AlarmState.Closed)), Says(5), Says(5));
-        Assert.Equal((6, 2, AlarmState.Closed), (next.Change, next.Cases.Count, StateOf(next)));
-        Assert.Equal(next.Cases, Count(next, null, null, null, null).Cases);
+        Assert.Equal((6, 2, AlarmState.Closed), (next.Change, next.Triage.Count, StateOf(next)));
+        Assert.Equal(next.Triage, Count(next, null, null, null, null).Triage);
     }
 
     /// <summary>One that lies says that it has come far, and hides a case that one correct replica has already.</summary>
@@ -51,7 +51,7 @@ public sealed class AlarmWorkTests
         foreach (var claimed in new[] { 0, 9, 1_000 })
         {
             var work = Count(AlarmWork.None, True(), True(), True(), Says(claimed, Case(Other, 4, AlarmState.Closed)));
-            Assert.Equal((9, 1), (work.Change, work.Cases.Count));
+            Assert.Equal((9, 1), (work.Change, work.Triage.Count));
         }
     }
 

@@ -66,7 +66,7 @@ internal sealed class ReactingCore : IDisposable
         }
     }
 
-    private IOrderedApplication[] Applications => [Host.Correlation, Host.Cases, Host.Commands, Host.History];
+    private IOrderedApplication[] Applications => [Host.Correlation, Host.Triage, Host.Commands, Host.History];
 
     /// <summary>Failed logins come, one a second from this second on, and the next cuts handle them.</summary>
     public void Logins(long second, int count, string address = "203.0.113.9", bool isReplayed = false)

@@ -25,7 +25,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
         using var keys = NodeKeys.Create();
         var domain = _domain.With(new DomainOperator("operator", OperatorRole.Admin, keys.Public.Signature));
         _replica.Order = new(domain);
-        DoEverything(_replica.Order.Cases);
+        DoEverything(_replica.Order.Triage);
         var rules = new SignedText(DecisionKind.Rules, 1, "operator", DateTimeOffset.UtcNow, Decisions.DecisionRig.Rules, default);
         Assert.Null(_replica.Order.Force(rules));
         var topics = new TopicDecision([new(TopicAction.Add, "dam", new('a', 64))], [new(TopicAction.Add, "plant/#", ["dam"])]);
@@ -161,7 +161,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     }
 
     /// <summary>So that the answer has every field: an exception for an alarm, which then comes again.</summary>
-    private static void DoEverything(AlarmCases cases)
+    private static void DoEverything(AlarmTriage cases)
     {
         void Do(long time, AlarmAction action) =>
             cases.Apply(action, new(DecisionKind.Alarms, 1, "ann", DateTimeOffset.UnixEpoch, action.ToString(), default), time);

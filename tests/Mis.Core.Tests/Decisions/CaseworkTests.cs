@@ -94,7 +94,7 @@ public sealed class CaseworkTests
         var (a, b) = (Raise(), Raise());
         Assert.Null(Edit(new(Merge, a, [b], Text: "early")));
         Assert.Empty(Desk.Query(null).Cases);
-        foreach (var id in new[] { a, b }) _rig.State.Cases.Store.Remove(CaseDesk.IdOf(id));
+        foreach (var id in new[] { a, b }) _rig.State.Triage.Store.Remove(CaseDesk.IdOf(id));
         Restart();
         Assert.Null(Act(Close, "late", a, b) ?? Edit(new(Attach, b, Attachments: [Search])));
         Assert.Equal("early, late", NotesOf(b[..8]));

@@ -71,7 +71,7 @@ public sealed class ProcessRuleTests
         for (var i = 0; i < 16; i++) Send(string.Concat(Enumerable.Repeat("ab", 1_000)));
         Assert.NotEqual(0, _rig.State.Correlation.Store.Dropped);
         Assert.All(Revisions, alarm => Assert.Equal(AlarmState.Closed, StateOf(alarm)));
-        Assert.Equal(AlarmState.Closed, _rig.State.Cases.Find(DecisionRig.Alarm)?.State);
+        Assert.Equal(AlarmState.Closed, _rig.State.Triage.Find(DecisionRig.Alarm)?.State);
     }
 
     private static IReadOnlyList<Incident> IncidentsOf(Alarm alarm)
@@ -83,7 +83,7 @@ public sealed class ProcessRuleTests
         return IncidentInfo.Join([info], RuleFacts.None, Assets.None);
     }
 
-    private AlarmState? StateOf(Alarm alarm) => _rig.State.Cases.Find(alarm.Id.ToString())?.State;
+    private AlarmState? StateOf(Alarm alarm) => _rig.State.Triage.Find(alarm.Id.ToString())?.State;
 
     private void Send(string activities)
     {

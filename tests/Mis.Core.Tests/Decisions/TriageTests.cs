@@ -19,7 +19,7 @@ public sealed class TriageTests
     {
         var rig = new DecisionRig(1);
         Assert.Equal("invalid", Act(rig, DecisionRig.Alarm, "close", "benign"));
-        Assert.Null(rig.State.Cases.Find(DecisionRig.Alarm));
+        Assert.Null(rig.State.Triage.Find(DecisionRig.Alarm));
         Assert.Null(Act(rig, DecisionRig.Alarm, "close"));
         Assert.DoesNotContain(rig.Test.Snapshot(), part => part.Bytes.AsSpan().IndexOf("verdict"u8) >= 0);
     }
@@ -40,13 +40,13 @@ public sealed class TriageTests
         Assert.Equal(("alarm.closed", id, "false_positive"), (change.Code, change["alarm"], change["verdict"]));
         Assert.Null(Act(rig, id, "close"));
         rig.Test.Restore(rig.Test.Snapshot());
-        Assert.Equal(AlarmVerdict.FalsePositive, rig.State.Cases.Find(id)!.Verdict);
+        Assert.Equal(AlarmVerdict.FalsePositive, rig.State.Triage.Find(id)!.Verdict);
         Assert.Null(Act(rig, id, "reopen"));
-        Assert.Null(rig.State.Cases.Find(id)!.Verdict);
+        Assert.Null(rig.State.Triage.Find(id)!.Verdict);
 
         Assert.Null(Act(rig, id, "close", "benign"));
         Send(rig, Batch(rig, "web-1"));
-        Assert.Equal((AlarmState.Open, null), (rig.State.Cases.Find(id)!.State, rig.State.Cases.Find(id)!.Verdict));
+        Assert.Equal((AlarmState.Open, null), (rig.State.Triage.Find(id)!.State, rig.State.Triage.Find(id)!.Verdict));
     }
 
     [Theory]

@@ -38,7 +38,7 @@ public sealed class TuningTests
         Send("fail", 1, "backup", "root", "backup");
         Assert.DoesNotContain("guess 3", Alarms);
         Send("fail", 1, "backup", "root");
-        var exception = Assert.Single(_rig.State.Cases.After(0).Exceptions);
+        var exception = Assert.Single(_rig.State.Triage.After(0).Exceptions);
         Assert.Equal((3, _rig.Second), (exception.Held, exception.LastHeld!.Value.ToUnixTimeSeconds()));
         Pass(100);
         Assert.Equal(["any 6", "guess 3"], Alarms.Order().TakeLast(2));

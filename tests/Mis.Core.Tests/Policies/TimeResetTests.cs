@@ -66,10 +66,10 @@ public sealed class TimeResetTests
         var except = new AlarmAction(AlarmVerb.Except) { Rule = "taken", Key = [new("user.name", "bob")], Text = "known" };
         Assert.Null(_rig.Decide(DecisionKind.Alarms, except with { Alarms = [new('1', 32)], Until = _rig.Now.AddDays(7) }));
         _rig.Jump(Year);
-        Assert.Empty(_rig.State.Cases.After(0).Exceptions);
+        Assert.Empty(_rig.State.Triage.After(0).Exceptions);
         _rig.Reset(Year);
         _rig.Send("taken", "10.0.1.11", "bob");
-        Assert.Equal(1, Assert.Single(_rig.State.Cases.After(0).Exceptions).Held);
+        Assert.Equal(1, Assert.Single(_rig.State.Triage.After(0).Exceptions).Held);
     }
 
     [Fact]

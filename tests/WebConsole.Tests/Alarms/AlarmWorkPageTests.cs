@@ -95,7 +95,7 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
         await ann.Page.GetByLabel("Reason").FillAsync("our own scanner");
         await Button(ann, "Create exception").ClickAsync();
         await Button(ann, "Reopen").WaitForAsync();
-        var exception = Assert.Single(Team.Order.Cases.After(0).Exceptions).Exception;
+        var exception = Assert.Single(Team.Order.Triage.After(0).Exceptions).Exception;
         Assert.Equal(7, Math.Round((exception.Until - exception.Since).TotalDays));
 
         await ann.Page.GetByText("All exceptions").ClickAsync();
@@ -122,6 +122,6 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
         await ann.Page.GetByText("source.ip=192.0.0.0/16").WaitForAsync();
         await Button(ann, "Create exception").ClickAsync();
         await Button(ann, "Reopen").WaitForAsync();
-        Assert.Equal("192.0.0.0/16", Assert.Single(Team.Order.Cases.After(0).Exceptions).Exception.Key.Single().Value);
+        Assert.Equal("192.0.0.0/16", Assert.Single(Team.Order.Triage.After(0).Exceptions).Exception.Key.Single().Value);
     }
 }

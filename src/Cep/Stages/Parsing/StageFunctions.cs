@@ -19,8 +19,8 @@ internal static partial class StageFunctions
         ("*", 2, 2, call => call.OfNumbers((x, y) => x * y)),
         ("/", 2, 2, call => call.OfNumbers((x, y) => y.Sign == 0 ? null : x / y)),
         ("%", 2, 2, call => call.OfNumbers((x, y) => y.Sign == 0 ? null : x % y)),
-        ("if", 3, 3, Case),
-        ("case", 2, Many, Case),
+        ("if", 3, 3, Choose),
+        ("case", 2, Many, Choose),
         ("coalesce ifnull", 1, Many, call => row => call.Arguments.Select(one => one.Of(row)).FirstOrDefault(value => !value.IsNull)),
         ("eval", 1, 1, call => row =>
             call[0].Of(row) is var value && value is { Type: FieldType.Boolean, IsTrue: false } ? default : value),
@@ -111,7 +111,7 @@ internal static partial class StageFunctions
         return new ExactNumber(root, exponent).Round(-exponent - 1);
     }
 
-    private static Formula Case(FunctionCall call) => row =>
+    private static Formula Choose(FunctionCall call) => row =>
     {
         var at = 0;
         for (; at + 1 < call.Arguments.Count; at += 2)

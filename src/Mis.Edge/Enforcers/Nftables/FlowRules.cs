@@ -24,7 +24,7 @@ internal static class FlowRules
     private static readonly View Request = new("IP saddr", "IP daddr", "th dport");
     private static readonly View Reply = new("IP daddr", "IP saddr", "th sport");
 
-    private static readonly (string Chain, string When, View View)[] Cases =
+    private static readonly (string Chain, string When, View View)[] Branches =
     [
         ("flows_tracked", "ct state new,established,related", Original),
         ("flows_dnat", "ct status dnat", Translated),
@@ -34,7 +34,7 @@ internal static class FlowRules
     ];
 
     /// <summary>Gets the chains, each before those to which it jumps.</summary>
-    public static IEnumerable<string> Chains => Cases.Select(one => one.Chain).Prepend(Entry);
+    public static IEnumerable<string> Chains => Branches.Select(one => one.Chain).Prepend(Entry);
 
     /// <summary>Returns the element of <see cref="Ends"/> for a flow.</summary>
     public static string KeyOf(RestrictedFlow flow) =>
@@ -44,7 +44,7 @@ internal static class FlowRules
     public static IEnumerable<string> Of(RestrictionList list)
     {
         foreach (var match in Exemptions(list)) yield return $"{Entry} {match} return";
-        foreach (var (chain, when, view) in Cases)
+        foreach (var (chain, when, view) in Branches)
         {
             yield return $"{Entry} {when} jump {chain}";
             foreach (var one in list.Flows)

@@ -31,8 +31,8 @@ internal static class FieldWriter
                     tests.Add(Cased(field, text.Text));
                     break;
                 case TextValue text:
-                    patterns.AddRange(CaseVariants.Of(text.Text).Select(Quoted.Pattern));
-                    if (!CaseVariants.AreComplete(text.Text))
+                    patterns.AddRange(LetterCaseVariants.Of(text.Text).Select(Quoted.Pattern));
+                    if (!LetterCaseVariants.AreComplete(text.Text))
                         tests.Add($"{field} matches {ConditionText.Text("(?i)" + Quoted.Expression(text.Text))}");
                     break;
                 case NetworkValue network when kind == FieldKind.Address:

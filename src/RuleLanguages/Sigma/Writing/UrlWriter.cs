@@ -45,7 +45,7 @@ internal sealed class UrlWriter(Func<string, bool> gives)
 
     private static IEnumerable<string> OfField(string field, List<SigmaText> texts) => texts.Count == 0
         ? []
-        : [ConditionText.Test(field, "like", "like", [.. texts.SelectMany(CaseVariants.Of).Select(Quoted.Pattern)])];
+        : [ConditionText.Test(field, "like", "like", [.. texts.SelectMany(LetterCaseVariants.Of).Select(Quoted.Pattern)])];
 
     private static string OfBoth((SigmaText Path, SigmaText Query) split)
     {

@@ -115,7 +115,7 @@ internal sealed class SearchResults(UserClient client, TypedQuery query, SearchS
         if (answer.Json is { } times) Times = EventCounts.Fill(times, span.Since, span.Until, span.Step);
         else CountError = answer.Error;
         changed();
-        if (Events is []) Caseless = await CaseCheck.FindAsync(_request, (one, end) => client.SearchAsync(Visible(one), end), cancel);
+        if (Events is []) Caseless = await LetterCaseCheck.FindAsync(_request, (one, end) => client.SearchAsync(Visible(one), end), cancel);
     }
 
     private async Task CheckFieldsAsync(SearchAnswer first, Action changed, CancellationToken cancel)

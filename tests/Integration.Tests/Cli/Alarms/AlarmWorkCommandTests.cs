@@ -135,7 +135,7 @@ public sealed class AlarmWorkCommandTests() : OperatorCommands(alarmsKept: 2_000
         Assert.Equal(0, (await DoAsync("people", "set", "ann", "analyst")).Code);
         await ExpectAsync(1, "\"bob\" has no role in this domain", "alarm", "assign", first, "--to", "bob");
         Assert.Equal(0, (await DoAsync("alarm", "assign", first, "--to", "ann")).Code);
-        Assert.Equal("assigned to ann", Assert.Single(Replicas[0].Order!.Cases.Find(first)!.Notes).Did);
+        Assert.Equal("assigned to ann", Assert.Single(Replicas[0].Order!.Triage.Find(first)!.Notes).Did);
     }
 
     private async Task<string[]> ListAsync(params string[] options) =>

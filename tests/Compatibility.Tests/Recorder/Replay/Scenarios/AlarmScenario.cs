@@ -75,11 +75,11 @@ internal static class AlarmScenario
             s.Attack("203.0.113.3", 20);
             s.Attack("203.0.113.4", 20, "edge2");
             s.Cut("revisions are due", 700);
-            if (round == 0) s.Expect(s.Host.Cases.Find(closed)!.State == AlarmState.Open, "a closed alarm to reopen");
-            if (round == 0) s.Expect(s.Host.Cases.Find(closedUntil)!.State == AlarmState.Closed, "an alarm to stay closed");
+            if (round == 0) s.Expect(s.Host.Triage.Find(closed)!.State == AlarmState.Open, "a closed alarm to reopen");
+            if (round == 0) s.Expect(s.Host.Triage.Find(closedUntil)!.State == AlarmState.Closed, "an alarm to stay closed");
         }
 
-        s.Expect(s.Host.Cases.Find(closedUntil)!.State == AlarmState.Open, "an alarm to reopen after its time");
+        s.Expect(s.Host.Triage.Find(closedUntil)!.State == AlarmState.Open, "an alarm to reopen after its time");
     }
 
     private static void Exceptions(Scenario s, string a, string b)

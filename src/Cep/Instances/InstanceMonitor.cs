@@ -1,17 +1,17 @@
 namespace Massif.Cep;
 
 /// <summary>Applies activities and the passing of time to one case, and raises its findings.</summary>
-internal readonly struct CaseMonitor(ProcessState process, CaseTable table, ProcessCase one, Queue<Alarm> raised)
+internal readonly struct InstanceMonitor(ProcessState process, InstanceTable table, ProcessInstance one, Queue<Alarm> raised)
 {
     /// <summary>Gets the event time after which a warning, a deadline or the expiry is due.</summary>
     public long Due => Math.Min(Expiry, NextTimer().Time);
 
     private long Expiry => one.Last + one.Model.Expires;
 
-    public void Apply(in CaseEvent item)
+    public void Apply(in InstanceEvent item)
     {
         var edge = item.Link.Origin.Stream.Edge;
-        if (one.Count > 0 && !PassTime(item.Time)) Restart(edge, new() { Net = CasePosition.New });
+        if (one.Count > 0 && !PassTime(item.Time)) Restart(edge, new() { Net = ModelPosition.New });
         for (var repeats = Math.Min(item.Count, ProcessGoal.CountMax + 1); repeats > 0; repeats--)
         {
             if (one.Model.HasEnded(one.Position) && process.Current.Model.Net.Allows(NetAutomaton.Start, item.Activity))
@@ -33,7 +33,7 @@ internal readonly struct CaseMonitor(ProcessState process, CaseTable table, Proc
 
         if (now <= Expiry) return true;
         WithdrawAll(Expiry);
-        if (!one.Is(CaseMarks.Finished)) process.Expired++;
+        if (!one.Is(InstanceMarks.Finished)) process.Expired++;
         return false;
     }
 
@@ -50,23 +50,23 @@ internal readonly struct CaseMonitor(ProcessState process, CaseTable table, Proc
             if (prediction.Goal == goal) Settle(prediction, isViolated, time);
     }
 
-    private void Restart(string edge, CasePosition position)
+    private void Restart(string edge, ModelPosition position)
     {
         process.Started++;
         one.MoveTo(process.Current, position);
-        (one.Owner, one.Marks, one.Count) = (edge, CaseMarks.None, 0);
+        (one.Owner, one.Marks, one.Count) = (edge, InstanceMarks.None, 0);
     }
 
-    private void Step(in CaseEvent item, int activity)
+    private void Step(in InstanceEvent item, int activity)
     {
         var (model, before) = (one.Model, one.Position);
         var (fits, violated) = model.Step(ref one.Position, activity);
         one.Add(item, activity);
-        process.Mark(one, CaseMarks.Finished, model.Net.CanEnd(one.Position.Net));
-        if (!fits && !one.Is(CaseMarks.Deviated | CaseMarks.Uncertain))
+        process.Mark(one, InstanceMarks.Finished, model.Net.CanEnd(one.Position.Net));
+        if (!fits && !one.Is(InstanceMarks.Deviated | InstanceMarks.Uncertain))
         {
-            process.Mark(one, CaseMarks.Deviated);
-            if (model.Definition.ReportsDeviations) Raise(CaseAlarms.NoGoal, ProcessFindingKind.Deviated, 0, item.Time);
+            process.Mark(one, InstanceMarks.Deviated);
+            if (model.Definition.ReportsDeviations) Raise(InstanceAlarms.NoGoal, ProcessFindingKind.Deviated, 0, item.Time);
         }
 
         if (item.Person != 0) violated |= ComparePersons(item.Person, activity);
@@ -118,14 +118,14 @@ internal readonly struct CaseMonitor(ProcessState process, CaseTable table, Proc
 
         foreach (var entry in one.Persons)
             if ((byte)entry == activity) known++;
-        if (known < ProcessCase.PersonsPerActivity && !one.Persons.Contains(person + activity))
+        if (known < ProcessInstance.PersonsPerActivity && !one.Persons.Contains(person + activity))
             one.Persons = [.. one.Persons, person + activity];
         return violated;
     }
 
     private (long Time, int Goal) NextTimer()
     {
-        var next = (Time: long.MaxValue, Goal: CaseAlarms.NoGoal);
+        var next = (Time: long.MaxValue, Goal: InstanceAlarms.NoGoal);
         for (var goal = 0; goal < one.Deadlines.Length; goal++)
         {
             var rules = one.Model.Goals[goal];
@@ -139,7 +139,7 @@ internal readonly struct CaseMonitor(ProcessState process, CaseTable table, Proc
 
     private void Violate(int goal, long time)
     {
-        process.Mark(one, CaseMarks.Violated);
+        process.Mark(one, InstanceMarks.Violated);
         EndGoal(goal, isViolated: true, time);
         Raise(goal, ProcessFindingKind.Violated, 0, time);
     }
@@ -151,14 +151,14 @@ internal readonly struct CaseMonitor(ProcessState process, CaseTable table, Proc
 
     private Prediction Raise(int goal, ProcessFindingKind kind, int steps, long time)
     {
-        var found = new Prediction(CaseAlarms.IdOf(process, one, goal, kind), goal, kind, steps, one.Count);
-        raised.Enqueue(CaseAlarms.Make(process, table, one, found, time, cameTrue: null));
+        var found = new Prediction(InstanceAlarms.IdOf(process, one, goal, kind), goal, kind, steps, one.Count);
+        raised.Enqueue(InstanceAlarms.Make(process, table, one, found, time, cameTrue: null));
         return found;
     }
 
     private void Settle(Prediction prediction, bool cameTrue, long time)
     {
         one.Predictions = Array.FindAll(one.Predictions, other => other != prediction);
-        raised.Enqueue(CaseAlarms.Make(process, table, one, prediction, time, cameTrue));
+        raised.Enqueue(InstanceAlarms.Make(process, table, one, prediction, time, cameTrue));
     }
 }

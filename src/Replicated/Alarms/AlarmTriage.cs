@@ -13,10 +13,10 @@ namespace Massif.Replicated.Alarms;
 
 /// <summary>What changed in the work on alarms.</summary>
 /// <param name="Change">The number of the last change: what to ask for next.</param>
-/// <param name="Cases">The JSON of the cases that changed since, in the order of their last change.</param>
+/// <param name="Changed">The JSON of the records that changed since, in the order of their last change.</param>
 /// <param name="Exceptions">All exceptions, oldest first.</param>
-public sealed record AlarmCasesPage(
-    long Change, ImmutableArray<ReadOnlyMemory<byte>> Cases, ImmutableArray<KeptException> Exceptions);
+public sealed record TriagePage(
+    long Change, ImmutableArray<ReadOnlyMemory<byte>> Changed, ImmutableArray<KeptException> Exceptions);
 
 /// <summary>An exception, and what it held back.</summary>
 /// <param name="Exception">The exception.</param>
@@ -25,10 +25,10 @@ public sealed record AlarmCasesPage(
 public readonly record struct KeptException(AlarmException Exception, long Held, DateTimeOffset? LastHeld);
 
 /// <summary>The work of people on alarms, in the one order of all replicas: who did what with which alarm, and exceptions.</summary>
-public sealed class AlarmCases : StoredState, IOrderedApplication
+public sealed class AlarmTriage : StoredState, IOrderedApplication
 {
     /// <summary>Most alarms whose cases are kept: as many as there are alarms.</summary>
-    public const int CasesMax = AlarmStore.CapacityDefault;
+    public const int AlarmsMax = AlarmStore.CapacityDefault;
 
     /// <summary>Most bytes of their JSON. Above it, the case is dropped whose last change is the oldest; closed ones go first.</summary>
     public const int BytesMax = AlarmAction.WorkBytesMax;
@@ -39,7 +39,7 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
     private const string WithdrawnCause = "cause.prediction_withdrawn";
 
     private static readonly StateFormat Format = new StateFormat(Level2Json.AsciiApi)
-        .With<StoredCases>("time change exception_next -signed cases exceptions")
+        .With<StoredTriage>("time change exception_next -signed cases exceptions")
         .With<AlarmCase>("alarm change state since closed_until verdict assignee snoozed_until notes notes_omitted")
         .With<AlarmState>("open acknowledged closed snoozed")
         .With<AlarmVerdict>("true_positive false_positive benign")
@@ -49,8 +49,8 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
         .With<ExceptionField>("field value");
 
     private readonly Counters.Counter _dropped, _held;
-    private readonly Dictionary<string, KeptCase> _cases = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<long, KeptCase> _byChange = [];
+    private readonly Dictionary<string, KeptTriage> _byAlarm = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<long, KeptTriage> _byChange = [];
     private readonly SortedSet<long> _withdrawn = []; // The changes of cases that hold nothing but a withdrawal.
     private readonly List<KeptException> _exceptions = [];
     private readonly bool _hasCodes, _keepsEnded;
@@ -63,7 +63,7 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
     /// <param name="counters">Counts what is dropped and held back.</param>
     /// <param name="domain">The domain, whose feature level decides whether notes are stored as codes or as sentences.</param>
     /// <param name="alarmsKept">The capacity of <see cref="Store"/>.</param>
-    public AlarmCases(Counters counters, DomainDescription? domain = null, int alarmsKept = AlarmStore.CapacityDefault)
+    public AlarmTriage(Counters counters, DomainDescription? domain = null, int alarmsKept = AlarmStore.CapacityDefault)
         : base("alarm-cases", Format, domain?.FeatureLevel)
     {
         ArgumentNullException.ThrowIfNull(counters);
@@ -108,7 +108,7 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
             _exceptions[i] = _exceptions[i] with { Exception = one with { Since = reset.Clamp(one.Since), Until = until } };
         }
 
-        foreach (var later in _byChange.Values.Select(one => one.Case).Where(one => one.Since > _now).ToList())
+        foreach (var later in _byChange.Values.Select(one => one.Value).Where(one => one.Since > _now).ToList())
         {
             Put(later with
             {
@@ -121,18 +121,18 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
     }
 
     /// <summary>Returns the case of an alarm; null if nobody did anything with it.</summary>
-    public AlarmCase? Find(string alarm) => _cases.GetValueOrDefault(alarm)?.Case;
+    public AlarmCase? Find(string alarm) => _byAlarm.GetValueOrDefault(alarm)?.Value;
 
     /// <summary>
     /// Returns whether people work on an alarm: they did something with it, and did not close it. One that only the attack has opened again
     /// does not count: an attacker could do that with many.
     /// </summary>
-    public bool IsInWork(AlarmId alarm) => _cases.Count > 0
+    public bool IsInWork(AlarmId alarm) => _byAlarm.Count > 0
         && Find(alarm.ToString()) is { State: not AlarmState.Closed } known
         && (known.Assignee is not null || known.Notes is not [.., { By: null }]);
 
     /// <summary>Returns what changed after a number; 0 returns all.</summary>
-    public AlarmCasesPage After(long change) => new(
+    public TriagePage After(long change) => new(
         _change, [.. _byChange.SkipWhile(one => one.Key <= change).Select(one => one.Value.Json)],
         [.. _exceptions.Where(one => !_keepsEnded || !IsOld(one))]);
 
@@ -151,7 +151,7 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
             return false;
         }
 
-        if (_cases.Count == 0 || Find(alarm.Id.ToString()) is not { State: AlarmState.Closed } closed) return true;
+        if (_byAlarm.Count == 0 || Find(alarm.Id.ToString()) is not { State: AlarmState.Closed } closed) return true;
         if (TimeOf(alarm.Last) <= (closed.ClosedUntil ?? closed.Since)) return true; // The revision only tells what was before.
         var note = new AlarmNote(_now, null, "", null) { Action = Change.Of("note.fired_again"), Cause = Change.Of("cause.fired_again") };
         Keep(closed with { State = AlarmState.Open, Verdict = null }, note);
@@ -235,14 +235,14 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
     {
         if (_change == 0) return;
         var exceptions = _exceptions.ConvertAll(one => new StoredException(new(Json.Parts.ToBytes(one.Exception)), one.Held, one.LastHeld));
-        Json.Write(destination, new StoredCases(
+        Json.Write(destination, new StoredTriage(
             _now, _change, _exceptionNext, Level1Signed, [.. _byChange.Values.Select(one => one.Stored)], exceptions));
     }
 
     /// <inheritdoc />
     protected override void Read(ReadOnlySpan<byte> state, StateJson json)
     {
-        var stored = state.IsEmpty ? new(default, 0, 1, null, [], []) : json.Read<StoredCases>(state);
+        var stored = state.IsEmpty ? new(default, 0, 1, null, [], []) : json.Read<StoredTriage>(state);
         Clear();
         (_now, _change, _exceptionNext) = (stored.Time, stored.Change, stored.ExceptionNext);
         foreach (var (signer, seconds) in stored.Signed ?? []) Level1Signed.Add(signer, seconds);
@@ -312,17 +312,17 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
         if (next.State != Find(next.Alarm)?.State) next = next with { Since = _now };
         if (!_hasCodes) note = note.Rendered() with { Action = null, Cause = null };
         Put((next with { Change = ++_change }).With(note));
-        while (_cases.Count > CasesMax || (_bytes > BytesMax && _cases.Count > 1))
+        while (_byAlarm.Count > AlarmsMax || (_bytes > BytesMax && _byAlarm.Count > 1))
         {
             // Not the new one: an alarm that somebody closes would be open again at once.
             // Senders can cause any number of withdrawals, so those go before the work of people.
             var old = _withdrawn.Count > 0
                 ? _byChange[_withdrawn.Min]
-                : _byChange.Values.SkipLast(1).FirstOrDefault(one => one.Case.State == AlarmState.Closed) ?? _byChange.Values.First();
+                : _byChange.Values.SkipLast(1).FirstOrDefault(one => one.Value.State == AlarmState.Closed) ?? _byChange.Values.First();
             Remove(old);
             Tell(old);
             // Without its case, a withdrawn prediction would be open again.
-            if (old.Case.Notes.Any(one => one.Cause?.Code == WithdrawnCause) && AlarmId.TryParse(old.Case.Alarm, out var id))
+            if (old.Value.Notes.Any(one => one.Cause?.Code == WithdrawnCause) && AlarmId.TryParse(old.Value.Alarm, out var id))
                 Store.Remove(id);
             _dropped.Add();
         }
@@ -330,35 +330,35 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
 
     private void Put(AlarmCase next)
     {
-        if (_cases.TryGetValue(next.Alarm, out var before)) Remove(before);
+        if (_byAlarm.TryGetValue(next.Alarm, out var before)) Remove(before);
         next = next with { Notes = [.. next.Notes.Select(note => note.Rendered())] };
         var json = Json.Parts.ToBytes(next); // Its length decides what is dropped, so it must be equal on all cores.
         var stored = _hasCodes ? Json.Parts.ToBytes(next with { Notes = [.. next.Notes.Select(note => note.Stored())] }) : json;
-        var kept = new KeptCase(next, json, new(stored));
-        _cases.Add(next.Alarm, kept);
+        var kept = new KeptTriage(next, json, new(stored));
+        _byAlarm.Add(next.Alarm, kept);
         _byChange.Add(next.Change, kept);
         if (next.Notes is [{ Cause.Code: WithdrawnCause }]) _withdrawn.Add(next.Change);
         _bytes += kept.Json.Length;
         Tell(kept);
     }
 
-    private void Tell(KeptCase one)
+    private void Tell(KeptTriage one)
     {
-        if (AlarmId.TryParse(one.Case.Alarm, out var id)) Store.Rank(id);
+        if (AlarmId.TryParse(one.Value.Alarm, out var id)) Store.Rank(id);
     }
 
-    private void Remove(KeptCase old)
+    private void Remove(KeptTriage old)
     {
-        _cases.Remove(old.Case.Alarm);
-        _byChange.Remove(old.Case.Change);
-        _withdrawn.Remove(old.Case.Change);
+        _byAlarm.Remove(old.Value.Alarm);
+        _byChange.Remove(old.Value.Change);
+        _withdrawn.Remove(old.Value.Change);
         _bytes -= old.Json.Length;
     }
 
     private void Clear()
     {
-        KeptCase[] before = [.. _cases.Values];
-        _cases.Clear();
+        KeptTriage[] before = [.. _byAlarm.Values];
+        _byAlarm.Clear();
         _byChange.Clear();
         _withdrawn.Clear();
         foreach (var one in before) Tell(one);
@@ -367,9 +367,9 @@ public sealed class AlarmCases : StoredState, IOrderedApplication
         _bytes = 0;
     }
 
-    private sealed record KeptCase(AlarmCase Case, ReadOnlyMemory<byte> Json, RawJson<AlarmCase> Stored);
+    private sealed record KeptTriage(AlarmCase Value, ReadOnlyMemory<byte> Json, RawJson<AlarmCase> Stored);
 
-    private sealed record StoredCases(
+    private sealed record StoredTriage(
         DateTimeOffset Time, long Change, long ExceptionNext, SortedDictionary<string, long>? Signed,
         IReadOnlyList<RawJson<AlarmCase>> Cases, IReadOnlyList<StoredException> Exceptions);
 

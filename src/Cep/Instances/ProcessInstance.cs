@@ -5,7 +5,7 @@ using Massif.Events;
 namespace Massif.Cep;
 
 /// <summary>The stream and channel of events, shared by the cases that refer to them.</summary>
-internal sealed class CaseOrigin(EventOrigin origin)
+internal sealed class InstanceOrigin(EventOrigin origin)
 {
     public EventOrigin Value => origin;
 
@@ -16,11 +16,11 @@ internal sealed class CaseOrigin(EventOrigin origin)
 }
 
 /// <summary>Refers to an event by its origin, and by its batch and index in one number.</summary>
-internal readonly record struct EventLink(CaseOrigin Origin, ulong Place)
+internal readonly record struct EventLink(InstanceOrigin Origin, ulong Place)
 {
     public EventId Id => new(Origin.Stream.Edge, Origin.Stream.Incarnation, Place >> 16, (ushort)Place);
 
-    public static EventLink To(CaseOrigin origin, ulong seq, int index) => new(origin, (seq << 16) | (ushort)index);
+    public static EventLink To(InstanceOrigin origin, ulong seq, int index) => new(origin, (seq << 16) | (ushort)index);
 }
 
 /// <summary>An event of a case.</summary>
@@ -29,7 +29,7 @@ internal readonly record struct EventLink(CaseOrigin Origin, ulong Place)
 /// <param name="Arrived">The agreed time when it was correlated.</param>
 /// <param name="Value">See <see cref="ActivityOfEvent"/>.</param>
 /// <param name="Count">How many events it represents.</param>
-internal readonly record struct CaseEvent(EventLink Link, long Time, long Arrived, long Value, uint Count)
+internal readonly record struct InstanceEvent(EventLink Link, long Time, long Arrived, long Value, uint Count)
 {
     /// <summary>Gets the activity as the current version of the process numbers it.</summary>
     public int Activity => (byte)Value;
@@ -42,7 +42,7 @@ internal readonly record struct Prediction(AlarmId Id, int Goal, ProcessFindingK
 
 /// <summary>What is known of a case besides its position.</summary>
 [Flags]
-internal enum CaseMarks : byte
+internal enum InstanceMarks : byte
 {
     None = 0,
     Finished = 1,
@@ -53,14 +53,14 @@ internal enum CaseMarks : byte
     Uncertain = 8,
 }
 
-/// <summary>The state of one case.</summary>
-internal sealed class ProcessCase(byte[] key, long number, ProcessVersion version, string owner)
+/// <summary>The state of one run through a process, which users know as its case.</summary>
+internal sealed class ProcessInstance(byte[] key, long number, ProcessVersion version, string owner)
 {
     /// <summary>Limits on the lists of a case.</summary>
     public const int TrailMax = 8, HeldMax = 4, PersonsPerActivity = 8;
 
-    private CasePosition _position = new() { Net = CasePosition.New };
-    private ProcessCase? _nextInSlot;
+    private ModelPosition _position = new() { Net = ModelPosition.New };
+    private ProcessInstance? _nextInSlot;
     private Links _trail;
     private int _arrayBytes = key.Length; // Kept here, because reading the length of each array would be a cache miss.
 
@@ -69,7 +69,7 @@ internal sealed class ProcessCase(byte[] key, long number, ProcessVersion versio
     /// <summary>Gets the hash of the key, which differs between replicas.</summary>
     public int Hash { get; } = KeyHash.Of(key);
 
-    public ref ProcessCase? NextInSlot => ref _nextInSlot;
+    public ref ProcessInstance? NextInSlot => ref _nextInSlot;
 
     /// <summary>Gets a number that is unique in its process, which breaks ties.</summary>
     public long Number => number;
@@ -81,9 +81,9 @@ internal sealed class ProcessCase(byte[] key, long number, ProcessVersion versio
     /// <summary>Gets or sets the edge that began it, whose share of the memory it uses.</summary>
     public string Owner { get; set; } = owner;
 
-    public ref CasePosition Position => ref _position;
+    public ref ModelPosition Position => ref _position;
 
-    public CaseMarks Marks { get; set; }
+    public InstanceMarks Marks { get; set; }
 
     public byte LastActivity { get; set; }
 
@@ -109,7 +109,7 @@ internal sealed class ProcessCase(byte[] key, long number, ProcessVersion versio
     public Prediction[] Predictions { get; set => field = Counted(field, value, 48); } = [];
 
     /// <summary>Gets or sets the events that wait for the grace period, in the order of their times; null if there are none.</summary>
-    public List<CaseEvent>? Held { get; set; }
+    public List<InstanceEvent>? Held { get; set; }
 
     /// <summary>Gets or sets the agreed time at which to look at <see cref="Held"/> again.</summary>
     public long Release { get; set; }
@@ -117,10 +117,10 @@ internal sealed class ProcessCase(byte[] key, long number, ProcessVersion versio
     /// <summary>Gets or sets an event time that is not after its next timer. Most events postpone the timer and leave this alone.</summary>
     public long Due { get; set; } = long.MaxValue;
 
-    /// <summary>Gets what it counts toward <see cref="CorrelationLimits.CaseBytes"/>. Eviction depends on this formula.</summary>
+    /// <summary>Gets what it counts toward <see cref="CorrelationLimits.InstanceBytes"/>. Eviction depends on this formula.</summary>
     public int Bytes => 448 + _arrayBytes + (Held is null ? 0 : 128);
 
-    public bool Is(CaseMarks mark) => (Marks & mark) != 0;
+    public bool Is(InstanceMarks mark) => (Marks & mark) != 0;
 
     public bool Predicts(int goal, ProcessFindingKind kind)
     {
@@ -130,7 +130,7 @@ internal sealed class ProcessCase(byte[] key, long number, ProcessVersion versio
     }
 
     /// <summary>Records an event as evidence.</summary>
-    public void Add(in CaseEvent item, int activity)
+    public void Add(in InstanceEvent item, int activity)
     {
         var own = item.Link.Origin.Channels;
         if (Count++ == 0) (First, Last, Channels) = (item.Time, item.Time, own);
@@ -141,7 +141,7 @@ internal sealed class ProcessCase(byte[] key, long number, ProcessVersion versio
     }
 
     /// <summary>Continues at a position of another model, and forgets what only has a meaning in the old one.</summary>
-    public void MoveTo(ProcessVersion next, CasePosition position) =>
+    public void MoveTo(ProcessVersion next, ModelPosition position) =>
         (Version, _position, Persons, Deadlines, LastActivity) = (next, position, [], [], 0);
 
     private T[] Counted<T>(T[] before, T[] after, int itemBytes)

@@ -1,12 +1,12 @@
 namespace Massif.Admin;
 
 /// <summary>The positions of the columns in a CSV header; -1 for those that are missing.</summary>
-internal sealed class CaseColumns
+internal sealed class ProcessLogColumns
 {
     private const string None = "none";
     private readonly List<string> _names;
 
-    public CaseColumns(string[] header, CaseLogOptions options)
+    public ProcessLogColumns(string[] header, ProcessLogOptions options)
     {
         (Header, _names) = (header, [.. header.Select(NameOf)]);
         Case = Find("case", options.Case, "caseconceptname caseid case casekey casenumber traceid trace processinstanceid instanceid");

@@ -6,12 +6,12 @@ using CsvHelper.Configuration;
 namespace Massif.Admin;
 
 /// <summary>Reads an event log with one row per event. It detects the delimiter, the header row and the order of day and month.</summary>
-internal sealed class CaseCsvReader(CaseLog log, CaseLogOptions options)
+internal sealed class ProcessCsvReader(ProcessLog log, ProcessLogOptions options)
 {
     private const int TitleLinesMax = 20, LengthMax = 1 << 20;
     private static readonly string[] Delimiters = [",", ";", "\t", "|"];
-    private readonly CaseTime _times = new(options.Zone, options.TimeFormat);
-    private readonly List<(string Case, CaseStep Step, long MonthFirst)> _rows = [];
+    private readonly ProcessLogTime _times = new(options.Zone, options.TimeFormat);
+    private readonly List<(string Instance, ProcessStep Step, long MonthFirst)> _rows = [];
     private bool _canBeDayFirst = true, _canBeMonthFirst = true;
     private string? _ambiguous;
 
@@ -19,7 +19,7 @@ internal sealed class CaseCsvReader(CaseLog log, CaseLogOptions options)
     public static bool HasHeader(TextReader text) => FindHeader(text, new()).Columns is { Error: null };
 
     /// <summary>Adds the rows of one file to the log, and returns the log.</summary>
-    public CaseLog Read(TextReader text, CancellationToken cancel)
+    public ProcessLog Read(TextReader text, CancellationToken cancel)
     {
         var (columns, delimiter, headerLine) = FindHeader(text, options);
         if (columns is not { Error: null }) throw new FormatException(columns?.Error ?? "is empty");
@@ -47,10 +47,10 @@ internal sealed class CaseCsvReader(CaseLog log, CaseLogOptions options)
 
         if (_ambiguous is not null && _canBeDayFirst && _canBeMonthFirst)
             throw new FormatException($"{_ambiguous} can have the day or the month first; specify --time-format, such as 'd/M/yyyy H:mm'");
-        var rows = _rows.Select(row => (row.Case, Step: _canBeDayFirst ? row.Step : row.Step with { Time = row.MonthFirst })).ToList();
+        var rows = _rows.Select(row => (row.Instance, Step: _canBeDayFirst ? row.Step : row.Step with { Time = row.MonthFirst })).ToList();
         // In a file that lists the newest event first, events with equal times are reversed too.
         var isDescending = rows.Zip(rows.Skip(1)).All(pair => pair.First.Step.Time >= pair.Second.Step.Time);
-        if (isDescending && rows.GroupBy(row => row.Case).Any(one => one.First().Step.Time > one.Last().Step.Time)) rows.Reverse();
+        if (isDescending && rows.GroupBy(row => row.Instance).Any(one => one.First().Step.Time > one.Last().Step.Time)) rows.Reverse();
         foreach (var (name, step) in rows) log.Add(name, step);
         return log;
     }
@@ -66,9 +66,9 @@ internal sealed class CaseCsvReader(CaseLog log, CaseLogOptions options)
     });
 
     /// <summary>Reads up to the header. If there is none, returns the most similar line, for the error message.</summary>
-    private static (CaseColumns? Columns, string Delimiter, int Line) FindHeader(TextReader text, CaseLogOptions options)
+    private static (ProcessLogColumns? Columns, string Delimiter, int Line) FindHeader(TextReader text, ProcessLogOptions options)
     {
-        var candidates = new List<CaseColumns>();
+        var candidates = new List<ProcessLogColumns>();
         for (var number = 1; number <= TitleLinesMax; number++)
         {
             var line = ReadLine(text);
@@ -98,7 +98,7 @@ internal sealed class CaseCsvReader(CaseLog log, CaseLogOptions options)
         return line.ToString();
     }
 
-    private void AddRow(string[] cells, CaseColumns columns, int line)
+    private void AddRow(string[] cells, ProcessLogColumns columns, int line)
     {
         if (!log.Admit(Cell(columns.Lifecycle))) return;
         var (name, activity) = (log.Intern(Required(columns.Case), line), log.Intern(Required(columns.Activity), line));

@@ -7,7 +7,7 @@ internal static class ProcessSnapshot
 {
     public static void Write(IBufferWriter<byte> destination, List<ProcessState> processes)
     {
-        var cases = new CaseForm();
+        var cases = new InstanceForm();
         destination.WriteInt32(processes.Count);
         foreach (var process in processes)
         {
@@ -23,15 +23,15 @@ internal static class ProcessSnapshot
             foreach (var table in process.Tables)
             {
                 destination.WriteText(table.Edge);
-                destination.WriteInt32(table.Cases.Count);
-                foreach (var one in table.Cases) cases.Write(destination, process, one);
+                destination.WriteInt32(table.Instances.Count);
+                foreach (var one in table.Instances) cases.Write(destination, process, one);
             }
         }
     }
 
     public static void Read(ref BinaryFormReader reader, IEnumerable<Rule> rules, List<ProcessState> processes)
     {
-        var (cases, built) = (new CaseForm(), rules.Select(rule => rule.Model).OfType<ProcessModel>().ToList());
+        var (cases, built) = (new InstanceForm(), rules.Select(rule => rule.Model).OfType<ProcessModel>().ToList());
         for (var left = reader.ReadCount(itemBytes: 64); left > 0; left--)
         {
             var process = ReadHeader(ref reader);

@@ -6,7 +6,7 @@ namespace Massif.Admin;
 /// <summary>Parses the timestamps of event logs into nanoseconds since 1970 UTC.</summary>
 /// <param name="zone">The zone of timestamps without an offset; null for UTC.</param>
 /// <param name="format">A .NET format string; null to detect the format.</param>
-internal sealed partial class CaseTime(TimeZoneInfo? zone, string? format = null)
+internal sealed partial class ProcessLogTime(TimeZoneInfo? zone, string? format = null)
 {
     private const DateTimeStyles Styles =
         DateTimeStyles.AdjustToUniversal | DateTimeStyles.AllowWhiteSpaces | DateTimeStyles.NoCurrentDateDefault;

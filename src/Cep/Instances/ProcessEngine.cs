@@ -16,9 +16,9 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
     private const long Tick = 250_000_000; // An idle domain needs a round of agreement for each deadline, so deadlines are rounded up.
 
     private readonly ProcessState?[] _byRule = new ProcessState?[rules.Rules.Length];
-    private readonly Dictionary<EventOrigin, CaseOrigin> _origins = [];
-    private readonly Stack<List<CaseEvent>> _spareLists = new(); // A new list per event would live long enough to be costly to collect.
-    private CaseOrigin? _origin;
+    private readonly Dictionary<EventOrigin, InstanceOrigin> _origins = [];
+    private readonly Stack<List<InstanceEvent>> _spareLists = new(); // A new list per event would live long enough to be costly to collect.
+    private InstanceOrigin? _origin;
     private bool _hasAdoptedRules;
     private long _bytes;
 
@@ -66,10 +66,10 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
             (_byRule[index], process.Rule, process.Current.Number) = (process, rule.Definition, rule.Definition.Version);
         }
 
-        _bytes = Processes.SelectMany(process => process.Tables).SelectMany(table => table.Cases).Sum(one => (long)one.Bytes);
+        _bytes = Processes.SelectMany(process => process.Tables).SelectMany(table => table.Instances).Sum(one => (long)one.Bytes);
     }
 
-    public CaseOrigin OriginOf(in EventOrigin origin)
+    public InstanceOrigin OriginOf(in EventOrigin origin)
     {
         if (_origin?.Value == origin || _origins.TryGetValue(origin, out _origin)) return _origin;
         if (_origins.Count == OriginsMax) _origins.Clear();
@@ -91,7 +91,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         return sum;
     }
 
-    public void Take(in RuleMatch match, ReadOnlySpan<byte> key, in CaseEvent item)
+    public void Take(in RuleMatch match, ReadOnlySpan<byte> key, in InstanceEvent item)
     {
         var (rule, isReplayed) = (match.Rule, match.IsReplayed);
         var (process, edge) = (_byRule[rule] ??= Add(rules.Rules[rule]), item.Link.Origin.Stream.Edge);
@@ -134,7 +134,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
     {
         foreach (var process in Processes)
         {
-            foreach (var one in process.Live.Cases.Where(one => one.Last > time).ToList())
+            foreach (var one in process.Live.Instances.Where(one => one.Last > time).ToList())
             {
                 _bytes -= one.Bytes;
                 Monitor(process, process.Live, one).WithdrawAll(one.Last);
@@ -150,7 +150,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static long Prefetch(ReadOnlySpan<ProcessCase> holding)
+    private static long Prefetch(ReadOnlySpan<ProcessInstance> holding)
     {
         var sum = 0L;
         foreach (var one in holding) sum += one.Held!.Count + one.Position.Net + one.Deadlines.Length + one.Persons.Length + one.Bytes;
@@ -158,7 +158,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         return sum;
     }
 
-    private CaseMonitor Monitor(ProcessState process, CaseTable table, ProcessCase one) => new(process, table, one, Raised);
+    private InstanceMonitor Monitor(ProcessState process, InstanceTable table, ProcessInstance one) => new(process, table, one, Raised);
 
     private ProcessState Add(Rule rule)
     {
@@ -170,15 +170,15 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
     {
         Release(process, long.MaxValue);
         foreach (var table in process.Tables)
-            foreach (var one in table.Cases) Monitor(process, table, one).WithdrawAll(one.Last);
+            foreach (var one in table.Instances) Monitor(process, table, one).WithdrawAll(one.Last);
         Processes.Remove(process);
     }
 
-    private void Hold(ProcessState process, ProcessCase one, in CaseEvent item)
+    private void Hold(ProcessState process, ProcessInstance one, in InstanceEvent item)
     {
         if (one.Held is null) process.Live.Hold(one, item.Arrived + one.Model.Grace);
         var held = one.Held ??= _spareLists.TryPop(out var spare) ? spare : new(1);
-        if (held.Count == ProcessCase.HeldMax) Monitor(process, process.Live, one).Apply(GraceOrder.TakeNext(one, held));
+        if (held.Count == ProcessInstance.HeldMax) Monitor(process, process.Live, one).Apply(GraceOrder.TakeNext(one, held));
         GraceOrder.Insert(held, item);
     }
 
@@ -195,7 +195,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         }
     }
 
-    private void Release(ProcessState process, ProcessCase one, long now)
+    private void Release(ProcessState process, ProcessInstance one, long now)
     {
         var (before, held) = (one.Bytes, one.Held!);
         while (held.Count > 0 && held[0].Arrived + one.Model.Grace <= now)
@@ -206,7 +206,7 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
         _bytes += one.Bytes - before;
     }
 
-    private void PassTime(ProcessState process, CaseTable table, long now)
+    private void PassTime(ProcessState process, InstanceTable table, long now)
     {
         while (table.FirstDue is { } one && one.Due < now)
         {
@@ -226,16 +226,16 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
 
     private void KeepWithinLimit()
     {
-        if (_bytes <= limits.CaseBytes) return;
-        foreach (var (process, table, one) in CaseEviction.Choose(Processes, limits.CaseBytes / 4 * 3))
+        if (_bytes <= limits.InstanceBytes) return;
+        foreach (var (process, table, one) in InstanceEviction.Choose(Processes, limits.InstanceBytes / 4 * 3))
         {
             _bytes -= one.Bytes;
             var monitor = Monitor(process, table, one);
             while (one.Held is [_, ..] held) monitor.Apply(GraceOrder.TakeNext(one, held));
             monitor.WithdrawAll(one.Last);
             table.Remove(one);
-            if (CaseEviction.IsActive(one)) Evicted++;
-            if (!one.Is(CaseMarks.Finished)) process.Evicted++;
+            if (InstanceEviction.IsActive(one)) Evicted++;
+            if (!one.Is(InstanceMarks.Finished)) process.Evicted++;
         }
 
         foreach (var table in Processes.SelectMany(process => process.Tables)) table.Compact();

@@ -4,7 +4,7 @@ namespace Massif.Cep;
 internal static class GraceOrder
 {
     /// <summary>Inserts an event by its time, but after those of its own stream.</summary>
-    public static void Insert(List<CaseEvent> held, in CaseEvent item)
+    public static void Insert(List<InstanceEvent> held, in InstanceEvent item)
     {
         var at = held.Count;
         while (at > 0 && held[at - 1].Time > item.Time && !IsSameStream(held[at - 1], item)) at--;
@@ -12,7 +12,7 @@ internal static class GraceOrder
     }
 
     /// <summary>Removes the event that begins the longest order without a finding; the oldest if no such order includes it.</summary>
-    public static CaseEvent TakeNext(ProcessCase one, List<CaseEvent> held)
+    public static InstanceEvent TakeNext(ProcessInstance one, List<InstanceEvent> held)
     {
         var hasChoice = false;
         for (var i = 1; i < held.Count; i++) hasChoice |= CanBeNext(held, i, taken: 0, one.Model.Grace);
@@ -22,7 +22,7 @@ internal static class GraceOrder
         return item;
     }
 
-    private static (int Length, int First) Search(ProcessVersion version, List<CaseEvent> held, in CasePosition position, int taken)
+    private static (int Length, int First) Search(ProcessVersion version, List<InstanceEvent> held, in ModelPosition position, int taken)
     {
         var (model, best) = (version.Model, (Length: (taken & 1) == 0 ? 0 : int.PopCount(taken), First: 0));
         for (var i = 0; i < held.Count && best.Length < held.Count; i++)
@@ -42,13 +42,13 @@ internal static class GraceOrder
         return best;
     }
 
-    private static bool CanBeNext(List<CaseEvent> held, int at, int taken, long grace)
+    private static bool CanBeNext(List<InstanceEvent> held, int at, int taken, long grace)
     {
         for (var i = 0; i < at; i++)
             if ((taken >> i & 1) == 0 && (IsSameStream(held[i], held[at]) || held[at].Time > held[i].Time + grace)) return false;
         return (taken >> at & 1) == 0;
     }
 
-    private static bool IsSameStream(in CaseEvent x, in CaseEvent y) =>
+    private static bool IsSameStream(in InstanceEvent x, in InstanceEvent y) =>
         x.Link.Origin == y.Link.Origin || x.Link.Origin.Stream == y.Link.Origin.Stream;
 }

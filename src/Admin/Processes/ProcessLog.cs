@@ -1,10 +1,10 @@
 namespace Massif.Admin;
 
 /// <summary>An event of a case. Its time is in nanoseconds since 1970 UTC, or 0 if it is unknown.</summary>
-internal readonly record struct CaseStep(string Activity, string Person, long Time);
+internal readonly record struct ProcessStep(string Activity, string Person, long Time);
 
 /// <summary>The cases of event logs. They are held in memory, because rows can be in any order.</summary>
-internal sealed class CaseLog
+internal sealed class ProcessLog
 {
     /// <summary>The maximum number of events.</summary>
     public const int EventsMax = 5_000_000;
@@ -13,9 +13,9 @@ internal sealed class CaseLog
     private readonly Dictionary<string, string> _names = [];
     private long _characters;
 
-    public OrderedDictionary<string, List<CaseStep>> Cases { get; } = [];
+    public OrderedDictionary<string, List<ProcessStep>> Instances { get; } = [];
 
-    /// <inheritdoc cref="CaseColumns.Choices"/>
+    /// <inheritdoc cref="ProcessLogColumns.Choices"/>
     public List<string> Choices { get; } = [];
 
     public int Events { get; private set; }
@@ -23,7 +23,7 @@ internal sealed class CaseLog
     /// <summary>Gets how many events were skipped because they do not complete their activity.</summary>
     public long Skipped { get; private set; }
 
-    public IEnumerable<CaseStep> Steps => Cases.Values.SelectMany(steps => steps);
+    public IEnumerable<ProcessStep> Steps => Instances.Values.SelectMany(steps => steps);
 
     /// <summary>Counts an event with this <c>lifecycle:transition</c>, and returns whether to add it.</summary>
     public bool Admit(string lifecycle)
@@ -44,9 +44,9 @@ internal sealed class CaseLog
         return _names[text] = name == text ? text : name;
     }
 
-    public void Add(string name, CaseStep step)
+    public void Add(string name, ProcessStep step)
     {
-        if (!Cases.TryGetValue(name, out var steps)) Cases[name] = steps = [];
+        if (!Instances.TryGetValue(name, out var steps)) Instances[name] = steps = [];
         steps.Add(step);
     }
 }

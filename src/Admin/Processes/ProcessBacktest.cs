@@ -8,9 +8,9 @@ namespace Massif.Admin;
 
 /// <summary>Runs one process over an event log, case by case, with the engine that the cores use.</summary>
 /// <remarks>The log names the case, activity and person of each event, so the rule's fields and conditions do not apply.</remarks>
-internal sealed class CaseBacktest : ICorrelationOutput
+internal sealed class ProcessBacktest : ICorrelationOutput
 {
-    private const int CasesPerEngine = 1_000, NamesShown = 5;
+    private const int InstancesPerEngine = 1_000, NamesShown = 5;
     private readonly OrderedDictionary<AlarmId, PastAlarm> _alarms = [];
     private readonly Dictionary<string, byte[]> _activities = [];
     private readonly List<string> _unknown = [];
@@ -18,12 +18,12 @@ internal sealed class CaseBacktest : ICorrelationOutput
     private readonly EventDraft _draft = new();
     private readonly RuleDefinition _rule;
     private readonly ProcessDefinition _process;
-    private readonly CaseLog _log;
+    private readonly ProcessLog _log;
     private AlarmKeyField[] _key = [];
     private ulong _seq;
     private int _paused, _restarted;
 
-    private CaseBacktest(RuleDefinition rule, CaseLog log)
+    private ProcessBacktest(RuleDefinition rule, ProcessLog log)
     {
         (_rule, _process, _log) = (rule, rule.Process!, log);
         var names = _process.ActivityNames().Select(ProcessFile.Normalize).ToList();
@@ -38,13 +38,13 @@ internal sealed class CaseBacktest : ICorrelationOutput
 
     /// <summary>Runs the processes that have an activity of the log.</summary>
     /// <exception cref="InvalidDataException">There is no such process.</exception>
-    public static BacktestResult Run(CaseLog log, RuleSet rules, CancellationToken cancel)
+    public static BacktestResult Run(ProcessLog log, RuleSet rules, CancellationToken cancel)
     {
         List<string> notes = log.Skipped == 0 ? [] : [$"events skipped because their lifecycle transition is not complete: {log.Skipped}."];
         notes.AddRange(log.Choices.Distinct());
         if (log.Events == 0) return new([], 0, 0, 0) { Notes = notes };
         var tests = rules.Rules.Where(rule => rule.Definition.Process is not null)
-            .Select(rule => new CaseBacktest(rule.Definition, log)).Where(test => test._activities.Count > 0).ToList();
+            .Select(rule => new ProcessBacktest(rule.Definition, log)).Where(test => test._activities.Count > 0).ToList();
         if (tests.Count == 0)
         {
             var names = Some(log.Steps.Select(step => step.Activity).Distinct());
@@ -52,7 +52,7 @@ internal sealed class CaseBacktest : ICorrelationOutput
         }
 
         var end = log.Steps.Max(step => step.Time);
-        var statistics = tests.ConvertAll(test => test.RunCases(Math.Max(1, end), cancel));
+        var statistics = tests.ConvertAll(test => test.RunInstances(Math.Max(1, end), cancel));
         if (log.Steps.Any(step => step.Time == 0)) notes.Add("deadlines were not checked in cases without timestamps.");
         var start = log.Steps.Min(step => step.Time > 0 ? step.Time : end);
         return new([.. tests.SelectMany(test => test._alarms.Values)], log.Events, start, end)
@@ -86,11 +86,11 @@ internal sealed class CaseBacktest : ICorrelationOutput
         return RuleSet.TryCreate([rule], out var rules, out var errors) ? rules : throw new InvalidDataException(errors[0].Message);
     }
 
-    private ProcessStatistics RunCases(long end, CancellationToken cancel)
+    private ProcessStatistics RunInstances(long end, CancellationToken cancel)
     {
         var rules = Compile();
         long finished = 0, fitting = 0, deviated = 0, violated = 0;
-        foreach (var cases in _log.Cases.Chunk(CasesPerEngine))
+        foreach (var cases in _log.Instances.Chunk(InstancesPerEngine))
         {
             cancel.ThrowIfCancellationRequested();
             var engine = new CorrelationEngine(rules) { LatestTime = end + CorrelationEngine.AnswerDelayNanoseconds };
@@ -98,7 +98,7 @@ internal sealed class CaseBacktest : ICorrelationOutput
             {
                 var before = engine.Processes[0];
                 _key = [new(_rule.Key is [var field] ? field.TrimEnd('?') : "case", name)];
-                RunCase(engine, BytesOf(number), steps, end);
+                RunInstance(engine, BytesOf(number), steps, end);
                 var after = engine.Processes[0];
                 var runs = Math.Max(1, after.Started - before.Started);
                 if (runs > 1) _restarted++;
@@ -109,10 +109,10 @@ internal sealed class CaseBacktest : ICorrelationOutput
             }
         }
 
-        return new(_rule.Id, _log.Cases.Count, finished, fitting, deviated, violated, 0, 0);
+        return new(_rule.Id, _log.Instances.Count, finished, fitting, deviated, violated, 0, 0);
     }
 
-    private void RunCase(CorrelationEngine engine, byte[] key, List<CaseStep> all, long end)
+    private void RunInstance(CorrelationEngine engine, byte[] key, List<ProcessStep> all, long end)
     {
         var steps = all.Where(step => _activities.ContainsKey(step.Activity)).OrderBy(step => step.Time).ToList();
         var expires = _process.Expires.Ticks * TimeSpan.NanosecondsPerTick;

@@ -5,7 +5,7 @@ using Massif.Cep;
 namespace Massif.Cli;
 
 /// <summary>The options of a backtest for event logs in XES and CSV.</summary>
-internal static class CaseLogInput
+internal static class ProcessLogInput
 {
     private const string Lines = "lines", Xes = "xes", Csv = "csv";
 
@@ -34,18 +34,18 @@ internal static class CaseLogInput
 
     /// <summary>Reads event logs; null if the files hold log lines.</summary>
     /// <exception cref="InvalidDataException">A file is unreadable or invalid.</exception>
-    public static CaseLog? Read(ParseResult parse, string[] files, RuleSet rules, TimeZoneInfo? zone, CancellationToken cancel)
+    public static ProcessLog? Read(ParseResult parse, string[] files, RuleSet rules, TimeZoneInfo? zone, CancellationToken cancel)
     {
-        var options = new CaseLogOptions(
+        var options = new ProcessLogOptions(
             parse.GetValue(Case), parse.GetValue(Activity), parse.GetValue(Time), parse.GetValue(Person), parse.GetValue(TimeFormat));
-        var formats = Array.ConvertAll(files, file => parse.GetValue(Format) ?? FormatOf(file, rules, options != new CaseLogOptions()));
+        var formats = Array.ConvertAll(files, file => parse.GetValue(Format) ?? FormatOf(file, rules, options != new ProcessLogOptions()));
         if (formats.All(format => format == Lines)) return null;
         if (formats.Contains(Lines)) throw new InvalidDataException("event logs and log lines cannot be read together; see --input-format");
-        (var log, options) = (new CaseLog(), options with { Zone = zone });
+        (var log, options) = (new ProcessLog(), options with { Zone = zone });
         foreach (var (file, format) in files.Zip(formats))
         {
             ProcessFile.Read(file, text =>
-                format == Xes ? new XesReader(log, options).Read(text, cancel) : new CaseCsvReader(log, options).Read(text, cancel));
+                format == Xes ? new XesReader(log, options).Read(text, cancel) : new ProcessCsvReader(log, options).Read(text, cancel));
         }
 
         return log;
@@ -62,7 +62,7 @@ internal static class CaseLogInput
             ".CSV" or ".TSV" when processes == rules.Rules.Length => Csv,
             // Some devices write their log lines as CSV. A pipe has no length, and cannot be read twice.
             ".CSV" or ".TSV" or ".TXT" when processes > 0 && new FileInfo(file) is { Exists: true, Length: > 0 }
-                && ProcessFile.Read(file, CaseCsvReader.HasHeader) => Csv,
+                && ProcessFile.Read(file, ProcessCsvReader.HasHeader) => Csv,
             _ => Lines,
         };
     }

@@ -3,7 +3,7 @@ using Massif.Cep;
 namespace Massif.Client;
 
 /// <summary>Checks whether letter case is the reason why a search found nothing.</summary>
-public static class CaseCheck
+public static class LetterCaseCheck
 {
     // The check only produces a hint, and a case-insensitive search can take much longer than the original one.
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);

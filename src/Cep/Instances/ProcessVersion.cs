@@ -11,7 +11,7 @@ internal sealed class ProcessVersion(ProcessModel model, int number)
     public int Number { get; set; } = number;
 
     /// <summary>Returns its number for an activity of the current model; -1 if it has no such activity.</summary>
-    public int ActivityOf(in CaseEvent item) => _activities[item.Activity];
+    public int ActivityOf(in InstanceEvent item) => _activities[item.Activity];
 
     public void MapFrom(ProcessModel current) => _activities = [.. current.Activities.Select(name => model.Activities.IndexOf(name))];
 }

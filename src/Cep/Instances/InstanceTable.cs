@@ -4,48 +4,48 @@ namespace Massif.Cep;
 
 /// <summary>The cases of a process that share a clock, indexed by key and by when they need attention.</summary>
 /// <param name="edge">The edge whose replayed events they have; empty for live events.</param>
-internal sealed class CaseTable(string edge)
+internal sealed class InstanceTable(string edge)
 {
-    private static readonly Comparer<ProcessCase> ByDue =
-        Comparer<ProcessCase>.Create(static (x, y) => x.Due != y.Due ? x.Due.CompareTo(y.Due) : x.Number.CompareTo(y.Number));
+    private static readonly Comparer<ProcessInstance> ByDue =
+        Comparer<ProcessInstance>.Create(static (x, y) => x.Due != y.Due ? x.Due.CompareTo(y.Due) : x.Number.CompareTo(y.Number));
 
-    private readonly SortedSet<ProcessCase> _byDue = new(ByDue);
-    private readonly SortedList<long, List<ProcessCase>> _holding = []; // By release, which the events of one cut share.
+    private readonly SortedSet<ProcessInstance> _byDue = new(ByDue);
+    private readonly SortedList<long, List<ProcessInstance>> _holding = []; // By release, which the events of one cut share.
 
     public string Edge => edge;
 
     /// <summary>Gets the cases, in the same order on all replicas.</summary>
-    public IReadOnlyCollection<ProcessCase> Cases => _byDue;
+    public IReadOnlyCollection<ProcessInstance> Instances => _byDue;
 
-    public ProcessCase? FirstDue => _byDue.Min;
+    public ProcessInstance? FirstDue => _byDue.Min;
 
-    /// <summary>Gets the earliest <see cref="ProcessCase.Release"/>; null if no case holds events.</summary>
+    /// <summary>Gets the earliest <see cref="ProcessInstance.Release"/>; null if no case holds events.</summary>
     public long? FirstRelease => _holding.Count > 0 ? _holding.GetKeyAtIndex(0) : null;
 
-    public CaseIndex ByKey { get; } = new();
+    public InstanceIndex ByKey { get; } = new();
 
-    public void Add(ProcessCase one)
+    public void Add(ProcessInstance one)
     {
         ByKey.Add(one);
         _byDue.Add(one);
     }
 
     /// <summary>Removes a case. If it holds events, <see cref="Compact"/> must follow.</summary>
-    public void Remove(ProcessCase one)
+    public void Remove(ProcessInstance one)
     {
         ByKey.Remove(one);
         _byDue.Remove(one);
         one.Held = null;
     }
 
-    public void SetDue(ProcessCase one, long due)
+    public void SetDue(ProcessInstance one, long due)
     {
         _byDue.Remove(one);
         one.Due = due;
         _byDue.Add(one);
     }
 
-    public void Hold(ProcessCase one, long release)
+    public void Hold(ProcessInstance one, long release)
     {
         one.Release = release;
         if (!_holding.TryGetValue(release, out var cases)) _holding.Add(release, cases = []);
@@ -53,7 +53,7 @@ internal sealed class CaseTable(string edge)
     }
 
     /// <summary>Removes the cases with the earliest release, and returns them in an order that a restore does not change.</summary>
-    public List<ProcessCase> TakeFirstHolding()
+    public List<ProcessInstance> TakeFirstHolding()
     {
         var cases = _holding.GetValueAtIndex(0);
         _holding.RemoveAt(0);

@@ -1,17 +1,18 @@
 namespace Massif.Cep;
 
 /// <summary>Chooses the cases to evict. Senders choose the keys, so each edge has an equal share, and within it each process.</summary>
-internal static class CaseEviction
+internal static class InstanceEviction
 {
     /// <summary>Returns the cases beyond their share of some bytes: finished ones first, then the longest idle.</summary>
-    public static List<(ProcessState Process, CaseTable Table, ProcessCase Case)> Choose(IEnumerable<ProcessState> processes, long bytes)
+    public static List<(ProcessState Process, InstanceTable Table, ProcessInstance Instance)> Choose(
+        IEnumerable<ProcessState> processes, long bytes)
     {
-        var chosen = new List<(ProcessState, CaseTable, ProcessCase)>();
+        var chosen = new List<(ProcessState, InstanceTable, ProcessInstance)>();
         var edges = processes
             .SelectMany(process => process.Tables, (process, table) => (process, table))
-            .SelectMany(at => at.table.Cases.GroupBy(one => one.Owner), (at, cases) =>
-                (Process: at.process, Table: at.table, Cases: cases, Bytes: cases.Sum(one => (long)one.Bytes)))
-            .ToLookup(part => part.Cases.Key);
+            .SelectMany(at => at.table.Instances.GroupBy(one => one.Owner), (at, cases) =>
+                (Process: at.process, Table: at.table, Instances: cases, Bytes: cases.Sum(one => (long)one.Bytes)))
+            .ToLookup(part => part.Instances.Key);
         var ofEdge = FairShare.Of([.. edges.Select(edge => edge.Sum(part => part.Bytes))], bytes);
         foreach (var edge in edges)
         {
@@ -19,7 +20,7 @@ internal static class CaseEviction
             foreach (var part in edge.Where(part => part.Bytes > share))
             {
                 var excess = part.Bytes - share;
-                foreach (var one in part.Cases.OrderBy(IsActive).ThenBy(one => one.Last).TakeWhile(_ => excess > 0))
+                foreach (var one in part.Instances.OrderBy(IsActive).ThenBy(one => one.Last).TakeWhile(_ => excess > 0))
                 {
                     chosen.Add((part.Process, part.Table, one));
                     excess -= one.Bytes;
@@ -31,10 +32,10 @@ internal static class CaseEviction
     }
 
     /// <summary>Returns whether a case is unfinished, holds events or waits for a response.</summary>
-    public static bool IsActive(ProcessCase one)
+    public static bool IsActive(ProcessInstance one)
     {
         for (var goal = 0; goal < one.Deadlines.Length; goal++)
             if (one.Model.Goals[goal].IsWaiting(one.Position.Goals[goal])) return true;
-        return !one.Is(CaseMarks.Finished) || one.Held is not null;
+        return !one.Is(InstanceMarks.Finished) || one.Held is not null;
     }
 }

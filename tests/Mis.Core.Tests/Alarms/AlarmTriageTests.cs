@@ -11,19 +11,19 @@ using Massif.Telemetry;
 namespace Massif.Mis.Core.Tests;
 
 /// <summary>What people do with alarms, at a replica. Times are seconds of agreed time.</summary>
-public sealed class AlarmCasesTests : IDisposable
+public sealed class AlarmTriageTests : IDisposable
 {
     private static readonly RuleSet Rules = RuleSet.Of(FakeReplica.Rule with { CloseSeconds = 100 });
 
     private readonly ApiDomain _test = new();
     private readonly Counters _counters = new();
-    private readonly AlarmCases _cases;
+    private readonly AlarmTriage _cases;
     private readonly Correlation _correlation;
     private readonly List<Alarm> _taken = []; // Each revision that no exception held back.
     private ulong _seq;
     private long _signed;
 
-    public AlarmCasesTests()
+    public AlarmTriageTests()
     {
         _cases = new(_counters);
         _correlation = new(_test.Domain, Rules, _counters, _cases, (alarm, _) => _taken.Add(alarm));
@@ -172,7 +172,7 @@ public sealed class AlarmCasesTests : IDisposable
     [Fact]
     public void A_full_store_keeps_the_alarm_on_which_somebody_works()
     {
-        var cases = new AlarmCases(_counters, alarmsKept: 100);
+        var cases = new AlarmTriage(_counters, alarmsKept: 100);
         var alarms = TestAlarms.Make(300);
         cases.Store.Add(alarms[0]);
         var comment = new AlarmAction(AlarmVerb.Comment) { Alarms = [alarms[0].Id.ToString()], Text = "x" };
@@ -230,11 +230,11 @@ public sealed class AlarmCasesTests : IDisposable
         Do(20, "ann", Exception(id, until: 1_000));
         Do(21, "bob", new(AlarmVerb.Comment) { Alarms = [id], Text = "größer \"x\"" });
         Deliver(300, 300, 2);
-        var restored = new AlarmCases(new());
+        var restored = new AlarmTriage(new());
         restored.Restore(Snapshot(_cases));
         Assert.Equal(Snapshot(_cases), Snapshot(restored));
         var next = Signed(400, "cid", Exception(id, until: 1_000));
-        foreach (var one in (AlarmCases[])[_cases, restored]) one.Apply(AlarmAction.Parse(next.Text, new())!, next, Time(400));
+        foreach (var one in (AlarmTriage[])[_cases, restored]) one.Apply(AlarmAction.Parse(next.Text, new())!, next, Time(400));
         Assert.Equal(Snapshot(_cases), Snapshot(restored));
         Assert.Equal([1, 2], restored.After(0).Exceptions.Select(one => one.Exception.Number));
         restored.Restore([]);
@@ -252,9 +252,9 @@ public sealed class AlarmCasesTests : IDisposable
         Cut(200);
         var state = System.Text.Encoding.UTF8.GetString(Snapshot(_cases));
         Assert.DoesNotMatch("assigned to|goes on|reopened", state);
-        var restored = new AlarmCases(new());
+        var restored = new AlarmTriage(new());
         restored.Restore(Snapshot(_cases));
-        var served = AlarmCase.FromJson(System.Text.Encoding.UTF8.GetString(Assert.Single(restored.After(0).Cases).Span))!;
+        var served = AlarmCase.FromJson(System.Text.Encoding.UTF8.GetString(Assert.Single(restored.After(0).Changed).Span))!;
         Assert.Equal(
             ["note.assigned assigned to bob: yours", "note.closed closed: ", "note.fired_again reopened: the attack goes on"],
             served.Notes.Select(note => $"{note.Action?.Code} {note.Did}: {note.Text}"));
@@ -266,18 +266,18 @@ public sealed class AlarmCasesTests : IDisposable
         var ids = Enumerable.Range(0, 3).Select(i => $"{i:x32}").ToArray();
         Do(20, "ann", new(AlarmVerb.Acknowledge) { Alarms = ids });
         var known = _cases.After(0);
-        Assert.Equal(3, known.Cases.Length);
-        Assert.Empty(_cases.After(known.Change).Cases);
+        Assert.Equal(3, known.Changed.Length);
+        Assert.Empty(_cases.After(known.Change).Changed);
         Do(21, "ann", new(AlarmVerb.Close) { Alarms = [ids[0]] });
-        Assert.Equal(ids[0], AlarmCase.FromJson(Encoding.UTF8.GetString(Assert.Single(_cases.After(known.Change).Cases).Span))!.Alarm);
+        Assert.Equal(ids[0], AlarmCase.FromJson(Encoding.UTF8.GetString(Assert.Single(_cases.After(known.Change).Changed).Span))!.Alarm);
     }
 
     [Fact]
     public void Long_comments_push_out_the_cases_without_changes_and_are_counted()
     {
         DoToMany(AlarmVerb.Comment);
-        var kept = _cases.After(0).Cases;
-        Assert.InRange(kept.Sum(one => (long)one.Length), AlarmCases.BytesMax - 2_000, AlarmCases.BytesMax);
+        var kept = _cases.After(0).Changed;
+        Assert.InRange(kept.Sum(one => (long)one.Length), AlarmTriage.BytesMax - 2_000, AlarmTriage.BytesMax);
         Assert.Equal(6_000 - kept.Length, _counters.Of("massif_alarm_cases_dropped_total").Value);
         Assert.Null(_cases.Find($"{0:x32}"));
         Assert.NotNull(_cases.Find($"{5_999:x32}"));
@@ -305,7 +305,7 @@ public sealed class AlarmCasesTests : IDisposable
         foreach (var some in Enumerable.Range(0, most).Select(number => $"{number:x32}").Chunk(AlarmAction.AlarmsMax))
             Do(Math.Max(20, _signed + 1), "console1/alice@example.org", close with { Alarms = some });
         Assert.InRange(most, 1_000, AlarmAction.AtOnceMax);
-        Assert.Equal(most, _cases.After(0).Cases.Length);
+        Assert.Equal(most, _cases.After(0).Changed.Length);
     }
 
     [Fact]
@@ -321,15 +321,15 @@ public sealed class AlarmCasesTests : IDisposable
     public void When_there_are_too_many_exceptions_one_has_to_end_first()
     {
         var id = $"{1:x32}";
-        for (var i = 0; i < AlarmCases.ExceptionsMax; i++) Do(20 + i, "ann", Exception(id, until: 10_000));
+        for (var i = 0; i < AlarmTriage.ExceptionsMax; i++) Do(20 + i, "ann", Exception(id, until: 10_000));
         Assert.Equal("the limit of 500 exceptions is reached; remove some", Refusal(600, "ann", Exception(id, until: 10_000)));
         Do(601, "ann", new(AlarmVerb.Unexcept) { Exception = 7 });
         Do(602, "ann", Exception(id, until: 10_000));
         var numbers = _cases.After(0).Exceptions.Select(one => one.Exception.Number).ToList();
-        Assert.Equal((AlarmCases.ExceptionsMax, 501, false), (numbers.Count, numbers[^1], numbers.Contains(7)));
+        Assert.Equal((AlarmTriage.ExceptionsMax, 501, false), (numbers.Count, numbers[^1], numbers.Contains(7)));
     }
 
-    private static byte[] Snapshot(AlarmCases cases)
+    private static byte[] Snapshot(AlarmTriage cases)
     {
         var state = new ArrayBufferWriter<byte>();
         cases.Snapshot(state);

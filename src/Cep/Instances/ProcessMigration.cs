@@ -6,8 +6,8 @@ internal static class ProcessMigration
     /// <summary>Makes a version the current one. No case may hold events, because the activities get other numbers.</summary>
     public static void Apply(ProcessState process, ProcessVersion next, Queue<Alarm> raised)
     {
-        var cases = process.Tables.SelectMany(table => table.Cases, (table, one) => (Table: table, Case: one))
-            .ToLookup(item => item.Case.Version);
+        var cases = process.Tables.SelectMany(table => table.Instances, (table, one) => (Table: table, Instance: one))
+            .ToLookup(item => item.Instance.Version);
         process.Versions.RemoveAll(version => !cases.Contains(version));
         if (process.Versions.Count == ProcessDefinition.VersionsMax)
         {
@@ -23,17 +23,18 @@ internal static class ProcessMigration
             var blind = version.Model.Goals.Index().Where(goal => removed.Overlaps(goal.Item.Goal.ActivityNames())).ToList();
             foreach (var (table, one) in cases[version])
             {
-                if (removed.Count > 0) process.Mark(one, CaseMarks.Uncertain);
-                foreach (var (goal, _) in blind) new CaseMonitor(process, table, one, raised).EndGoal(goal, isViolated: false, one.Last);
+                if (removed.Count > 0) process.Mark(one, InstanceMarks.Uncertain);
+                foreach (var (goal, _) in blind)
+                    new InstanceMonitor(process, table, one, raised).EndGoal(goal, isViolated: false, one.Last);
             }
         }
 
         process.Versions.Add(next);
     }
 
-    private static void Move(ProcessState process, CaseTable table, ProcessCase one, ProcessVersion next, Queue<Alarm> raised)
+    private static void Move(ProcessState process, InstanceTable table, ProcessInstance one, ProcessVersion next, Queue<Alarm> raised)
     {
-        var monitor = new CaseMonitor(process, table, one, raised);
+        var monitor = new InstanceMonitor(process, table, one, raised);
         monitor.WithdrawAll(one.Last);
         if (one.Model.HasEnded(one.Position))
         {
@@ -42,7 +43,7 @@ internal static class ProcessMigration
         }
 
         one.MoveTo(next, next.Model.AfterUnknownPast());
-        process.Mark(one, CaseMarks.Uncertain);
+        process.Mark(one, InstanceMarks.Uncertain);
         table.SetDue(one, monitor.Due);
     }
 }

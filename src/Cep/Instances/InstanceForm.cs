@@ -3,13 +3,13 @@ using System.Buffers;
 namespace Massif.Cep;
 
 /// <summary>Writes or reads the cases of one snapshot. Names and origins are written once, and then referred to by number.</summary>
-internal sealed class CaseForm
+internal sealed class InstanceForm
 {
     private readonly OrderedDictionary<string, string> _names = new(StringComparer.Ordinal);
-    private readonly OrderedDictionary<EventOrigin, CaseOrigin> _origins = [];
-    private (CaseOrigin? Origin, int Number) _last;
+    private readonly OrderedDictionary<EventOrigin, InstanceOrigin> _origins = [];
+    private (InstanceOrigin? Origin, int Number) _last;
 
-    public void Write(IBufferWriter<byte> destination, ProcessState process, ProcessCase one)
+    public void Write(IBufferWriter<byte> destination, ProcessState process, ProcessInstance one)
     {
         destination.WriteBytes(one.Key);
         destination.WriteVariable((ulong)one.Number);
@@ -24,7 +24,7 @@ internal sealed class CaseForm
         WriteNumbers(destination, one.Persons);
         WriteNumbers(destination, one.Deadlines);
         WritePredictions(destination, one.Predictions);
-        destination.WriteVariable((ulong)(one.Position.Net - CasePosition.New));
+        destination.WriteVariable((ulong)(one.Position.Net - ModelPosition.New));
         destination.Write(one.Position.Goals[..one.Model.Goals.Length]);
         foreach (var link in one.Trail) WriteLink(destination, link);
         destination.WriteVariable((ulong)one.Channels.Length);
@@ -43,24 +43,24 @@ internal sealed class CaseForm
         destination.WriteInt64(one.Release);
     }
 
-    public ProcessCase Read(ref BinaryFormReader reader, ProcessState process)
+    public ProcessInstance Read(ref BinaryFormReader reader, ProcessState process)
     {
         var (key, number) = (reader.ReadBytes().ToArray(), (long)reader.ReadVariable());
         var version = process.Versions[Below(process.Versions.Count, reader.ReadByte())];
         var model = version.Model;
-        var one = new ProcessCase(key, number, version, ReadName(ref reader))
+        var one = new ProcessInstance(key, number, version, ReadName(ref reader))
         {
-            Marks = (CaseMarks)reader.ReadByte(),
+            Marks = (InstanceMarks)reader.ReadByte(),
             LastActivity = (byte)Below(model.Activities.Length, reader.ReadByte()),
             First = reader.ReadInt64(),
             Last = reader.ReadInt64(),
             Due = reader.ReadInt64(),
             Count = (long)reader.ReadVariable(),
-            Persons = ReadNumbers(ref reader, ProcessCase.PersonsPerActivity * model.Activities.Length),
+            Persons = ReadNumbers(ref reader, ProcessInstance.PersonsPerActivity * model.Activities.Length),
             Deadlines = ReadNumbers(ref reader, model.Goals.Length),
             Predictions = ReadPredictions(ref reader, model.Goals.Length),
         };
-        one.Position.Net = Below(model.Net.Count + 1, reader.ReadVariable()) + CasePosition.New;
+        one.Position.Net = Below(model.Net.Count + 1, reader.ReadVariable()) + ModelPosition.New;
         for (var goal = 0; goal < model.Goals.Length; goal++) one.Position.Goals[goal] = reader.ReadByte();
         foreach (ref var link in one.Trail) link = ReadLink(ref reader);
         for (var left = reader.ReadVariable(); left > 0; left--) one.Channels = one.Channels.Add(ReadName(ref reader));

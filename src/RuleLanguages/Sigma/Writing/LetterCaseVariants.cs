@@ -8,7 +8,7 @@ namespace Massif.RuleLanguages.Sigma.Writing;
 /// Spells out the upper and lower case of non-ASCII letters. Sigma ignores the case of every letter, but <c>like</c> ignores only that of
 /// ASCII letters.
 /// </summary>
-internal static class CaseVariants
+internal static class LetterCaseVariants
 {
     private const int VariantsMax = 16;
 
@@ -18,7 +18,7 @@ internal static class CaseVariants
         var count = 1;
         foreach (var letter in text.Plain.EnumerateRunes())
         {
-            if (!letter.IsAscii) count *= CasesOf(letter).Count();
+            if (!letter.IsAscii) count *= VariantsOf(letter).Count();
             if (count > VariantsMax) return false;
         }
 
@@ -48,7 +48,7 @@ internal static class CaseVariants
         foreach (var letter in text.EnumerateRunes())
         {
             var (start, end) = (at, at + letter.Utf16SequenceLength);
-            var others = CasesOf(letter).Skip(1);
+            var others = VariantsOf(letter).Skip(1);
             spellings = [.. spellings, .. spellings.SelectMany(one => others.Select(other => $"{one[..start]}{other}{one[end..]}"))];
             at = end;
         }
@@ -57,7 +57,7 @@ internal static class CaseVariants
     }
 
     // The letter itself comes first. Simple case mapping never changes the length in UTF-16.
-    private static IEnumerable<Rune> CasesOf(Rune letter) => letter.IsAscii
+    private static IEnumerable<Rune> VariantsOf(Rune letter) => letter.IsAscii
         ? [letter]
         : new[] { letter, Rune.ToUpperInvariant(letter), Rune.ToLowerInvariant(Rune.ToUpperInvariant(letter)) }.Distinct();
 }

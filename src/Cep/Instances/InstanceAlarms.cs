@@ -6,12 +6,12 @@ using Massif.Events;
 namespace Massif.Cep;
 
 /// <summary>Creates the alarms of cases. Their titles are replicated state.</summary>
-internal static class CaseAlarms
+internal static class InstanceAlarms
 {
     /// <summary>The goal of a deviation.</summary>
     public const int NoGoal = -1;
 
-    public static AlarmId IdOf(ProcessState process, ProcessCase one, int goal, ProcessFindingKind kind)
+    public static AlarmId IdOf(ProcessState process, ProcessInstance one, int goal, ProcessFindingKind kind)
     {
         var (bytes, (origin, place)) = (new ArrayBufferWriter<byte>(), one.Trail[^1]);
         bytes.WriteText(process.Rule.Id);
@@ -27,7 +27,7 @@ internal static class CaseAlarms
     }
 
     /// <summary>Returns the first revision of a finding, or the second one of a prediction if <c>cameTrue</c> has a value.</summary>
-    public static Alarm Make(ProcessState process, CaseTable table, ProcessCase one, Prediction found, long time, bool? cameTrue)
+    public static Alarm Make(ProcessState process, InstanceTable table, ProcessInstance one, Prediction found, long time, bool? cameTrue)
     {
         var goal = found.Goal == NoGoal ? null : one.Model.Goals[found.Goal].Goal;
         var finding = new ProcessFinding(

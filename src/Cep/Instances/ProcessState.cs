@@ -17,9 +17,9 @@ internal sealed class ProcessState(RuleDefinition rule, ImmutableArray<string> k
     public ProcessVersion Current => Versions[^1];
 
     /// <summary>Gets the table of live cases, followed by one for each edge that has replayed events.</summary>
-    public List<CaseTable> Tables { get; } = [new("")];
+    public List<InstanceTable> Tables { get; } = [new("")];
 
-    public CaseTable Live => Tables[0];
+    public InstanceTable Live => Tables[0];
 
     public long Started { get; set; }
 
@@ -38,7 +38,7 @@ internal sealed class ProcessState(RuleDefinition rule, ImmutableArray<string> k
     public ProcessStatistics Statistics => new(Rule.Id, Started, Finished, Fitting, Deviated, Violated, Expired, Evicted);
 
     /// <summary>Returns the table for the replayed events of an edge, or the live one for an empty name.</summary>
-    public CaseTable TableOf(string edge)
+    public InstanceTable TableOf(string edge)
     {
         foreach (var table in Tables)
             if (table.Edge == edge) return table;
@@ -47,7 +47,7 @@ internal sealed class ProcessState(RuleDefinition rule, ImmutableArray<string> k
     }
 
     /// <summary>Sets or clears a mark of a case, and updates the statistics.</summary>
-    public void Mark(ProcessCase one, CaseMarks mark, bool isSet = true)
+    public void Mark(ProcessInstance one, InstanceMarks mark, bool isSet = true)
     {
         if (one.Is(mark) == isSet) return;
         Count(one, -1);
@@ -55,11 +55,11 @@ internal sealed class ProcessState(RuleDefinition rule, ImmutableArray<string> k
         Count(one, 1);
     }
 
-    private void Count(ProcessCase one, int amount)
+    private void Count(ProcessInstance one, int amount)
     {
-        if (one.Is(CaseMarks.Finished)) Finished += amount;
-        if (one.Is(CaseMarks.Finished) && !one.Is(CaseMarks.Deviated)) Fitting += amount;
-        if (one.Is(CaseMarks.Deviated)) Deviated += amount;
-        if (one.Is(CaseMarks.Violated)) Violated += amount;
+        if (one.Is(InstanceMarks.Finished)) Finished += amount;
+        if (one.Is(InstanceMarks.Finished) && !one.Is(InstanceMarks.Deviated)) Fitting += amount;
+        if (one.Is(InstanceMarks.Deviated)) Deviated += amount;
+        if (one.Is(InstanceMarks.Violated)) Violated += amount;
     }
 }
