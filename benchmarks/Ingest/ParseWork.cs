@@ -38,7 +38,7 @@ internal sealed class ParseWork(EventTranslator translator, IReadOnlyList<LineBl
     private void CloseBatch()
     {
         _batch.Write(_bytes);
-        _packer.Pack(_bytes.AsSpan(0, _batch.Bytes), allowsColumns: true, allowsTypes: true);
+        _packer.Pack(_bytes.AsSpan(0, _batch.Bytes), allowsColumns: true, allowsShapes: true);
         _batch.Reset();
         _batch.TryAdd(_draft);
     }

@@ -106,6 +106,6 @@ internal static class SyslogLines
     internal static PublishedBatch Published(BatchBuilder builder)
     {
         var batch = builder.Build();
-        return new(new((_packer ??= new()).Pack(batch, allowsColumns: true, allowsTypes: true).ToArray(), batch.Length), builder.Count);
+        return new(new((_packer ??= new()).Pack(batch, allowsColumns: true, allowsShapes: true).ToArray(), batch.Length), builder.Count);
     }
 }

@@ -174,7 +174,7 @@ public sealed class EventArchive : IDisposable
     public void Add(in PlacedBatch batch)
     {
         // At level 1 only a faulty edge sends columns. Without a length, the batch stays unreadable for every version and level.
-        var format = new BatchFormat(IsColumnar, AllowsTypes: IsColumnar);
+        var format = new BatchFormat(IsColumnar, AllowsShapes: IsColumnar);
         var isReadable = !format.Readable(batch.Batch.Bytes, batch.Batch.UnpackedLength).IsEmpty;
         using var scope = _gate.EnterScope();
         var stored = isReadable ? batch : batch with { Batch = batch.Batch with { UnpackedLength = 0 } };

@@ -103,11 +103,11 @@ public sealed partial record YamlMap : YamlNode
     {
         if (Scalar(key, fallback is not null) is not { } scalar) return fallback ?? min;
         var allowed = $"{DurationText(min)} to {DurationText(max)}";
-        if ((isLocal ? TypedTime.ParseDuration(scalar.Text) : ParseDuration(scalar.Text)) is not { } value)
+        if ((isLocal ? UserTime.ParseDuration(scalar.Text) : ParseDuration(scalar.Text)) is not { } value)
         {
             var error = new ConfigError(
                 File, LineOf(key), PathOf(key), $"is {Shown(scalar)}, not a duration such as 250ms, 5s or 10m", allowed);
-            var meant = TypedTime.ParseDuration(scalar.Text) is { } typed && typed >= min && typed <= max ? DurationText(typed) : "";
+            var meant = UserTime.ParseDuration(scalar.Text) is { } typed && typed >= min && typed <= max ? DurationText(typed) : "";
             _errors.Add(error with { Suggestion = ParseDuration(meant) is null ? null : meant });
             return fallback ?? min;
         }

@@ -198,7 +198,7 @@ public enum Feature
     /// <summary>By default, the proof of a sealed event has the cores' statement of that event instead of its batch.</summary>
     EventStatements,
 
-    /// <summary>Edges may pack a batch as typed columns, and archives merge those into segments.</summary>
+    /// <summary>Edges may pack a batch as shaped columns, and archives merge those into segments.</summary>
     Segments,
 
     /// <summary>A search is cut into slices, each of which f + 1 cores compute.</summary>

@@ -141,8 +141,8 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, BatchHold 
         _held = 0;
         hold.OnClosed(trusted, now.Now);
         _batch.Write(_written);
-        var (allowsColumns, allowsTypes) = (Feature.ColumnarBatches.IsAt(Source.FeatureLevel), Feature.Segments.IsAt(Source.FeatureLevel));
-        var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), allowsColumns, wasHeld, allowsTypes);
+        var (allowsColumns, allowsShapes) = (Feature.ColumnarBatches.IsAt(Source.FeatureLevel), Feature.Segments.IsAt(Source.FeatureLevel));
+        var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), allowsColumns, wasHeld, allowsShapes);
         Source.Publish(packed, _batch.Bytes, now with { WallNanoseconds = trusted });
         _published.Add(packed.Length);
         _closedEvents += _batch.Count;

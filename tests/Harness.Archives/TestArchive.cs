@@ -74,7 +74,7 @@ public sealed class TestArchive : IDisposable
     {
         var position = _batches.Count == 0 ? 1 : _batches[^1].Position + 1;
         _batches.Add((position, batch));
-        var packed = new PackedBatch(_packer.Pack(batch, _options.IsColumnar, allowsTypes: _options.HasSegments).ToArray(), batch.Length);
+        var packed = new PackedBatch(_packer.Pack(batch, _options.IsColumnar, allowsShapes: _options.HasSegments).ToArray(), batch.Length);
         Open.Add(new(position, Ordered, "edge1", 7, position, packed) { DeadlineMilliseconds = DeadlineMilliseconds });
     }
 

@@ -123,7 +123,7 @@ internal sealed class CaseReader(VotingClient cores)
     /// <summary>Returns the IDs of the events that a search finds.</summary>
     public async Task<List<string>> SearchAsync(CaseAttachment search, CancellationToken cancel)
     {
-        var (query, ids) = (TypedQuery.Parse(search.Query, Advice), new List<string>());
+        var (query, ids) = (UserQuery.Parse(search.Query, Advice), new List<string>());
         if (query.StrictError is { } error) throw Failure.Invalid($"The query is invalid: {error}");
         var request = new SearchRequest { Where = query.Condition, Since = search.Since, Until = search.Until, Limit = 2_000 };
         do

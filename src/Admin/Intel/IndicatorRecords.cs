@@ -58,7 +58,7 @@ internal static class IndicatorRecords
             values = values.ConvertAll(value => Events.IpAddress.TryParse(value, out _) ? $"{value}/{bits}" : value);
         var until = record.Cells.Find(cell => cell.Column.Name is ['e', 'x', 'p', 'i', 'r', ..] and not "expired").Value
             ?? record["validuntil", "validto"];
-        var expires = until.Length >= "2030-01-31".Length && until[..4].All(char.IsAsciiDigit) ? TypedTime.Parse(until, import.Now) : null;
+        var expires = until.Length >= "2030-01-31".Length && until[..4].All(char.IsAsciiDigit) ? UserTime.Parse(until, import.Now) : null;
         var (place, type) = (record.Place, record["type", "indicatortype", "ioctype"]);
         var isInactive = record["isactive"].ToUpperInvariant() is "0" or "FALSE" or "NO";
         if (expires is null && !Blanks.Contains(until)) import.Reject(place, until, "an expiry such as 2030-01-31 or 2030-01-31T12:00:00Z");

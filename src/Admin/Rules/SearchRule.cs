@@ -23,7 +23,7 @@ internal sealed record SearchRule(string? Text, string? Error, IReadOnlyList<str
     /// <summary>Translates a query as it was typed.</summary>
     public static SearchRule From(string typed)
     {
-        var query = TypedQuery.Parse(typed, Advice);
+        var query = UserQuery.Parse(typed, Advice);
         if (query.StrictError is { } error) return new(null, $"The query is invalid: {error}", []);
         try
         {
@@ -37,7 +37,7 @@ internal sealed record SearchRule(string? Text, string? Error, IReadOnlyList<str
 }
 
 /// <summary>Translates one query. It refuses a stage rather than leave it out, if that would change which groups match.</summary>
-internal sealed partial class SearchTranslation(TypedQuery query)
+internal sealed partial class SearchTranslation(UserQuery query)
 {
     private const int DefaultWindow = 3_600, QuotedMax = 1_000;
 

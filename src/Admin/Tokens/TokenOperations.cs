@@ -33,7 +33,7 @@ internal static class TokenOperations
 
     /// <summary>Reads a lifetime or a future time, to the second.</summary>
     public static DateTimeOffset ParseExpiry(string text, DateTimeOffset now) =>
-        (TypedTime.Parse($"now+{text}", now) ?? TypedTime.Parse(text, now))?.ToUnixTimeSeconds() is { } end && end > now.ToUnixTimeSeconds()
+        (UserTime.Parse($"now+{text}", now) ?? UserTime.Parse(text, now))?.ToUnixTimeSeconds() is { } end && end > now.ToUnixTimeSeconds()
             ? DateTimeOffset.FromUnixTimeSeconds(end)
             : throw Failure.Invalid($"The expiry \"{text}\" is neither a duration, such as 90d, nor a time in the future.");
 }

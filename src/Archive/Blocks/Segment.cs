@@ -1,18 +1,18 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
 using Massif.Events;
-using Massif.Events.Typed;
+using Massif.Events.Shaped;
 using Massif.Storage;
 
 namespace Massif.Archive.Blocks;
 
-/// <summary>A packed block with typed columns, in parts that are read and checked singly.</summary>
+/// <summary>A packed block with shaped columns, in parts that are read and checked singly.</summary>
 /// <remarks>
 /// <code>
 /// index  u32 CRC-32C of the rest, then one zstd frame with: i64 when the first batch was ordered; i32 count and the names of the
 ///        channels; i32 count and, for each part, i32 stored length, i32 length and u32 CRC-32C; the directory of the columns
 /// body   the parts of <see cref="SegmentBuilder"/>, and one with each <see cref="PlacedBatch"/>. Each is a zstd frame unless its
-///        lengths are equal. A batch that has no typed encoding keeps its bytes in the last part
+///        lengths are equal. A batch that has no shaped encoding keeps its bytes in the last part
 /// </code>
 /// </remarks>
 internal sealed class Segment
@@ -88,8 +88,8 @@ internal sealed class Segment
         return PlacedBatch.ReadAll(ReadPart(_parts.Count - 1), null).ConvertAll(placed => (placed, placed.LacksBytes ? number++ : -1));
     }
 
-    /// <summary>Restores the batches at some positions, and compresses each: as typed columns, or more quickly.</summary>
-    public List<PlacedBatch> Restore(ulong first, ulong last, bool isTyped)
+    /// <summary>Restores the batches at some positions, and compresses each: as shaped columns, or more quickly.</summary>
+    public List<PlacedBatch> Restore(ulong first, ulong last, bool isShaped)
     {
         var (table, packer) = (new ColumnTable(), new BatchPacker());
         OpenIn(table);
@@ -97,7 +97,7 @@ internal sealed class Segment
         {
             var batch = one.Number < 0 ? [] : table.ReadBatch(one.Number);
             _source.Charge(Math.Clamp(one.Placed.Batch.UnpackedLength, batch.Length, 2 * BatchBuilder.BytesMax));
-            var packed = new PackedBatch(packer.Pack(batch, isTyped, allowsTypes: isTyped).ToArray(), batch.Length);
+            var packed = new PackedBatch(packer.Pack(batch, isShaped, allowsShapes: isShaped).ToArray(), batch.Length);
             return one.Number < 0 ? one.Placed : one.Placed with { Batch = packed, LacksBytes = false };
         });
     }

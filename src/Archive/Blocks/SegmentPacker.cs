@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Text;
 using Massif.Events;
-using Massif.Events.Typed;
+using Massif.Events.Shaped;
 
 namespace Massif.Archive.Blocks;
 
@@ -29,7 +29,7 @@ internal sealed class SegmentPacker : IBlockPacker
         var (packed, length) = placed.Batch;
         if (IsEmpty) _began = placed.Time;
         _bytes += Math.Clamp(length, 0, BatchBuilder.BytesMax);
-        var isLarge = PackedBatch.IsTyped(packed.Span, length) && (length >= MovedBytesMin || placed.Batch.Count >= MovedEventsMin);
+        var isLarge = PackedBatch.IsShaped(packed.Span, length) && (length >= MovedBytesMin || placed.Batch.Count >= MovedEventsMin);
         var isInColumns = isLarge ? _columns.TryAdd(packed.Span, length) : TryEncode(_unpacker.Unpack(packed.Span, length));
         placed.Write(_places, isInColumns);
     }

@@ -4,7 +4,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using Massif.Archive.Blocks;
 using Massif.Events;
-using Massif.Events.Typed;
+using Massif.Events.Shaped;
 
 namespace Massif.Archive.Search;
 
@@ -14,7 +14,7 @@ internal delegate bool TakeEvent(in EventView view, in PlacedBatch batch, int in
 /// <summary>Takes a kind of events that all match. Returns whether that is enough to know.</summary>
 internal delegate bool TakeKind(in EventKind kind);
 
-/// <summary>What a search needs of the events that it finds. Typed columns provide no more than that.</summary>
+/// <summary>What a search needs of the events that it finds. Shaped columns provide no more than that.</summary>
 /// <param name="Fields">The fields; null for all.</param>
 /// <param name="TakeAlike">Takes groups of equal events instead of single ones; null if their places matter.</param>
 internal readonly record struct Needs(FieldSet? Fields, TakeAlike? TakeAlike = null)
@@ -140,7 +140,7 @@ internal sealed class BlockScan
         }
     }
 
-    private bool ReadTyped(in PlacedBatch placed, TableScan table, TakeEvent take, Needs needs)
+    private bool ReadShaped(in PlacedBatch placed, TableScan table, TakeEvent take, Needs needs)
     {
         if (!table.Table.TryLoad(placed.Batch.Bytes.Span, placed.Batch.UnpackedLength)) return true;
         if (!table.Select(placed.Position >= _latest ? null : [(placed, 0)])) return true;
@@ -166,8 +166,8 @@ internal sealed class BlockScan
         foreach (var placed in batches)
         {
             cancel.ThrowIfCancellationRequested();
-            var isTyped = PackedBatch.IsTyped(placed.Batch.Bytes.Span, placed.Batch.UnpackedLength);
-            if (IsAsked(placed) && !(isTyped ? ReadTyped(placed, table, take, needs) : ReadBatch(placed, unpacker, take, cancel))) return;
+            var isShaped = PackedBatch.IsShaped(placed.Batch.Bytes.Span, placed.Batch.UnpackedLength);
+            if (IsAsked(placed) && !(isShaped ? ReadShaped(placed, table, take, needs) : ReadBatch(placed, unpacker, take, cancel))) return;
         }
     }
 

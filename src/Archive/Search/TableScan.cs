@@ -2,11 +2,11 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using Massif.Archive.Blocks;
 using Massif.Events;
-using Massif.Events.Typed;
+using Massif.Events.Shaped;
 
 namespace Massif.Archive.Search;
 
-/// <summary>Finds the events that match a question in the typed columns of one segment or batch after another. Not thread-safe.</summary>
+/// <summary>Finds the events that match a question in the shaped columns of one segment or batch after another. Not thread-safe.</summary>
 internal sealed class TableScan
 {
     private const int CallsPerYield = 64, SmallTableBytes = 2 * BlockBuilder.BytesMax;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using Massif.Events;
-using Massif.Events.Typed;
+using Massif.Events.Shaped;
 
 namespace Massif.Cep;
 
@@ -24,7 +24,7 @@ internal abstract class Condition
     /// <summary>Translates the condition.</summary>
     public abstract T Translate<T>(IFilterTranslator<T> translator);
 
-    /// <summary>Returns the same condition for typed columns. It must name every field that the condition reads.</summary>
+    /// <summary>Returns the same condition for shaped columns. It must name every field that the condition reads.</summary>
     public abstract ColumnFilter OnColumns();
 
     /// <summary>Gets whether it reads texts, which may be in the raw line.</summary>

@@ -1,5 +1,5 @@
 using Massif.Events;
-using Massif.Events.Typed;
+using Massif.Events.Shaped;
 
 namespace Massif.Cep;
 

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Unicode;
 using Massif.Cep.Intel;
 using Massif.Events;
-using Massif.Events.Typed;
+using Massif.Events.Shaped;
 
 namespace Massif.Cep;
 

@@ -18,10 +18,10 @@ internal static class ConditionReader
         TCondition? condition = null;
         var error = Parse(text);
         if (error is null || !make.IsTyped || budget?.IsExceeded == true) return (condition, text, error);
-        if (text.Length > TypedSearch.MaxLength)
-            return (null, text, error with { Message = $"{error.Message} (the search syntax ends at {TypedSearch.MaxLength} characters)" });
+        if (text.Length > UserSearch.MaxLength)
+            return (null, text, error with { Message = $"{error.Message} (the search syntax ends at {UserSearch.MaxLength} characters)" });
         if (budget?.Add(BytesPerSearchCharacter * text.Length) is { } excess) return (null, text, new(1, excess));
-        var search = new TypedSearch(text, name => make.TryFind(name, out var field) ? make.ShapeOf(field) : null, isStrict: true);
+        var search = new UserSearch(text, name => make.TryFind(name, out var field) ? make.ShapeOf(field) : null, isStrict: true);
         if (search.Read(Parse) is not { } other) return (condition, search.Condition, null);
         if (budget?.IsExceeded == true) return (null, text, other);
 

@@ -3,7 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using Massif.Cep.Intel;
 using Massif.Cep.Level2;
 using Massif.Events;
-using Massif.Events.Typed;
+using Massif.Events.Shaped;
 
 namespace Massif.Cep;
 
@@ -99,7 +99,7 @@ public sealed class EventFilter
         return fuel.IsExhausted ? null : holds;
     }
 
-    /// <summary>Returns the condition for typed columns.</summary>
+    /// <summary>Returns the condition for shaped columns.</summary>
     public ColumnFilter OnColumns() => Condition.OnColumns();
 
     /// <summary>Translates the condition into another form, for example into SQL.</summary>

@@ -8,7 +8,7 @@ internal static class StrictSyntax
     private const string UseQuotes = "To search for the text, quote it";
 
     // Not a URL, a Windows path, or an IPv6 or MAC address.
-    private static readonly Regex Comparison = TypedSearchScanner.Form(
+    private static readonly Regex Comparison = UserSearchScanner.Form(
         @"(?![0-9A-Fa-f]{1,4}:[0-9A-Fa-f]{0,4}:)(?<name>[@_`A-Za-z][^\s:=()]*)\s*(=|:(?![:\\]|//))"
         + @"|(?i:exists)\s+(?<name>[^\s().]+\.[^\s()]+)|(?<name>[a-z_]+\.[a-z_.]+)\s+(?i:(not\s+)?(in|is|like|contains))[\s(]");
 
@@ -24,7 +24,7 @@ internal static class StrictSyntax
                 : isField(name.Value) ? $"'{name.Value}' is not followed by a comparison"
                 : $"there is no field '{name.Value}'. {UseQuotes}",
             _ when isAfterComparison && term.Kind != TokenKind.Quoted => $"'and', 'or' or the end was expected instead of {term}",
-            _ when !isField(TypedTerms.Line) => $"there is no field {term}, and only events have text to search",
+            _ when !isField(SearchTerms.Line) => $"there is no field {term}, and only events have text to search",
             { Kind: TokenKind.Quoted } => null,
             _ when isField(term.Text) => $"{term} is not followed by a comparison. {UseQuotes}",
             { Kind: TokenKind.Symbol } or { Text: "&" or "~" or "exists" or ":" or [':', not ':', ..] } =>

@@ -21,7 +21,7 @@ public static class StageSyntax
     {
         if (!query.Contains('|', StringComparison.Ordinal)) return -1;
         var masked = query.ToCharArray();
-        foreach (var word in TypedSearch.WordsOf(query).Where(word => word.Role == TypedRole.Expression))
+        foreach (var word in UserSearch.WordsOf(query).Where(word => word.Role == WordRole.Expression))
             Array.Fill(masked, '/', word.Index, word.Text.Length);
         return StageScanner.PipesIn(new(masked), 0).FirstOrDefault(BeginsStage, -1);
 

@@ -48,7 +48,7 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
             Required = true,
             CustomParser = result =>
             {
-                var span = TypedTime.ParseDuration(result.Tokens[0].Value) ?? default;
+                var span = UserTime.ParseDuration(result.Tokens[0].Value) ?? default;
                 if (span > TimeSpan.Zero && span >= least && span <= most) return span;
                 result.AddError($"--for is {result.Tokens[0].Value}; allowed: {allowed}.");
                 return default;

@@ -26,7 +26,7 @@ internal sealed class ExportSelection
     {
         _where.Validators.Add(result =>
         {
-            if (result.Tokens is [{ Value: var text }] && TypedCondition.ErrorIn(text, Advice) is { } error)
+            if (result.Tokens is [{ Value: var text }] && QueryArgument.ErrorIn(text, Advice) is { } error)
                 result.AddError($"CONDITION: {Output.Printable(error)}");
         });
         command.Add(_where);
@@ -38,7 +38,7 @@ internal sealed class ExportSelection
     public SearchQuestion Read(ParseResult parse)
     {
         var filter = default(EventFilter);
-        if (TypedCondition.Of(parse.GetValue(_where), Advice, parse) is { } condition
+        if (QueryArgument.Of(parse.GetValue(_where), Advice, parse) is { } condition
             && !EventFilter.TryParseSearch(condition, out filter, out var error))
         {
             throw new ArgumentException(error);

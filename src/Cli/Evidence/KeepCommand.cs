@@ -45,7 +45,7 @@ internal sealed class KeepCommand
         {
             if (result.GetResult(keep._period)?.Tokens is [{ Value: var period }] && !KeepPeriod.IsValid(Normalize(period)))
                 result.AddError($"--for is {period}; expected {KeepPeriod.Syntax}.");
-            if (result.GetResult(keep._search)?.Tokens is [{ Value: var query }] && TypedCondition.ErrorIn(query, Advice) is { } error)
+            if (result.GetResult(keep._search)?.Tokens is [{ Value: var query }] && QueryArgument.ErrorIn(query, Advice) is { } error)
                 result.AddError($"--search: {(string.IsNullOrWhiteSpace(query) ? "the query is empty." : error)}");
             if (result.GetResult(keep._search) is null && (result.GetResult(keep._since) ?? result.GetResult(keep._until)) is not null)
                 result.AddError("--since and --until require --search.");
@@ -92,7 +92,7 @@ internal sealed class KeepCommand
     private async Task<List<string>?> SearchAsync(ParseResult parse, VotingClient cores, CancellationToken cancel)
     {
         if (parse.GetValue(_search) is not { } query) return null;
-        var (where, ids) = (TypedCondition.Of(query, Advice, parse), new List<string>());
+        var (where, ids) = (QueryArgument.Of(query, Advice, parse), new List<string>());
         var request = new SearchRequest { Where = where, Since = parse.GetValue(_since), Until = parse.GetValue(_until), Limit = 2_000 };
         var search = new SearchWarnings(parse, cores);
         do
@@ -113,5 +113,5 @@ internal sealed class KeepCommand
 
     // The cores know fewer units. "6m" stays an error: a user who means months would lose the record within minutes.
     private static string Normalize(string period) =>
-        !KeepPeriod.IsValid(period) && TypedTime.ParseDuration(period) is { Days: > 0 } span ? $"{Math.Ceiling(span.TotalDays)}d" : period;
+        !KeepPeriod.IsValid(period) && UserTime.ParseDuration(period) is { Days: > 0 } span ? $"{Math.Ceiling(span.TotalDays)}d" : period;
 }

@@ -96,7 +96,7 @@ internal static class ExposureCommand
             text => HostPort.TryParse(text, out var address) ? address : null);
         var every = Parsed<TimeSpan>(
             "--every", "DURATION", "The pause between rounds. Default: 5m.", "1s to 1d",
-            text => TypedTime.ParseDuration(text) is { TotalSeconds: >= 1, TotalDays: <= 1 } pause ? pause : null);
+            text => UserTime.ParseDuration(text) is { TotalSeconds: >= 1, TotalDays: <= 1 } pause ? pause : null);
         var minimum = ScoreOption("--min-score", "Report only paths and steps with at least this score. Default: 0.1.");
         var once = new Option<bool>("--once") { Description = "Run one round and exit." };
         edge.Required = true;

@@ -28,7 +28,7 @@ internal static class CaseCommands
             var (query, start) = (parse.GetValue(search), parse.GetValue(since) ?? first.AddHours(-1));
             if (query is not null) items.Add(CaseOperations.Search(query, start, parse.GetValue(until)));
             else if ((parse.GetValue(since) ?? parse.GetValue(until)) is not null) throw Failure.Invalid("A time range requires --search.");
-            TypedCondition.Of(query, CaseReader.Advice, parse);
+            QueryArgument.Of(query, CaseReader.Advice, parse);
             session.Print(await CaseOperations.ApplyAsync(session, edit with { Attachments = items }, cancel));
         }).WithExamples(
             "massif incident attach 1db601c0 --event edge1/1/42/0", "massif incident attach 1db601c0 --search host.name:web-1 --since 2h");

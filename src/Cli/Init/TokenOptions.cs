@@ -25,7 +25,7 @@ internal sealed class TokenOptions(string validity)
 
     public (HostPort Address, TimeSpan Validity) Read(ParseResult parse, bool isLoopback)
     {
-        if (TypedTime.ParseDuration(parse.GetValue(Valid)!) is not { TotalSeconds: >= 1, TotalHours: <= 24 } duration)
+        if (UserTime.ParseDuration(parse.GetValue(Valid)!) is not { TotalSeconds: >= 1, TotalHours: <= 24 } duration)
             throw Failure.Invalid($"--valid is {parse.GetValue(Valid)}; allowed: a duration from 1s to 24h, such as 15m.");
         var text = parse.GetValue(Listen) ?? (isLoopback ? "127.0.0.1" : "");
         var isFree = text.EndsWith(":0", StringComparison.Ordinal); // HostPort has no port 0.

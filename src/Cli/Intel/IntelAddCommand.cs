@@ -34,7 +34,7 @@ internal sealed class IntelAddCommand
         CustomParser = result =>
         {
             var (text, now) = (result.Tokens[0].Value, TimeProvider.System.GetUtcNow());
-            var length = TypedTime.ParseDuration(text) ?? (TypedTime.Parse(text, now) - now);
+            var length = UserTime.ParseDuration(text) ?? (UserTime.Parse(text, now) - now);
             if (length is { Ticks: > 0, TotalDays: < 20_000 }) return now + length;
             result.AddError($"--expires is {Output.Printable(text)}; use a duration such as 30d, or a time within the next 50 years.");
             return null;

@@ -74,7 +74,7 @@ internal sealed class LedgerKeepCommand
             if (result.GetResult(_once) is { Implicit: false }) yield return "--listen does not apply with --once.";
         }
 
-        if (result.GetResult(_every)?.Tokens is [{ Value: var every }] && TypedTime.ParseDuration(every) is null)
+        if (result.GetResult(_every)?.Tokens is [{ Value: var every }] && UserTime.ParseDuration(every) is null)
             yield return $"--witness-every is {every}; expected a duration such as 30s or 10m.";
         var texts = result.GetResult(_witnesses)?.Tokens.Select(token => token.Value).ToList() ?? [];
         foreach (var text in texts.Where(text => Witness.Parse(text) is null))
@@ -100,7 +100,7 @@ internal sealed class LedgerKeepCommand
             using FileStream keyLock = Lock(state), copyLock = Lock(directory);
             var holder = new Holder(directory, state, session.Domain, key, session.Say);
             var witnesses = (parse.GetValue(_witnesses) ?? []).Select(text => Witness.Parse(text)!).DistinctBy(witness => witness.Key);
-            var pause = TypedTime.ParseDuration(parse.GetValue(_every) ?? "") ?? TimeSpan.Zero;
+            var pause = UserTime.ParseDuration(parse.GetValue(_every) ?? "") ?? TimeSpan.Zero;
             using var run = new HolderRun(session, holder, [.. witnesses]) { WitnessPause = pause };
             if (parse.GetValue(_once)) return await run.OnceAsync(cancel);
             await using var server = parse.GetValue(_listen) is { } address

@@ -59,7 +59,7 @@ internal sealed class LedgerProveCommand
             if (result.GetResult(prove._id)?.Tokens.Count > 0 == (result.GetResult(prove._entry) is not null))
                 result.AddError("Give either an ID or --entry.");
             if (result.GetResult(prove._wait)?.Tokens is not [{ Value: var text }]) return;
-            if (TypedTime.ParseDuration(text) is null) result.AddError($"--wait is {text}; expected a duration such as 30s or 2m.");
+            if (UserTime.ParseDuration(text) is null) result.AddError($"--wait is {text}; expected a duration such as 30s or 2m.");
             else if (result.GetResult(options.Copy) is not null) result.AddError("--wait does not apply with --copy.");
         });
         command.SetAction(async (parse, cancel) => options.TryReadPolicy(parse, out var policy)
@@ -106,7 +106,7 @@ internal sealed class LedgerProveCommand
 
     private async Task<int> FromCoresAsync(ParseResult parse, LedgerSession ledger, Policy? policy, CancellationToken cancel)
     {
-        var (domain, limit) = (ledger.Session.Domain, parse.GetValue(_wait) is { } text ? TypedTime.ParseDuration(text) : null);
+        var (domain, limit) = (ledger.Session.Domain, parse.GetValue(_wait) is { } text ? UserTime.ParseDuration(text) : null);
         var holders = DomainPolicy.HoldersOf(domain).Select(holder => holder.Id).ToList();
         if (limit is not null && policy is null && holders.Count == 0) return LedgerOutput.Reject(parse, LedgerOutput.NoHolders);
         if (await FindAsync(parse, ledger, policy, cancel) is not var (proof, otherEvents)) return ExitCodes.Failed;

@@ -19,7 +19,7 @@ internal static class LedgerUsageCommand
             HelpName = "YYYY-MM",
             CustomParser = result =>
             {
-                if (TypedTime.Parse($"{result.Tokens[0].Value}-01", default) is { Year: >= 1970 and < 2100 } time) return time;
+                if (UserTime.Parse($"{result.Tokens[0].Value}-01", default) is { Year: >= 1970 and < 2100 } time) return time;
                 result.AddError("--month must be like 2026-12, in the years 1970 to 2099.");
                 return null;
             },

@@ -34,7 +34,7 @@ internal static class ContextCommands
             HelpName = "DURATION",
             CustomParser = result =>
             {
-                var duration = TypedTime.ParseDuration(result.Tokens[0].Value);
+                var duration = UserTime.ParseDuration(result.Tokens[0].Value);
                 if (duration is null) result.AddError("--for must be a duration such as 30m or 2h.");
                 return (long?)duration?.TotalSeconds;
             },

@@ -17,7 +17,7 @@ internal static class FieldsCommand
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
-        var where = TypedCondition.Argument(Advice, "A filter, as in \"massif search\". Default: all events.");
+        var where = QueryArgument.Argument(Advice, "A filter, as in \"massif search\". Default: all events.");
         var since = PastTime.Option("--since", "Read events from this time on: 7d, 12h, 30m, or a timestamp such as 2026-12-01T08:00:00Z.");
         var until = PastTime.Option("--until", "Read events before this time.");
         var top = Number("--top", 20, "Show this many values of each field. Default: 3, or 10 with --json.");
@@ -32,11 +32,11 @@ internal static class FieldsCommand
         };
         command.SetAction((parse, cancel) => RunAsync(
             parse,
-            TypedQuery.Parse(parse.GetValue(where), Advice),
+            UserQuery.Parse(parse.GetValue(where), Advice),
             new()
             {
                 Kind = SearchKind.Fields,
-                Where = TypedCondition.Of(parse.GetValue(where), Advice, parse),
+                Where = QueryArgument.Of(parse.GetValue(where), Advice, parse),
                 Since = parse.GetValue(since),
                 Until = parse.GetValue(until),
                 Sample = parse.GetValue(sample),
@@ -59,7 +59,7 @@ internal static class FieldsCommand
         return option;
     }
 
-    private static async Task<int> RunAsync(ParseResult parse, TypedQuery query, SearchRequest request, bool json, CancellationToken cancel)
+    private static async Task<int> RunAsync(ParseResult parse, UserQuery query, SearchRequest request, bool json, CancellationToken cancel)
     {
         using var client = await OperatorAccess.ConnectAsync(parse, cancel);
         var (warnings, output, error) = (new SearchWarnings(parse, client), PipeOutput.Of(parse), parse.InvocationConfiguration.Error);

@@ -23,7 +23,7 @@ internal static class SearchCommand
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
-        var where = TypedCondition.Argument(
+        var where = QueryArgument.Argument(
             Advice,
             "A filter of words, addresses, KQL or Lucene terms or rule conditions (docs/detect/search.md), optionally followed by " +
             "stages such as \"| stats count() by host.name\" (docs/detect/stages.md). Several arguments form one query. Put -- before " +
@@ -80,7 +80,7 @@ internal static class SearchCommand
             new SearchRequest
             {
                 Kind = KindOf(parse.GetValue(count), parse.GetValue(countBy), parse.GetValue(sql)),
-                Where = TypedCondition.Of(parse.GetValue(where), Advice, parse),
+                Where = QueryArgument.Of(parse.GetValue(where), Advice, parse),
                 Since = parse.GetValue(since),
                 Until = parse.GetValue(until),
                 Field = parse.GetValue(countBy),
@@ -88,7 +88,7 @@ internal static class SearchCommand
                 Sql = parse.GetValue(sql),
             },
             parse.GetValue(limit),
-            new(parse.GetValue(json), parse.GetValue(csv), parse.GetValue(parquet), TypedQuery.Parse(parse.GetValue(where), Advice)),
+            new(parse.GetValue(json), parse.GetValue(csv), parse.GetValue(parquet), UserQuery.Parse(parse.GetValue(where), Advice)),
             cancel));
         return command.WithExamples(
             "massif search \"source.ip == 10.0.0.5 and event.action == login\" --since 7d",
@@ -103,7 +103,7 @@ internal static class SearchCommand
             "massif search \"host.name == web-1\" --since 2026-12-01T00:00:00Z --parquet web-1.parquet");
     }
 
-    private static string OptionText(string name, string? value) => value is null ? "" : $" {name} {TypedCondition.Quote(value)}";
+    private static string OptionText(string name, string? value) => value is null ? "" : $" {name} {QueryArgument.Quote(value)}";
 
     private static SearchKind KindOf(bool count, string? countBy, string? sql)
     {

@@ -16,7 +16,7 @@ namespace Massif.Cli;
 /// <param name="Csv">Comma-separated values.</param>
 /// <param name="Parquet">Path of a Parquet file.</param>
 /// <param name="Query">The query as it was typed, with its stages and hints.</param>
-internal sealed record SearchForm(bool Json, bool Csv, string? Parquet, TypedQuery Query);
+internal sealed record SearchForm(bool Json, bool Csv, string? Parquet, UserQuery Query);
 
 /// <summary>Runs a search and prints it.</summary>
 internal sealed class SearchPrinter(ParseResult parse, VotingClient client, SearchRequest request, int? limit, SearchForm form)

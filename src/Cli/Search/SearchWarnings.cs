@@ -47,7 +47,7 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
     }
 
     /// <summary>Warns of the fields in a query that no event has.</summary>
-    public async Task CheckFieldsAsync(TypedQuery query, CancellationToken cancel)
+    public async Task CheckFieldsAsync(UserQuery query, CancellationToken cancel)
     {
         if (_firstPage is not var (request, answer)) return;
         foreach (var warning in await new FieldCheck(client.SearchAsync).RunAsync(query, request, answer, cancel))

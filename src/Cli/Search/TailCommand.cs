@@ -3,8 +3,8 @@ using System.Globalization;
 using Massif.Admin;
 using Massif.Cep;
 using Massif.Client;
-using Massif.Configuration;
 using Massif.Client.Queries;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
 
@@ -47,7 +47,7 @@ internal static class TailCommand
         };
         where.Validators.Add(result =>
         {
-            if (result.Tokens is [{ Value: var text }] && TypedCondition.ErrorIn(text, Advice) is { } error)
+            if (result.Tokens is [{ Value: var text }] && QueryArgument.ErrorIn(text, Advice) is { } error)
                 result.AddError($"--where: {Output.Printable(error)}");
         });
         var command = new Command(
@@ -68,7 +68,7 @@ internal static class TailCommand
             new(parse.GetValue(what) == "alarms" ? TailKind.Alarms : TailKind.Events)
             {
                 From = PlaceOf(parse.GetValue(from)!)!,
-                Where = TypedCondition.Of(parse.GetValue(where), Advice, parse),
+                Where = QueryArgument.Of(parse.GetValue(where), Advice, parse),
             },
             parse.GetValue(json),
             parse.GetValue(count),
@@ -83,7 +83,7 @@ internal static class TailCommand
     private static string? PlaceOf(string text)
     {
         if (TailRequest.IsPlace(text)) return text;
-        return TypedTime.Parse(text, DateTimeOffset.UtcNow) is { } time ? $"{time.UtcDateTime:yyyy-MM-ddTHH:mm:ss}Z" : null;
+        return UserTime.Parse(text, DateTimeOffset.UtcNow) is { } time ? $"{time.UtcDateTime:yyyy-MM-ddTHH:mm:ss}Z" : null;
     }
 
     private static async Task RunAsync(ParseResult parse, TailRequest request, bool json, long? count, CancellationToken cancel)
@@ -118,7 +118,7 @@ internal static class TailCommand
 
         if (tail.Next is { } next)
         {
-            var filter = request.Where is null ? "" : $" --where {TypedCondition.Quote(parse.GetValue<string>("--where")!)}";
+            var filter = request.Where is null ? "" : $" --where {QueryArgument.Quote(parse.GetValue<string>("--where")!)}";
             await error.WriteLineAsync(
                 $"continue with: massif tail {(request.Kind == TailKind.Alarms ? "alarms " : "")}--from {next}{filter}");
         }

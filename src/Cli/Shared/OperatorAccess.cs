@@ -30,7 +30,7 @@ internal static class OperatorAccess
             var text = result.Tokens[0].Value;
             var seconds = int.TryParse(text, NumberStyles.Integer, CultureInfo.InvariantCulture, out var number)
                 ? number
-                : TypedTime.ParseDuration(text)?.TotalSeconds;
+                : UserTime.ParseDuration(text)?.TotalSeconds;
             if (seconds is >= 1 and <= TimeoutSecondsMax) return (int)Math.Ceiling(seconds.Value);
             result.AddError($"--timeout is {text}; allowed: 1 to {TimeoutSecondsMax}.");
             return null;

@@ -15,7 +15,7 @@ internal static class TopicOptions
         CustomParser = result =>
         {
             var text = result.Tokens[0].Value;
-            var duration = TypedTime.ParseDuration(text.All(char.IsAsciiDigit) ? text + "s" : text);
+            var duration = UserTime.ParseDuration(text.All(char.IsAsciiDigit) ? text + "s" : text);
             if (duration?.TotalSeconds is >= 1 and <= TopicRules.KeepSecondsMax and var seconds) return (int)Math.Ceiling(seconds);
             result.AddError($"{name} is {text}; allowed: 1s to 30d.");
             return null;

@@ -23,7 +23,7 @@ public sealed partial class FieldCheck(Func<SearchRequest, CancellationToken, Ta
     /// <param name="answer">The first page of the result.</param>
     /// <param name="cancel">Cancels the check.</param>
     public async Task<IReadOnlyList<string>> RunAsync(
-        TypedQuery query, SearchRequest request, SearchAnswer answer, CancellationToken cancel)
+        UserQuery query, SearchRequest request, SearchAnswer answer, CancellationToken cancel)
     {
         if (answer.Json is not { } result) return [];
         var missed = answer.IsUntyped ? EventFilter.UntypedWarning(request.Where!, !HasMatches(request, result)) : null;
@@ -93,7 +93,7 @@ public sealed partial class FieldCheck(Func<SearchRequest, CancellationToken, Ta
     };
 
     /// <summary>Returns the fields of which the result does not show that they occur.</summary>
-    private static IEnumerable<string> Doubtful(TypedQuery query, SearchRequest request, JsonElement result)
+    private static IEnumerable<string> Doubtful(UserQuery query, SearchRequest request, JsonElement result)
     {
         var shown = request.Kind == SearchKind.Table && query.Plan is { } plan ? ShownFields(plan, result.GetProperty("rows")) : [];
         var hasMatches = shown.Count > 0 || HasMatches(request, result);

@@ -13,19 +13,19 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
     private const string UseQuotes = "Quote it to search for the text without this warning.";
 
     /// <summary>Returns whether a word looks like a stage of another tool, such as <c>| summarize</c>.</summary>
-    public bool IsPipe(TypedWord word) =>
-        word.Role is TypedRole.Text or TypedRole.Value
-        && (word is { Role: TypedRole.Text, Text: ['|', ..] } || PipeCommand().IsMatch(query, word.Index));
+    public bool IsPipe(SearchWord word) =>
+        word.Role is WordRole.Text or WordRole.Value
+        && (word is { Role: WordRole.Text, Text: ['|', ..] } || PipeCommand().IsMatch(query, word.Index));
 
     /// <summary>Returns the hint for a part of a valid query; null if it looks intended.</summary>
-    public QueryHint? For(TypedWord word) => word.Role switch
+    public QueryHint? For(SearchWord word) => word.Role switch
     {
-        TypedRole.Text => ForText(word) ?? ForValue(word),
-        TypedRole.Value => ForValue(word),
-        TypedRole.Field => ForComparison(word),
-        TypedRole.Boost => new($"The boost {word.Text} is ignored, because results are not ranked.", Replace(word, "")),
-        TypedRole.AmbiguousPrefix => new($"'{word.Text}' applies to only one side of OR. Use parentheses: (a OR b) {word.Text}c."),
-        TypedRole.Exclusion when ShortOption().Match(query, word.Index) is { Success: true } option => new(
+        WordRole.Text => ForText(word) ?? ForValue(word),
+        WordRole.Value => ForValue(word),
+        WordRole.Field => ForComparison(word),
+        WordRole.Boost => new($"The boost {word.Text} is ignored, because results are not ranked.", Replace(word, "")),
+        WordRole.AmbiguousPrefix => new($"'{word.Text}' applies to only one side of OR. Use parentheses: (a OR b) {word.Text}c."),
+        WordRole.Exclusion when ShortOption().Match(query, word.Index) is { Success: true } option => new(
             $"'{option.Value}' excludes events that match '{option.Value[1..]}'. To search for the text, write \"{option.Value}\".",
             Replace(option.Index, option.Length, $"\"{option.Value}\"")),
         _ => null,
@@ -39,7 +39,7 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
         select new QueryHint(
             $"A single backslash in quotes is dropped. Did you mean {meant}?", Replace(quoted.Index, quoted.Length, meant));
 
-    private QueryHint? ForValue(TypedWord word)
+    private QueryHint? ForValue(SearchWord word)
     {
         if (word.Text is ['“' or '„', ..])
             return new("Typographic quotes are searched as text. Use \".", query.Replace('“', '"').Replace('”', '"').Replace('„', '"'));
@@ -49,7 +49,7 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
             Replace(word, word.Text[..fuzzy.Index]));
     }
 
-    private QueryHint? ForText(TypedWord word)
+    private QueryHint? ForText(SearchWord word)
     {
         if (Range().IsMatch(query, word.Index))
             return new("A range without a known field is searched as text. Write it as in source.port:[1 TO 1023].");
@@ -82,7 +82,7 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
     }
 
     /// <summary>Returns the hint for a valid comparison whose value is taken literally although it looks like a pattern.</summary>
-    private QueryHint? ForComparison(TypedWord field)
+    private QueryHint? ForComparison(SearchWord field)
     {
         var after = field.Index + field.Text.Length;
         if (Wildcard().Match(query, after) is not { Success: true } wildcard) return null;
@@ -92,7 +92,7 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
     }
 
     /// <summary>Explains why a comparison is invalid; null to keep the parser's error.</summary>
-    public string? ErrorIn(TypedWord field)
+    public string? ErrorIn(SearchWord field)
     {
         var after = field.Index + field.Text.Length;
         var isKnown = FieldNames.TryParse(FieldSyntax.Unquote(field.Text), out var known);
@@ -126,7 +126,7 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
         if (field is not { } meant) return new($"{problem} {UseQuotes}");
         if (FieldNames.KindOf(meant) == FieldKind.Time) return new($"{problem} {advice.TimeRange}");
         var comparison = Comparison(meant, value);
-        return TypedSearch.TryRead(comparison, out _, out _)
+        return UserSearch.TryRead(comparison, out _, out _)
             ? new($"{problem} Did you mean {comparison}?", Replace(pair.Index, pair.Length, comparison))
             : new($"{problem} Did you mean the field {FieldNames.NameOf(meant)}?");
     }
@@ -150,9 +150,9 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
     private string TimeAdvice() => QueryTimeRange.In(query) is { } range && advice.ForRange is { } exact ? exact(range) : advice.TimeRange;
 
     // As in "pam_unix(sshd:auth)".
-    private bool IsInCall(TypedWord word) => word.Index > 1 && query[word.Index - 1] == '(' && char.IsLower(query[word.Index - 2]);
+    private bool IsInCall(SearchWord word) => word.Index > 1 && query[word.Index - 1] == '(' && char.IsLower(query[word.Index - 2]);
 
-    private string Replace(TypedWord word, string text) => Replace(word.Index, word.Text.Length, text);
+    private string Replace(SearchWord word, string text) => Replace(word.Index, word.Text.Length, text);
 
     private string Replace(int index, int length, string text) => query[..index] + text + query[(index + length)..];
 

@@ -6,7 +6,7 @@ namespace Massif.Client.Queries;
 
 /// <summary>The time range that a query tries to select with <c>@timestamp</c>.</summary>
 /// <remarks>It is only suggested, because the range of a search applies to the time of receipt, which can differ.</remarks>
-/// <param name="Since">The start, in a form that <see cref="TypedTime"/> accepts; null if there is none.</param>
+/// <param name="Since">The start, in a form that <see cref="UserTime"/> accepts; null if there is none.</param>
 /// <param name="Until">The end; null if there is none.</param>
 /// <param name="Rest">The query without its comparisons of times.</param>
 public sealed record QueryTimeRange(string? Since, string? Until, string Rest)
@@ -31,7 +31,7 @@ public sealed record QueryTimeRange(string? Since, string? Until, string Rest)
         if (Alternative.IsMatch(outer) || clauses.Any(clause => outer[clause.Index] == '_')) return null;
         var (since, until) = (Bounds("since", "open", ">", "{"), Bounds("until", "close", "<=", "]"));
         if (since.Count > 1 || until.Count > 1 || since.Count + until.Count == 0) return null;
-        if (since.Concat(until).Any(time => TypedTime.Parse(time, TimeProvider.System.GetUtcNow()) is null)) return null;
+        if (since.Concat(until).Any(time => UserTime.Parse(time, TimeProvider.System.GetUtcNow()) is null)) return null;
         return new(since.FirstOrDefault(), until.FirstOrDefault(), LeadingAnd.Replace(Clause.Replace(query, ""), "").Trim());
 
         List<string> Bounds(string name, string side, params string[] afterDay) => [.. clauses

@@ -3,8 +3,8 @@ namespace Massif.Events;
 /// <summary>The encodings of a batch that all cores of a domain accept.</summary>
 /// <param name="AllowsColumns">Whether the columnar encoding is valid, which cores of release 0.1.0 cannot read.</param>
 /// <param name="HasStrictFrames">Whether Massif's own check decides which zstd frames are valid, and not the library.</param>
-/// <param name="AllowsTypes">Whether typed columns are valid, which cores of release 0.2.0 cannot read.</param>
-public readonly record struct BatchFormat(bool AllowsColumns, bool HasStrictFrames = false, bool AllowsTypes = false)
+/// <param name="AllowsShapes">Whether shaped columns are valid, which cores of release 0.2.0 cannot read.</param>
+public readonly record struct BatchFormat(bool AllowsColumns, bool HasStrictFrames = false, bool AllowsShapes = false)
 {
     /// <summary>Returns whether packed bytes must not be decompressed. This reads all of them, so the total order asks once.</summary>
     public bool Rejects(ReadOnlySpan<byte> packed, int unpackedLength) =>
@@ -13,5 +13,5 @@ public readonly record struct BatchFormat(bool AllowsColumns, bool HasStrictFram
     /// <summary>Returns packed bytes as replicated code may read them: empty, and so unreadable, in any other encoding.</summary>
     public ReadOnlyMemory<byte> Readable(ReadOnlyMemory<byte> packed, int unpackedLength) =>
         PackedBatch.IsColumnar(packed.Span, unpackedLength)
-        && !(PackedBatch.IsTyped(packed.Span, unpackedLength) ? AllowsTypes : AllowsColumns) ? default : packed;
+        && !(PackedBatch.IsShaped(packed.Span, unpackedLength) ? AllowsShapes : AllowsColumns) ? default : packed;
 }

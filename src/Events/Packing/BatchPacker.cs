@@ -1,5 +1,5 @@
 using Massif.Events.Columns;
-using Massif.Events.Typed;
+using Massif.Events.Shaped;
 
 namespace Massif.Events;
 
@@ -16,17 +16,17 @@ public sealed class BatchPacker
 
     private byte[] _packed = [];
     private ColumnEncoder? _columns;
-    private TypedEncoder? _typed;
+    private ShapedEncoder? _shaped;
 
     /// <summary>Returns the packed bytes, never more than the batch has. They are valid until the next call.</summary>
     /// <param name="batch">A valid batch in its binary form.</param>
     /// <param name="allowsColumns">Whether the domain is at feature level 2 or above.</param>
     /// <param name="wasHeld">Whether the stream is quiet, so that there is time to try both encodings on a small batch.</param>
-    /// <param name="allowsTypes">Whether the domain has segments, so that columns are typed.</param>
-    public ReadOnlySpan<byte> Pack(ReadOnlySpan<byte> batch, bool allowsColumns, bool wasHeld = false, bool allowsTypes = false)
+    /// <param name="allowsShapes">Whether the domain has segments, so that columns are shaped.</param>
+    public ReadOnlySpan<byte> Pack(ReadOnlySpan<byte> batch, bool allowsColumns, bool wasHeld = false, bool allowsShapes = false)
     {
         if (allowsColumns && BatchReader.TryOpenStart(batch, out var events) && events.Count >= (wasHeld ? HeldEventsMin : ColumnEventsMin)
-            && PackColumns(batch, events, allowsTypes) is [_, ..] encoded
+            && PackColumns(batch, events, allowsShapes) is [_, ..] encoded
             && encoded.Length < (events.Count < ColumnEventsMin ? PackRows(batch).Length : batch.Length))
         {
             return encoded;
@@ -35,9 +35,9 @@ public sealed class BatchPacker
         return PackRows(batch);
     }
 
-    private ReadOnlySpan<byte> PackColumns(ReadOnlySpan<byte> batch, BatchReader events, bool allowsTypes)
+    private ReadOnlySpan<byte> PackColumns(ReadOnlySpan<byte> batch, BatchReader events, bool allowsShapes)
     {
-        if (allowsTypes) return (_typed ??= new()).TryAdd(batch, events) ? _typed.Pack() : [];
+        if (allowsShapes) return (_shaped ??= new()).TryAdd(batch, events) ? _shaped.Pack() : [];
         return (_columns ??= new(Level)).TryAdd(batch, events) ? _columns.Encode().Span : [];
     }
 

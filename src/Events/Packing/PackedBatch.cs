@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using K4os.Compression.LZ4;
 using Massif.Events.Columns;
-using Massif.Events.Typed;
+using Massif.Events.Shaped;
 using Massif.Events.Zstandard;
 
 namespace Massif.Events;
@@ -31,13 +31,14 @@ public readonly record struct PackedBatch(ReadOnlyMemory<byte> Bytes, int Unpack
         return batch.Length;
     }
 
-    /// <summary>Returns whether packed bytes claim a columnar encoding, typed or not.</summary>
+    /// <summary>Returns whether packed bytes claim a columnar encoding, shaped or not.</summary>
     public static bool IsColumnar(ReadOnlySpan<byte> packed, int unpackedLength) =>
-        packed.Length < unpackedLength && packed.Length >= ColumnFormat.HeadBytes && packed[0] is ColumnFormat.Marker or TypedFormat.Marker;
+        packed.Length < unpackedLength && packed.Length >= ColumnFormat.HeadBytes
+        && packed[0] is ColumnFormat.Marker or ShapedFormat.Marker;
 
-    /// <summary>Returns whether packed bytes claim typed columns. If those unpack at all, every event is valid.</summary>
-    public static bool IsTyped(ReadOnlySpan<byte> packed, int unpackedLength) =>
-        IsColumnar(packed, unpackedLength) && packed[0] == TypedFormat.Marker;
+    /// <summary>Returns whether packed bytes claim shaped columns. If those unpack at all, every event is valid.</summary>
+    public static bool IsShaped(ReadOnlySpan<byte> packed, int unpackedLength) =>
+        IsColumnar(packed, unpackedLength) && packed[0] == ShapedFormat.Marker;
 
     /// <summary>Returns whether packed bytes have a zstd frame that is not certain to decode alike in every version of zstd.</summary>
     internal static bool HasInvalidFrame(ReadOnlySpan<byte> packed, int unpackedLength)
@@ -101,7 +102,7 @@ public sealed class BatchUnpacker
     public ReadOnlySpan<byte> Unpack(ReadOnlySpan<byte> packed, int unpackedLength)
     {
         if (packed.Length == unpackedLength) return packed;
-        if (PackedBatch.IsTyped(packed, unpackedLength))
+        if (PackedBatch.IsShaped(packed, unpackedLength))
             return (_table ??= new()).TryLoad(packed, unpackedLength) ? _table.ReadBatch(0) : default;
         if (PackedBatch.IsColumnar(packed, unpackedLength))
             return (_columns ??= new()).TryLoadBatch(packed, unpackedLength) ? _columns.ReadBatch(0) : default;

@@ -26,9 +26,9 @@ public enum NoteKeyType
 public sealed record NoteKey(string Name, NoteKeyType Type, PublicKey Key)
 {
     /// <summary>Gets the key ID that precedes its signatures.</summary>
-    public uint Id => BinaryPrimitives.ReadUInt32BigEndian(SHA256.HashData([.. Encoding.UTF8.GetBytes(Name + "\n"), .. Typed]));
+    public uint Id => BinaryPrimitives.ReadUInt32BigEndian(SHA256.HashData([.. Encoding.UTF8.GetBytes(Name + "\n"), .. Encoded]));
 
-    private byte[] Typed => [(byte)Type, .. Key.Export(KeyBlobFormat.RawPublicKey)];
+    private byte[] Encoded => [(byte)Type, .. Key.Export(KeyBlobFormat.RawPublicKey)];
 
     private int TimeLength => Type == NoteKeyType.Cosigner ? sizeof(long) : 0;
 
@@ -69,7 +69,7 @@ public sealed record NoteKey(string Name, NoteKeyType Type, PublicKey Key)
         && SignatureAlgorithm.Ed25519.Verify(Key, MessageOf(text, signature.Value.Span[..TimeLength]), signature.Value.Span[TimeLength..]);
 
     /// <summary>Returns the verifier key.</summary>
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Name}+{Id:x8}+{Convert.ToBase64String(Typed)}");
+    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Name}+{Id:x8}+{Convert.ToBase64String(Encoded)}");
 
     private static byte[] MessageOf(string text, ReadOnlySpan<byte> stamp) => Encoding.UTF8.GetBytes(
         stamp.IsEmpty ? text : FormattableString.Invariant($"cosignature/v1\ntime {BinaryPrimitives.ReadUInt64BigEndian(stamp)}\n{text}"));

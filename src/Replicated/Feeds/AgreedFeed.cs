@@ -130,7 +130,7 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
         if (Ledger is null) return;
         _batch.ResetWrittenCount();
         _batch.Write(_unpacker.Unpack(payload.Span, header.UnpackedLength));
-        var isValid = PackedBatch.IsTyped(payload.Span, header.UnpackedLength)
+        var isValid = PackedBatch.IsShaped(payload.Span, header.UnpackedLength)
             ? _batch.WrittenCount > 0
             : BatchReader.TryOpen(_batch.WrittenSpan, out _, out _);
         Ledger.Add(Position, head, new(_batch.WrittenMemory, default) { IsValidated = isValid });

@@ -12,15 +12,15 @@ internal static class Condition
     /// <summary>Returns the condition to send to the cores, null for all events, and the first error, if any.</summary>
     public static (string? Where, string? Error) Read(string? typed)
     {
-        var query = TypedQuery.Parse(typed, Advice);
+        var query = UserQuery.Parse(typed, Advice);
         return (query.Condition, query.Error);
     }
 
     /// <summary>Parses a query.</summary>
-    public static TypedQuery Parse(string? typed) => TypedQuery.Parse(typed, Advice);
+    public static UserQuery Parse(string? typed) => UserQuery.Parse(typed, Advice);
 
     /// <summary>Parses a query that may have stages.</summary>
-    public static TypedQuery ParseWithStages(string? typed) => TypedQuery.Parse(typed, Advice with { Statistics = null });
+    public static UserQuery ParseWithStages(string? typed) => UserQuery.Parse(typed, Advice with { Statistics = null });
 
     /// <summary>Returns the warnings for a valid query.</summary>
     public static IReadOnlyList<QueryHint> HintsFor(string? typed) => ParseWithStages(typed).Hints;

@@ -32,17 +32,17 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
     public static SearchSpan Read(string? since, string? until, string? range, DateTimeOffset now)
     {
         var length = LengthOf(range) ?? DefaultLength;
-        var to = TypedTime.Parse(until, now) is { } end ? Within(end, Earliest.AddSeconds(1)) : now;
-        var from = TypedTime.Parse(since, now) is { } begin ? Within(begin, Earliest) : Before(to, length);
+        var to = UserTime.Parse(until, now) is { } end ? Within(end, Earliest.AddSeconds(1)) : now;
+        var from = UserTime.Parse(since, now) is { } begin ? Within(begin, Earliest) : Before(to, length);
         return from < to ? new(from, to) : new(Before(to, length), to);
     }
 
     /// <summary>Returns why the URL parameters are not a time range; null if they are valid.</summary>
     public static string? ErrorIn(string? since, string? until, string? range, DateTimeOffset now)
     {
-        var (from, to) = (TypedTime.Parse(since, now), string.IsNullOrEmpty(until) ? now : TypedTime.Parse(until, now));
-        if (from is null && !string.IsNullOrEmpty(since)) return $"'{since}' is not a valid start time. Examples: {TypedTime.Examples}.";
-        if (to is not { } end) return $"'{until}' is not a valid end time. Examples: {TypedTime.Examples}.";
+        var (from, to) = (UserTime.Parse(since, now), string.IsNullOrEmpty(until) ? now : UserTime.Parse(until, now));
+        if (from is null && !string.IsNullOrEmpty(since)) return $"'{since}' is not a valid start time. Examples: {UserTime.Examples}.";
+        if (to is not { } end) return $"'{until}' is not a valid end time. Examples: {UserTime.Examples}.";
         if (end <= Earliest || from >= Latest) return $"The range must be between the years {Earliest.Year} and {Latest.Year}.";
         if (from is { } start)
             return start < end ? null : $"The start ({Text.Utc(start)}) must be before the end ({Text.Utc(end)}).";
@@ -82,7 +82,7 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
     internal string In(UserZone zone) => $"{zone.DateClock(Since)} to {zone.DateClock(Until)} {zone.Name}";
 
     /// <summary>Parses a positive duration; null for any other text.</summary>
-    internal static TimeSpan? LengthOf(string? range) => TypedTime.ParseDuration(range ?? "") is { Ticks: > 0 } length ? length : null;
+    internal static TimeSpan? LengthOf(string? range) => UserTime.ParseDuration(range ?? "") is { Ticks: > 0 } length ? length : null;
 
     private static DateTimeOffset Before(DateTimeOffset time, TimeSpan length) => time - Earliest > length ? time - length : Earliest;
 

@@ -48,14 +48,14 @@ internal sealed partial class UserZone
     public string? ToUrl(string? typed, DateTimeOffset now)
     {
         if (_zone is null || typed is null || !CalendarTime().IsMatch(typed) || ZoneSuffix().IsMatch(typed)) return typed;
-        return TypedTime.Parse(typed, now + _zone.GetUtcOffset(now)) is { Year: > 1 and < 9999 } local
+        return UserTime.Parse(typed, now + _zone.GetUtcOffset(now)) is { Year: > 1 and < 9999 } local
             ? (local - _zone.GetUtcOffset(local.DateTime)).ToString("yyyy-MM-ddTHH:mm:ss.FFFFFFFZ", CultureInfo.InvariantCulture)
             : typed;
     }
 
     /// <summary>Returns a time of a URL as the user would type it. In the hour that occurs twice, it includes the offset.</summary>
     public string FromUrl(string text, DateTimeOffset now) =>
-        (_zone is null ? text.EndsWith('Z') : CalendarTime().IsMatch(text)) && TypedTime.Parse(text, now) is { } time
+        (_zone is null ? text.EndsWith('Z') : CalendarTime().IsMatch(text)) && UserTime.Parse(text, now) is { } time
             ? Format(time, $"yyyy-MM-dd HH:mm:ss.FFFFFFF{(_zone?.IsAmbiguousTime(time) == true ? " zzz" : "")}")
             : text;
 

@@ -44,11 +44,11 @@ internal sealed record QueryParameters(string Query, DateTimeOffset? Since, Date
         DateTimeOffset? Time(string name) => given.GetValueOrDefault(name) switch
         {
             null => null,
-            // Milliseconds before September 2001, which TypedTime does not accept.
+            // Milliseconds before September 2001, which UserTime does not accept.
             ("0" or { Length: 11 or 12 }) and var text when text.All(char.IsAsciiDigit) =>
                 DateTimeOffset.FromUnixTimeMilliseconds(long.Parse(text, CultureInfo.InvariantCulture)),
-            var text => TypedTime.Parse(text, now)
-                ?? throw BadRequest($"{name}: '{text}' is not a time. Examples: {TypedTime.Examples} or milliseconds."),
+            var text => UserTime.Parse(text, now)
+                ?? throw BadRequest($"{name}: '{text}' is not a time. Examples: {UserTime.Examples} or milliseconds."),
         };
     }
 

@@ -30,7 +30,7 @@ internal sealed class QueryRun(VotingClient client, QueryToken token, QueryParam
     /// <exception cref="QueryException">There is no result that the caller accepts.</exception>
     public async Task<QueryResult> RunAsync(CancellationToken cancel)
     {
-        var query = TypedQuery.Parse(parameters.Query, Advice);
+        var query = UserQuery.Parse(parameters.Query, Advice);
         if (query.StrictError is { } error) throw QueryException.BadRequest($"query: {error}");
         var request = new SearchRequest
         {

@@ -39,7 +39,7 @@ public sealed class OracleTests
     private static int Check(OracleEvents events, OracleQuery query)
     {
         var condition = default(string);
-        if (query.Filter is not null) Assert.True(TypedSearch.TryRead(query.Filter, out condition, out var error), $"{error}");
+        if (query.Filter is not null) Assert.True(UserSearch.TryRead(query.Filter, out condition, out var error), $"{error}");
         var plan = StagePlan.Parse(query.Stages, new(TestArchive.Received));
         var answer = events.Plain.Ask(Question(events.Plain));
         var rows = RowsOf(JsonElement.Parse(answer));

@@ -37,8 +37,8 @@ public sealed class LuceneSyntaxTests
     [InlineData("user.name:a -source.ip listed_in any", "user.name == a and not source.ip listed_in any")]
     public void A_form_means_the_same_as_its_plain_spelling(string typed, string plain)
     {
-        Assert.True(TypedSearch.TryRead(typed, out var actual, out var error), error);
-        Assert.True(TypedSearch.TryRead(plain, out var expected, out error), error);
+        Assert.True(UserSearch.TryRead(typed, out var actual, out var error), error);
+        Assert.True(UserSearch.TryRead(plain, out var expected, out error), error);
         Assert.Equal(expected, actual);
     }
 
@@ -53,7 +53,7 @@ public sealed class LuceneSyntaxTests
     [InlineData("a AND OR b", "column 7: OR needs a term before it")]
     public void An_unsupported_form_is_an_error_at_its_column(string typed, string expected)
     {
-        Assert.False(TypedSearch.TryRead(typed, out _, out var error));
+        Assert.False(UserSearch.TryRead(typed, out _, out var error));
         Assert.StartsWith(expected, error, StringComparison.Ordinal);
     }
 }

@@ -54,7 +54,7 @@ public sealed class TypedFieldTests
     public void Searches_rules_and_outlines_agree(string where, string match, string other, string label = "v")
     {
         IndicatorList list = new("bad", IndicatorSet.Empty.With([IndicatorSetTests.Entry("198.51.100.7")]));
-        Assert.True(TypedSearch.TryRead(where, out var condition, out var error), error);
+        Assert.True(UserSearch.TryRead(where, out var condition, out var error), error);
         Assert.True(EventFilter.TryParseSearch(condition, out var filter, out error), error);
         var rules = RuleSet.Of(TestBatches.Rule(1) with { Where = where }).With([list]);
         foreach (var value in new[] { match, other })

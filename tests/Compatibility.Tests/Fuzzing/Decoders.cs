@@ -167,10 +167,10 @@ internal static class Decoders
             OfText(text => Evaluate(EventFilter.TryParse(text, out var filter, out _) ? filter : null)),
             OfText(text => Evaluate(EventFilter.TryParse(text, out var untyped, out _, isTyped: false) ? untyped : null)),
             OfText(text => Evaluate(
-                TypedSearch.TryRead(text, out var condition, out _) && EventFilter.TryParseSearch(condition, out var filter, out _)
+                UserSearch.TryRead(text, out var condition, out _) && EventFilter.TryParseSearch(condition, out var filter, out _)
                     ? filter
                     : null)),
-            OfText(text => TypedSearch.WordsOf(text)),
+            OfText(text => UserSearch.WordsOf(text)),
         ];
     }
 

@@ -89,7 +89,7 @@ internal static class Seeds
         Assert.True(BatchReader.TryOpen(batch, out var events, out _) && encoder.TryAdd(batch, events));
         return new PackedBatch(encoder.Encode(), batch.Length);
     }).Concat(new[] { Batch(128), Batch(150) }.Select(batch =>
-        new PackedBatch(new BatchPacker().Pack(batch, allowsColumns: true, allowsTypes: true).ToArray(), batch.Length)));
+        new PackedBatch(new BatchPacker().Pack(batch, allowsColumns: true, allowsShapes: true).ToArray(), batch.Length)));
 
     /// <summary>Stores all sections without zstd, so that mutations reach the code behind it.</summary>
     private static PackedBatch Uncompressed(PackedBatch batch)

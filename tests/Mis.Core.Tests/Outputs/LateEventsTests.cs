@@ -52,7 +52,7 @@ public sealed class LateEventsTests
     public void Only_searches_know_the_field()
     {
         var name = FieldNames.NameOf(EventField.Late);
-        Assert.True(TypedSearch.TryRead($"sshd {name}:5", out var condition, out _));
+        Assert.True(UserSearch.TryRead($"sshd {name}:5", out var condition, out _));
         Assert.EndsWith($"{name} == 5", condition, StringComparison.Ordinal);
         Assert.True(EventFilter.TryParseSearch(condition, out _, out _));
         Assert.False(EventFilter.TryParse(condition, out _, out _));

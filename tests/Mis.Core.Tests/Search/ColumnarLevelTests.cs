@@ -22,7 +22,7 @@ public sealed class ColumnarLevelTests
         var feed = new Feed(new MemoryDisk(), 64 * 1024 * 1024);
         var state = new ReplicatedState(test.At(level), RuleSet.Of(FakeReplica.Rule), feed, new());
         var batch = FakeReplica.Logins(1, 200);
-        var payload = new BatchPacker().Pack(batch, allowsColumns: true, allowsTypes: isTyped).ToArray();
+        var payload = new BatchPacker().Pack(batch, allowsColumns: true, allowsShapes: isTyped).ToArray();
         var instance = new InstanceId(1, new(4, StreamClass.Bulk), 7, 1);
         foreach (var application in state.Applications) application.BeginCut(1_000_000_000_000);
         foreach (var application in state.Applications)

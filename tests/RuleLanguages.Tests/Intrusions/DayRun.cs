@@ -84,7 +84,7 @@ internal sealed class DayRun
     private void Cut()
     {
         var batch = _batch.Build().ToArray();
-        var payload = _packer.Pack(batch, allowsColumns: true, allowsTypes: true).ToArray();
+        var payload = _packer.Pack(batch, allowsColumns: true, allowsShapes: true).ToArray();
         var instance = new InstanceId(1, new(4, StreamClass.Bulk), 7, _seq++);
         foreach (var application in _state.Applications) application.BeginCut(_now);
         foreach (var application in _state.Applications)

@@ -129,7 +129,7 @@ public sealed class RuleWarningTests
         const string Where = "message matches \"port [[:digit:]]{5}\"";
         const string Advice = "POSIX classes are not supported. Write [0-9] instead of [[:digit:]].";
         Assert.Equal([Advice], Warnings(Where, "threshold: 1"));
-        Assert.Contains(Advice, Client.Queries.TypedQuery.Parse(Where, new("", null)).HintsIfEmpty);
+        Assert.Contains(Advice, Client.Queries.UserQuery.Parse(Where, new("", null)).HintsIfEmpty);
     }
 
     [Fact]

@@ -36,7 +36,7 @@ public sealed class SearchRuleTests
     [InlineData("| stats sum(`a: #'b?`) as s by `a: #'b?` | where s > 16")]
     public void The_rule_raises_alarms_for_the_groups_of_the_search(string typed)
     {
-        var query = TypedQuery.Parse(typed, new("", null));
+        var query = UserQuery.Parse(typed, new("", null));
         var (alarms, batch) = (new HashSet<string>(), new BatchBuilder());
         var rule = new RuleRun(RulesOf(typed), alarm => alarms.Add(string.Join(' ', alarm.Key.Select(key => key.Value))), probes: false);
         foreach (var draft in Drafts())
@@ -122,7 +122,7 @@ public sealed class SearchRuleTests
         }
     }
 
-    private static HashSet<string> Search(TypedQuery query, BatchBuilder batch)
+    private static HashSet<string> Search(UserQuery query, BatchBuilder batch)
     {
         var (run, count, output) = (new StageRun(query.Plan!, 1_000, null, _ => { }), batch.Count, new ArrayBufferWriter<byte>());
         Assert.True(EventFilter.TryParseSearch(query.Condition ?? "*", out var filter, out _));

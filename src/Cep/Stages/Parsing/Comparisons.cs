@@ -19,7 +19,7 @@ internal static class Comparisons
         "like" => Like(left, IsSqlPattern(right.FixedText()) ? WildcardsOf(right.FixedText()) : right.FixedText()),
         "matches" => Matches(left, new(right, scope)),
         "listed_in" => Listed(left, IndicatorFinder(right.FixedText(), right.At, scope)),
-        ":" when TypedTerms.IsFullText(left.Field ?? "") => Like(left, $"*{right.FixedText()}*"),
+        ":" when SearchTerms.IsFullText(left.Field ?? "") => Like(left, $"*{right.FixedText()}*"),
         ":" when right.FixedText().AsSpan().ContainsAny('*', '?') => Like(left, right.FixedText()),
         _ => Equal(left, right, scope),
     };
@@ -61,7 +61,7 @@ internal static class Comparisons
         if (FieldNames.TryParse(name, out var field) && FieldNames.KindOf(field) == FieldKind.Word && scope.IsOfEvent(name))
         {
             var (words, token) = (FieldTests.WordsOf(field), new Token(TokenKind.Word, written, right.At + 1));
-            var word = TypedTerms.Literal(new(FieldKind.Word, IsLabel: false, words), token);
+            var word = SearchTerms.Literal(new(FieldKind.Word, IsLabel: false, words), token);
             written = words[TokenValues.Word(token with { Text = word }, name, words)];
         }
 

@@ -94,10 +94,10 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
     // In a filter, a backslash escapes every character, and message=x matches any part of the message.
     internal static EventFilter? FilterOf(string text, StageScope scope) =>
         scope.HasEvents && !text.Contains('\\', StringComparison.Ordinal)
-        && TypedSearch.WordsOf(text) is [_, ..] words && words.All(word => word.Role != TypedRole.Text)
-        && TypedSearch.TryRead(text, out var condition, out _) && EventFilter.TryParseSearch(condition, out var filter, out _)
+        && UserSearch.WordsOf(text) is [_, ..] words && words.All(word => word.Role != WordRole.Text)
+        && UserSearch.TryRead(text, out var condition, out _) && EventFilter.TryParseSearch(condition, out var filter, out _)
         && filter.Fields.All(name => scope.FindColumn(name) is null && scope.IsUnchanged(name))
-        && !(filter.Fields.Any(TypedTerms.IsFullText) && text.Contains('=', StringComparison.Ordinal))
+        && !(filter.Fields.Any(SearchTerms.IsFullText) && text.Contains('=', StringComparison.Ordinal))
             ? filter
             : null;
 

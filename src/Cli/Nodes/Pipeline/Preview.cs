@@ -100,7 +100,7 @@ internal sealed class PackedSize
     {
         if (_batch.Count == 0) return;
         _bytes += _batch.Bytes;
-        _packedBytes += _packer.Pack(_batch.Build(), allowsColumns: true, allowsTypes: true).Length;
+        _packedBytes += _packer.Pack(_batch.Build(), allowsColumns: true, allowsShapes: true).Length;
         _batch.Reset();
     }
 }

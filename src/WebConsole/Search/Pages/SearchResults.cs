@@ -8,7 +8,7 @@ using Massif.WebConsole.Access;
 namespace Massif.WebConsole.Search.Pages;
 
 /// <summary>One search and what has arrived of its results. Each search has its own, so a late response cannot mix into the next.</summary>
-internal sealed class SearchResults(UserClient client, TypedQuery query, SearchSpan span, EventLayout layout, bool hidesOwn = false)
+internal sealed class SearchResults(UserClient client, UserQuery query, SearchSpan span, EventLayout layout, bool hidesOwn = false)
     : IDisposable
 {
     /// <summary>The most events that the page shows.</summary>

@@ -26,7 +26,7 @@ internal sealed partial class Scenario
         var builder = new BatchBuilder();
         foreach (var draft in events) Expect(builder.TryAdd(draft), "an event to fit into its batch");
         var batch = builder.Build();
-        var packed = new BatchPacker().Pack(batch, Domain.Has(Feature.ColumnarBatches), allowsTypes: Domain.Has(Feature.Segments));
+        var packed = new BatchPacker().Pack(batch, Domain.Has(Feature.ColumnarBatches), allowsShapes: Domain.Has(Feature.Segments));
         Payload([.. packed], batch.Length, edge, streamClass, age);
     }
 

@@ -1,0 +1,91 @@
+using System.Globalization;
+using Massif.Cep;
+using Massif.Cep.Stages;
+
+namespace Massif.Client.Queries;
+
+/// <summary>A warning that part of a query probably does not mean what its author intended.</summary>
+/// <param name="Message">The problem and its remedy, in complete sentences.</param>
+/// <param name="Corrected">The whole query with this part corrected; null if there is no single correction.</param>
+public sealed record QueryHint(string Message, string? Corrected = null);
+
+/// <summary>How the calling command or page offers what the query language lacks.</summary>
+/// <param name="TimeRange">A sentence on how to select a time range.</param>
+/// <param name="Statistics">A sentence on how to aggregate where stages are not accepted; null where they are.</param>
+/// <param name="ForRange">Returns a sentence on how to select one particular range; null to use the general one.</param>
+public sealed record QueryAdvice(string TimeRange, string? Statistics, Func<QueryTimeRange, string>? ForRange = null);
+
+/// <summary>A query as a user typed it, checked for errors and for syntax of other search tools.</summary>
+/// <param name="Condition">The condition to send to the cores; null for all events, or if there is an error.</param>
+/// <param name="Error">The first error, with its column; null if the query is valid.</param>
+/// <param name="Hints">Warnings about a valid query. They never change the condition.</param>
+public sealed record UserQuery(string? Condition, string? Error, IReadOnlyList<QueryHint> Hints)
+{
+    private const int MaxHints = 5;
+
+    /// <summary>Gets explanations of ambiguous terms, to show if the query finds nothing.</summary>
+    public IReadOnlyList<string> HintsIfEmpty { get; private init; } = [];
+
+    /// <summary>Gets the time range that an invalid query tries to select; null if there is none.</summary>
+    public QueryTimeRange? TimeRange { get; private init; }
+
+    /// <summary>Gets the filter as it was typed, without the stages.</summary>
+    public string Filter { get; private init; } = "";
+
+    /// <summary>Gets the fields that the filter names.</summary>
+    public IReadOnlyList<string> FilterFields { get; private init; } = [];
+
+    /// <summary>Gets the error, or else one for a <c>|</c> without a stage, which only released commands may search as text.</summary>
+    public string? StrictError { get => Error ?? field; private init; }
+
+    /// <summary>Gets the stages, whose text is for <see cref="SearchRequest.Stages"/>; null if there are none.</summary>
+    public StagePlan? Plan { get; private init; }
+
+    /// <summary>Parses a query; null or blank selects all events.</summary>
+    public static UserQuery Parse(string? typed, QueryAdvice advice)
+    {
+        typed ??= "";
+        var pipe = StageSyntax.IndexOfStages(typed);
+        if (pipe < 0) return ParseFilter(typed, advice) with { Filter = typed };
+        if (advice.Statistics is { } instead) return Invalid(new(pipe, "|", WordRole.Text), $"stages are not accepted here. {instead}");
+        var query = ParseFilter(typed[..pipe], advice) with { Filter = typed[..pipe].TrimEnd() };
+        if (query.Error is not null) return query with { TimeRange = null }; // Moving the range out of the filter would drop the stages.
+        if (query.StrictError is { } mistyped) return new(null, mistyped, []);
+        if (!StagePlan.TryParse(typed, new(), out var plan, out var error, pipe)) return new(null, $"{error.TrimEnd('.')}.", []);
+        var hints = query.Hints.Select(hint => hint.Corrected is null ? hint : hint with { Corrected = hint.Corrected + plan.Text });
+        return query with { Plan = plan, Hints = [.. hints] };
+    }
+
+    private static UserQuery ParseFilter(string typed, QueryAdvice advice)
+    {
+        var stages = advice.Statistics ?? $"The stages are {string.Join(", ", StageSyntax.Stages)}.";
+        if (string.IsNullOrWhiteSpace(typed)) return new(null, null, []);
+        var (words, hints) = (UserSearch.WordsOf(typed), new QueryHints(typed, advice));
+        var pipe = words.FirstOrDefault(hints.IsPipe);
+        var noStage = pipe is null ? null : Invalid(pipe, $"no stage follows '|'. {stages}");
+        words = [.. words.TakeWhile(word => word != pipe)];
+        if (UserSearch.TryRead(typed, out var condition, out var error))
+        {
+            var found = words.Select(hints.For).OfType<QueryHint>().Concat(hints.ForQuotes());
+            if (pipe is not null) found = found.Append(new($"No stage follows '|', so it is searched as text. {stages}"));
+            var ifEmpty = EmptyResultHints.For(typed, words.Where(word => hints.For(word) is null));
+            return new(condition, null, [.. found.Take(MaxHints)])
+            {
+                HintsIfEmpty = [.. ifEmpty.Distinct().Take(MaxHints)],
+                StrictError = noStage?.Error,
+                FilterFields = [.. words.Where(word => word.Role == WordRole.Field).Select(word => FieldSyntax.Unquote(word.Text))],
+            };
+        }
+
+        // The parser sees only the translated condition, so its error can name a token that the user never typed.
+        foreach (var word in words.Where(word => word.Role == WordRole.Field))
+        {
+            if (hints.ErrorIn(word) is { } better) return Invalid(word, better) with { TimeRange = QueryTimeRange.In(typed) };
+        }
+
+        return noStage ?? new(null, $"{error.TrimEnd('.')}.", []);
+    }
+
+    private static UserQuery Invalid(SearchWord word, string error) =>
+        new(null, string.Create(CultureInfo.InvariantCulture, $"column {word.Index + 1}: {error}"), []);
+}

@@ -1,0 +1,165 @@
+namespace Massif.Events.Shaped;
+
+/// <summary>A condition that runs on the columns of a shape. Immutable.</summary>
+/// <remarks>
+/// <see cref="Of"/> is right for any test. The other methods state what is known about a test, which lets most shapes answer from bounds,
+/// stems or a comparison of vectors instead.
+/// </remarks>
+public sealed class ColumnFilter
+{
+    private const int AlternativesMax = 16; // With more, one pass over the distinct values is faster.
+
+    private readonly Action<ShapeRows, RowSet> _narrow;
+
+    private ColumnFilter(FieldSet reads, Action<ShapeRows, RowSet> narrow) => (Reads, _narrow) = (reads, narrow);
+
+    /// <summary>Gets the fields that it reads.</summary>
+    public FieldSet Reads { get; }
+
+    /// <summary>Returns the filter for a test that reads only some fields.</summary>
+    public static ColumnFilter Of(FieldSet reads, EventTest test) => new(reads, (shape, rows) => shape.Keep(rows, reads, test));
+
+    /// <summary>Returns the filter for a test that reads only the header, without the error of the time.</summary>
+    public static ColumnFilter OfHeader(EventTest test) => new(FieldSet.None, (shape, rows) =>
+    {
+        if (!test(shape.Template.Header)) rows.Clear();
+    });
+
+    /// <summary>Returns the filter for rows that pass all of some.</summary>
+    public static ColumnFilter All(ColumnFilter[] parts) => new(FieldSet.Union(parts.Select(part => part.Reads)), (shape, rows) =>
+    {
+        foreach (var part in parts) part.Narrow(shape, rows);
+    });
+
+    /// <summary>Returns the filter for rows that pass any of some.</summary>
+    public static ColumnFilter Any(ColumnFilter[] parts) =>
+        new(FieldSet.Union(parts.Select(part =>
+            part.Reads)), (shape, rows) => rows.KeepAny(parts, (part, some) => part.Narrow(shape, some)));
+
+    /// <summary>Returns the filter for the other rows.</summary>
+    public ColumnFilter Negate() => new(Reads, (shape, rows) =>
+    {
+        var passing = rows.Copy();
+        Narrow(shape, passing);
+        rows.Remove(passing);
+    });
+
+    /// <summary>Removes the rows that do not pass.</summary>
+    public void Narrow(ShapeRows shape, RowSet rows)
+    {
+        if (!rows.IsEmpty) _narrow(shape, rows);
+    }
+
+    /// <summary>States that an event passes exactly if it has its one field.</summary>
+    public ColumnFilter IfPresent() => WithShortcut(1, (_, _, _) => true);
+
+    /// <summary>States that an address in its one field passes exactly if it is in one of some ranges.</summary>
+    public ColumnFilter InNetworks(IEnumerable<(IpAddress First, IpAddress Last)> networks)
+    {
+        var (ranges, lowest, highest) = (new List<(long, long)>(), IpAddress.FromIPv4(0).Value, IpAddress.FromIPv4(uint.MaxValue).Value);
+        foreach (var (first, last) in networks)
+        {
+            if (first.Value <= highest && last.Value >= lowest)
+                ranges.Add(((uint)UInt128.Max(first.Value, lowest), (uint)UInt128.Min(last.Value, highest)));
+        }
+
+        return InRanges([.. ranges]);
+    }
+
+    /// <summary>States that an integer in its one field passes exactly if it is in one of some ranges.</summary>
+    public ColumnFilter InRanges(params (long Least, long Most)[] ranges) => WithShortcut(ranges.Length, (shape, span, rows) =>
+    {
+        var (kind, _, number) = shape.Template.Slots[span.Start];
+        var column = shape.Columns[number];
+        if (kind is SlotKind.LongAddress or SlotKind.Text) return false;
+        rows.KeepAny(ranges, (range, some) =>
+        {
+            var isAbsent = range.Least == range.Most && column is { IsConstant: false, StemCount: 1 }
+                && column.Stems[0].Notation.Kind == NotationKind.Address && !shape.Table.MayHave(AddressFilter.KeyOf(range.Least));
+            if (isAbsent) some.Clear();
+            else some.KeepBetween(column, range.Least, range.Most);
+        });
+        return true;
+    });
+
+    /// <summary>States the range in which a decimal in its one label passes, as digits for a given number of decimal places.</summary>
+    public ColumnFilter InRange(Func<int, (long Least, long Most)> rangeAt) => WithShortcut(1, (shape, span, rows) =>
+    {
+        if (shape.PatternOf(span) is not { Pieces: [{ Column: { StemCount: <= AlternativesMax } column }] }
+            || column.Bounds is not ( >= 0, < long.MaxValue)
+            || !Array.TrueForAll(column.Stems, stem => stem is { Length: 0, Notation.Kind: NotationKind.Integer or NotationKind.Decimal }))
+            return false;
+        rows.KeepAny(Enumerable.Range(0, column.StemCount), (code, some) =>
+        {
+            var (least, most) = rangeAt(column.Stems[code].Notation is { Kind: NotationKind.Decimal, Width: var places } ? places : 0);
+            some.KeepBetween(column, least, most);
+            if (column.StemCount > 1 && !some.IsEmpty) some.KeepBetween(column.Load().Codes, code, code);
+        });
+        return true;
+    });
+
+    /// <summary>States that a text in its one field passes exactly if it is one of some, unless it is an array.</summary>
+    public ColumnFilter EqualTo(IReadOnlyList<byte[]> texts) => WithShortcut(texts.Count, (shape, span, rows) =>
+    {
+        if (shape.PatternOf(span) is not { Text: [], Pieces: [{ Column: var column }] } || !IsParsable(column)) return false;
+        rows.KeepAny(texts, (text, some) => KeepEqual(column, text, some, shape.Table.Temporary));
+        return true;
+    });
+
+    /// <summary>States that a text in its one field passes only if it contains one of some.</summary>
+    /// <param name="needles">The texts; none if nothing is known.</param>
+    /// <param name="ignoresCase">Whether upper and lower case of a to z are equal.</param>
+    /// <param name="isSufficient">Whether it always passes then.</param>
+    public ColumnFilter Containing(IReadOnlyList<byte[]> needles, bool ignoresCase, bool isSufficient)
+    {
+        if (needles.Count is 0 or > AlternativesMax) return this;
+        var finders = needles.Select(needle => new TextFinder(needle, ignoresCase)).ToList();
+        return WithShortcut(needles.Count, (shape, span, rows) =>
+        {
+            if (shape.PatternOf(span) is not { } pattern) return false;
+            var isExact = isSufficient;
+            rows.KeepAny(finders, (finder, some) => isExact &= finder.Narrow(shape.Table, pattern, some));
+            return isExact;
+        });
+    }
+
+    /// <summary>Returns whether a column has no arrays, and only numbers that parsing their text would give.</summary>
+    private static bool IsParsable(Column column)
+    {
+        foreach (var stem in column.Stems)
+        {
+            if (column.TextOf(stem) is [(byte)'[', ..]) return false;
+            if (stem.Notation.Kind is NotationKind.Integer or NotationKind.Decimal
+                && column.Bounds is not ( >= 0, < 100_000_000_000_000_000))
+                return false;
+        }
+
+        return true;
+    }
+
+    private static void KeepEqual(Column column, byte[] text, RowSet rows, Arena arena)
+    {
+        using var scope = arena.Enter();
+        Span<long> wanted = arena.Filled(column.StemCount, 1), shown = arena.Filled(column.StemCount, 0); // No number passes these.
+        var isPossible = false;
+        for (var code = 0; code < wanted.Length; code++)
+        {
+            if (!Stem.TryMatch(column.BytesOf(column.Stems[code]), text, out var number)) continue;
+            (wanted[code], shown[code], isPossible) = (number, column.Stems[code].Notation.ShownBits, true);
+        }
+
+        if (!isPossible) rows.Clear();
+        else if (shown is [-1]) rows.KeepBetween(column, wanted[0], wanted[0]);
+        else rows.KeepEqual(column.Load(), wanted, shown, arena);
+    }
+
+    /// <summary>Adds a step for a stored field or label, which returns whether it has decided all rows.</summary>
+    private ColumnFilter WithShortcut(int alternatives, Func<ShapeRows, FieldSpan, RowSet, bool> tryNarrow) =>
+        alternatives > AlternativesMax || Reads is not (([< EventField.Channel or EventField.Original], []) or ([], [_])) ? this
+        : new(Reads, (shape, rows) =>
+        {
+            if ((Reads.Labels is [var label] ? shape.Template.Find(label) : shape.Template.Find(Reads.Fields[0])) is not { } span)
+                rows.Clear();
+            else if (!tryNarrow(shape, span, rows)) Narrow(shape, rows);
+        });
+}

@@ -1,0 +1,238 @@
+using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
+using System.Text;
+
+namespace Massif.Events.Shaped;
+
+/// <summary>Tests an event.</summary>
+public delegate bool EventTest(in EventView view);
+
+/// <summary>Takes events that are equal in the requested fields: one of them, the start of their interval, and their number.</summary>
+/// <returns>Whether to continue.</returns>
+public delegate bool TakeAlike(in EventView view, long interval, int count);
+
+/// <summary>Takes the value of one event: an IPv4 address in binary, or a short text in ASCII.</summary>
+public delegate void TakeValue(ReadOnlySpan<byte> value, long interval);
+
+/// <summary>The events of one shape in a <see cref="ColumnTable"/>. Not thread-safe.</summary>
+/// <remarks>Tests and aggregates see each distinct combination of their columns once, as an event that has only those fields.</remarks>
+public sealed class ShapeRows
+{
+    private const int GroupedColumnsMax = 6; // More are hardly ever equal in two rows.
+    private const int Samples = 256, ShortBytes = 256;
+
+    private readonly int _header;
+    private (FieldSet? Fields, Projection? Projection) _last;
+
+    internal ShapeRows(ColumnTable table, Template template, Column[] columns, int count, int header) =>
+        (Table, Template, Columns, Count, _header) = (table, template, columns, count, header);
+
+    /// <summary>Gets the number of rows.</summary>
+    public int Count { get; }
+
+    /// <summary>Gets the channel of all its events.</summary>
+    public ReadOnlySpan<byte> Channel => Template.Channel;
+
+    /// <summary>Gets the earliest and the latest <see cref="EventView.EventTime"/>.</summary>
+    public (long First, long Last) Times => Columns[Template.EventTimeColumn].Bounds;
+
+    internal ColumnTable Table { get; }
+
+    internal Template Template { get; }
+
+    internal Column[] Columns { get; }
+
+    /// <summary>Returns the event in a row with some of its fields, or all for null. It is valid until the table is used again.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public EventView Read(int row, FieldSet? fields) => Project(fields).Read(row);
+
+    /// <summary>Returns the rows whose event time is from one time up to, but not including, another.</summary>
+    public RowSet Between(long since, long until)
+    {
+        var rows = new RowSet(Count);
+        if (since < until) rows.KeepBetween(Columns[Template.EventTimeColumn], since, until - 1);
+        else rows.Clear();
+        return rows;
+    }
+
+    /// <summary>Emits some rows in groups. Equal events can be in several. Returns whether it got to the end.</summary>
+    /// <param name="rows">The rows.</param>
+    /// <param name="fields">The fields in which the events of a group are equal.</param>
+    /// <param name="step">The length of the intervals of event time that also divide groups; 0 for none.</param>
+    /// <param name="take">Takes the groups.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public bool Group(RowSet rows, FieldSet fields, long step, TakeAlike take)
+    {
+        if (rows.IsEmpty) return true;
+        var (projection, interval) = (Project(fields), IntervalOf(Times.First, step));
+        var times = interval == IntervalOf(Times.Last, step) ? null : Columns[Template.EventTimeColumn].Load();
+        if (times is null && projection.Varying is []) return take(projection.Read(0), interval, rows.Count());
+
+        using var scope = Table.Temporary.Enter();
+        var list = rows.List(Table.Temporary);
+        var classes = Classify(list, projection, times, step, out var range);
+        var counts = Table.Temporary.Filled(range, 0);
+        Span<long> examples = Table.Temporary.Rent(range);
+        for (var i = 0; i < list.Length; i++) (examples[(int)classes[i]], counts[(int)classes[i]]) = (list[i], counts[(int)classes[i]] + 1);
+        for (var one = 0; one < counts.Length; one++)
+        {
+            if (counts[one] == 0) continue;
+            if (times is not null) interval = IntervalOf(times.NumberAt((int)examples[one]), step);
+            if (!take(projection.Read((int)examples[one]), interval, (int)counts[one])) return false;
+        }
+
+        return true;
+    }
+
+    /// <summary>Emits the values of one field straight from its column, if they hardly repeat. False if groups are better.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public bool TryList(RowSet rows, FieldSet field, long step, TakeValue take)
+    {
+        var interval = IntervalOf(Times.First, step);
+        if (interval != IntervalOf(Times.Last, step) || rows.Count() < Samples || ColumnOf(field) is not var (column, isAddress))
+            return false;
+        using var scope = Table.Temporary.Enter();
+        var list = rows.List(Table.Temporary);
+        if (Renumber(Classify(list[..Samples], Project(field), null, 0, out _)) < Samples - (Samples / 16)) return false;
+        var buffer = Table.Buffer;
+        foreach (var row in list)
+        {
+            if (isAddress) BinaryPrimitives.WriteUInt32BigEndian(buffer, (uint)column.NumberAt((int)row));
+            take(buffer.AsSpan(0, isAddress ? sizeof(uint) : column.Write((int)row, ref buffer[0])), interval);
+        }
+
+        return true;
+    }
+
+    /// <summary>Returns a number that is equal for events of the table exactly if their headers are.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal long HeaderKey(int row, long valuesLength) =>
+        (((_header * (EventDraft.ValueBytesMax + 1L)) + valuesLength) << 32) | Columns[Template.ErrorColumn].NumberAt(row);
+
+    /// <summary>Keeps the rows that pass a test which reads only some fields.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    internal void Keep(RowSet rows, FieldSet fields, EventTest test)
+    {
+        var projection = Project(fields);
+        if (projection.Varying is [])
+        {
+            Table.Pace?.Invoke();
+            if (!test(projection.Read(0))) rows.Clear();
+            return;
+        }
+
+        using var scope = Table.Temporary.Enter();
+        var list = rows.List(Table.Temporary);
+        var classes = Classify(list, projection, null, 0, out var range);
+        var verdicts = Table.Temporary.Filled(range, -1);
+        for (var i = 0; i < list.Length; i++)
+        {
+            ref var verdict = ref verdicts[(int)classes[i]];
+            if (verdict < 0)
+            {
+                Table.Pace?.Invoke();
+                verdict = test(projection.Read((int)list[i])) ? 1 : 0;
+            }
+
+            rows.Decide(list[i], verdict);
+        }
+    }
+
+    /// <summary>Returns the text of a field or label; null if a part of it is binary.</summary>
+    internal TextPattern? PatternOf(FieldSpan span)
+    {
+        var pattern = new TextPattern();
+        for (var i = span.Start; i <= span.End; i++)
+        {
+            var inGap = (i == span.Start ? span.StartDistance : 0)..(i == span.End ? span.EndDistance : ^0);
+            if (span.IsInLine) pattern.Append(Template.Gaps[i].AsSpan(inGap));
+            if (i == span.End) break;
+            if (!span.IsInLine && Template.Slots[i].Kind != SlotKind.Text) return null;
+            pattern.Append(Columns[span.IsInLine ? Template.FirstToken + i : Template.Slots[i].Column], SlotKind.Text);
+        }
+
+        return pattern;
+    }
+
+    private (Column Column, bool IsAddress)? ColumnOf(FieldSet field)
+    {
+        var found = field switch
+        {
+            ([< EventField.Channel and var one], []) => Template.Find(one),
+            ([], [var label]) => Template.Find(label),
+            _ => null,
+        };
+        if (found is not { } span) return null;
+        if (FieldNames.KindOf(span.Field) == FieldKind.Address)
+            return Template.Slots[span.Start] is { Kind: SlotKind.Address } slot ? (Columns[slot.Column], true) : null;
+        if (PatternOf(span) is not { Text: [], Pieces: [{ Column: var column }] } || column.LengthMax() > ShortBytes) return null;
+        foreach (var stem in column.Stems)
+            if (!Ascii.IsValid(column.TextOf(stem))) return null;
+        return (column, false);
+    }
+
+    private static long IntervalOf(long time, long step) => step == 0 ? 0 : time - (((time % step) + step) % step);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal Projection Project(FieldSet? fields)
+    {
+        if (_last.Projection is null || !ReferenceEquals(_last.Fields, fields))
+            _last = (fields, new(Template, Columns, fields, Table.Buffer));
+        return _last.Projection;
+    }
+
+    /// <summary>Gives each listed row a small number. Rows with the same one are equal in their columns and their interval.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private Span<long> Classify(ReadOnlySpan<long> rows, Projection projection, Column? times, long step, out int range)
+    {
+        var keys = Table.Temporary.Filled(rows.Length, 0);
+        if (projection.Varying.Count > GroupedColumnsMax)
+        {
+            for (range = 0; range < keys.Length; range++) keys[range] = range;
+            return keys;
+        }
+
+        for (var (i, start) = (0, 0L); times is not null && i < keys.Length; i++)
+        {
+            var time = times.NumberAt((int)rows[i]);
+            keys[i] = start = time >= start && (ulong)(time - start) < (ulong)step ? start : IntervalOf(time, step);
+        }
+
+        var size = times is null ? 1L : Renumber(keys);
+        foreach (var column in projection.Varying)
+        {
+            size = Combine(keys, size, rows, column.Codes, (0, column.StemCount - 1));
+            size = Combine(keys, size, rows, column.Numbers, column.Bounds);
+        }
+
+        range = size <= keys.Length ? (int)size : Renumber(keys);
+        return keys;
+    }
+
+    /// <summary>Appends the values of a column to keys below some size, as one more digit, and returns the new size.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private long Combine(Span<long> keys, long size, ReadOnlySpan<long> rows, ReadOnlySpan<long> values, (long Min, long Max) bounds)
+    {
+        if (bounds.Min == bounds.Max) return size;
+        if (size > 1 << 30) size = Renumber(keys);
+        if ((ulong)(bounds.Max - bounds.Min) <= uint.MaxValue)
+        {
+            for (var i = 0; i < keys.Length; i++) keys[i] += (values[(int)rows[i]] - bounds.Min) * size;
+            return size * (bounds.Max - bounds.Min + 1);
+        }
+
+        using var scope = Table.Temporary.Enter();
+        var distinct = new IntegerSet(Table.Temporary, keys.Length);
+        for (var i = 0; i < keys.Length; i++) keys[i] += distinct.Add(values[(int)rows[i]]) * size;
+        return size * distinct.Count;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private int Renumber(Span<long> keys)
+    {
+        using var scope = Table.Temporary.Enter();
+        var distinct = new IntegerSet(Table.Temporary, keys.Length);
+        foreach (ref var key in keys) key = distinct.Add(key);
+        return distinct.Count;
+    }
+}

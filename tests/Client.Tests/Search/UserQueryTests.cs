@@ -1,0 +1,158 @@
+using Massif.Cep;
+using Massif.Client.Queries;
+
+namespace Massif.Client.Tests;
+
+public sealed class UserQueryTests
+{
+    private static readonly QueryAdvice Advice = new("TIME.", "STATISTICS.");
+
+    [Fact]
+    public void A_mistyped_first_stage_is_an_error_unless_a_release_accepted_the_query()
+    {
+        var alone = UserQuery.Parse("failed | limit 5", Advice with { Statistics = null });
+        Assert.Null(alone.Error);
+        Assert.StartsWith("column 8: no stage follows", alone.StrictError, StringComparison.Ordinal);
+        Assert.Equal(alone.StrictError, UserQuery.Parse("failed | limit 5 | stats count", Advice with { Statistics = null }).Error);
+    }
+
+    [Theory]
+    [InlineData("user:root", "user.name:root")]
+    [InlineData("user=root", "user.name:root")]
+    [InlineData("user = root", "user.name:root")]
+    [InlineData("user: root", "user.name:root")]
+    [InlineData("usr.name:root", "user.name:root")]
+    [InlineData("User_Name:root", "user.name:root")]
+    [InlineData("user.name.keyword:root", "user.name:root")]
+    [InlineData("src_ip=1.2.3.4", "source.ip:1.2.3.4")]
+    [InlineData("sorce.ip:10.0.0.0/8", "source.ip:10.0.0.0/8")]
+    [InlineData("ip:fe80::1", "source.ip:fe80::1")]
+    [InlineData("source.prot:22", "source.port:22")]
+    [InlineData("host:LabSZ", "host.name:LabSZ")]
+    [InlineData("labels.f[a]:b", "labels.\"f[a]\":b")]
+    [InlineData("path:/admin", "url.path:/admin")]
+    [InlineData("status=failed", "event.outcome:failure")]
+    [InlineData("status:404", "http.response.status_code:404")]
+    [InlineData("tag:dmz", "tags:dmz")]
+    [InlineData("x AND NOT (user:\"a b\")", "x AND NOT (user.name:\"a b\")")]
+    [InlineData("exists usr.name", "exists user.name")]
+    [InlineData("user:(a OR b)", "user.name:(a OR b)")]
+    [InlineData("user : root", "user.name:root")]
+    [InlineData("-user:root", "-user.name:root")]
+    [InlineData("port:[1 TO 5]", "source.port:[1 TO 5]")]
+    [InlineData("rm -rf", "rm \"-rf\"")]
+    [InlineData("user.name:root~1", "user.name:root")]
+    [InlineData("root^2 x", "root x")]
+    [InlineData("“for root”", "\"for root\"")]
+    [InlineData(@"file.path:""C:\a\\b""", @"file.path:""C:\\a\\b""")]
+    [InlineData("user.name == ro*", "user.name:ro*")]
+    public void A_likely_error_is_searched_as_typed_and_gets_a_correction(string typed, string corrected)
+    {
+        var query = UserQuery.Parse(typed, Advice);
+        Assert.True(UserSearch.TryRead(typed, out var condition, out _));
+        Assert.Equal(condition, query.Condition);
+        Assert.Equal(corrected, Assert.Single(query.Hints).Corrected);
+        Assert.Equal((null, 0), (UserQuery.Parse(corrected, Advice).Error, UserQuery.Parse(corrected, Advice).Hints.Count));
+    }
+
+    [Theory]
+    [InlineData("failed | summarize count by host", "STATISTICS.")]
+    [InlineData("failed|count", "STATISTICS.")]
+    [InlineData("earliest=-1h", "TIME.")]
+    [InlineData("a OR b -root", "only one side of OR")]
+    [InlineData("*.ip:10.0.0.1", "source.ip, destination.ip")]
+    [InlineData("user:{name:x}", "Nested queries")]
+    [InlineData("[1 TO 5]", "A range without a known field")]
+    [InlineData("country:CN", "There is no field 'country'")]
+    [InlineData("data.win.system.eventID:4625", "Did you mean event.code:4625?")]
+    [InlineData("NOT related.ipp:10.0.0.1", "There is no field 'related.ipp'")]
+    [InlineData("ip:nowhere", "Did you mean the field source.ip?")]
+    [InlineData("user.name root", "user.name:VALUE")]
+    public void Syntax_without_a_direct_equivalent_is_explained(string typed, string text)
+    {
+        var hint = Assert.Single(UserQuery.Parse(typed, Advice).Hints);
+        Assert.Contains(text, hint.Message, StringComparison.Ordinal);
+        Assert.Null(hint.Corrected);
+    }
+
+    [Theory]
+    [InlineData("failed password for user root")]
+    [InlineData("\"user=root\" '-root' \"a | stats\"")]
+    [InlineData("https://example.com/a?user=root file:///etc/passwd /login?user=root www.example.com/?host=x")]
+    [InlineData("12:30:05 2026-12-01T08:00:00Z T12:30 -0500 +01:00")]
+    [InlineData("fe80::1 fe80::1%eth0 dead:beef::1 [::1]:22 ::1 face::/16")]
+    [InlineData("de:ad:be:ef:00:01 AA:BB:CC:DD:EE:FF 00:1a:2b:3c:4d:5e aa-bb-cc-dd-ee-ff")]
+    [InlineData("example.com:443 host1:22 web-1:8080 localhost:80 10.0.0.1:22 nginx:1.25 main.c:42")]
+    [InlineData("C:\\Windows std::vector mailto:a@example.com arn:aws:iam::1:root SHA256:abc")]
+    [InlineData("sshd: error: maximum sshd[42]: pam_unix(sshd:auth)")]
+    [InlineData("failed -root --force CEF:0|Vendor|Product (a || b)")]
+    [InlineData("user.name:root labels.site:a url.path:/admin/ exists source.ip host.name:web-*")]
+    [InlineData("user.name == \"ro*\" and x")]
+    public void Ordinary_text_and_valid_syntax_get_no_hint(string typed)
+    {
+        var query = UserQuery.Parse(typed, Advice);
+        Assert.Null(query.Error);
+        Assert.Empty(query.Hints);
+    }
+
+    [Theory]
+    [InlineData("x @timestamp>now-1h", "column 3: a query cannot compare times. TIME.")]
+    [InlineData("usr.name == root", "column 1: there is no field 'usr.name'. Did you mean user.name?")]
+    [InlineData("user.name == (root OR admin)", "column 1: to match one of several values, write user.name in (root, admin)")]
+    [InlineData("failed | where n > 5", "column 8: stages are not accepted here. STATISTICS.")]
+    [InlineData("_exists_:user", "column 10: there is no field 'user'. Did you mean user.name?")]
+    [InlineData("port:>5", "column 1: there is no field 'port'. Did you mean source.port?")]
+    [InlineData("zzz == 1", "column 1: there is no field 'zzz'.")]
+    public void An_error_is_about_what_was_typed(string typed, string error) =>
+        Assert.StartsWith(error, UserQuery.Parse(typed, Advice).Error, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("bytes:500", "There is no field 'bytes'")]
+    [InlineData("source.port:22 80", "source.port:(22 OR 80)")]
+    [InlineData("user.name:(a AND b)", "only one user.name")]
+    [InlineData("user.name:a user.name:b", "only one user.name")]
+    [InlineData("user.name:-root", "NOT user.name:root")]
+    [InlineData("host.name:\"web*\"", "not a wildcard")]
+    [InlineData("/root/", "searched as a path")]
+    [InlineData("user.name:/oo/", "the whole value")]
+    public void An_ambiguous_term_is_explained_only_if_nothing_is_found(string typed, string text)
+    {
+        var query = UserQuery.Parse(typed, Advice);
+        Assert.Empty(query.Hints);
+        Assert.Contains(text, Assert.Single(query.HintsIfEmpty), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("@timestamp:[now-1h TO *] AND (a OR b)", "now-1h", null, "(a OR b)")]
+    [InlineData("a and @timestamp >= \"2026-12-01 08:00\" and @timestamp <= 2026-12-02", "2026-12-01 08:00", "2026-12-03", "a")]
+    [InlineData("a OR @timestamp > now-1h", null, null, null)]
+    [InlineData("NOT @timestamp > now-1h", null, null, null)]
+    [InlineData("@timestamp > soon", null, null, null)]
+    public void A_time_range_is_suggested_if_it_applies_to_the_whole_query(string typed, string? since, string? until, string? rest)
+    {
+        var query = UserQuery.Parse(typed, Advice);
+        Assert.EndsWith("TIME.", query.Error, StringComparison.Ordinal);
+        Assert.Equal(rest is null ? null : new QueryTimeRange(since, until, rest), query.TimeRange);
+    }
+
+    [Fact]
+    public void Any_input_gives_a_valid_condition_or_an_error()
+    {
+        string[] parts =
+        [
+            .. "()[]{}\"'\\/*?:=<>!+-^~|, a1é\n".Select(c => $"{c}"), " TO ", " OR ", " not ", " in ", "exists ", "_exists_:", "user.name",
+            "source.port:", "source.ip:", "labels.a:", "labels:", "tags:", "@timestamp", "10.0.0.1", "[1 TO ", "9223372036854775807",
+        ];
+        var random = new Random(1);
+        for (var i = 0; i < 3_000; i++)
+        {
+            var typed = string.Concat(random.GetItems(parts, random.Next(1, 9)));
+            if (string.IsNullOrWhiteSpace(typed)) continue;
+            var query = UserQuery.Parse(typed, Advice);
+            Assert.True(query.Error is not null || EventFilter.TryParseSearch(query.Condition!, out _, out _), typed);
+        }
+
+        Assert.NotNull(UserQuery.Parse(new string('(', 4000), Advice).Error);
+        Assert.NotNull(UserQuery.Parse(new string('a', 100_000), Advice).Error);
+    }
+}
