@@ -7,7 +7,7 @@ public sealed class ExpiryClockLog
     private const int FileBytes = 64 * 1024;
 
     private readonly IDisk _disk;
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
 
     /// <summary>Reads the log.</summary>
     /// <param name="disk">The disk.</param>
@@ -15,7 +15,7 @@ public sealed class ExpiryClockLog
     /// <param name="hasData">Whether the store has data from an earlier run. Without any, the history of the clock is dropped.</param>
     public ExpiryClockLog(IDisk disk, string name, bool hasData)
     {
-        (_disk, _log) = (disk, SegmentLog.Open(disk, name, FileBytes));
+        (_disk, _log) = (disk, RecordLog.Open(disk, name, FileBytes));
         byte[] saved = [];
         if (hasData) _log.Scan((_, _, body) => saved = body.ToArray());
         Clock = new(saved);
@@ -33,7 +33,7 @@ public sealed class ExpiryClockLog
         Clock.Save(bytes =>
         {
             _log.Append(Kind, bytes);
-            length = bytes.Length + SegmentLog.RecordOverheadBytes;
+            length = bytes.Length + RecordLog.RecordOverheadBytes;
         });
         _log.DropBefore(_log.NewestFile);
         return length;

@@ -6,7 +6,7 @@ namespace Massif.Storage;
 internal static partial class OwnFiles
 {
     /// <summary>
-    /// Returns whether it is the name of a segment (<see cref="SegmentFormat.FileName"/>), or of a file that says something by being
+    /// Returns whether it is the name of a log file (<see cref="LogFileFormat.FileName"/>), or of a file that says something by being
     /// there, such as <c>pair_shared_bulk_0000000000000001</c>.
     /// </summary>
     public static bool Contains(string name) => Names().IsMatch(name);

@@ -167,7 +167,7 @@
 - name: A snapshot calls for the next
   patches:
     - file: src/Reb/Kernel/Journal.cs
-      find: '(!_log.NeedsRoll || _bytesSinceSnapshot < SegmentBytes / 2)'
+      find: '(!_log.NeedsRoll || _bytesSinceSnapshot < FileBytes / 2)'
       replace: '(!_log.NeedsRoll || _bytesSinceSnapshot == 0)'
   test: ReplicaSnapshotTests.A_snapshot_that_fills_a_segment_does_not_call_for_the_next
 

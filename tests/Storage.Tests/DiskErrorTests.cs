@@ -154,7 +154,7 @@ public sealed class DiskErrorTests
 
         var ballast = Path.Combine(volume.Directory, "ballast");
         if (volume.IsReal) File.WriteAllBytes(ballast, new byte[SmallVolume.Bytes - (256 * 1024)]);
-        var log = SegmentLog.Open(test.Disk, "spool");
+        var log = RecordLog.Open(test.Disk, "spool");
         for (var i = 0; i < 8; i++) log.Append(1, Body(i));
         var ticket = test.Sync();
 
@@ -168,7 +168,7 @@ public sealed class DiskErrorTests
 
         test.Reopen();
         var visited = 0;
-        var again = SegmentLog.Open(test.Disk, "spool");
+        var again = RecordLog.Open(test.Disk, "spool");
         again.Scan((_, _, body) => Assert.True(body.SequenceEqual(Body(visited++))));
         Assert.Equal(8, visited);
         Assert.Empty(again.Damage);

@@ -204,7 +204,7 @@ public sealed class FileDiskTests : IDisposable
     [Fact]
     public async Task A_log_on_real_files_comes_back_after_rolls_and_drops()
     {
-        var log = SegmentLog.Open(_test.Disk, "spool", 64 * 1024);
+        var log = RecordLog.Open(_test.Disk, "spool", 64 * 1024);
         var random = new Random(3);
         var written = new List<(RecordAddress Address, byte[] Body)>();
         for (var i = 0; i < 300; i++)
@@ -225,7 +225,7 @@ public sealed class FileDiskTests : IDisposable
 
         _test.Reopen();
         var visited = new List<(RecordAddress Address, byte[] Body)>();
-        var again = SegmentLog.Open(_test.Disk, "spool", 64 * 1024);
+        var again = RecordLog.Open(_test.Disk, "spool", 64 * 1024);
         again.Scan((address, _, body) => visited.Add((address, body.ToArray())));
         Assert.Equal(written.Where(record => record.Address.FileIndex >= 3), visited, (left, right) =>
             left.Address == right.Address && left.Body.AsSpan().SequenceEqual(right.Body));

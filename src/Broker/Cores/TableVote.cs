@@ -12,14 +12,14 @@ internal sealed class TableVote
     private const byte Kind = 1;
 
     private readonly BrokerContext _context;
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
     private (Digest Digest, ReadOnlyMemory<byte> Bytes)[] _latest = []; // By replica.
     private Digest _adopted;
     private long _lowestVersion;
 
     public TableVote(BrokerContext context)
     {
-        (_context, _log) = (context, SegmentLog.Open(context.Parts.Disk, "mqtt_table", SegmentLog.BodyBytesMax));
+        (_context, _log) = (context, RecordLog.Open(context.Parts.Disk, "mqtt_table", RecordLog.BodyBytesMax));
         ForgetVotes();
         byte[] stored = [];
         _log.Scan((_, _, body) => stored = body.ToArray());

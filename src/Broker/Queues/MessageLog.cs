@@ -16,21 +16,21 @@ internal sealed class MessageLog
 
     private readonly BrokerContext _context;
     private readonly Func<Place, ReadOnlyMemory<byte>, MessageBlock> _decode;
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
     private readonly List<(RecordAddress First, Place Before)> _files = []; // Those whose first record is intact.
     private Dictionary<string, long> _counts = [];
     private RecordAddress _end;
 
     public MessageLog(BrokerContext context, string name, Func<Place, ReadOnlyMemory<byte>, MessageBlock> decode)
     {
-        (_context, _decode, _log) = (context, decode, SegmentLog.Open(context.Parts.Disk, name, FileBytes));
+        (_context, _decode, _log) = (context, decode, RecordLog.Open(context.Parts.Disk, name, FileBytes));
         for (var file = Math.Max(1, _log.OldestFile); file <= _log.NewestFile; file++)
         {
-            if (_log.Read(SegmentLog.FirstOf(file), out _, out var body) == LogReadResult.Read)
-                _files.Add((SegmentLog.After(SegmentLog.FirstOf(file), body.Length), PlaceIn(body)));
+            if (_log.Read(RecordLog.FirstOf(file), out _, out var body) == LogReadResult.Read)
+                _files.Add((RecordLog.After(RecordLog.FirstOf(file), body.Length), PlaceIn(body)));
         }
 
-        if (_files.Count > 0) _log.Scan(SegmentLog.FirstOf(_files[^1].First.FileIndex), Restore);
+        if (_files.Count > 0) _log.Scan(RecordLog.FirstOf(_files[^1].First.FileIndex), Restore);
         if (_log.Damage.Count > 0) CompleteAfter = Math.Max(CompleteAfter, Last.Position);
         if (_files.Count == 0 || _log.Damage.Count > 0 || _end.FileIndex != _log.NewestFile) Roll();
         CompleteAfter = Math.Max(CompleteAfter, _files[0].Before.Position);
@@ -60,7 +60,7 @@ internal sealed class MessageLog
         block.Resolve(_context.Table, _counts);
         var head = Records.Write(writer => Write(writer, end, block.CountsBefore));
         var address = _log.Append(BlockKind, head, content);
-        block.Next = _end = SegmentLog.After(address, head.Length + content.Length);
+        block.Next = _end = RecordLog.After(address, head.Length + content.Length);
         (Last, block.ArrivedAt) = (end, _context.Now);
         Cache.AddAppended(address, block);
     }
@@ -120,7 +120,7 @@ internal sealed class MessageLog
         }
 
         using var reader = Records.Open(body);
-        var (end, next) = (Place.Read(reader), SegmentLog.After(address, body.Length));
+        var (end, next) = (Place.Read(reader), RecordLog.After(address, body.Length));
         if (!end.IsAfter(cursor))
         {
             address = next;
@@ -153,7 +153,7 @@ internal sealed class MessageLog
             writer.Write(CompleteAfter);
         });
         _log.Roll();
-        _end = SegmentLog.After(_log.Append(StateKind, state), state.Length);
+        _end = RecordLog.After(_log.Append(StateKind, state), state.Length);
         _files.Add((_end, Last));
         _context.MustSync = true;
     }
@@ -161,7 +161,7 @@ internal sealed class MessageLog
     private void Restore(RecordAddress address, byte kind, ReadOnlySpan<byte> body)
     {
         using var reader = Records.Open(body.ToArray());
-        (Last, _end) = (Place.Read(reader), SegmentLog.After(address, body.Length));
+        (Last, _end) = (Place.Read(reader), RecordLog.After(address, body.Length));
         ReadCounts(reader, _counts);
         if (kind == StateKind) CompleteAfter = reader.ReadUInt64();
     }

@@ -11,13 +11,13 @@ internal sealed class SessionLog
     private const byte Kind = 1;
     private const int SlackBytes = 1024 * 1024;
 
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
     private readonly Dictionary<Digest, RegisterValue> _values = [];
     private long _compactAt = SlackBytes;
 
     public SessionLog(IDisk disk)
     {
-        _log = SegmentLog.Open(disk, "mqtt_sessions");
+        _log = RecordLog.Open(disk, "mqtt_sessions");
         _log.Scan((_, _, body) => Keep(Digest.Read(body), body.Length == Digest.Length ? null : Read(body[Digest.Length..])));
     }
 

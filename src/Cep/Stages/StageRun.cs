@@ -20,14 +20,14 @@ public sealed class StageRun
     private static readonly JsonWriterOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     private readonly StageScope _scope;
-    private readonly StageSegment[] _segments;
+    private readonly StagePhase[] _phases;
     private readonly StageRow _row;
     private readonly Action<long> _pace;
     private readonly ArrayBufferWriter<byte> _json = new();
     private readonly long _bytesMax;
     private readonly (long Count, ulong Position)[] _newestOmissions;
     private RowCollector _collector;
-    private int _segment;
+    private int _phase;
 
     /// <summary>Prepares a run.</summary>
     /// <param name="plan">The stages.</param>
@@ -40,8 +40,8 @@ public sealed class StageRun
     {
         (_scope, _pace, _bytesMax) = (plan.Scope, pace, bytesMax);
         var (order, first) = (_scope.Order, from is null ? null : _scope.Order.RowOf(from, _scope.Slots));
-        _segments = [.. _scope.Segments, new([.. _scope.Steps], Page, "the page", order)];
-        _collector = _segments[0].Create(bytesMax);
+        _phases = [.. _scope.Phases, new([.. _scope.Steps], Page, "the page", order)];
+        _collector = _phases[0].Create(bytesMax);
         _row = new(_scope.Slots, _scope.Omissions.Count) { Pace = () => _pace(Bytes) };
         _newestOmissions = new (long, ulong)[NewestRows is null ? 0 : _scope.Omissions.Count];
         if (plan.IsStreaming && first is not null) LastPosition = (ulong)first[StageRow.PositionSlot].Integer;
@@ -59,7 +59,7 @@ public sealed class StageRun
     public bool TakesRepeats => _collector is GroupedRows && _scope.Inputs.TrueForAll(input => input.Fields is not null);
 
     /// <summary>Gets whether it has less to do if the newest events come first.</summary>
-    public bool PrefersNewestFirst => _segments[0].Order?.BeginsDescending == true;
+    public bool PrefersNewestFirst => _phases[0].Order?.BeginsDescending == true;
 
     /// <summary>Gets the position of the feed after which events cannot change the result.</summary>
     public ulong LastPosition { get; } = ulong.MaxValue;
@@ -72,7 +72,7 @@ public sealed class StageRun
 
     internal bool KeepsNewestRows => NewestRows is not null;
 
-    private FirstRows? NewestRows => _segments[0].Order == RowOrder.NewestFirst ? _collector as FirstRows : null;
+    private FirstRows? NewestRows => _phases[0].Order == RowOrder.NewestFirst ? _collector as FirstRows : null;
 
     /// <summary>Takes events that match the filter and are equal in what it reads, if it <see cref="TakesRepeats"/>.</summary>
     /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
@@ -123,7 +123,7 @@ public sealed class StageRun
         foreach (ref var count in _row.Omitted.AsSpan(0, reader.ReadInt32())) count += (long)reader.ReadVariable();
         for (var i = 0; i < _newestOmissions.Length; i++) NoteOmission(i, reader.ReadVariable());
         _collector.Merge(ref reader);
-        if (_collector.IsOverfull) throw TooLarge(_segment);
+        if (_collector.IsOverfull) throw TooLarge(_phase);
         _pace(Bytes);
     }
 
@@ -134,11 +134,11 @@ public sealed class StageRun
         // Cores skip different events outside of these positions, so they agree only on whether anything was left out within them.
         for (var i = 0; i < _newestOmissions.Length && (FirstPosition > 0 || LastPosition < ulong.MaxValue); i++)
             _row.Omitted[i] = _newestOmissions[i].Position >= Math.Max(FirstPosition, 1) ? StageResult.Uncounted : 0;
-        while (++_segment < _segments.Length)
+        while (++_phase < _phases.Length)
         {
             var source = _collector;
-            _collector = _segments[_segment].Create(Math.Max(_bytesMax - source.Weight, _bytesMax / 8));
-            if (!source.Drain(_row, () => Pass())) throw TooLarge(_segment - 1);
+            _collector = _phases[_phase].Create(Math.Max(_bytesMax - source.Weight, _bytesMax / 8));
+            if (!source.Drain(_row, () => Pass())) throw TooLarge(_phase - 1);
         }
 
         new StageResult(_scope, _row).Write(json, (FirstRows)_collector, isFull);
@@ -154,13 +154,13 @@ public sealed class StageRun
     private FieldValue[]? Pass()
     {
         _pace(Bytes);
-        foreach (var step in _segments[_segment].Steps)
+        foreach (var step in _phases[_phase].Steps)
             if (!step(_row)) return null;
         var kept = _collector.Add(_row);
-        return _collector.IsOverfull ? throw TooLarge(_segment) : kept;
+        return _collector.IsOverfull ? throw TooLarge(_phase) : kept;
     }
 
-    private StageException TooLarge(int segment) => new(
-        $"{_segments[segment].Title} exceeds the memory limit of 256 MiB, which holds about a million groups with a count. " +
+    private StageException TooLarge(int phase) => new(
+        $"{_phases[phase].Title} exceeds the memory limit of 256 MiB, which holds about a million groups with a count. " +
         "Narrow the search, group by fields with fewer values, count those with dc(), or keep fewer fields");
 }

@@ -57,7 +57,7 @@ public interface ICoreReadModel
 
     /// <summary>
     /// Returns a delivered batch by the parts of an event id. Null if it was never delivered here or retention has deleted it. It is
-    /// read from memory or from the segment log.
+    /// read from memory or from the record log.
     /// </summary>
     Task<DeliveredBatch?> FindBatchAsync(string edge, ulong incarnation, ulong seq, CancellationToken cancel);
 

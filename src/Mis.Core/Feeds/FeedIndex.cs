@@ -10,7 +10,7 @@ namespace Massif.Mis.Core.Feeds;
 /// <param name="Recent">The latest records, ascending. Older ones are surely on disk.</param>
 /// <param name="Next">The position of the next entry.</param>
 internal sealed record FeedIndex(
-    SegmentReader Disk, ImmutableList<FeedFile> Files, ImmutableList<FeedRecord> Recent, ulong Next)
+    LogFileReader Disk, ImmutableList<FeedFile> Files, ImmutableList<FeedRecord> Recent, ulong Next)
 {
     /// <summary>The kind of log records that hold entries.</summary>
     public const byte EntriesKind = 1;
@@ -35,7 +35,7 @@ internal sealed record FeedIndex(
         var file = Files[index].File;
         var place = cursor.Record is { } before && before.Last < position && cursor.Next.FileIndex == file
             ? cursor.Next
-            : SegmentLog.FirstOf(file);
+            : RecordLog.FirstOf(file);
         while (ReadAt(ref place, out var kind) is { } body)
         {
             if (kind != EntriesKind || FeedRecord.FirstOf(body) > position) continue;
@@ -113,7 +113,7 @@ internal sealed record FeedIndex(
     public byte[]? ReadAt(ref RecordAddress place, out byte kind)
     {
         if (Disk.Read(place, out kind) is not { } body) return null;
-        place = SegmentLog.After(place, body.Length);
+        place = RecordLog.After(place, body.Length);
         return body;
     }
 }

@@ -23,7 +23,7 @@ internal sealed class FeedLog
     /// <summary>Most bytes of alarms and decisions in memory: 32 MiB.</summary>
     public const long RecentBytesMax = 32 * 1024 * 1024;
 
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
     private readonly long _limitBytes;
     private readonly long _ceiling; // After the limit was lowered, the size up to which the log waits for the archive.
     private readonly Func<ReadOnlyMemory<byte>> _memory;
@@ -38,12 +38,12 @@ internal sealed class FeedLog
     /// <param name="memory">Returns what every file begins with, and <see cref="Note"/> repeats.</param>
     public FeedLog(IDisk disk, long limitBytes, Func<ReadOnlyMemory<byte>> memory)
     {
-        (_log, _limitBytes, _memory) = (SegmentLog.Open(disk, "feed", FileBytes), limitBytes, memory);
+        (_log, _limitBytes, _memory) = (RecordLog.Open(disk, "feed", FileBytes), limitBytes, memory);
         _ceiling = _log.TotalBytes > limitBytes + (2 * FileBytes) ? _log.TotalBytes + limitBytes : 0;
         Index = new(_log.Reader, [], [], 1);
         for (var file = _log.OldestFile; file > 0 && file <= _log.NewestFile; file++)
         {
-            var place = SegmentLog.FirstOf(file);
+            var place = RecordLog.FirstOf(file);
             ulong? end = null;
             while (Index.ReadAt(ref place, out var kind) is { } body)
             {
@@ -58,7 +58,7 @@ internal sealed class FeedLog
 
         if (_log.NewestFile == 0) return;
         _mustRoll = Index.Files.Count == 0 || Index.Files[^1].File != _log.NewestFile; // A crash left it without entries.
-        _log.Scan(SegmentLog.FirstOf(Index.Files.Count > 0 ? Index.Files[^1].File : _log.NewestFile), (_, kind, body) =>
+        _log.Scan(RecordLog.FirstOf(Index.Files.Count > 0 ? Index.Files[^1].File : _log.NewestFile), (_, kind, body) =>
         {
             if (kind == MemoryKind) Remembered = body.ToArray();
             else if (kind == FeedIndex.EntriesKind) Index = Index with { Next = FeedRecord.Read(body).Last + 1 };

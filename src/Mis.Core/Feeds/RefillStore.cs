@@ -24,7 +24,7 @@ internal sealed class RefillStore
     private const byte RecordKind = 1, BatchKind = 2;
     private const int BatchPrefix = sizeof(ulong) + Digest.Length; // The position and the hash of the payload.
 
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
     private readonly long _limitBytes;
     private readonly Dictionary<Digest, Stored> _records = [];
     private readonly Dictionary<Digest, RecordAddress> _payloads = [];
@@ -36,7 +36,7 @@ internal sealed class RefillStore
 
     public RefillStore(IDisk disk, long limitBytes)
     {
-        _log = SegmentLog.Open(disk, "refill", FeedLog.FileBytes);
+        _log = RecordLog.Open(disk, "refill", FeedLog.FileBytes);
         _limitBytes = Math.Clamp(limitBytes, MinBytes, MaxBytes);
         _log.Scan(Index);
     }

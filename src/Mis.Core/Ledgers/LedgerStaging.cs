@@ -19,7 +19,7 @@ public sealed class LedgerStaging(IDisk disk) : ILedgerStore
     private const int FileBytes = 8 * 1024 * 1024;
     private const int SealsPerFile = 300; // A corrupt record hides the rest of its file, so no file lasts long.
 
-    private readonly SegmentLog _log = SegmentLog.Open(disk, "ledger", FileBytes);
+    private readonly RecordLog _log = RecordLog.Open(disk, "ledger", FileBytes);
     private readonly Channel<RecordAddress> _ends =
         Channel.CreateBounded<RecordAddress>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
 
@@ -43,7 +43,7 @@ public sealed class LedgerStaging(IDisk disk) : ILedgerStore
     internal long WithdrawnFile => Volatile.Read(ref _withdrawn);
 
     /// <summary>Gets the reader for the keeper's thread.</summary>
-    internal SegmentReader Reader => _log.Reader;
+    internal LogFileReader Reader => _log.Reader;
 
     /// <summary>Gets the address up to which the keeper should read, whenever it changes.</summary>
     internal ChannelReader<RecordAddress> Ends => _ends.Reader;
@@ -105,8 +105,8 @@ public sealed class LedgerStaging(IDisk disk) : ILedgerStore
     {
         var rest = _record.WrittenSpan;
         _appended += rest.Length;
-        for (; rest.Length > SegmentLog.BodyBytesMax; rest = rest[SegmentLog.BodyBytesMax..])
-            _log.Append((byte)StagedKind.Part, rest[..SegmentLog.BodyBytesMax].ToArray());
-        return SegmentLog.After(_log.Append((byte)kind, rest.ToArray()), rest.Length);
+        for (; rest.Length > RecordLog.BodyBytesMax; rest = rest[RecordLog.BodyBytesMax..])
+            _log.Append((byte)StagedKind.Part, rest[..RecordLog.BodyBytesMax].ToArray());
+        return RecordLog.After(_log.Append((byte)kind, rest.ToArray()), rest.Length);
     }
 }

@@ -37,24 +37,24 @@ internal sealed class StagingReader(LedgerStaging staging)
     /// <summary>Returns the next record before an address; null if there is none, or if it is not on the disk yet.</summary>
     public StagedRecord? Read(RecordAddress end)
     {
-        if (Next.FileIndex == 0) Next = SegmentLog.FirstOf(staging.OldestFile);
+        if (Next.FileIndex == 0) Next = RecordLog.FirstOf(staging.OldestFile);
         while (Next < end)
         {
             var found = ReadNext();
             if (found is null)
             {
                 // A file is created after everything before it is durable. So what is unreadable then is the end, or corrupt.
-                if (Next.FileIndex == end.FileIndex || staging.Reader.Read(SegmentLog.FirstOf(end.FileIndex), out _) is null) return null;
+                if (Next.FileIndex == end.FileIndex || staging.Reader.Read(RecordLog.FirstOf(end.FileIndex), out _) is null) return null;
                 found = ReadNext();
             }
 
             if (found is not var (kind, body))
             {
-                (Next, _parts) = (SegmentLog.FirstOf(Next.FileIndex + 1), default);
+                (Next, _parts) = (RecordLog.FirstOf(Next.FileIndex + 1), default);
                 continue;
             }
 
-            Next = SegmentLog.After(Next, body.Length);
+            Next = RecordLog.After(Next, body.Length);
             if (_parts.Length > 0) body = (byte[])[.. _parts.Span, .. body.Span];
             _parts = (StagedKind)kind == StagedKind.Part ? body : default;
             if (_parts.Length > 0) continue;

@@ -23,14 +23,14 @@ internal sealed class MessageQueue
     /// <summary>A block is written at this size even if the disk is busy with the one before, in bytes.</summary>
     private const int BlockBytes = 512 * 1024;
 
-    private const int SegmentBytesMin = 1024 * 1024;
+    private const int FileBytesMin = 1024 * 1024;
     private const long FreeBytesMin = 4 * 1024 * 1024; // A turn of 64 chunks of 64 KiB.
     private const byte BlockRecord = 1;
     private const byte PlaceRecord = 2;
     private const int PlaceBytes = 28;
 
     private readonly IDisk _disk;
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
     private readonly long _bytesMax;
     private readonly int _stopAtFreePercent;
     private readonly Queue<(long End, RecordAddress Address)> _read = []; // Blocks that were read and not wholly acknowledged.
@@ -53,13 +53,13 @@ internal sealed class MessageQueue
     public MessageQueue(IDisk disk, long bytesMax, int stopAtFreePercent)
     {
         (_disk, _bytesMax, _stopAtFreePercent) = (disk, bytesMax, stopAtFreePercent);
-        _log = SegmentLog.Open(disk, "queue", (int)Math.Clamp(bytesMax / 8, SegmentBytesMin, SegmentLog.SegmentBytesDefault / 4));
-        (Acknowledged, Next, _next) = (1, 1, SegmentLog.FirstOf(Math.Max(1, _log.OldestFile)));
+        _log = RecordLog.Open(disk, "queue", (int)Math.Clamp(bytesMax / 8, FileBytesMin, RecordLog.FileBytesDefault / 4));
+        (Acknowledged, Next, _next) = (1, 1, RecordLog.FirstOf(Math.Max(1, _log.OldestFile)));
         // Every file begins with a place. Only in the newest one it can be missing, after a crash.
-        _log.Scan(SegmentLog.FirstOf(Math.Max(1, _log.NewestFile - 1)), Restore);
+        _log.Scan(RecordLog.FirstOf(Math.Max(1, _log.NewestFile - 1)), Restore);
         (Durable, _writtenNext, _expected) = (Next, Next, Acknowledged);
         BeginFile(); // Behind a file that ends with a crash.
-        _synced = SegmentLog.FirstOf(_log.NewestFile);
+        _synced = RecordLog.FirstOf(_log.NewestFile);
     }
 
     /// <summary>Gets the number of the next message that is added.</summary>
@@ -159,7 +159,7 @@ internal sealed class MessageQueue
             var at = _next;
             var result = _log.Read(at, out var kind, out var body);
             // Behind the last record of a file, and behind damage, reading goes on with the next file.
-            _next = result == LogReadResult.Read ? SegmentLog.After(at, body.Length) : SegmentLog.FirstOf(at.FileIndex + 1);
+            _next = result == LogReadResult.Read ? RecordLog.After(at, body.Length) : RecordLog.FirstOf(at.FileIndex + 1);
             if (_next.FileIndex > _log.NewestFile) BeginFile(); // Otherwise new messages would be passed over too.
             if (result != LogReadResult.Read || kind != BlockRecord) continue;
             var messages = Split(body, out var first);
@@ -245,10 +245,10 @@ internal sealed class MessageQueue
     private void Append(byte kind, ReadOnlyMemory<byte> body)
     {
         if (_log.NeedsRoll) BeginFile();
-        _written = SegmentLog.After(_log.Append(kind, body), body.Length);
+        _written = RecordLog.After(_log.Append(kind, body), body.Length);
     }
 
-    private void BeginFile() => _log.Roll(log => _written = SegmentLog.After(log.Append(PlaceRecord, Place()), PlaceBytes));
+    private void BeginFile() => _log.Roll(log => _written = RecordLog.After(log.Append(PlaceRecord, Place()), PlaceBytes));
 
     private void Sync()
     {

@@ -10,19 +10,19 @@ namespace Massif.Mis.Edge.Commands;
 internal sealed class CommandLog
 {
     private const string Name = "commands";
-    private const int SegmentBytes = 4 * 1024 * 1024;
+    private const int FileBytes = 4 * 1024 * 1024;
     private const byte WholeRecord = 1;
     private const byte ChangeRecord = 2;
     private const byte EndRecord = 3;
 
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
     private readonly Dictionary<ulong, CommandOutcome> _ended = [];
 
     /// <summary>Opens the log.</summary>
     /// <exception cref="StorageFormatException">It has another format version.</exception>
     public CommandLog(IDisk disk)
     {
-        _log = SegmentLog.Open(disk, Name, SegmentBytes);
+        _log = RecordLog.Open(disk, Name, FileBytes);
         _log.Scan(Read);
         Forget();
         if (_log.Damage.Count == 0) return;

@@ -10,7 +10,7 @@ internal sealed class ProgressLog
     private const byte Kind = 1, MarkKind = 2;
     private const int HeadBytes = 4 + 8 + 8 + 8 + 8 + 4 + 4 + 8;
 
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
     private readonly SortedDictionary<uint, (ulong Life, OutputProgress Progress)> _outputs = [];
     private readonly SortedDictionary<byte, byte[]> _marks = []; // Each begins with the index of its replica.
     private readonly SortedSet<byte> _unwritten = [];
@@ -18,7 +18,7 @@ internal sealed class ProgressLog
     /// <summary>Opens the log and reads the last entry of each output.</summary>
     public ProgressLog(IDisk disk)
     {
-        _log = SegmentLog.Open(disk, "outputs", FileBytes);
+        _log = RecordLog.Open(disk, "outputs", FileBytes);
         _log.Scan((_, kind, body) =>
         {
             if (kind == MarkKind) _marks[body[0]] = body.ToArray();

@@ -8,7 +8,7 @@ public sealed partial class ReliableBroadcast
     /// </summary>
     /// <remarks>
     /// Reading begins at the second-newest snapshot or earlier, because deliveries that were not durable at the time of a snapshot
-    /// are before it. Each older segment that is read adds decided digests to the memory. For older instances this replica answers
+    /// are before it. Each older file that is read adds decided digests to the memory. For older instances this replica answers
     /// GONE.
     /// </remarks>
     public void RestoreIncarnation(in IncarnationRecord incarnation)
@@ -46,7 +46,7 @@ public sealed partial class ReliableBroadcast
         window.ForgetDurable(instance.Seq, chain);
     }
 
-    /// <summary>Writes the live state to a new journal segment. Later records of the segment continue from it.</summary>
+    /// <summary>Writes the live state to a new journal file. Later records of the file continue from it.</summary>
     /// <remarks>
     /// The snapshot claims nothing that is not durable. A vote is left out only when its payload and a low above it are durable
     /// (R11).

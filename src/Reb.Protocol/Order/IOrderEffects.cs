@@ -58,7 +58,7 @@ public interface IOrderEffects
     void EndCut(Cut cut, AgreedOrder state);
 }
 
-/// <summary>Receives the live state of <see cref="TotalOrder"/>, for the first records of a new journal segment.</summary>
+/// <summary>Receives the live state of <see cref="TotalOrder"/>, for the first records of a new journal file.</summary>
 public interface IOrderStateSink
 {
     /// <summary>What is handed on: the state behind a cut, and how much of that cut is handed on when it is under way.</summary>

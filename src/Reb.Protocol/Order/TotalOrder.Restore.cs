@@ -56,7 +56,7 @@ public sealed partial class TotalOrder
     public void CountApplied(long payloadBytes, long unpackedBytes) =>
         _applied.CheckpointDebt = Math.Max(0, _applied.CheckpointDebt - CheckpointPace.BytesOf(payloadBytes, unpackedBytes));
 
-    /// <summary>Hands the live state to a new journal segment.</summary>
+    /// <summary>Hands the live state to a new journal file.</summary>
     public void Snapshot(IOrderStateSink sink)
     {
         ArgumentNullException.ThrowIfNull(sink);

@@ -58,7 +58,7 @@ public sealed class ReplicaStart
     /// <summary>Restores that ECHO is forbidden in this epoch.</summary>
     public void RestoreEchoForbidden() => EchoForbidden = true;
 
-    /// <summary>Writes the live state to a new journal segment.</summary>
+    /// <summary>Writes the live state to a new journal file.</summary>
     public void Snapshot(IStartRecords records)
     {
         if (!_settled.IsNone) records.LogStart(_settled, settled: true);

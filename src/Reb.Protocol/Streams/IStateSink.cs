@@ -7,11 +7,11 @@ namespace Massif.Reb.Protocol;
 /// <param name="ByInitial">Whether an INITIAL enrolled it, so that it counts for the limit per stream.</param>
 public readonly record struct IncarnationRecord(StreamIncarnation Incarnation, ulong Durable, Digest Chain, bool ByInitial);
 
-/// <summary>Receives the live state of a core as the first records of a new journal segment.</summary>
+/// <summary>Receives the live state of a core as the first records of a new journal file.</summary>
 /// <remarks>
 /// Every call becomes one record. At the next start the host passes it back through the Restore method of the same name. Older
-/// segments are needed for payloads and digests, and the previous segment for deliveries that were not durable yet. If retention
-/// deletes a segment with a payload that is named here, the host must copy the payload first.
+/// files are needed for payloads and digests, and the previous file for deliveries that were not durable yet. If retention
+/// deletes a file with a payload that is named here, the host must copy the payload first.
 /// </remarks>
 public interface IStateSink
 {

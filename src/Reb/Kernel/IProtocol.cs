@@ -82,7 +82,7 @@ public interface IProtocol
     }
 
     /// <summary>
-    /// Writes its state as the first records of a new journal segment. At a start they are restored like other records.
+    /// Writes its state as the first records of a new journal file. At a start they are restored like other records.
     /// </summary>
     void Snapshot(SnapshotWriter writer)
     {
@@ -102,7 +102,7 @@ public interface IProtocol
 /// <summary>A kind of journal records.</summary>
 /// <param name="Number">Its number, from 16 on.</param>
 /// <param name="IsHistory">
-/// Whether it is restored from the oldest segment on, not only from the snapshot with the state.
+/// Whether it is restored from the oldest file on, not only from the snapshot with the state.
 /// </param>
 public readonly record struct RecordKind(byte Number, bool IsHistory = false);
 

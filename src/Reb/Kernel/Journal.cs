@@ -7,8 +7,8 @@ namespace Massif.Reb.Kernel;
 /// <summary>The one journal of a replica, with the records of all its protocols in the order of their calls.</summary>
 /// <remarks>
 /// With one log and one sync per turn, the rules "payload and ECHO in one sync" (R3) and "a vote is durable before it is sent" (R13)
-/// are the same rule. Every segment begins with a snapshot. So a restart needs only the newest snapshots for the state, and the
-/// oldest segments can be deleted (R11).
+/// are the same rule. Every file begins with a snapshot. So a restart needs only the newest snapshots for the state, and the
+/// oldest files can be deleted (R11).
 /// </remarks>
 public sealed class Journal
 {
@@ -23,7 +23,7 @@ public sealed class Journal
     private const string Name = "journal"; // With the number of the epoch behind it, from the second one on.
 
     private readonly IDisk _disk;
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
     private readonly Queue<(long Ticket, long Record, long Bytes)> _tickets = new();
     private readonly Queue<(long File, long Ticket)> _closed = new(); // Files closed since this start, with the sync that completes each.
     private readonly SharedState?[] _snapshots = new SharedState?[2]; // Used in turn, so that damage never takes two in a row.
@@ -50,10 +50,10 @@ public sealed class Journal
     {
         (_disk, _limitBytes, _stopAtFreePercent) = (disk, limitBytes, stopAtFreePercent);
         Epoch = epoch;
-        SegmentBytes = (int)Math.Clamp(_limitBytes / 8, 64 * 1024, SegmentLog.SegmentBytesDefault);
+        FileBytes = (int)Math.Clamp(_limitBytes / 8, 64 * 1024, RecordLog.FileBytesDefault);
         Index = new(disk, NameOf(epoch), pageInterval);
-        _log = SegmentLog.Open(_disk, NameOf(epoch), SegmentBytes, isComplete: isPast);
-        if (isPast && !Index.Has(_log.NewestFile + 1)) _log = SegmentLog.Open(_disk, NameOf(epoch), SegmentBytes);
+        _log = RecordLog.Open(_disk, NameOf(epoch), FileBytes, isComplete: isPast);
+        if (isPast && !Index.Has(_log.NewestFile + 1)) _log = RecordLog.Open(_disk, NameOf(epoch), FileBytes);
         _newestAtStart = _log.NewestFile;
         _bytes = counters.Of("massif_journal_bytes");
         _damage = counters.Of("massif_journal_damage_total");
@@ -92,8 +92,8 @@ public sealed class Journal
     /// <summary>Gets the number of bytes appended since this start.</summary>
     public long AppendedBytes { get; private set; }
 
-    /// <summary>Gets the size in bytes at which a segment is full.</summary>
-    public int SegmentBytes { get; }
+    /// <summary>Gets the size in bytes at which a file is full.</summary>
+    public int FileBytes { get; }
 
     /// <summary>Gets the index of the oldest file; 0 when there is none.</summary>
     public long OldestFile => _log.OldestFile;
@@ -146,7 +146,7 @@ public sealed class Journal
     public RecordAddress Append(byte kind, ReadOnlyMemory<byte> first, ReadOnlyMemory<byte> second = default)
     {
         var address = _log.Append(kind, first, second);
-        var bytes = first.Length + second.Length + SegmentLog.RecordOverheadBytes;
+        var bytes = first.Length + second.Length + RecordLog.RecordOverheadBytes;
         _turnBytes += bytes;
         _bytesSinceSnapshot += bytes;
         AppendedBytes += bytes;
@@ -260,16 +260,16 @@ public sealed class Journal
         }
     }
 
-    /// <summary>If the newest segment is full, begins a new one with a snapshot.</summary>
+    /// <summary>If the newest file is full, begins a new one with a snapshot.</summary>
     internal void RollIfDue(IReadOnlyList<IProtocol> protocols, Applications applications)
     {
         // Files are deleted only after a snapshot, and a full disk accepts none of the events that would cause one.
         var isTrim = _mayTrim && TotalBytes > _limitBytes && _disk.Error is null && IsShortOfSpace;
         _wantsSnapshot |= isTrim;
 
-        // If a source leaves a whole window undecided, a snapshot alone can fill a segment. It must not cause the next snapshot at
+        // If a source leaves a whole window undecided, a snapshot alone can fill a file. It must not cause the next snapshot at
         // once.
-        if (!_wantsSnapshot && (!_log.NeedsRoll || _bytesSinceSnapshot < SegmentBytes / 2)) return;
+        if (!_wantsSnapshot && (!_log.NeedsRoll || _bytesSinceSnapshot < FileBytes / 2)) return;
         (_wantsSnapshot, _mayTrim) = (false, !isTrim);
         _movedUpTo = FileThatMayGoSoon();
         // A trim frees all files above the limit at once. Other snapshots must not: each would copy the same records again.
@@ -286,7 +286,7 @@ public sealed class Journal
     }
 
     /// <summary>
-    /// Deletes the oldest files above the size limit. Called after a new segment, and after syncs that other files had to wait for.
+    /// Deletes the oldest files above the size limit. Called after a new file, and after syncs that other files had to wait for.
     /// </summary>
     internal void KeepToLimit(IReadOnlyList<IProtocol> protocols)
     {
@@ -309,8 +309,8 @@ public sealed class Journal
         _ceiling = all <= _limitBytes ? 0 : _ceiling ?? (all + _limitBytes);
         if (totalBytes <= _limitBytes) return false;
 
-        // Batches are not stored quite in the order of the feed, so one more segment stays.
-        return UnarchivedBytes == 0 || all > _ceiling || totalBytes - oldest.OldestFileBytes - SegmentBytes >= UnarchivedBytes;
+        // Batches are not stored quite in the order of the feed, so one more file stays.
+        return UnarchivedBytes == 0 || all > _ceiling || totalBytes - oldest.OldestFileBytes - FileBytes >= UnarchivedBytes;
     }
 
     private static string NameOf(uint epoch) =>
@@ -321,7 +321,7 @@ public sealed class Journal
     /// </summary>
     private long FileThatMayGoSoon()
     {
-        var isFar = _log.TotalBytes + ((long)FilesAhead * SegmentBytes) <= _limitBytes;
+        var isFar = _log.TotalBytes + ((long)FilesAhead * FileBytes) <= _limitBytes;
         return isFar ? _log.OldestFile - 1 : _log.OldestFile + FilesAhead;
     }
 }

@@ -25,7 +25,7 @@ internal sealed class JournalIndex(IDisk disk, string name, int pageInterval)
     private const uint Version = 1;
     private const int PartHeadBytes = 1 + 4;
 
-    private readonly SegmentIndexFiles _files = new(disk, name, (Version << 24) | (uint)pageInterval);
+    private readonly LogIndexFiles _files = new(disk, name, (Version << 24) | (uint)pageInterval);
     private readonly List<IIndexPart> _parts = [];
 
     /// <summary>Gets the first file that this start has read; 0 if it has read all.</summary>
@@ -38,7 +38,7 @@ internal sealed class JournalIndex(IDisk disk, string name, int pageInterval)
     public bool Has(long before) => _files.Read(before) is not null;
 
     /// <summary>Passes the index of the files before this one to the parts; false if there is no valid one.</summary>
-    public bool TryLoad(SegmentLog log, long before)
+    public bool TryLoad(RecordLog log, long before)
     {
         if (log.Damage.Count > 0 || _files.Read(before) is not { } bytes) return false;
         for (var rest = bytes.Span; !rest.IsEmpty;)
@@ -74,7 +74,7 @@ internal sealed class JournalIndex(IDisk disk, string name, int pageInterval)
     }
 
     /// <summary>Writes the captured index of the files before this one.</summary>
-    public void Write(SegmentLog log, long before, ReadOnlyMemory<byte> captured)
+    public void Write(RecordLog log, long before, ReadOnlyMemory<byte> captured)
     {
         if (!log.Damage.Any(damage => damage.FileIndex >= log.OldestFile)) _files.Write(log, before, captured);
     }
@@ -83,7 +83,7 @@ internal sealed class JournalIndex(IDisk disk, string name, int pageInterval)
     public void Trim(long newestFile) => _files.KeepOnly(newestFile - 2, newestFile - 1, newestFile);
 
     /// <summary>Leaves one index, of all files, because nothing is appended any more.</summary>
-    public void Close(SegmentLog log)
+    public void Close(RecordLog log)
     {
         var end = log.NewestFile + 1;
         if (LoadedBefore != end) Write(log, end, Capture());

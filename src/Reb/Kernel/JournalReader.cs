@@ -9,7 +9,7 @@ namespace Massif.Reb.Kernel;
 /// <remarks>Each protocol decides how it uses the records of a damaged journal (<see cref="Journal.WasDamaged"/>).</remarks>
 internal sealed class JournalReader
 {
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
     private readonly JournalIndex _index;
     private readonly Applications _applications;
     private readonly IProtocol?[] _owners = new IProtocol?[256];
@@ -20,7 +20,7 @@ internal sealed class JournalReader
     private RecordAddress _indexed; // The protocols know the records before it; default if they know none.
     private bool _inBase;
 
-    public JournalReader(SegmentLog log, JournalIndex index, IReadOnlyList<IProtocol> protocols, Applications applications)
+    public JournalReader(RecordLog log, JournalIndex index, IReadOnlyList<IProtocol> protocols, Applications applications)
     {
         (_log, _index, _applications) = (log, index, applications);
         foreach (var protocol in protocols)
@@ -32,8 +32,8 @@ internal sealed class JournalReader
     {
         var recent = FileOfSecondNewestSnapshot();
         if (recent > 0 && (_index.TryLoad(_log, recent) || _index.TryLoad(_log, recent - 1)))
-            _indexed = SegmentLog.FirstOf(recent = _index.LoadedBefore);
-        else if (recent > 0 && TryBuildIndex(recent)) _indexed = SegmentLog.FirstOf(recent);
+            _indexed = RecordLog.FirstOf(recent = _index.LoadedBefore);
+        else if (recent > 0 && TryBuildIndex(recent)) _indexed = RecordLog.FirstOf(recent);
         FindSnapshots(new(recent, 0), long.MaxValue);
         while (_snapshots is [.., var newest] && (IsDamaged(newest) || !HasSharedState(newest))) _snapshots.RemoveAt(_snapshots.Count - 1);
         if (_log.Damage.Count > 0) _index.Delete(); // Also if no snapshot is left: the next start may find an older one.
@@ -61,7 +61,7 @@ internal sealed class JournalReader
     {
         FindSnapshots(default, before);
         if (_log.Damage.Count > 0) return false;
-        _base = SegmentLog.FirstOf(before);
+        _base = RecordLog.FirstOf(before);
         var history = _log.OldestFile <= 1 ? default : _snapshots.Count > 0 ? _snapshots[0].Begins : _base;
         _log.Scan(history, before, (address, kind, body) =>
         {

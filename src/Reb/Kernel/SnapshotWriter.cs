@@ -2,10 +2,10 @@ using System.Buffers;
 
 namespace Massif.Reb.Kernel;
 
-/// <summary>Writes the state of all protocols and applications as the first records of a journal segment.</summary>
+/// <summary>Writes the state of all protocols and applications as the first records of a journal file.</summary>
 /// <remarks>
-/// Older segments may be deleted before this one is read. If the state refers to a record in an older segment, the record must be
-/// written again before retention reaches the segment (<see cref="IsDue"/>). If that is not possible yet, the file is kept.
+/// Older files may be deleted before this one is read. If the state refers to a record in an older file, the record must be
+/// written again before retention reaches the file (<see cref="IsDue"/>). If that is not possible yet, the file is kept.
 /// </remarks>
 public sealed class SnapshotWriter
 {
@@ -66,7 +66,7 @@ internal enum KernelRecord : byte
     /// <summary>A part of that state.</summary>
     ApplicationState = 4,
 
-    /// <summary>Last record of a snapshot. The snapshot is complete, and the segment continues from it.</summary>
+    /// <summary>Last record of a snapshot. The snapshot is complete, and the file continues from it.</summary>
     SnapshotEnds = 5,
 
     /// <summary>Refers to an earlier <see cref="ApplicationState"/>, and stands for a copy of it. Feature level 3.</summary>

@@ -11,7 +11,7 @@ namespace Massif.Reb.Registers;
 /// <param name="Faults">f.</param>
 internal readonly record struct RegisterMembership(uint Since, byte Replicas, byte Faults);
 
-/// <summary>A core's registers on disk: a segment log that spans epochs and is synced together with the journal.</summary>
+/// <summary>A core's registers on disk: a record log that spans epochs and is synced together with the journal.</summary>
 /// <remarks>
 /// A value record is the i64 time of deletion and a value as in <see cref="RegisterFrames"/>. A membership record is u32, u8, u8 as in
 /// <see cref="RegisterMembership"/>; every file begins with one. Later records replace earlier ones.
@@ -22,7 +22,7 @@ internal sealed class RegisterLog
     private const byte ValueKind = 1;
     private const byte MembershipKind = 2;
 
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
     private readonly Journal _journal;
     private readonly Dictionary<Digest, (StoredRegister Stored, long File)> _live = [];
     private long _liveBytes;
@@ -30,7 +30,7 @@ internal sealed class RegisterLog
     /// <summary>Reads the log. The membership is <paramref name="initial"/> if the log has none.</summary>
     public RegisterLog(IDisk disk, Journal journal, RegisterMembership initial)
     {
-        (_log, _journal, Membership) = (SegmentLog.Open(disk, "registers", FileBytes), journal, initial);
+        (_log, _journal, Membership) = (RecordLog.Open(disk, "registers", FileBytes), journal, initial);
         _log.Scan((address, kind, body) =>
         {
             var reader = new WireReader(body);
@@ -104,7 +104,7 @@ internal sealed class RegisterLog
     private void Append(byte kind, byte[] body)
     {
         _log.Append(kind, body);
-        _journal.CountAppended(body.Length + SegmentLog.RecordOverheadBytes);
+        _journal.CountAppended(body.Length + RecordLog.RecordOverheadBytes);
     }
 
     private void Track(StoredRegister stored, long file)

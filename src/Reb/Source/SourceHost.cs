@@ -181,7 +181,7 @@ public sealed partial class SourceHost
     public void AddTo(MemoryBound bound)
     {
         ArgumentNullException.ThrowIfNull(bound);
-        var leastBytes = InitialMessage.PrefixLength(_domain.Replicas.Count) + SegmentLog.RecordOverheadBytes;
+        var leastBytes = InitialMessage.PrefixLength(_domain.Replicas.Count) + RecordLog.RecordOverheadBytes;
         bound.Add("batches of the spool in memory", Spool.MemoryBytesMax + Spool.UnsyncedBytesMax + _domain.Protocol.BatchBytesMax);
         bound.Add("index of the spool", _parts.SpoolLimitBytes / leastBytes, SpoolIndex.BytesPerBatch + 1);
     }

@@ -45,7 +45,7 @@ internal sealed class Spool
     private static readonly string[] StreamNames = [.. Enum.GetValues<StreamClass>().Select(NameOf)];
 
     private readonly IDisk _disk;
-    private readonly SegmentLog _log;
+    private readonly RecordLog _log;
     private readonly SpoolLimits _limits;
     private readonly SyncTickets _syncs;
     private readonly SpoolIndex _index = new();
@@ -66,12 +66,12 @@ internal sealed class Spool
     {
         (_disk, _limits, _syncs) = (disk, limits, choice.Syncs);
         _bytes = counters.Of($"massif_spool_bytes{{stream=\"{stream}\"}}");
-        var segmentBytes = SegmentBytes(disk, limits);
+        var fileBytes = FileBytes(disk, limits);
         Incarnation = NewestIncarnation(disk, stream);
         var highest = StreamNames.Max(name => NewestIncarnation(disk, name)); // Ids of events do not name the stream.
         while (Incarnation > choice.Above)
         {
-            _log = SegmentLog.Open(disk, NameOf(stream, Incarnation), segmentBytes);
+            _log = RecordLog.Open(disk, NameOf(stream, Incarnation), fileBytes);
             _log.Scan(Index);
             if (_log.Damage.Count == 0 && !_hasHole && Newest > 0 && Newest >= _moved) return;
             if (_log.Damage.Count > 0 || _hasHole)
@@ -90,7 +90,7 @@ internal sealed class Spool
 
         Forget();
         Incarnation = choice.Next(highest);
-        _log = SegmentLog.Open(disk, NameOf(stream, Incarnation), segmentBytes);
+        _log = RecordLog.Open(disk, NameOf(stream, Incarnation), fileBytes);
         _log.Roll(WriteReached); // Creates the file, so that the incarnation exists before its first batch.
         if (choice.Moved > 0) WriteNumber(_log, MovedRecord, choice.Moved);
         _turnBytes = 1;
@@ -111,7 +111,7 @@ internal sealed class Spool
         (_disk, _limits, _syncs, Incarnation) = (disk, limits, syncs, incarnation);
         _bytes = counters.Of($"massif_spool_bytes{{stream=\"{stream}\"}}");
         if (reached is not null) Delete(disk, stream, incarnation);
-        _log = SegmentLog.Open(disk, NameOf(stream, incarnation), SegmentBytes(disk, limits));
+        _log = RecordLog.Open(disk, NameOf(stream, incarnation), FileBytes(disk, limits));
         if (reached is { } before)
         {
             Newest = before;
@@ -299,8 +299,8 @@ internal sealed class Spool
     private static ulong NewestIncarnation(IDisk disk, string stream) => IncarnationsOf(disk, stream) is [.., var newest] ? newest : 0;
 
     // Many files on a small file system too: only whole ones go.
-    private static int SegmentBytes(IDisk disk, SpoolLimits limits) => (int)Math.Clamp(
-        Math.Min(limits.Bytes, disk.TotalBytes) / 16, 64 * 1024, SegmentLog.SegmentBytesDefault / 4);
+    private static int FileBytes(IDisk disk, SpoolLimits limits) => (int)Math.Clamp(
+        Math.Min(limits.Bytes, disk.TotalBytes) / 16, 64 * 1024, RecordLog.FileBytesDefault / 4);
 
     private void Index(RecordAddress address, byte kind, ReadOnlySpan<byte> body)
     {
@@ -338,14 +338,14 @@ internal sealed class Spool
         Remember(seq, address, body.Length, message.Header.WallNanoseconds);
     }
 
-    private static void WriteNumber(SegmentLog log, byte kind, ulong number)
+    private static void WriteNumber(RecordLog log, byte kind, ulong number)
     {
         var body = new byte[sizeof(ulong)];
         BinaryPrimitives.WriteUInt64LittleEndian(body, number);
         log.Append(kind, body);
     }
 
-    private void WriteReached(SegmentLog log)
+    private void WriteReached(RecordLog log)
     {
         var body = new byte[ReachedLength];
         BinaryPrimitives.WriteUInt64LittleEndian(body, Newest);

@@ -66,7 +66,7 @@ public sealed class SpoolCopy
     /// <summary>Adds the next batch. False if the bytes are not that batch: the other machine is faulty or has another version.</summary>
     public bool TryAppend(ulong seq, ReadOnlyMemory<byte> initial)
     {
-        if (initial.Length > SegmentLog.BodyBytesMax || !InitialMessage.TryRead(initial.Span, out var message)) return false;
+        if (initial.Length > RecordLog.BodyBytesMax || !InitialMessage.TryRead(initial.Span, out var message)) return false;
         var instance = message.Header.Instance;
         if (instance.Incarnation != new StreamIncarnation(_stream, Incarnation) || instance.Seq != seq || seq != Newest + 1) return false;
         Spool.Append(seq, initial.ToArray(), message.Header.WallNanoseconds);

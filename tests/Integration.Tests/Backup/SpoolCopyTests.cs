@@ -8,7 +8,7 @@ namespace Massif.Integration.Tests.Backup;
 public sealed class SpoolCopyTests : IDisposable
 {
     private const string Log = "spool_bulk_0000000000000001";
-    private const int SegmentBytes = 64 * 1024;
+    private const int FileBytes = 64 * 1024;
     private const int Copies = 20;
     private readonly TemporaryDirectory _directory = new();
 
@@ -31,7 +31,7 @@ public sealed class SpoolCopyTests : IDisposable
             }
 
             using var disk = FileDisk.Open(copied, new() { Durability = Durability.Process }, _ => { });
-            var log = SegmentLog.Open(disk, Log, SegmentBytes);
+            var log = RecordLog.Open(disk, Log, FileBytes);
             long? last = null;
             log.Scan((_, _, body) =>
             {
@@ -51,7 +51,7 @@ public sealed class SpoolCopyTests : IDisposable
     private void Write(TaskCompletionSource began, CancellationToken stop)
     {
         using var disk = FileDisk.Open(_directory["spool"], new() { Durability = Durability.Process }, _ => began.TrySetResult());
-        var log = SegmentLog.Open(disk, Log, SegmentBytes);
+        var log = RecordLog.Open(disk, Log, FileBytes);
         var body = new byte[1000];
         for (var number = 0L; !stop.IsCancellationRequested; number++)
         {

@@ -146,7 +146,7 @@ public sealed class ChangedParsersTests : IDisposable
         var events = new List<Seen>();
         using var disk = FileDisk.Open(directory, new(), _ => { });
         var name = disk.Files.First(file => file.StartsWith("spool_bulk", StringComparison.Ordinal)).Split('-')[0];
-        SegmentLog.Open(disk, name).Scan((address, kind, body) =>
+        RecordLog.Open(disk, name).Scan((address, kind, body) =>
         {
             if (kind != 1) return; // A batch.
             Assert.True(InitialMessage.TryRead(body.ToArray(), out var initial));

@@ -198,14 +198,14 @@ public sealed class DeliveredPagesTests : IDisposable
     /// <summary>Damages a record, and deletes the index as the first read of that record does.</summary>
     private static void Damage(HostDisk disk, RecordAddress record, int offset)
     {
-        disk.Medium.Flip(SegmentFormat.FileName("journal", record.FileIndex), record.Offset + offset);
+        disk.Medium.Flip(LogFileFormat.FileName("journal", record.FileIndex), record.Offset + offset);
         foreach (var index in disk.Files.Except(disk.JournalFiles).ToList()) disk.Delete(index);
     }
 
     private static RecordAddress AddressOf(HostDisk disk, BroadcastRecord wanted, Func<byte[], bool> isIt)
     {
         var found = default(RecordAddress);
-        SegmentLog.Open(disk, "journal").Scan((address, kind, body) =>
+        RecordLog.Open(disk, "journal").Scan((address, kind, body) =>
         {
             if ((BroadcastRecord)kind == wanted && isIt(body.ToArray())) found = address;
         });

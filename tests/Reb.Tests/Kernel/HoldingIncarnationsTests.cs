@@ -8,7 +8,7 @@ public sealed class HoldingIncarnationsTests : IDisposable
 {
     private const int Window = 16;
     private const long JournalLimit = 512 * 1024;
-    private const long SegmentBytes = JournalLimit / 8;
+    private const long FileBytes = JournalLimit / 8;
 
     private readonly HostWorld _world =
         new(Window, new() { Window = Window, CheckpointInterval = Window, HoldingIncarnationsPerStream = 2 });
@@ -53,10 +53,10 @@ public sealed class HoldingIncarnationsTests : IDisposable
             _world.Source!.Publish(new string('x', 4000));
             _world.Run();
             largest = Math.Max(largest, replica.Disk.Medium.AppendedBytes - before);
-            Assert.InRange(replica.Host.JournalBytes, 0, JournalLimit + (2 * SegmentBytes));
+            Assert.InRange(replica.Host.JournalBytes, 0, JournalLimit + (2 * FileBytes));
         }
 
-        Assert.InRange(largest, SegmentBytes, 2 * SegmentBytes); // A snapshot copies only a part of it.
+        Assert.InRange(largest, FileBytes, 2 * FileBytes); // A snapshot copies only a part of it.
         Assert.Equal(2 * (Window - 1), replica.Host.Core.Footprint.Payloads);
 
         // The operator reduces the limit. Many files should be deleted at once, but must wait for payloads that are still held.

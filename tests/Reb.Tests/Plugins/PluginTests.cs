@@ -30,7 +30,7 @@ public sealed class PluginTests : IDisposable
         Assert.All(_counters.Values, counter => Assert.Equal(320, counter.Total));
 
         var disk = _world.Replicas[0]!.Disk.Reopened();
-        Assert.NotEqual(1, SegmentLog.Open(disk, "journal").OldestFile); // Where the greetings were logged and the first batches counted.
+        Assert.NotEqual(1, RecordLog.Open(disk, "journal").OldestFile); // Where the greetings were logged and the first batches counted.
         _world.Kill(0);
         _world.Start(0, disk, JournalLimit);
         Assert.Equal(ReplicaSet.FirstOf(4).Without(new(0)), _greetings[new(0)].Greeted); // No frame was delivered yet.

@@ -237,7 +237,7 @@ public sealed class SpoolTests
     public void A_record_of_another_version_is_refused_with_what_to_do()
     {
         var disk = new HostDisk();
-        var log = SegmentLog.Open(disk, "spool_bulk_0000000000000005", 64 * 1024);
+        var log = RecordLog.Open(disk, "spool_bulk_0000000000000005", 64 * 1024);
         log.Append(9, new byte[] { 1 });
         disk.Answer();
         Assert.Throws<StorageFormatException>(() => Open(disk.Reopened()));

@@ -20,7 +20,7 @@ public sealed record StageContext(long? Now = 0, long Span = 3_600)
 internal sealed record StageColumn(string Name, int Slot, string Role = "value");
 
 /// <summary>Steps that handle one row at a time and may drop it, and the collector that takes the rest.</summary>
-internal sealed record StageSegment(Predicate<StageRow>[] Steps, Func<long, RowCollector> Create, string Title, RowOrder? Order);
+internal sealed record StagePhase(Predicate<StageRow>[] Steps, Func<long, RowCollector> Create, string Title, RowOrder? Order);
 
 /// <summary>What the stages so far have made of the rows, while they are being parsed.</summary>
 internal sealed class StageScope(StageContext context)
@@ -37,7 +37,7 @@ internal sealed class StageScope(StageContext context)
     /// <summary>Gets the values that are read from each event, with the fields that each needs; null for the event's ID.</summary>
     public List<(int Slot, EventInput Read, FieldSet? Fields)> Inputs { get; } = [];
 
-    public List<StageSegment> Segments { get; } = [];
+    public List<StagePhase> Phases { get; } = [];
 
     /// <summary>Gets the steps since the last collector.</summary>
     public List<Predicate<StageRow>> Steps { get; } = [];
@@ -149,10 +149,10 @@ internal sealed class StageScope(StageContext context)
         (Columns, HasEvents) = (columns, HasEvents && keepsEvents);
     }
 
-    /// <summary>Ends a segment. The order is that of a collector which keeps whole rows.</summary>
+    /// <summary>Ends a phase. The order is that of a collector which keeps whole rows.</summary>
     public void Collect(string title, Func<long, RowCollector> create, RowOrder? order = null)
     {
-        Segments.Add(new([.. Steps], create, title, order));
+        Phases.Add(new([.. Steps], create, title, order));
         Steps.Clear();
     }
 

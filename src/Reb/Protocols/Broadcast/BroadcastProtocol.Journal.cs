@@ -34,7 +34,7 @@ public sealed partial class BroadcastProtocol : IStateSink
     private int Streams => _domain.Edges.Count * _domain.Channels.Select(channel => channel.Class).Distinct().Count();
 
     /// <summary>Smallest number of bytes for one batch in the journal: header, payload, and the record of its delivery.</summary>
-    private static int LeastBatchBytes => (2 * BatchHeader.Length) + (2 * SegmentLog.RecordOverheadBytes);
+    private static int LeastBatchBytes => (2 * BatchHeader.Length) + (2 * RecordLog.RecordOverheadBytes);
 
     /// <inheritdoc />
     public void Index(in JournalRecord record) => _payloads.Index((BroadcastRecord)record.Kind, record.Body, record.Address);
@@ -78,7 +78,7 @@ public sealed partial class BroadcastProtocol : IStateSink
 
     /// <inheritdoc />
     /// <remarks>
-    /// Deliveries that the core does not know as durable are in the previous segment. Retention may delete that segment before this
+    /// Deliveries that the core does not know as durable are in the previous file. Retention may delete that file before this
     /// one is read, so they are repeated in the snapshot. A snapshot with an end record is therefore complete.
     /// </remarks>
     public void Snapshot(SnapshotWriter writer)
@@ -104,7 +104,7 @@ public sealed partial class BroadcastProtocol : IStateSink
         bound.Add("windows, votes and digests of the incarnations of streams",
             BroadcastMemory.BytesOf(Core.Bound(Streams), OptionsOf(_domain), replicas));
         bound.Add("payloads kept in memory (payload_memory_mib)", constants.PayloadMemoryMebibytes, 1024 * 1024);
-        bound.Add("undecided payloads being copied to a new segment", _kernel.Journal.SegmentBytes + constants.BatchBytesMax);
+        bound.Add("undecided payloads being copied to a new file", _kernel.Journal.FileBytes + constants.BatchBytesMax);
         bound.Add("addresses of payloads, by incarnation", IncarnationsMax,
             AddressBytes * (constants.CheckpointInterval + (2L * constants.Window)));
         var pages = _kernel.Parts.JournalLimitBytes / (constants.CheckpointInterval * (long)LeastBatchBytes);
@@ -126,7 +126,7 @@ public sealed partial class BroadcastProtocol : IStateSink
 
         if (MovesAlong(address) && _payloads.TryRead(instance, digest, out var batch))
         {
-            // An old undecided payload is copied, so that its old segment can be deleted. Until the sync it can be read only from
+            // An old undecided payload is copied, so that its old file can be deleted. Until the sync it can be read only from
             // memory.
             address = _payloads.Store(instance, digest, batch);
             _movedBytes += batch.Header.Length + batch.Payload.Length;
@@ -156,7 +156,7 @@ public sealed partial class BroadcastProtocol : IStateSink
     private bool MovesAlong(RecordAddress address) =>
         address.FileIndex + 1 < _kernel.Journal.NewestFile
         && _snapshot!.IsDue(address.FileIndex)
-        && _movedBytes < _kernel.Journal.SegmentBytes; // Copied payloads stay in memory until the sync.
+        && _movedBytes < _kernel.Journal.FileBytes; // Copied payloads stay in memory until the sync.
 
     private void RestoreIncarnation(in IncarnationRecord incarnation)
     {
@@ -174,7 +174,7 @@ public sealed partial class BroadcastProtocol : IStateSink
     {
         var (instance, digest, length, _) = BroadcastRecords.ReadHeldPayload(body);
 
-        // If a segment was lost, its payloads are missing too; they are fetched again.
+        // If a file was lost, its payloads are missing too; they are fetched again.
         if (_payloads.TryGetAddress(instance, digest, out _)) Core.RestorePayload(instance, digest, length);
     }
 

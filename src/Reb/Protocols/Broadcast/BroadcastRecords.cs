@@ -20,7 +20,7 @@ internal enum BroadcastRecord : byte
     /// <summary>The progress of an incarnation, in a snapshot.</summary>
     Incarnation = 19,
 
-    /// <summary>A payload of an undecided instance in an older segment, in a snapshot.</summary>
+    /// <summary>A payload of an undecided instance in an older file, in a snapshot.</summary>
     HeldPayload = 20,
 
     /// <summary>Digests and addresses of one interval of delivered batches, which are all durable.</summary>

@@ -23,7 +23,7 @@ public sealed class PastEpochs : IProtocol
     {
         ArgumentNullException.ThrowIfNull(kernel);
         _kernel = kernel;
-        SegmentIndexFiles.DeleteOrphans(kernel.Parts.Disk);
+        LogIndexFiles.DeleteOrphans(kernel.Parts.Disk);
         _epochs = [.. Journal.EpochsOn(kernel.Parts.Disk).Where(epoch => epoch < kernel.Parts.Domain.Epoch).OrderDescending()
             .Select(epoch => new PastEpoch(kernel.Parts, epoch))];
         _opened = _epochs.Count;

@@ -28,7 +28,7 @@ internal static class EventLines
             .Distinct();
         foreach (var name in names)
         {
-            SegmentLog.Open(disk, name).Scan((_, kind, body) =>
+            RecordLog.Open(disk, name).Scan((_, kind, body) =>
             {
                 if (kind != SpooledBatch) return;
                 Assert.True(InitialMessage.TryRead(body, out var message));

@@ -54,7 +54,7 @@ public sealed class LongAwayTests : IDisposable
         Assert.Equal([1UL, 17UL], PagesIn(intact));
         var torn = intact.Reopened();
         var cut = AddressOfPage(torn, 17);
-        torn.Medium.Truncate(SegmentFormat.FileName("journal", cut.FileIndex), cut.Offset);
+        torn.Medium.Truncate(LogFileFormat.FileName("journal", cut.FileIndex), cut.Offset);
         foreach (var disk in new[] { intact, torn })
         {
             _world.Kill(0);
@@ -168,7 +168,7 @@ public sealed class LongAwayTests : IDisposable
     private static List<(ulong First, RecordAddress Address)> Pages(HostDisk disk)
     {
         var pages = new List<(ulong, RecordAddress)>();
-        SegmentLog.Open(disk, "journal").Scan((address, kind, body) =>
+        RecordLog.Open(disk, "journal").Scan((address, kind, body) =>
         {
             if ((BroadcastRecord)kind == BroadcastRecord.Page) pages.Add((BroadcastRecords.ReadPage(body).First, address));
         });

@@ -106,12 +106,12 @@ public sealed class JournalIndexTests : IDisposable
     private static void DamagePayload(HostDisk disk, Func<BatchHeader, bool> isIt)
     {
         var found = default(RecordAddress);
-        SegmentLog.Open(disk.Medium, "journal").Scan((address, kind, body) =>
+        RecordLog.Open(disk.Medium, "journal").Scan((address, kind, body) =>
         {
             if (kind == (byte)BroadcastRecord.Payload && ReplicaFrames.TryReadPayload(body, out var header) && isIt(header))
                 found = address;
         });
-        disk.Medium.Flip(SegmentFormat.FileName("journal", found.FileIndex), found.Offset + 20);
+        disk.Medium.Flip(LogFileFormat.FileName("journal", found.FileIndex), found.Offset + 20);
     }
 
     private static HostDisk FillAnother()

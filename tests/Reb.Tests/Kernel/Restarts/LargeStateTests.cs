@@ -64,11 +64,11 @@ public sealed class LargeStateTests : IDisposable
         Snapshots(4);
         var disk = First.Disk.Reopened();
         var shared = default(RecordAddress);
-        SegmentLog.Open(disk, "journal").Scan((_, kind, body) =>
+        RecordLog.Open(disk, "journal").Scan((_, kind, body) =>
         {
             if (kind == (byte)KernelRecord.SharedState) shared = SharedState.ReadReference(body).Address;
         });
-        disk.Medium.Flip(SegmentFormat.FileName("journal", shared.FileIndex), shared.Offset + 100);
+        disk.Medium.Flip(LogFileFormat.FileName("journal", shared.FileIndex), shared.Offset + 100);
         Restart(disk);
         Assert.True(First.Host.EchoForbidden);
         Assert.Equal(_states[1].Bytes, _states[0].Bytes);
@@ -82,8 +82,8 @@ public sealed class LargeStateTests : IDisposable
         {
             Publish(64);
             var disk = First.Disk.Reopened();
-            var log = SegmentLog.Open(disk, "journal");
-            log.Scan(SegmentLog.FirstOf(log.NewestFile), (_, kind, body) =>
+            var log = RecordLog.Open(disk, "journal");
+            log.Scan(RecordLog.FirstOf(log.NewestFile), (_, kind, body) =>
             {
                 if (kind != (byte)KernelRecord.SharedState) return;
                 Assert.InRange(SharedState.ReadReference(body).Address.FileIndex, log.OldestFile, log.NewestFile);

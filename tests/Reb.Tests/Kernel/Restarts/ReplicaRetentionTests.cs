@@ -91,7 +91,7 @@ public sealed class ReplicaRetentionTests : IDisposable
         }
 
         var checkpoints = 0UL;
-        var log = SegmentLog.Open(replica.Disk.Reopened(), "journal");
+        var log = RecordLog.Open(replica.Disk.Reopened(), "journal");
         log.Scan((_, kind, _) => checkpoints += kind == (byte)TransferRecord.Checkpoint ? 1UL : 0);
         Assert.Equal(replica.Tip().Delivered / 16, checkpoints);
     }

@@ -1,29 +1,29 @@
 namespace Massif.Storage;
 
-/// <summary>Reads durable records of a <see cref="SegmentLog"/> on any thread, while its owner appends and deletes.</summary>
+/// <summary>Reads durable records of a <see cref="RecordLog"/> on any thread, while its owner appends and deletes.</summary>
 /// <param name="disk">The directory.</param>
 /// <param name="name">The name of the log.</param>
-public sealed class SegmentReader(IDisk disk, string name)
+public sealed class LogFileReader(IDisk disk, string name)
 {
     /// <summary>Returns the body of a record; null if it is deleted, corrupt or beyond the end of its file.</summary>
     /// <exception cref="IOException">The disk cannot be read.</exception>
     public byte[]? Read(RecordAddress address, out byte kind) =>
-        Read(SegmentFormat.FileName(name, address.FileIndex), address, out kind, out var body) is null ? body : null;
+        Read(LogFileFormat.FileName(name, address.FileIndex), address, out kind, out var body) is null ? body : null;
 
     /// <summary>Returns the intact records from an address on that fit into one read; none if the first one does not.</summary>
     /// <exception cref="IOException">The disk cannot be read.</exception>
     public IEnumerable<(byte Kind, ReadOnlyMemory<byte> Body)> ReadRun(RecordAddress address, int bytes)
     {
         var buffer = GC.AllocateUninitializedArray<byte>(bytes);
-        ReadOnlyMemory<byte> rest = buffer.AsMemory(0, ReadFully(SegmentFormat.FileName(name, address.FileIndex), address.Offset, buffer));
-        while (rest.Length >= SegmentFormat.RecordHeaderBytes
-            && SegmentFormat.TryReadRecordHeader(rest.Span[..SegmentFormat.RecordHeaderBytes], address, out var header)
-            && header.BodyBytes <= rest.Length - SegmentFormat.RecordHeaderBytes)
+        ReadOnlyMemory<byte> rest = buffer.AsMemory(0, ReadFully(LogFileFormat.FileName(name, address.FileIndex), address.Offset, buffer));
+        while (rest.Length >= LogFileFormat.RecordHeaderBytes
+            && LogFileFormat.TryReadRecordHeader(rest.Span[..LogFileFormat.RecordHeaderBytes], address, out var header)
+            && header.BodyBytes <= rest.Length - LogFileFormat.RecordHeaderBytes)
         {
-            var body = rest.Slice(SegmentFormat.RecordHeaderBytes, header.BodyBytes);
+            var body = rest.Slice(LogFileFormat.RecordHeaderBytes, header.BodyBytes);
             if (Crc32C.Of(body.Span) != header.CheckOfBody) yield break;
             yield return (header.Kind, body);
-            (rest, address) = (rest[(SegmentFormat.RecordHeaderBytes + body.Length)..], SegmentLog.After(address, body.Length));
+            (rest, address) = (rest[(LogFileFormat.RecordHeaderBytes + body.Length)..], RecordLog.After(address, body.Length));
         }
     }
 
@@ -31,12 +31,12 @@ public sealed class SegmentReader(IDisk disk, string name)
     internal (string Reason, int Bytes)? Read(string file, RecordAddress address, out byte kind, out byte[] body)
     {
         (kind, body) = (0, []);
-        Span<byte> bytes = stackalloc byte[SegmentFormat.RecordHeaderBytes];
+        Span<byte> bytes = stackalloc byte[LogFileFormat.RecordHeaderBytes];
         var read = ReadFully(file, address.Offset, bytes);
-        if (!SegmentFormat.TryReadRecordHeader(bytes[..read], address, out var header)) return ("Corrupt record header", read);
+        if (!LogFileFormat.TryReadRecordHeader(bytes[..read], address, out var header)) return ("Corrupt record header", read);
 
         var found = new byte[header.BodyBytes];
-        read = ReadFully(file, address.Offset + SegmentFormat.RecordHeaderBytes, found);
+        read = ReadFully(file, address.Offset + LogFileFormat.RecordHeaderBytes, found);
         if (read != found.Length || Crc32C.Of(found) != header.CheckOfBody) return ("Corrupt record body", bytes.Length + read);
 
         (kind, body) = (header.Kind, found);

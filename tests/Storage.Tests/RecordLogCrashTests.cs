@@ -1,10 +1,10 @@
 namespace Massif.Storage.Tests;
 
 /// <summary>Random use of a log with power failures at random moments, each run determined by one seed.</summary>
-public sealed class SegmentLogCrashTests
+public sealed class RecordLogCrashTests
 {
     private const int Seeds = 600;
-    private const int SegmentBytes = 4096;
+    private const int FileBytes = 4096;
 
     [Fact]
     public void After_a_crash_the_log_is_what_was_synced_and_perhaps_more_without_a_hole()
@@ -17,7 +17,7 @@ public sealed class SegmentLogCrashTests
             }
             catch (Exception failure)
             {
-                throw new InvalidOperationException($"Seed {seed} of {nameof(SegmentLogCrashTests)}: {failure.Message}", failure);
+                throw new InvalidOperationException($"Seed {seed} of {nameof(RecordLogCrashTests)}: {failure.Message}", failure);
             }
         }
     }
@@ -32,17 +32,17 @@ public sealed class SegmentLogCrashTests
 
         public void Run()
         {
-            var log = SegmentLog.Open(_disk, "log", SegmentBytes);
+            var log = RecordLog.Open(_disk, "log", FileBytes);
             for (var crash = 0; crash < 4; crash++)
             {
                 for (var step = _random.Next(60); step > 0; step--) Step(log);
                 _disk = _disk.Crash(_random);
-                log = SegmentLog.Open(_disk, "log", SegmentBytes);
+                log = RecordLog.Open(_disk, "log", FileBytes);
                 CheckAfterCrash(log);
             }
         }
 
-        private void Step(SegmentLog log)
+        private void Step(RecordLog log)
         {
             switch (_random.Next(10))
             {
@@ -63,7 +63,7 @@ public sealed class SegmentLogCrashTests
             }
         }
 
-        private void Append(SegmentLog log)
+        private void Append(RecordLog log)
         {
             var body = new byte[_random.Next(3) == 0 ? _random.Next(3000) : _random.Next(40)];
             _random.NextBytes(body);
@@ -71,7 +71,7 @@ public sealed class SegmentLogCrashTests
             _appended.Add((log.Append(1, body.AsMemory(0, first), body.AsMemory(first)), body));
         }
 
-        private void CheckAfterCrash(SegmentLog log)
+        private void CheckAfterCrash(RecordLog log)
         {
             Assert.Empty(log.Damage);
             var found = new List<(RecordAddress Address, byte[] Body)>();

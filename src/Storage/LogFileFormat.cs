@@ -4,7 +4,7 @@ using System.Text;
 
 namespace Massif.Storage;
 
-/// <summary>The bytes of a segment file, version 1. All numbers are little-endian; every check value is CRC-32C.</summary>
+/// <summary>The bytes of a log file, version 1. All numbers are little-endian; every check value is CRC-32C.</summary>
 /// <remarks>
 /// <code>
 /// file header, 32 bytes                       record header, 16 bytes, then the body
@@ -19,7 +19,7 @@ namespace Massif.Storage;
 /// inside a body, is not read as a record. The first 16 bytes will be the same in every future version. This distinguishes another
 /// version from an incomplete or damaged header.
 /// </remarks>
-internal static class SegmentFormat
+internal static class LogFileFormat
 {
     public const uint Version = 1;
     public const int FileHeaderBytes = 32;
@@ -41,7 +41,7 @@ internal static class SegmentFormat
     {
         Valid,
 
-        /// <summary>A segment file with another format version.</summary>
+        /// <summary>A log file with another format version.</summary>
         OtherVersion,
 
         /// <summary>Too short, or with a wrong check value.</summary>
@@ -76,7 +76,7 @@ internal static class SegmentFormat
         BinaryPrimitives.WriteUInt32LittleEndian(destination[28..], CheckOfFileHeader(destination, log));
     }
 
-    /// <summary>Reads a file header; <paramref name="version"/> is set if the file is a segment file.</summary>
+    /// <summary>Reads a file header; <paramref name="version"/> is set if the file is a log file.</summary>
     public static FileHeaderVerdict ReadFileHeader(
         ReadOnlySpan<byte> source, string log, long fileIndex, out uint version, out int lengthOfFileBefore)
     {

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Massif.Storage.Tests;
 
-public sealed class SegmentLogDamageTests
+public sealed class RecordLogDamageTests
 {
     private const string FirstFile = "log-0000000000000001.log";
 
@@ -21,12 +21,12 @@ public sealed class SegmentLogDamageTests
         {
             for (var offset = 0; offset < _disk.LengthOf(file); offset++)
             {
-                var isLast = file == SegmentFormat.FileName("log", last.FileIndex) && offset >= last.Offset;
+                var isLast = file == LogFileFormat.FileName("log", last.FileIndex) && offset >= last.Offset;
                 _disk.Flip(file, offset);
                 var copy = _disk.Crash(new Random(0));
                 _disk.Flip(file, offset);
 
-                var again = SegmentLog.Open(copy, "log", 4096);
+                var again = RecordLog.Open(copy, "log", 4096);
                 var bodies = Bodies(again);
 
                 if (isLast)
@@ -51,7 +51,7 @@ public sealed class SegmentLogDamageTests
     public void A_read_of_changed_bytes_says_so_and_names_the_place()
     {
         var log = Written(files: 1, recordsEach: 3);
-        _disk.Flip(FirstFile, _addresses[1].Offset + SegmentLog.RecordOverheadBytes);
+        _disk.Flip(FirstFile, _addresses[1].Offset + RecordLog.RecordOverheadBytes);
 
         Assert.Equal(LogReadResult.Damaged, log.Read(_addresses[1], out _, out var body));
         Assert.Empty(body);
@@ -65,9 +65,9 @@ public sealed class SegmentLogDamageTests
     public void A_missing_file_is_reported()
     {
         Written(files: 3, recordsEach: 1);
-        _disk.Delete(SegmentFormat.FileName("log", 2));
+        _disk.Delete(LogFileFormat.FileName("log", 2));
 
-        var damage = Assert.Single(SegmentLog.Open(_disk, "log", 4096).Damage);
+        var damage = Assert.Single(RecordLog.Open(_disk, "log", 4096).Damage);
         Assert.Contains("Files are missing between", damage.Reason, StringComparison.Ordinal);
     }
 
@@ -78,7 +78,7 @@ public sealed class SegmentLogDamageTests
         var whole = _disk.LengthOf(FirstFile);
         _disk.Truncate(FirstFile, _addresses[2].Offset);
 
-        var damage = Assert.Single(SegmentLog.Open(_disk, "log", 4096).Damage);
+        var damage = Assert.Single(RecordLog.Open(_disk, "log", 4096).Damage);
         Assert.Equal(new(FirstFile, _addresses[2].FileIndex, _addresses[2].Offset, whole - _addresses[2].Offset, damage.Reason), damage);
     }
 
@@ -87,12 +87,12 @@ public sealed class SegmentLogDamageTests
     {
         Written(files: 1, recordsEach: 1);
         var image = _disk.Content(FirstFile)[_addresses[0].Offset..];
-        var log = SegmentLog.Open(_disk, "log", 4096);
+        var log = RecordLog.Open(_disk, "log", 4096);
         var outer = log.Append(1, image);
         log.Append(1, "after"u8.ToArray());
         _disk.Flip(FirstFile, outer.Offset); // Now the search for the next record includes the body.
 
-        var bodies = Bodies(SegmentLog.Open(_disk, "log", 4096));
+        var bodies = Bodies(RecordLog.Open(_disk, "log", 4096));
         Assert.Equal(["record 0", "after"], bodies);
     }
 
@@ -103,15 +103,15 @@ public sealed class SegmentLogDamageTests
     public void A_record_forged_for_its_place_inside_a_damaged_body_is_not_believed()
     {
         Written(files: 1, recordsEach: 1);
-        var log = SegmentLog.Open(_disk, "log", 4096);
-        var place = (int)_disk.LengthOf(FirstFile) + SegmentLog.RecordOverheadBytes + 100;
+        var log = RecordLog.Open(_disk, "log", 4096);
+        var place = (int)_disk.LengthOf(FirstFile) + RecordLog.RecordOverheadBytes + 100;
         var body = new byte[200];
-        SegmentFormat.WriteRecordHeader(body.AsSpan(100), 1, 0, Crc32C.Of([]), new(1, place));
+        LogFileFormat.WriteRecordHeader(body.AsSpan(100), 1, 0, Crc32C.Of([]), new(1, place));
         var outer = log.Append(1, body);
         log.Append(1, "after"u8.ToArray());
-        _disk.Flip(FirstFile, outer.Offset + SegmentLog.RecordOverheadBytes);
+        _disk.Flip(FirstFile, outer.Offset + RecordLog.RecordOverheadBytes);
 
-        var again = SegmentLog.Open(_disk, "log", 4096);
+        var again = RecordLog.Open(_disk, "log", 4096);
         Assert.Equal(["record 0", "after"], Bodies(again));
         Assert.Single(again.Damage);
     }
@@ -126,17 +126,17 @@ public sealed class SegmentLogDamageTests
             random.NextBytes(bytes);
             var disk = new MemoryDisk();
             disk.Append(FirstFile, bytes);
-            Assert.Empty(Bodies(SegmentLog.Open(disk, "log", 4096)));
+            Assert.Empty(Bodies(RecordLog.Open(disk, "log", 4096)));
         }
     }
 
     private static bool Covers(LogDamage damage, RecordAddress address) =>
-        damage.File == SegmentFormat.FileName("log", address.FileIndex)
+        damage.File == LogFileFormat.FileName("log", address.FileIndex)
         && address.Offset >= damage.Offset && address.Offset < damage.Offset + damage.Bytes;
 
-    private SegmentLog Written(int files, int recordsEach)
+    private RecordLog Written(int files, int recordsEach)
     {
-        var log = SegmentLog.Open(_disk, "log", 4096);
+        var log = RecordLog.Open(_disk, "log", 4096);
         for (var file = 0; file < files; file++)
         {
             if (file > 0) log.Roll();
@@ -148,7 +148,7 @@ public sealed class SegmentLogDamageTests
         return log;
     }
 
-    private static List<string> Bodies(SegmentLog log)
+    private static List<string> Bodies(RecordLog log)
     {
         var bodies = new List<string>();
         log.Scan((_, _, body) => bodies.Add(Encoding.UTF8.GetString(body)));

@@ -1,7 +1,7 @@
 namespace Massif.Storage;
 
-/// <summary>Reads one segment file from an offset to its end and classifies every byte.</summary>
-internal sealed class SegmentScanner
+/// <summary>Reads one log file from an offset to its end and classifies every byte.</summary>
+internal sealed class LogFileScanner
 {
     /// <summary>Bytes per read: few calls for small records, and little memory for a log that is read once.</summary>
     private const int WindowBytes = 256 * 1024;
@@ -15,7 +15,7 @@ internal sealed class SegmentScanner
     private int _bufferBytes;
     private int _bodyBytes;
 
-    public SegmentScanner(IDisk disk, string file, long fileIndex, int offset)
+    public LogFileScanner(IDisk disk, string file, long fileIndex, int offset)
     {
         (_disk, _file, _fileIndex, Position) = (disk, file, fileIndex, offset);
         _length = checked((int)disk.LengthOf(file));
@@ -51,7 +51,7 @@ internal sealed class SegmentScanner
     public uint Check { get; private set; }
 
     /// <summary>Gets the body of the record; valid until the next call.</summary>
-    public ReadOnlySpan<byte> Body => Window(Start + SegmentFormat.RecordHeaderBytes, _bodyBytes);
+    public ReadOnlySpan<byte> Body => Window(Start + LogFileFormat.RecordHeaderBytes, _bodyBytes);
 
     public Piece Next()
     {
@@ -84,7 +84,7 @@ internal sealed class SegmentScanner
     /// <summary>Returns the first position from here on with a complete valid record; the length of the file if there is none.</summary>
     private int FirstRecordFrom(int offset)
     {
-        for (; offset + SegmentFormat.RecordHeaderBytes <= _length; offset++)
+        for (; offset + LogFileFormat.RecordHeaderBytes <= _length; offset++)
         {
             if (Look(offset, out _) == Sight.Record) return offset;
         }
@@ -92,17 +92,17 @@ internal sealed class SegmentScanner
         return _length;
     }
 
-    private Sight Look(int offset, out SegmentFormat.RecordHeader header)
+    private Sight Look(int offset, out LogFileFormat.RecordHeader header)
     {
-        var bytes = Window(offset, Math.Min(SegmentFormat.RecordHeaderBytes, _length - offset));
-        if (!SegmentFormat.TryReadRecordHeader(bytes, new(_fileIndex, offset), out header)) return Sight.Nothing;
+        var bytes = Window(offset, Math.Min(LogFileFormat.RecordHeaderBytes, _length - offset));
+        if (!LogFileFormat.TryReadRecordHeader(bytes, new(_fileIndex, offset), out header)) return Sight.Nothing;
         if (EndOf(offset, header) > _length) return Sight.Unfinished;
-        var body = Window(offset + SegmentFormat.RecordHeaderBytes, header.BodyBytes);
+        var body = Window(offset + LogFileFormat.RecordHeaderBytes, header.BodyBytes);
         return Crc32C.Of(body) == header.CheckOfBody ? Sight.Record : Sight.BadBody;
     }
 
-    private static int EndOf(int offset, SegmentFormat.RecordHeader header) =>
-        checked(offset + SegmentFormat.RecordHeaderBytes + header.BodyBytes);
+    private static int EndOf(int offset, LogFileFormat.RecordHeader header) =>
+        checked(offset + LogFileFormat.RecordHeaderBytes + header.BodyBytes);
 
     /// <summary>Returns the given bytes of the file, which must be within its length.</summary>
     private ReadOnlySpan<byte> Window(int offset, int count)

@@ -53,7 +53,7 @@ public enum LogReadResult : byte
     /// <summary>Its file was deleted, or no record was written there.</summary>
     Gone,
 
-    /// <summary>The bytes differ from those written; the damage was added to <see cref="SegmentLog.Damage"/>.</summary>
+    /// <summary>The bytes differ from those written; the damage was added to <see cref="RecordLog.Damage"/>.</summary>
     Damaged,
 }
 

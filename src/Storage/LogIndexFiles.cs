@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Massif.Storage;
 
-/// <summary>The index files of a <see cref="SegmentLog"/>. Index N holds what the owner has derived from all files before N.</summary>
+/// <summary>The index files of a <see cref="RecordLog"/>. Index N holds what the owner has derived from all files before N.</summary>
 /// <remarks>
 /// An index is only a shortcut, so it may be deleted at any time. It names the last record that it covers, which tells it from the index
 /// of an earlier log with the same name, and from one whose last file has grown. All numbers are little-endian.
@@ -15,7 +15,7 @@ namespace Massif.Storage;
 /// <param name="disk">The directory.</param>
 /// <param name="name">The name of the log.</param>
 /// <param name="layout">Changes whenever the owner's bytes get another meaning.</param>
-public sealed class SegmentIndexFiles(IDisk disk, string name, uint layout)
+public sealed class LogIndexFiles(IDisk disk, string name, uint layout)
 {
     private const string Prefix = "index_";
     private const int HeaderBytes = 16;
@@ -38,20 +38,20 @@ public sealed class SegmentIndexFiles(IDisk disk, string name, uint layout)
     {
         var length = disk.LengthOf(FileOf(before));
         if (length is < HeaderBytes or > BytesMax) return null;
-        var (reader, bytes) = (new SegmentReader(disk, name), new byte[length]);
+        var (reader, bytes) = (new LogFileReader(disk, name), new byte[length]);
         if (reader.ReadFully(FileOf(before), 0, bytes) < length || Field(0) != Crc32C.Of(bytes.AsSpan(4))) return null;
         if (Field(4) != layout) return null;
 
         var last = new RecordAddress(before - 1, (int)Field(8));
         if (reader.Read(last, out _) is not { } body || Crc32C.Of(body) != Field(12)) return null;
-        if (SegmentLog.After(last, body.Length).Offset != disk.LengthOf(SegmentFormat.FileName(name, last.FileIndex))) return null;
+        if (RecordLog.After(last, body.Length).Offset != disk.LengthOf(LogFileFormat.FileName(name, last.FileIndex))) return null;
         return bytes.AsMemory(HeaderBytes);
 
         uint Field(int offset) => BinaryPrimitives.ReadUInt32LittleEndian(bytes.AsSpan(offset));
     }
 
     /// <summary>Writes an index, whose bytes must not change afterwards. The log must have written or scanned file N - 1.</summary>
-    public void Write(SegmentLog log, long before, ReadOnlyMemory<byte> bytes)
+    public void Write(RecordLog log, long before, ReadOnlyMemory<byte> bytes)
     {
         ArgumentNullException.ThrowIfNull(log);
         if (log.LastRecordOf(before - 1) is not var (offset, check)) return;
