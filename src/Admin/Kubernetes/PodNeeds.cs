@@ -29,9 +29,9 @@ internal sealed record PodNeeds(long StorageBytes, IReadOnlyList<string> Paths, 
     /// <param name="podSettings">The <c>node.yaml</c> that its pod gets.</param>
     public static PodNeeds OfNode(NodeOptions options, ArchiveSettings? archive, string podSettings)
     {
-        var isArchiveOnClaim = archive is not null && IsBelow(archive.Directory, options.DataDirectory);
+        var isArchiveOnVolume = archive is not null && IsBelow(archive.Directory, options.DataDirectory);
         var storage = (options.Core?.JournalLimitBytes ?? 0)
-            + (isArchiveOnClaim ? archive!.LimitBytes : 0)
+            + (isArchiveOnVolume ? archive!.LimitBytes : 0)
             + ((options.Edge as EdgeOptions)?.SpoolLimitBytes ?? 0)
             + (options.Mqtt?.QueueLimitBytes ?? 0);
         var paths = PathsIn(podSettings);
@@ -53,14 +53,14 @@ internal sealed record PodNeeds(long StorageBytes, IReadOnlyList<string> Paths, 
     public IEnumerable<string> ListUnusual(string role)
     {
         var gibibytes = Math.Ceiling(StorageBytes / (1024.0 * Mebibyte));
-        if (gibibytes > DefaultClaimGibibytes(role))
+        if (gibibytes > DefaultVolumeGibibytes(role))
             yield return Invariant($"the size limits add up to {gibibytes} GiB, so set a larger storage in the chart's values");
         foreach (var path in Paths) yield return $"pods do not have {path}, so mount it with the chart's values cold or volumeMounts";
         if (Credentials) yield return "pods need the credentials of the cold store, so set the chart's value cold.credentialsSecret";
     }
 
     // As in the chart's values.yaml.
-    private static int DefaultClaimGibibytes(string role) => role switch
+    private static int DefaultVolumeGibibytes(string role) => role switch
     {
         "core" => 30,
         "edge" => 12,

@@ -15,30 +15,30 @@ public static class RuleLint
     /// <param name="checkValue">Returns a further warning for a field and a value that it is compared with, or null.</param>
     public static IEnumerable<string> Check(RuleDefinition rule, Func<string, string, string?> checkValue)
     {
-        var claims = rule.EventConditions().Distinct().ToDictionary(text => text, Claim.Parse);
-        var ofValues = claims.Values.SelectMany(Equalities)
+        var forms = rule.EventConditions().Distinct().ToDictionary(text => text, NormalForm.Parse);
+        var ofValues = forms.Values.SelectMany(Equalities)
             .Select(test => OfValue(test) ?? checkValue(test.Field.Name, test.Values[0].Text))
-            .Concat(claims.Values.SelectMany(claim => claim.Tests).Select(OfExpression));
-        return OfPatterns(rule, text => claims.GetValueOrDefault(text) ?? Claim.All()).Concat(ofValues).OfType<string>().Distinct();
+            .Concat(forms.Values.SelectMany(form => form.Tests).Select(OfExpression));
+        return OfPatterns(rule, text => forms.GetValueOrDefault(text) ?? NormalForm.All()).Concat(ofValues).OfType<string>().Distinct();
     }
 
     /// <summary>Returns the warnings for a single condition.</summary>
     public static IEnumerable<string> Check(string condition, Func<string, string, string?> checkValue) =>
-        Equalities(Claim.Parse(condition)).Select(test => OfValue(test) ?? checkValue(test.Field.Name, test.Values[0].Text))
-            .Prepend(OfPattern("The condition", Claim.Parse(condition), [])).OfType<string>();
+        Equalities(NormalForm.Parse(condition)).Select(test => OfValue(test) ?? checkValue(test.Field.Name, test.Values[0].Text))
+            .Prepend(OfPattern("The condition", NormalForm.Parse(condition), [])).OfType<string>();
 
     /// <summary>Returns the values that a condition looks for with <c>==</c>, <c>in</c> or a colon.</summary>
     public static IEnumerable<(string Field, string Value)> WantedValues(string condition) =>
-        Equalities(Claim.Parse(condition)).Where(test => !test.IsNegated).Select(test => (test.Field.Name, test.Values[0].Text));
+        Equalities(NormalForm.Parse(condition)).Where(test => !test.IsNegated).Select(test => (test.Field.Name, test.Values[0].Text));
 
     /// <summary>Returns true only if every event that meets a condition has a field.</summary>
     public static bool Requires(string condition, string field) =>
-        Contradiction.In(Claim.All(Claim.Parse(condition), Claim.Parse($"not exists {field}"))) is not null;
+        Contradiction.In(NormalForm.All(NormalForm.Parse(condition), NormalForm.Parse($"not exists {field}"))) is not null;
 
-    private static IEnumerable<FieldClaim> Equalities(Claim claim) => claim.Tests.Where(test => test.Operator == FieldClaim.Equality)
+    private static IEnumerable<NormalTest> Equalities(NormalForm form) => form.Tests.Where(test => test.Operator == NormalTest.Equality)
         .SelectMany(test => test.Values.Select(value => test with { Values = [value] }));
 
-    private static string? OfExpression(FieldClaim test)
+    private static string? OfExpression(NormalTest test)
     {
         if (test.Operator != "matches") return null;
         var expression = test.Values[0].Text;
@@ -48,7 +48,7 @@ public static class RuleLint
             : null;
     }
 
-    private static string? OfValue(FieldClaim test)
+    private static string? OfValue(NormalTest test)
     {
         var (field, value, equal) = (test.Field, test.Values[0].Text, test with { IsNegated = false });
         if (field.Kind == FieldKind.Number && !ValueRanges.Passing(equal).Any() && ValueRanges.Of(field) is var (first, last))
@@ -61,9 +61,9 @@ public static class RuleLint
             : null;
     }
 
-    private static IEnumerable<string?> OfPatterns(RuleDefinition rule, Func<string, Claim> claimOf)
+    private static IEnumerable<string?> OfPatterns(RuleDefinition rule, Func<string, NormalForm> formOf)
     {
-        var where = claimOf(rule.AlarmsOf.Count == 0 ? rule.Where : "");
+        var where = formOf(rule.AlarmsOf.Count == 0 ? rule.Where : "");
         if (OfPattern("The rule", where, rule.Steps.Count == 0 ? rule.Key : []) is { } never) return [never];
         return
         [
@@ -71,28 +71,28 @@ public static class RuleLint
             .. from one in rule.Steps.Index()
                where rule.AlarmsOfStep(one.Item).Count == 0
                select OfStep(Invariant($"Step {one.Index + 1}"), Within(one.Item.Where), one.Item),
-            rule.Unless is { AlarmsOf: [] } unless ? OfStep("'unless'", claimOf(unless.Where), unless) : null,
+            rule.Unless is { AlarmsOf: [] } unless ? OfStep("'unless'", formOf(unless.Where), unless) : null,
             .. rule.Process?.Activities.Select(one => OfPattern("An activity", Within(one.Where), rule.Key)) ?? [],
         ];
 
-        Claim Within(string condition) => Claim.All(where, claimOf(condition));
+        NormalForm Within(string condition) => NormalForm.All(where, formOf(condition));
 
-        string? OfStep(string name, Claim claim, RuleStep step) => OfPattern(name, claim, step.Key.Count > 0 ? step.Key : rule.Key);
+        string? OfStep(string name, NormalForm form, RuleStep step) => OfPattern(name, form, step.Key.Count > 0 ? step.Key : rule.Key);
     }
 
-    private static string? OfPattern(string subject, Claim claim, IEnumerable<string> key)
+    private static string? OfPattern(string subject, NormalForm form, IEnumerable<string> key)
     {
-        if (Contradiction.In(claim) is { } tests) return $"{subject} {Never}: no event satisfies '{tests}'.";
-        return key.FirstOrDefault(name => !name.EndsWith('?') && FieldOf(name) is { } field && Excludes(claim, field)) is { } missing
-            ? $"{subject} {Never}: its key needs {FieldClaim.Shorten(missing)}, which the condition excludes."
+        if (Contradiction.In(form) is { } tests) return $"{subject} {Never}: no event satisfies '{tests}'.";
+        return key.FirstOrDefault(name => !name.EndsWith('?') && FieldOf(name) is { } field && Excludes(form, field)) is { } missing
+            ? $"{subject} {Never}: its key needs {NormalTest.Shorten(missing)}, which the condition excludes."
             : null;
     }
 
-    private static string? OfMeasure(RuleDefinition rule, Claim where)
+    private static string? OfMeasure(RuleDefinition rule, NormalForm where)
     {
         var written = rule.Distinct + rule.FirstSeen + rule.Sum + rule.Average + rule.Percentile;
         if (FieldOf(written) is not { } field) return null;
-        var name = FieldClaim.Shorten(written);
+        var name = NormalTest.Shorten(written);
         if (Excludes(where, field)) return $"The rule {Never}: it measures {name}, which the condition excludes.";
         var isInKey = rule.Key.Any(key => FieldOf(key.TrimEnd('?'))?.Name == field.Name);
         if (rule.FirstSeen.Length > 0)
@@ -109,32 +109,32 @@ public static class RuleLint
         }
 
         var needed = rule.Sum.Length > 0
-            ? FieldClaim.Of(field, ">", "0")
-            : FieldClaim.Of(field, ">=", rule.Threshold.ToString(CultureInfo.InvariantCulture));
-        return rule.AlarmsOf.Count == 0 && Contradiction.In(Claim.All(where, needed), field.Name) is { } tests
+            ? NormalTest.Of(field, ">", "0")
+            : NormalTest.Of(field, ">=", rule.Threshold.ToString(CultureInfo.InvariantCulture));
+        return rule.AlarmsOf.Count == 0 && Contradiction.In(NormalForm.All(where, needed), field.Name) is { } tests
             ? $"The rule {Unreachable}: no event satisfies '{tests}'."
             : null;
     }
 
     // An upper bound, itself at most the given one.
-    private static int CountValues(Claim claim, ConditionField field, int most) => (int)BigInteger.Min(most, claim switch
+    private static int CountValues(NormalForm form, ConditionField field, int most) => (int)BigInteger.Min(most, form switch
     {
         _ when field.IsLabel => most,
-        ClaimGroup { IsAll: false } any => any.Parts.Sum(part => (long)CountValues(part, field, most)),
-        ClaimGroup all => all.Parts.Aggregate(CountPassing(all.Parts, field, most), (least, part) => CountValues(part, field, least)),
-        _ => CountPassing([claim], field, most),
+        NormalGroup { IsAll: false } any => any.Parts.Sum(part => (long)CountValues(part, field, most)),
+        NormalGroup all => all.Parts.Aggregate(CountPassing(all.Parts, field, most), (least, part) => CountValues(part, field, least)),
+        _ => CountPassing([form], field, most),
     });
 
-    private static int CountPassing(IEnumerable<Claim> parts, ConditionField field, int most)
+    private static int CountPassing(IEnumerable<NormalForm> parts, ConditionField field, int most)
     {
-        var tests = parts.OfType<FieldClaim>().Where(test => test.Field == field).ToList();
+        var tests = parts.OfType<NormalTest>().Where(test => test.Field == field).ToList();
         return (int)BigInteger.Min(most, tests.Count > 0 && ValueRanges.AppliesTo(field)
             ? ValueRanges.Passing(tests).Aggregate(BigInteger.Zero, (sum, range) => sum + range.Last - range.First + 1)
-            : tests.Find(test => test is { IsNegated: false, Operator: FieldClaim.Equality })?.Values.Count ?? most);
+            : tests.Find(test => test is { IsNegated: false, Operator: NormalTest.Equality })?.Values.Count ?? most);
     }
 
-    private static bool Excludes(Claim claim, ConditionField field) =>
-        Contradiction.In(Claim.All(claim, FieldClaim.Of(field, FieldClaim.Existence))) is not null;
+    private static bool Excludes(NormalForm form, ConditionField field) =>
+        Contradiction.In(NormalForm.All(form, NormalTest.Of(field, NormalTest.Existence))) is not null;
 
     private static ConditionField? FieldOf(string name) => ConditionField.TryParse(name, isTyped: true, out var field) ? field : null;
 }

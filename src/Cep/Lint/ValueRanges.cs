@@ -23,14 +23,14 @@ internal static class ValueRanges
     };
 
     /// <summary>Returns the values that pass all tests of one field. Tests of their text are ignored.</summary>
-    public static IEnumerable<ValueRange> Passing(params IReadOnlyList<FieldClaim> tests)
+    public static IEnumerable<ValueRange> Passing(params IReadOnlyList<NormalTest> tests)
     {
         var all = Of(tests[0].Field);
-        return Without(all, tests.Where(test => test.IsComparison || test.Operator == FieldClaim.Equality)
+        return Without(all, tests.Where(test => test.IsComparison || test.Operator == NormalTest.Equality)
             .SelectMany(test => test.IsNegated ? Named(test) : Without(all, Named(test))));
     }
 
-    private static IEnumerable<ValueRange> Named(FieldClaim test) => test.Values.Select(value =>
+    private static IEnumerable<ValueRange> Named(NormalTest test) => test.Values.Select(value =>
     {
         if (test.Field.Kind == FieldKind.Address && TokenValues.Network(value) is var (first, last)) return new(first.Value, last.Value);
         if (test.IsComparison && new ComparesTo(value with { Text = test.Operator }, value) is var to) return new(to.Least, to.Most);

@@ -42,7 +42,7 @@ public sealed class ArchiveClient(VotingClient client)
     {
         ArgumentNullException.ThrowIfNull(answer);
         var scope = answer.Scope;
-        var last = Math.Min(scope.Last, answer.Claims.Select(claim => claim.SingleCoreUntil).DefaultIfEmpty().Max());
+        var last = Math.Min(scope.Last, answer.Ranges.Select(range => range.SingleCoreUntil).DefaultIfEmpty().Max());
         if (answer.Json is null || last < Math.Max(1, scope.Channels.Values.Append(scope.First).Min())) return null;
         var newest = await client.SearchAsync(
             new() { Limit = 1, NewestFirst = true, Since = since, Scope = scope, From = $"{new FeedPlace(last, BatchBuilder.EventsMax)}" },

@@ -226,7 +226,7 @@ public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnl
     internal bool IsFinal { get; init; }
 
     /// <summary>Gets the positions that each replica with an archive claimed to have. Empty if the request named positions.</summary>
-    internal IReadOnlyList<SearchScope> Claims { get; init; } = [];
+    internal IReadOnlyList<SearchScope> Ranges { get; init; } = [];
 
     /// <inheritdoc cref="SearchRequest.Since"/>
     internal DateTimeOffset? Since { get; init; }

@@ -62,8 +62,8 @@ public static class SearchClient
         if (scope.First > scope.Last)
         {
             // New replicas have nothing yet. If no replica has ever had anything, the domain is new.
-            var have = answer.Claims.Count(claim => claim.First <= claim.Last);
-            var startLater = answer.Claims.Count(claim => claim.First > 1);
+            var have = answer.Ranges.Count(range => range.First <= range.Last);
+            var startLater = answer.Ranges.Count(range => range.First > 1);
             if (have > 0 || startLater >= (answer.Silent > 0 ? 1 : client.Options.OneCorrect))
                 kept.Add(new(null, null, have, answer.Silent, client.Options.OneCorrect) { IsEvicted = IsEvicted("") });
             return kept;
@@ -91,13 +91,13 @@ public static class SearchClient
 
         KeptSince Since(string? channel, DateTimeOffset? time, Func<SearchScope, ulong> firstOf)
         {
-            var have = answer.Claims.Count(claim => firstOf(claim) < firstOf(scope) && firstOf(claim) <= claim.Last);
+            var have = answer.Ranges.Count(range => firstOf(range) < firstOf(scope) && firstOf(range) <= range.Last);
             return new(channel, time, have, answer.Silent, client.Options.OneCorrect) { IsEvicted = IsEvicted(channel ?? "") };
         }
 
         // Once expiry has passed the last evicted position, the earlier events would be gone anyway.
-        bool IsEvicted(string channel) => client.Options.OneCorrect <= answer.Claims.Count(claim =>
-            claim.Evicted?.GetValueOrDefault(channel) is > 0 and var last && last + 1 >= claim.FirstOf(channel));
+        bool IsEvicted(string channel) => client.Options.OneCorrect <= answer.Ranges.Count(range =>
+            range.Evicted?.GetValueOrDefault(channel) is > 0 and var last && last + 1 >= range.FirstOf(channel));
     }
 
     /// <inheritdoc cref="SearchLagCheck.RunAsync"/>

@@ -20,14 +20,14 @@ internal sealed class SearchLagCheck(ClientOptions options, ReplicaConnection[] 
     /// <param name="cancel">Cancels the check.</param>
     public async Task<SearchLag?> RunAsync(SearchAnswer answer, DateTimeOffset? until, CancellationToken cancel)
     {
-        if (answer.Json is null || answer.Claims.Count < options.OneCorrect) return null;
+        if (answer.Json is null || answer.Ranges.Count < options.OneCorrect) return null;
         var settled = (answer.Began ?? TimeProvider.System.GetUtcNow()) - NormalDelay;
         var isPast = until < settled - AgreementDelay;
         var end = isPast ? until!.Value + AgreementDelay : settled;
         if (end < DateTimeOffset.UnixEpoch) return null;
         var last = answer.Scope.First <= answer.Scope.Last
             ? answer.Scope.Last
-            : options.Votes.Highest(answer.Claims.Select(claim => claim.Last));
+            : options.Votes.Highest(answer.Ranges.Select(range => range.Last));
 
         // The search has already waited for the unresponsive ones.
         var responsive = replicas.Where(replica => !answer.Unresponsive.Contains(replica.Address.Id)).ToList();

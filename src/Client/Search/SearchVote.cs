@@ -20,7 +20,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     private static readonly TimeSpan ShortestShare = TimeSpan.FromMilliseconds(250); // To say what they have, replicas look up nothing.
 
     private readonly DateTimeOffset _began = TimeProvider.System.GetUtcNow();
-    private List<Claim> _ranges = [];
+    private List<RangeResponse> _ranges = [];
 
     /// <summary>Answers a search.</summary>
     public async Task<SearchAnswer> AskAsync(SearchRequest request, CancellationToken cancel)
@@ -36,7 +36,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         // Replicas may have deleted the oldest of these positions meanwhile. Then the question goes on with what they have.
         var known = request.Scope?.Plan ?? (options.Follower?.Current.Has(Feature.Slices) == true ? SlicePlan.Unknown : null);
         if (request.Scope is { } given && await AskAsync(request, given with { Plan = known }, cancel) is { IsFinal: true } same)
-            return WithClaims(same);
+            return WithRanges(same);
         var ranges = await RangesAsync(request, cancel);
         SearchScope[] claims = [.. ranges.Select(one => one.Range).OfType<SearchScope>()];
         ReplicaStatus[] states = [.. ranges.Select((one, i) => SearchReply.StatusOf(replicas[i], one.Failure))];
@@ -54,7 +54,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
             // If it is not final, a liar has claimed more than it has.
             if (!answer.IsFinal) continue;
             if (answer.Replicas.Count == 0) answer = answer with { Replicas = states }; // An empty scope needs no request.
-            return WithClaims(answer);
+            return WithRanges(answer);
         }
 
         return answer ?? new(null, new(0, 0), states, $"no {options.OneCorrect} archives have events in common");
@@ -168,9 +168,9 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     }
 
     /// <summary>Adds what the cores claimed last, which explains the scope.</summary>
-    private SearchAnswer WithClaims(SearchAnswer answer) => answer with
+    private SearchAnswer WithRanges(SearchAnswer answer) => answer with
     {
-        Claims = [.. _ranges.Select(one => one.Range).OfType<SearchScope>()],
+        Ranges = [.. _ranges.Select(one => one.Range).OfType<SearchScope>()],
         Silent = _ranges.Count(one => one.Range is null && one.Error != NoArchive),
         Unresponsive = [.. _ranges.Where(one => !one.Responded).Select(one => one.Id)],
         Began = answer.Scope.Plan is null ? null : _began,
@@ -194,10 +194,10 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         }
     }
 
-    private async Task<List<Claim>> RangesAsync(SearchRequest request, CancellationToken cancel)
+    private async Task<List<RangeResponse>> RangesAsync(SearchRequest request, CancellationToken cancel)
     {
         var timeout = new QuorumTimeout(options) { ShortestShare = options.SearchWaitsForAll ? null : ShortestShare };
-        var (ranges, times) = (new List<Claim>(), request.ParametersFor(new(1, 1)));
+        var (ranges, times) = (new List<RangeResponse>(), request.ParametersFor(new(1, 1)));
         var path = SearchApi.Archive.PathFor(new(SlicePlan.Shares, times.Since, times.Until));
         foreach (var (replica, answer) in replicas.Zip(await Task.WhenAll(replicas.Select(AskOneAsync))))
         {
@@ -236,7 +236,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
         };
     }
 
-    private sealed record Claim(string Id, SearchScope? Range, string? Error, bool Responded)
+    private sealed record RangeResponse(string Id, SearchScope? Range, string? Error, bool Responded)
     {
         public SearchReply? Failure => Range is null ? new(null, Error) : null;
     }

@@ -11,7 +11,7 @@ internal static class WriteOffNotes
     public static async Task<IReadOnlyList<KeptSince>> AddWriteOffsAsync(
         this VotingClient client, SearchAnswer answer, List<KeptSince> limits, CancellationToken cancel)
     {
-        var claims = answer.Claims.Count(claim => claim.HasWriteOffs);
+        var claims = answer.Ranges.Count(range => range.HasWriteOffs);
         if (claims == 0 || answer.Json is null) return limits;
         var needed = client.Options.OneCorrect;
         if (await client.QueryAsync(LossApi.WriteOffs, Empty.Value, cancel) is not { } writeOffs)

@@ -7,7 +7,7 @@ namespace Massif.Get.Definitions;
 /// <summary>The time of an event, in one of the forms that occur in messages.</summary>
 internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
 {
-    public delegate ClaimedTime Read(ReadOnlySpan<byte> text, scoped in ReceiveContext context);
+    public delegate StatedTime Read(ReadOnlySpan<byte> text, scoped in ReceiveContext context);
 
     private const string Forms = "auto, mdy, dmy, iso, bsd, clf, unix, unix_ms, fortinet";
     private const int LengthMin = 9;
@@ -53,7 +53,7 @@ internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
         time.Set(value, draft);
     }
 
-    private static ClaimedTime ReadAny(ReadOnlySpan<byte> text, scoped in ReceiveContext context)
+    private static StatedTime ReadAny(ReadOnlySpan<byte> text, scoped in ReceiveContext context)
     {
         var time = WrittenDate.Read(text, context.DefaultOffsetMinutes);
         if (time.Length == 0) time = BsdTimestamp.Read(text, context.NearestNanoseconds, context.DefaultOffsetMinutes);
@@ -61,7 +61,7 @@ internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
     }
 
     // Some programs write slashes in the date: "2026/12/01 10:00:00".
-    private static ClaimedTime ReadIso(ReadOnlySpan<byte> text, int defaultOffsetMinutes)
+    private static StatedTime ReadIso(ReadOnlySpan<byte> text, int defaultOffsetMinutes)
     {
         Span<byte> usual = stackalloc byte[40];
         if (text.Length > usual.Length || text.Length < 10 || text[4] != '/') return IsoTimestamp.Read(text, defaultOffsetMinutes);
@@ -71,7 +71,7 @@ internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
     }
 
     // "10/Oct/2000:13:55:36 -0700", the Common Log Format of web servers.
-    private static ClaimedTime ReadClf(ReadOnlySpan<byte> text, int defaultOffsetMinutes)
+    private static StatedTime ReadClf(ReadOnlySpan<byte> text, int defaultOffsetMinutes)
     {
         const int End = 20;
         if (text.Length < End || text[2] != '/' || text[6] != '/' || text[11] != ':') return default;
@@ -92,17 +92,17 @@ internal sealed class TimeTarget(TimeTarget.Read read) : FieldTarget
             (end, offset) = (end + 1 + length, minutes);
         return time.ToNanoseconds(offset ?? defaultOffsetMinutes) is { } instant
             ? new(end, instant, offset, offset is null ? EventFlags.TimeZoneAssumed : EventFlags.None)
-            : ClaimedTime.Bad(end);
+            : StatedTime.Bad(end);
     }
 
-    private static ClaimedTime ReadMilliseconds(ReadOnlySpan<byte> text)
+    private static StatedTime ReadMilliseconds(ReadOnlySpan<byte> text)
     {
         const int Length = 13; // The years 2001 to 2286.
         if (text.Length != Length || Digits.Run(text, 0) != Length) return default;
         var milliseconds = 0L;
         foreach (var digit in text) milliseconds = (milliseconds * 10) + (digit - '0');
         return milliseconds > 9_000_000_000_000
-            ? ClaimedTime.Bad(Length)
+            ? StatedTime.Bad(Length)
             : new(Length, milliseconds * 1_000_000, null, EventFlags.EpochTimestamp);
     }
 }

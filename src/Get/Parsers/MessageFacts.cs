@@ -145,7 +145,7 @@ public readonly record struct MessageLabel(ReadOnlyMemory<byte> Name, ReadOnlyMe
 
     /// <summary>Returns the label as a sender may have it: with another name if only an agent or an edge sets this one.</summary>
     /// <remarks>It also means something if such a label is missing.</remarks>
-    public MessageLabel AsClaimed() => IsReserved(Name.Span) ? this with { Name = LabelNames.Further(Name.Span, 2) } : this;
+    public MessageLabel AsStated() => IsReserved(Name.Span) ? this with { Name = LabelNames.Further(Name.Span, 2) } : this;
 
     /// <summary>Returns whether only an agent or an edge sets the label with this name.</summary>
     internal static bool IsReserved(ReadOnlySpan<byte> name) =>

@@ -76,7 +76,7 @@ public static class AgentChanges
     {
         foreach (var (name, value) in changes)
         {
-            var label = new MessageLabel(name[(name.Span.IndexOf((byte)'.') + 1)..], value).AsClaimed().Name.Span;
+            var label = new MessageLabel(name[(name.Span.IndexOf((byte)'.') + 1)..], value).AsStated().Name.Span;
             if (label.IsEmpty || FieldNames.TryParse(EventText.Decode(name.Span), out _)) continue;
             if (name.Span.StartsWith("labels."u8)) draft.AddAttribute(label, value.Span);
             else if (name.Span.StartsWith("numbers."u8) && NumberOf(value.Span) is { } number) draft.AddAttribute(label, number);

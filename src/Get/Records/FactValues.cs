@@ -18,7 +18,7 @@ internal static class FactValues
     /// <param name="text">The value.</param>
     /// <param name="offsetMinutes">The zone of a time that names none.</param>
     /// <param name="isUsual">Whether it is ISO 8601 or a number without exponent. Other forms also stay labels.</param>
-    public static ClaimedTime Time(ReadOnlySpan<byte> text, int offsetMinutes, out bool isUsual)
+    public static StatedTime Time(ReadOnlySpan<byte> text, int offsetMinutes, out bool isUsual)
     {
         isUsual = true;
         var iso = IsoTimestamp.Read(text, offsetMinutes);
@@ -35,7 +35,7 @@ internal static class FactValues
     }
 
     /// <summary>Reads a date and time at the start of a text. Its length is 0 if there is none.</summary>
-    public static ClaimedTime Date(ReadOnlySpan<byte> text, int offsetMinutes) =>
+    public static StatedTime Date(ReadOnlySpan<byte> text, int offsetMinutes) =>
         IsoTimestamp.Read(text, offsetMinutes) is { Length: > 0 } iso
             ? ProgramLog.AddZone(iso, text, offsetMinutes)
             : WrittenDate.Read(text, offsetMinutes);

@@ -104,7 +104,7 @@ public static class ForwardedEvent
 
     private static void AddLabel(string name, JsonElement value, EventDraft draft)
     {
-        var claimed = MessageLabel.Of(name, "").AsClaimed().Name.Span;
+        var claimed = MessageLabel.Of(name, "").AsStated().Name.Span;
         if (value.ValueKind == JsonValueKind.Number) draft.AddAttribute(claimed, value.GetInt64());
         else draft.AddAttribute(claimed, Encoding.UTF8.GetBytes(value.GetString() ?? ""));
     }

@@ -77,7 +77,7 @@ internal sealed class RecordFields(MessageFacts given)
             return;
         }
 
-        (_labels ??= [.. _facts.Labels]).Add(new MessageLabel(name.ToArray(), value.ToArray()).AsClaimed());
+        (_labels ??= [.. _facts.Labels]).Add(new MessageLabel(name.ToArray(), value.ToArray()).AsStated());
         _bytes += BytesOf(_labels[^1]);
     }
 

@@ -49,7 +49,7 @@ internal sealed class KlogParser : IMessageParser
         return true;
     }
 
-    private static ClaimedTime ReadTime(ReadOnlySpan<byte> text, scoped in ReceiveContext context)
+    private static StatedTime ReadTime(ReadOnlySpan<byte> text, scoped in ReceiveContext context)
     {
         var date = Digits.Run(text, 0);
         if (date is not (4 or 8) || text[date..] is not [(byte)' ', _, _, (byte)':', _, _, (byte)':', _, _, (byte)'.', ..]) return default;

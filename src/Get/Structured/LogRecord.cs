@@ -15,7 +15,7 @@ internal static class LogRecord
     {
         Choice text = default, level = default, time = default, host = default, app = default, procId = default;
         // After a number that could be a syslog priority, the level stays a label too, as in Choice.Offer.
-        var (severity, claimed, hasLevelName, hasNumber) = (0, default(ClaimedTime), false, false);
+        var (severity, claimed, hasLevelName, hasNumber) = (0, default(StatedTime), false, false);
         for (var i = 0; i < fields.Count; i++)
         {
             var meaning = fields.Meaning(i).Fact;
@@ -92,7 +92,7 @@ internal static class LogRecord
 
     /// <summary>Sets a line's own time, and returns whether the event has it.</summary>
     /// <remarks>It replaces that of a header or wrapper only if it is unambiguous, and never one that the input knows.</remarks>
-    public static bool TrySetTime(ClaimedTime time, ReadOnlySpan<byte> text, bool isVague, in ReceiveContext context, EventDraft draft)
+    public static bool TrySetTime(StatedTime time, ReadOnlySpan<byte> text, bool isVague, in ReceiveContext context, EventDraft draft)
     {
         const EventFlags OfHeader = EventFlags.NoTimestamp | EventFlags.TimeZoneName;
         if (time.Nanoseconds is null) return false;
@@ -121,7 +121,7 @@ internal static class LogRecord
     }
 
     // Log4j and Google's libraries write seconds and nanoseconds apart.
-    private static ClaimedTime WithFraction(ClaimedTime time, in LogFields fields, Choice choice)
+    private static StatedTime WithFraction(StatedTime time, in LogFields fields, Choice choice)
     {
         if (!choice.Name.IsLabelToo) return time;
         var fraction = FactNames.FractionOf(fields.Name(choice.Index));

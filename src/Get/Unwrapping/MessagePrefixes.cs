@@ -22,7 +22,7 @@ internal static class MessagePrefixes
     /// <param name="context">Information of the receiver.</param>
     /// <param name="stamp">The text that begins with the timestamp.</param>
     /// <param name="rest">The message after the timestamp; empty if there is none.</param>
-    public static ClaimedTime ReadTime(
+    public static StatedTime ReadTime(
         ReadOnlySpan<byte> message, scoped in ReceiveContext context, out ReadOnlySpan<byte> stamp, out ReadOnlySpan<byte> rest)
     {
         var inBrackets = message.StartsWith("["u8);

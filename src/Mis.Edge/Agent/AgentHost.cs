@@ -298,7 +298,7 @@ internal sealed class AgentHost : IInputHost, ICentralHost
     private bool TryAddOfAgent(SenderConnection connection, ReadOnlySpan<byte> message, bool isCut, in ClockReading now)
     {
         if (!AgentMessage.TryRead(message, out var text, out var known) || known.Report is not null) return false;
-        var facts = known.Facts with { Labels = [.. connection.Facts!.Labels, .. known.Facts.Labels.Select(label => label.AsClaimed())] };
+        var facts = known.Facts with { Labels = [.. connection.Facts!.Labels, .. known.Facts.Labels.Select(label => label.AsStated())] };
         facts = facts with { Forbidden = facts.Forbidden.With(connection.Input.Options.Messages.Forbidden) };
         connection.Input.Count(isCut);
         var most = Math.Max(connection.Input.Options.Messages.BytesMax, MessageBytesMax);

@@ -126,6 +126,6 @@ public sealed partial class ReliableBroadcast
     private static void AccuseVoter(Instance open, ReplicaId from, in Vote vote, IBroadcastEffects effects)
     {
         var kind = vote.Kind == VoteKind.Echo ? EvidenceKind.EchoEquivocation : EvidenceKind.ReadyEquivocation;
-        effects.Accuse(kind, ReplicaSet.Of(from), vote.Instance, open.ClaimOf(from, vote.Kind), vote.Digest);
+        effects.Accuse(kind, ReplicaSet.Of(from), vote.Instance, open.VoteOf(from, vote.Kind), vote.Digest);
     }
 }

@@ -109,7 +109,7 @@ internal sealed class Instance
     public ref readonly Candidate For(in Digest digest) => ref _candidates[IndexOf(digest)];
 
     /// <summary>Returns the digest in the replica's earlier vote of this kind.</summary>
-    public Digest ClaimOf(ReplicaId from, VoteKind kind)
+    public Digest VoteOf(ReplicaId from, VoteKind kind)
     {
         for (var i = 0; i < _count; i++)
         {

@@ -26,7 +26,7 @@ public sealed class EnvelopeReceiver
     public Action<NodeIndex, PathFault>? Blamed { get; init; }
 
     /// <summary>Gets the source that the latest envelope names, which is not authenticated; null if it is malformed.</summary>
-    public NodeIndex? ClaimedSource { get; private set; }
+    public NodeIndex? StatedSource { get; private set; }
 
     /// <summary>
     /// Checks an envelope except its body. If it returns false, the envelope must be dropped. The fault is counted against the
@@ -39,10 +39,10 @@ public sealed class EnvelopeReceiver
     /// <param name="decrypted">The frame that the envelope then refers to; otherwise null.</param>
     public bool TryOpen(NodeIndex from, ReadOnlySpan<byte> frame, out Envelope envelope, out byte[]? decrypted)
     {
-        (decrypted, ClaimedSource) = (null, null);
+        (decrypted, StatedSource) = (null, null);
         if (!Envelope.TryOpen(frame, out envelope)) return Blame(from, PathFault.Malformed);
         var (hops, source, entry) = (envelope.RouteLength, envelope.Source, envelope.EntryOf(_self));
-        ClaimedSource = source;
+        StatedSource = source;
         var last = hops == 0 ? source : envelope.Relay(hops - 1);
         if (envelope.Hop != hops || last != from || source.Value >= _domain.Nodes.Count || source == _self)
             return Blame(from, PathFault.Misrouted);

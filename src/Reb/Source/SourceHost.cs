@@ -381,7 +381,7 @@ public sealed partial class SourceHost
         _sender = new(parts, MessageToResend, _sender) { Reports = !_isCopy };
         _receiver = new(_domain, parts.Self, parts.Keys, parts.Counters)
         {
-            Blamed = IsFirstStream ? (by, fault) => _sender.Events.AddInvalid(by, _receiver!.ClaimedSource, fault, _now) : null,
+            Blamed = IsFirstStream ? (by, fault) => _sender.Events.AddInvalid(by, _receiver!.StatedSource, fault, _now) : null,
         };
         _reachable = new bool[replicas.Count];
         _agreement = new(_domain.Quorums, _domain.Protocol.StatusIntervalMilliseconds, now.Now);

@@ -13,7 +13,7 @@ internal static class BsdTimestamp
     /// <param name="nearestNanoseconds">The time that is nearest to a timestamp without a year.</param>
     /// <param name="defaultOffsetMinutes">The time zone of the listener, for timestamps without one.</param>
     /// <param name="anyZone">Whether to accept an unknown time zone before a colon, as in the format of Cisco.</param>
-    public static ClaimedTime Read(
+    public static StatedTime Read(
         ReadOnlySpan<byte> text, long nearestNanoseconds, int defaultOffsetMinutes, bool anyZone = false)
     {
         var time = default(CivilTime);
@@ -54,7 +54,7 @@ internal static class BsdTimestamp
         return TryTime(text, ref at, ref time, ref flags);
     }
 
-    private static ClaimedTime Finish(
+    private static StatedTime Finish(
         int length, CivilTime time, Zone zone, EventFlags flags, long nearestNanoseconds, int defaultOffsetMinutes)
     {
         var offset = zone.OffsetMinutes ?? defaultOffsetMinutes;
@@ -63,7 +63,7 @@ internal static class BsdTimestamp
 
         flags |= time.Year == 0 ? EventFlags.YearAssumed : EventFlags.YearInTimestamp;
         var instant = time.Year == 0 ? time.AssumeYear(nearestNanoseconds, offset) : time.ToNanoseconds(offset);
-        return instant is null ? ClaimedTime.Bad(length) : new(length, instant, zone.OffsetMinutes, flags);
+        return instant is null ? StatedTime.Bad(length) : new(length, instant, zone.OffsetMinutes, flags);
     }
 
     /// <summary>Moves past an English weekday, if there is one.</summary>

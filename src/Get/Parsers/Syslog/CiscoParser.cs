@@ -124,7 +124,7 @@ internal sealed class CiscoParser : IHeaderParser
 
         public ReadOnlySpan<byte> Uptime { get; private set; }
 
-        public ClaimedTime Time { get; private set; }
+        public StatedTime Time { get; private set; }
 
         public int TimeAt { get; private set; }
 

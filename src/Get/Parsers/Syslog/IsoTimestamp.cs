@@ -12,7 +12,7 @@ internal static class IsoTimestamp
     private const int SecondsEnd = 19; // 2026-11-20T12:00:01
 
     /// <summary>Reads an ISO 8601 timestamp at the start of the text.</summary>
-    public static ClaimedTime Read(ReadOnlySpan<byte> text, int defaultOffsetMinutes)
+    public static StatedTime Read(ReadOnlySpan<byte> text, int defaultOffsetMinutes)
     {
         if (!HasShape(text)) return default;
 
@@ -31,7 +31,7 @@ internal static class IsoTimestamp
         if (at < text.Length && text[at] is (byte)'.' or (byte)',')
         {
             var digits = Digits.Run(text, at + 1);
-            if (digits == 0) return ClaimedTime.Bad(at + 1);
+            if (digits == 0) return StatedTime.Bad(at + 1);
             time.Nanosecond = Digits.Fraction(text.Slice(at + 1, digits));
             if (digits > 6) flags |= EventFlags.TimestampFractionOver6;
             at += 1 + digits;
@@ -39,11 +39,11 @@ internal static class IsoTimestamp
 
         var offset = ReadOffset(text, ref at, ref flags);
         var instant = time.ToNanoseconds(offset ?? defaultOffsetMinutes);
-        return instant is null ? ClaimedTime.Bad(at) : new(at, instant, offset, flags);
+        return instant is null ? StatedTime.Bad(at) : new(at, instant, offset, flags);
     }
 
     /// <summary>Reads seconds since 1970, with or without a fraction, up to a space or the end.</summary>
-    public static ClaimedTime ReadEpoch(ReadOnlySpan<byte> text)
+    public static StatedTime ReadEpoch(ReadOnlySpan<byte> text)
     {
         // Nine and ten digits are the years 1973 to 2286. Other lengths are not timestamps.
         var digits = Digits.Run(text, 0);
@@ -62,12 +62,12 @@ internal static class IsoTimestamp
         }
 
         if (at < text.Length && text[at] != ' ') return default;
-        if (seconds > 9_000_000_000) return ClaimedTime.Bad(at); // Does not fit into 64 bits of nanoseconds.
+        if (seconds > 9_000_000_000) return StatedTime.Bad(at); // Does not fit into 64 bits of nanoseconds.
         return new(at, (seconds * 1_000_000_000) + nanosecond, null, flags);
     }
 
     /// <summary>Like <see cref="ReadEpoch"/>, but also reads a text that is whole milliseconds, microseconds or nanoseconds.</summary>
-    public static ClaimedTime ReadEpochOfAnyUnit(ReadOnlySpan<byte> text)
+    public static StatedTime ReadEpochOfAnyUnit(ReadOnlySpan<byte> text)
     {
         if (text.Length is not (13 or 16 or 19) || Digits.Run(text, 0) != text.Length) return ReadEpoch(text);
         var seconds = ReadEpoch(text[..10]);

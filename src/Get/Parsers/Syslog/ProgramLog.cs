@@ -17,7 +17,7 @@ internal static class ProgramLog
         SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"u8);
 
     /// <summary>Adds the time zone that stands behind a time with a space, as in <c>2026-11-20 12:00:01.250 CET</c> (PostgreSQL).</summary>
-    public static ClaimedTime AddZone(ClaimedTime time, ReadOnlySpan<byte> text, int defaultOffsetMinutes)
+    public static StatedTime AddZone(StatedTime time, ReadOnlySpan<byte> text, int defaultOffsetMinutes)
     {
         if ((time.Flags & EventFlags.TimeZoneAssumed) == 0 || time.Nanoseconds is not { } nanoseconds) return time;
         var end = time.Length;

@@ -40,7 +40,7 @@ internal sealed class Rfc3164Parser : IHeaderParser
     }
 
     /// <summary>Reads a timestamp in any form that occurs in such headers; its length is 0 if there is none.</summary>
-    public static ClaimedTime ReadTime(ReadOnlySpan<byte> text, scoped in ReceiveContext context)
+    public static StatedTime ReadTime(ReadOnlySpan<byte> text, scoped in ReceiveContext context)
     {
         if (text.IsEmpty) return default;
         var time = BsdTimestamp.Read(text, context.NearestNanoseconds, context.DefaultOffsetMinutes);
@@ -58,20 +58,20 @@ internal sealed class Rfc3164Parser : IHeaderParser
     }
 
     // Programs begin their own lines with such dates too, and their parsers read them. Only a host and a tag make it a header.
-    private static ClaimedTime ReadUnusualTime(ReadOnlySpan<byte> text, scoped in ReceiveContext context)
+    private static StatedTime ReadUnusualTime(ReadOnlySpan<byte> text, scoped in ReceiveContext context)
     {
         var time = WrittenDate.Read(text, context.DefaultOffsetMinutes, DateOrder.MonthFirst);
         if (time.Length == 0) return default;
         var other = WrittenDate.Read(text, context.DefaultOffsetMinutes, DateOrder.DayFirst);
         if (time.Nanoseconds is null || text.IndexOf((byte)'.') is 1 or 2) time = other;
-        else if (other.Nanoseconds is { } swapped && swapped != time.Nanoseconds) time = ClaimedTime.Bad(time.Length); // 01/12/2026
+        else if (other.Nanoseconds is { } swapped && swapped != time.Nanoseconds) time = StatedTime.Bad(time.Length); // 01/12/2026
         if (!text[time.Length..].StartsWith(" "u8)) return default;
         var rest = text[(time.Length + 1)..];
         return ProgramLog.HasHost(rest) && ProgramLog.IsHostName(rest[..rest.IndexOf((byte)' ')]) ? time : default;
     }
 
     // In "Dec  1 10:00:00 WEST sshd[81]: ", the name stands where the host belongs.
-    private static ClaimedTime WithoutHostAsZone(ClaimedTime time, ReadOnlySpan<byte> text, scoped in ReceiveContext context)
+    private static StatedTime WithoutHostAsZone(StatedTime time, ReadOnlySpan<byte> text, scoped in ReceiveContext context)
     {
         var name = text[..time.Length].LastIndexOf((byte)' ');
         if ((time.Flags & EventFlags.YearAssumed) == 0 || text[name..].StartsWith(" UTC"u8) || text[name..].StartsWith(" GMT"u8))

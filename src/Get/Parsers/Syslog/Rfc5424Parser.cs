@@ -133,7 +133,7 @@ internal sealed class Rfc5424Parser : IHeaderParser
 
         var time = IsoTimestamp.Read(field, context.DefaultOffsetMinutes);
         var isEpoch = time.Length == 0 && (time = IsoTimestamp.ReadEpoch(field)).Length > 0;
-        if (time.Length != field.Length) time = ClaimedTime.Bad(field.Length);
+        if (time.Length != field.Length) time = StatedTime.Bad(field.Length);
         time.Set(field, draft);
         return isEpoch;
     }

@@ -18,7 +18,7 @@ internal enum DateOrder
 internal static class WrittenDate
 {
     /// <summary>Reads a timestamp at the start of the text. Its length is 0 if there is none.</summary>
-    public static ClaimedTime Read(ReadOnlySpan<byte> text, int defaultOffsetMinutes, DateOrder order = DateOrder.Unknown)
+    public static StatedTime Read(ReadOnlySpan<byte> text, int defaultOffsetMinutes, DateOrder order = DateOrder.Unknown)
     {
         var (time, at) = (default(CivilTime), 0);
         BsdTimestamp.SkipWeekday(text, ref at);
@@ -29,7 +29,7 @@ internal static class WrittenDate
         var flags = zone.OffsetMinutes is null ? EventFlags.TimeZoneAssumed : zone.IsName ? EventFlags.TimeZoneName : EventFlags.None;
         return time.ToNanoseconds(zone.OffsetMinutes ?? defaultOffsetMinutes) is { } instant
             ? new(at, instant, zone.OffsetMinutes, flags)
-            : ClaimedTime.Bad(at);
+            : StatedTime.Bad(at);
     }
 
     private static bool TryDate(ReadOnlySpan<byte> text, ref int at, ref CivilTime time, DateOrder order)

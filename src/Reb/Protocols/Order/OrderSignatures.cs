@@ -19,7 +19,7 @@ internal sealed class OrderSignatures(ReplicaParts parts, OperatorRequests reque
     public ImmutableArray<byte> Sign(ReadOnlySpan<byte> statement)
     {
         var signature = ImmutableArray.Create(parts.Signer.Sign(statement));
-        if (parts.Domain.ReplicaOf(parts.Self) is { } self) Remember(ClaimOf(self, statement, signature)); // It comes back in a proposal.
+        if (parts.Domain.ReplicaOf(parts.Self) is { } self) Remember(KeyOf(self, statement, signature)); // It comes back in a proposal.
         return signature;
     }
 
@@ -43,20 +43,20 @@ internal sealed class OrderSignatures(ReplicaParts parts, OperatorRequests reque
     private bool Verify(ReplicaId replica, byte[] statement, ImmutableArray<byte> signature)
     {
         if (replica.Index >= parts.Domain.Replicas.Count) return false;
-        var claim = ClaimOf(replica, statement, signature);
-        if (_true.Contains(claim)) return true;
+        var key = KeyOf(replica, statement, signature);
+        if (_true.Contains(key)) return true;
         if (!parts.Verifier.Verify(parts.Domain.NodeOf(replica), statement, signature.AsSpan())) return false;
-        Remember(claim);
+        Remember(key);
         return true;
     }
 
-    private static Digest ClaimOf(ReplicaId replica, ReadOnlySpan<byte> statement, ImmutableArray<byte> signature) =>
+    private static Digest KeyOf(ReplicaId replica, ReadOnlySpan<byte> statement, ImmutableArray<byte> signature) =>
         Digest.Of([replica.Index, .. statement, .. signature]);
 
-    private void Remember(Digest claim)
+    private void Remember(Digest key)
     {
-        if (!_true.Add(claim)) return;
-        _oldest.Enqueue(claim);
+        if (!_true.Add(key)) return;
+        _oldest.Enqueue(key);
         if (_oldest.Count > Remembered) _true.Remove(_oldest.Dequeue());
     }
 }

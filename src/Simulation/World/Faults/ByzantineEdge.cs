@@ -107,7 +107,7 @@ internal sealed class ByzantineEdge : SimulatedNode
     }
 
     /// <summary>Half of the time the payload's own length; else one to which it cannot be unpacked, or that no batch may have.</summary>
-    private static int ClaimedLength(byte[] payload) => payload[0] switch
+    private static int StatedLength(byte[] payload) => payload[0] switch
     {
         < 128 => payload.Length,
         < 250 => payload.Length + payload[0],
@@ -117,7 +117,7 @@ internal sealed class ByzantineEdge : SimulatedNode
     private (Digest Digest, byte[] Message) Make(in InstanceId instance, byte[] payload, long wall)
     {
         var header = new BatchHeader(
-            instance, 0, payload.Length, ClaimedLength(payload), Digest.Of(payload), wall, World.Time.Now, Guid.Empty);
+            instance, 0, payload.Length, StatedLength(payload), Digest.Of(payload), wall, World.Time.Now, Guid.Empty);
         var wrong = _hasWrongMacs ? _prng.Next() & _prng.Next() : 0;
         var message = InitialMessage.Build(header, Domain.Replicas.Count, payload, (ReplicaId replica, in Digest digest, Span<byte> mac) =>
         {

@@ -7,13 +7,13 @@ namespace Massif.Get.Parsers.Syslog;
 /// <param name="Nanoseconds">The time in nanoseconds since 1970 UTC; null if the timestamp is invalid.</param>
 /// <param name="OffsetMinutes">The time zone in the line, in minutes east of UTC; null if there is none.</param>
 /// <param name="Flags">Flags for unusual forms.</param>
-internal readonly record struct ClaimedTime(int Length, long? Nanoseconds, short? OffsetMinutes, EventFlags Flags)
+internal readonly record struct StatedTime(int Length, long? Nanoseconds, short? OffsetMinutes, EventFlags Flags)
 {
     // These describe the time that counts, so a time in the message replaces those of the header.
     private const EventFlags OfOneTime = EventFlags.TimeZoneAssumed | EventFlags.YearAssumed | EventFlags.EpochTimestamp;
 
     /// <summary>Returns an invalid timestamp of this length.</summary>
-    public static ClaimedTime Bad(int length) => new(length, null, null, EventFlags.BadTimestamp);
+    public static StatedTime Bad(int length) => new(length, null, null, EventFlags.BadTimestamp);
 
     /// <summary>Sets the timestamp in the draft.</summary>
     public void Set(ReadOnlySpan<byte> text, EventDraft draft)
