@@ -65,12 +65,6 @@ public static class Bench
     /// <summary>Gets the names of other programs that can also be measured if they are installed.</summary>
     public static IReadOnlyList<string> Peers { get; } = [Rsyslog.Name, OpenSearch.Name, VictoriaLogs.Name];
 
-    /// <summary>Returns why a selection of benchmarks cannot measure the given peers; null if it can.</summary>
-    public static string? CheckPeers(IReadOnlyList<string> only, IReadOnlyList<string> peers) =>
-        peers.Contains(OpenSearch.Name) && !IsSelected(only, SustainedBenchmark.Name)
-            ? $"--peer {OpenSearch.Name} is only compared with {SustainedBenchmark.Name}; add --only {SustainedBenchmark.Name}."
-            : null;
-
     /// <summary>
     /// Measures the machine, then the requested benchmarks in the order of <see cref="Names"/>. Peers are measured as part of
     /// <c>sustained</c>, and VictoriaLogs as part of <c>logs-*</c>. rsyslog also follows each of our inputs, with the same protocol;

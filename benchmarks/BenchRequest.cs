@@ -3,12 +3,6 @@ namespace Massif.Benchmarks;
 /// <summary>The options of a benchmark run.</summary>
 public sealed record BenchRequest
 {
-    /// <summary>Shortest measurement of a value in seconds.</summary>
-    public const int SecondsMin = 1;
-
-    /// <summary>Longest measurement of a value in seconds.</summary>
-    public const int SecondsMax = 600;
-
     /// <summary>Default measurement of a value in seconds.</summary>
     public const int SecondsDefault = 8;
 

@@ -5,7 +5,7 @@
 is_precompiled_kind() { # file name
   case $1 in
     Massif.Simulation.dll | Massif.RuleLanguages.dll) return 1 ;;
-    massif.dll | Massif.*.dll | Akka.dll | Akka.Hosting.dll | YamlDotNet.dll | ZstdSharp.dll | K4os.Compression.LZ4.dll) ;;
+    massif*.dll | Massif.*.dll | Akka.dll | Akka.Hosting.dll | YamlDotNet.dll | ZstdSharp.dll | K4os.Compression.LZ4.dll) ;;
     NSec.Cryptography.dll | System.CommandLine.dll | System.Configuration.ConfigurationManager.dll | System.IO.Hashing.dll) ;;
     DuckDB.NET.*.dll) ;; # Each SQL statement starts a process.
     Microsoft.Extensions.*.dll) ;; # These replace the precompiled ones of an older runtime.

@@ -33,9 +33,21 @@ internal static class CommandLine
     /// <param name="arguments">The arguments without the program's name.</param>
     /// <param name="output">Standard output for help and version; null for the process's.</param>
     /// <param name="error">Standard error for usage errors; null for the process's.</param>
-    public static async Task<int> RunAsync(string[] arguments, TextWriter? output = null, TextWriter? error = null)
+    public static async Task<int> RunAsync(string[] arguments, TextWriter? output = null, TextWriter? error = null) =>
+        await InvokeAsync(ParseAlone(arguments) ?? Parse(Create(), arguments), arguments, output, error);
+
+    /// <summary>Runs the arguments of a <see cref="CompanionProgram"/> with its own variant of a top-level command.</summary>
+    public static Task<int> RunCompanionAsync(Command command, string[] arguments, TextWriter output, TextWriter error)
     {
-        var parsed = ParseAlone(arguments) ?? Parse(Create(), arguments);
+        var root = Create();
+        root.Subcommands.Remove(root.Subcommands.Single(other => other.Name == command.Name));
+        root.Add(command);
+        string[] line = [command.Name, .. arguments];
+        return InvokeAsync(Parse(root, line), line, output, error);
+    }
+
+    private static async Task<int> InvokeAsync(ParseResult parsed, string[] arguments, TextWriter? output, TextWriter? error)
+    {
         var command = parsed.CommandResult.Command;
         var configuration = new InvocationConfiguration
         {

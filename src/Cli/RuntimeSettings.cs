@@ -33,9 +33,7 @@ internal static class RuntimeSettings
             var line = ReadCommandLine();
             foreach (var (name, value) in missing)
                 if (SetVariable(Native(name), Native(value), overwrite: 0) != 0) throw LastError();
-            RemoveDiagnosticSocket();
-            _ = Execute(Native(program), line);
-            throw LastError();
+            throw new IOException(ProcessImage.Replace(program, line));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -61,24 +59,6 @@ internal static class RuntimeSettings
         return [.. line, 0];
     }
 
-    /// <summary>The next runtime uses the same file name, and tools such as dotnet-counters would find a dead socket there.</summary>
-    private static void RemoveDiagnosticSocket()
-    {
-        var directory = Path.GetTempPath();
-        if (!Directory.Exists(directory)) return;
-        foreach (var file in Directory.GetFiles(directory, $"dotnet-diagnostic-{Environment.ProcessId}-*-socket"))
-        {
-            try
-            {
-                File.Delete(file);
-            }
-            catch (UnauthorizedAccessException)
-            {
-                // Left by another user's process that had the same id.
-            }
-        }
-    }
-
     private static nint Native(string text) => Marshal.StringToCoTaskMemUTF8(text);
 
     private static IOException LastError() => new(Marshal.GetLastPInvokeErrorMessage());
@@ -86,8 +66,4 @@ internal static class RuntimeSettings
     [DllImport("libc", EntryPoint = "setenv", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int SetVariable(nint name, nint value, int overwrite);
-
-    [DllImport("libc", EntryPoint = "execv", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int Execute(nint program, nint[] arguments);
 }

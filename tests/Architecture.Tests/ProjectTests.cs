@@ -58,6 +58,17 @@ public sealed class ProjectTests
         Assert.DoesNotContain(allowed.Append("Warden").SelectMany(UsedBy), IsAkka);
     }
 
+    /// <summary>The packages have the libraries of massif, to which packaging/publish adds one for each of these programs.</summary>
+    [Theory]
+    [InlineData("Cli.Bench", "Benchmarks")]
+    [InlineData("Cli.Simulate", "Simulation")]
+    public void A_companion_program_adds_one_library_that_the_nodes_program_lacks(string program, string library)
+    {
+        Assert.Equal([library], DependenciesOf(program).Except(DependenciesOf("Cli").Append("Cli")));
+        Assert.Empty(Repository.Projects.Where(project => project.Name == program || project.Name == library)
+            .SelectMany(project => project.Packages));
+    }
+
     [Fact]
     public void Operations_and_the_console_do_not_depend_on_the_replicated_state() =>
         Assert.DoesNotContain("Replicated", DependenciesOf("Admin").Concat(DependenciesOf("WebConsole")));
@@ -141,8 +152,16 @@ public sealed class ProjectTests
     private static bool IsProject(string name) => Repository.Projects.Any(project => project.Name == name);
 
     /// <summary>Returns the projects and the foreign assemblies that a project's built assembly refers to.</summary>
-    private static IEnumerable<string> UsedBy(string project) => Assembly.Load(project == "Cli" ? "massif" : $"Massif.{project}")
+    private static IEnumerable<string> UsedBy(string project) => Assembly.Load(AssemblyOf(project))
         .GetReferencedAssemblies().Select(assembly => assembly.Name!.Replace("Massif.", "", StringComparison.Ordinal));
+
+    private static string AssemblyOf(string project) => project switch
+    {
+        "Cli" => "massif",
+        "Cli.Bench" => "massif-bench",
+        "Cli.Simulate" => "massif-simulate",
+        _ => $"Massif.{project}",
+    };
 
     /// <summary>Returns the projects that a project references, directly or through others.</summary>
     private static HashSet<string> DependenciesOf(string project)

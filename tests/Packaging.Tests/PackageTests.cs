@@ -4,6 +4,13 @@ namespace Massif.Packaging.Tests;
 [Trait(Tier.Name, Tier.System)]
 public sealed class PackageTests(Packages packages)
 {
+    // Only massif-bench itself reads the rules, so their error shows that it has started.
+    private const string Companions = """
+        tools/massif simulate --scenario pair --seeds 1 | grep 'every invariant held'
+        echo 'rules: 5' >bad.yaml
+        { tools/massif bench --rules bad.yaml 2>&1 || true; } | grep bad.yaml
+        """;
+
     [ToolFact("lintian")]
     [Trait(Tier.Name, Tier.Deep)]
     public async Task Lintian_finds_no_error() =>
@@ -24,13 +31,26 @@ public sealed class PackageTests(Packages packages)
         [
             "/massif-core@.service", "/massif-agent.service", "/massif.fish", "/massif.1", "/massif-search.1", "/docs/operate/install.md",
             "/monitoring/prometheus/alerts.yaml", "/THIRD-PARTY-NOTICES", "/libduckdb.so", "librdkafka.so", "/Massif.WebConsole.dll",
-            "/massif-refresh@.timer", "/refresh.sh",
+            "/massif-refresh@.timer", "/refresh.sh", "/massif-simulate.dll", "/massif-bench.dll",
         ];
         foreach (var (pattern, list) in formats)
         {
             var files = await Bash.RunAsync($"{list} \"$1\"", await packages.FileAsync(pattern));
             Assert.All(wanted, file => Assert.True(files.Contains(file, StringComparison.Ordinal), $"{pattern} lacks {file}"));
         }
+    }
+
+    [Fact]
+    public async Task The_simulator_and_the_benchmarks_start_from_the_tarball()
+    {
+        using var elsewhere = new TemporaryDirectory();
+        await Bash.RunAsync(
+            $"""
+            cd "$2" && tar -xf "$1" && mkdir tools && ln -s ../massif-{Packages.Version}/massif tools
+            {Companions}
+            """,
+            await packages.FileAsync($"massif-{Packages.Version}-linux-*.tar.gz"),
+            elsewhere.Path);
     }
 
     [ToolFact("rpm")]
@@ -60,7 +80,7 @@ public sealed class PackageTests(Packages packages)
         var files = await Bash.RunAsync(
             """dpkg-deb --contents "$1" | grep /usr/libexec/massif/""", await packages.FileAsync("massif-agent_*.deb"));
         Assert.Contains("Massif.Mis.Edge.dll", files, StringComparison.Ordinal);
-        Assert.DoesNotMatch("(?i)duckdb|rdkafka|WebConsole|FluentUI", files);
+        Assert.DoesNotMatch("(?i)duckdb|rdkafka|WebConsole|FluentUI|Simulat|bench", files);
     }
 
     [Fact]
@@ -69,9 +89,10 @@ public sealed class PackageTests(Packages packages)
     {
         using var elsewhere = new TemporaryDirectory();
         var output = await Bash.RunAsync(
-            """
+            $"""
             cd "$2"
             NUGET_PACKAGES=$2/cache dotnet tool install --tool-path tools --source "$1" massif
+            {Companions}
             tools/massif demo --plain --seconds 10
             """,
             await packages.DirectoryAsync(),

@@ -1,19 +1,44 @@
 using System.CommandLine;
 using System.Globalization;
-using Massif.Admin;
-using Massif.Benchmarks;
 
 namespace Massif.Cli;
 
-/// <summary><c>massif bench</c>: measures Massif beside the limits of this machine.</summary>
+/// <summary>The values of the options of <c>massif bench</c>. <paramref name="Seconds"/> is null unless it was given.</summary>
+internal sealed record BenchOptions(
+    string[] Only, string[] Peers, int? Seconds, bool HasArchive, FileInfo? ArchiveLines, FileInfo? Rules, bool Json);
+
+/// <summary><c>massif bench</c>: its options and help. The program massif-bench runs the benchmarks.</summary>
 internal static class BenchCommand
 {
-    /// <summary>Makes the command.</summary>
-    public static Command Create()
+    /// <summary>The default of <c>--seconds</c>.</summary>
+    public const int SecondsDefault = 8;
+
+    private const int SecondsMin = 1;
+    private const int SecondsMax = 600;
+
+    /// <summary>Gets the values of <c>--only</c>. A test compares them, and the peers, with what massif-bench can run.</summary>
+    public static IReadOnlyList<string> Names { get; } =
+    [
+        "sustained", "parse", "parsers", "ingest", "ingest-tls", "ingest-relp", "ingest-udp", "shippers", "sources",
+        "broadcast-4", "broadcast-7", "whole-way", "whole-way-3-paths", "delivered", "delivered-zstd", "faults", "relay-faults",
+        "paths", "coder", "urgent", "forwarding", "broker", "idle", "archive", "intel", "dashboard", "logs-mixed", "logs-json",
+        "exposure", "evidence", "backfill", "restore", "ledger", "correlate", "patterns", "processes", "members",
+        "members-edge", "scale-edges", "scale-cores", "scale-connections", "scale-keys", "scale-archive", "soak", "aged",
+        "growth", "queries", "slices", "history", "scale",
+    ];
+
+    /// <summary>Gets the values of <c>--peer</c>.</summary>
+    public static IReadOnlyList<string> Peers { get; } = ["rsyslog", "opensearch", "victorialogs"];
+
+    /// <summary>Creates the command as massif has it: it validates the options and starts massif-bench.</summary>
+    public static Command Create() => Create((_, parse, _) => Task.FromResult(CompanionProgram.Start(parse)));
+
+    /// <summary>Creates the command with the function that gets the valid options and returns the exit code.</summary>
+    public static Command Create(Func<BenchOptions, ParseResult, CancellationToken, Task<int>> run)
     {
         var only = new Option<string[]>("--only")
         {
-            Description = $"Run only this benchmark: {string.Join(", ", Bench.Names)}. Repeatable. scale selects all scale-* " +
+            Description = $"Run only this benchmark: {string.Join(", ", Names)}. Repeatable. scale selects all scale-* " +
                 "benchmarks; they, soak, aged, growth, queries, slices and history run only when selected.",
             HelpName = "NAME",
             AllowMultipleArgumentsPerToken = true,
@@ -21,12 +46,12 @@ internal static class BenchCommand
         var names = new Argument<string[]>("NAME") { Description = "The same as --only NAME.", Arity = ArgumentArity.ZeroOrMore };
         names.Validators.Add(result =>
         {
-            foreach (var token in result.Tokens.Where(token => !Bench.Names.Contains(token.Value)))
-                result.AddError($"Unknown benchmark {token.Value}; allowed: {string.Join(", ", Bench.Names)}.");
+            foreach (var token in result.Tokens.Where(token => !Names.Contains(token.Value)))
+                result.AddError($"Unknown benchmark {token.Value}; allowed: {string.Join(", ", Names)}.");
         });
         var peer = new Option<string[]>("--peer")
         {
-            Description = $"Also benchmark an installed program with the same input: {string.Join(", ", Bench.Peers)}. Repeatable. " +
+            Description = $"Also benchmark an installed program with the same input: {string.Join(", ", Peers)}. Repeatable. " +
                 "victorialogs selects logs-mixed and logs-json, and fails if a search has different results.",
             HelpName = "PROGRAM",
             AllowMultipleArgumentsPerToken = true,
@@ -37,7 +62,7 @@ internal static class BenchCommand
                 "soak runs for this time, or for 30 minutes without this option. aged writes 10 GiB of journal and 10 million " +
                 "ledger entries, and history a billion events; both an eighth of that for each halving below the default.",
             HelpName = "N",
-            DefaultValueFactory = _ => BenchRequest.SecondsDefault,
+            DefaultValueFactory = _ => SecondsDefault,
         };
         var json = new Option<bool>("--json")
         {
@@ -62,23 +87,23 @@ internal static class BenchCommand
         }.AcceptExistingOnly();
         only.Validators.Add(result =>
         {
-            foreach (var token in result.Tokens.Where(token => !Bench.Names.Contains(token.Value)))
-                result.AddError($"--only is {token.Value}; allowed: {string.Join(", ", Bench.Names)}.");
+            foreach (var token in result.Tokens.Where(token => !Names.Contains(token.Value)))
+                result.AddError($"--only is {token.Value}; allowed: {string.Join(", ", Names)}.");
         });
         peer.Validators.Add(result =>
         {
-            foreach (var token in result.Tokens.Where(token => !Bench.Peers.Contains(token.Value)))
-                result.AddError($"--peer is {token.Value}; allowed: {string.Join(", ", Bench.Peers)}.");
+            foreach (var token in result.Tokens.Where(token => !Peers.Contains(token.Value)))
+                result.AddError($"--peer is {token.Value}; allowed: {string.Join(", ", Peers)}.");
         });
         seconds.Validators.Add(result =>
         {
             // The parser reports values that are not numbers.
             if (result.Tokens is [var token] && int.TryParse(token.Value, NumberStyles.Integer, CultureInfo.InvariantCulture, out var value)
-                && value is < BenchRequest.SecondsMin or > BenchRequest.SecondsMax)
-                result.AddError($"--seconds is {token.Value}; allowed: {BenchRequest.SecondsMin} to {BenchRequest.SecondsMax}.");
+                && value is < SecondsMin or > SecondsMax)
+                result.AddError($"--seconds is {token.Value}; allowed: {SecondsMin} to {SecondsMax}.");
         });
-        only.CompletionSources.Add([.. Bench.Names]);
-        peer.CompletionSources.Add([.. Bench.Peers]);
+        only.CompletionSources.Add([.. Names]);
+        peer.CompletionSources.Add([.. Peers]);
         var command = new Command(
             "bench",
             "Benchmark Massif on this machine. Nodes run as real processes on loopback ports. For comparison, the same run measures " +
@@ -90,26 +115,19 @@ internal static class BenchCommand
         {
             string[] Values(Option option) => [.. result.GetResult(option)?.Tokens.Select(token => token.Value) ?? []];
             var named = result.GetResult(names)?.Tokens.Select(token => token.Value) ?? [];
-            if (Bench.CheckPeers([.. named, .. Values(only)], Values(peer)) is { } error) result.AddError(error);
+            if (CheckPeers([.. named, .. Values(only)], Values(peer)) is { } error) result.AddError(error);
         });
         command.SetAction((parse, cancel) =>
         {
-            var errors = new Configuration.ConfigErrors();
-            var own = parse.GetValue(rules) is { } file ? RuleSource.Load(file.FullName, errors) : null;
-            if (Report.Errors(errors.Items, parse) is { } code) return Task.FromResult(code);
-            var request = new BenchRequest
-            {
-                Only = [.. parse.GetValue(names) ?? [], .. parse.GetValue(only) ?? []],
-                Peers = parse.GetValue(peer) ?? [],
-                Seconds = parse.GetValue(seconds),
-                SoakSeconds = parse.GetResult(seconds) is { Implicit: false } ? parse.GetValue(seconds) : BenchRequest.SoakSecondsDefault,
-                HasArchive = !parse.GetValue(noArchive),
-                ArchiveLines = parse.GetValue(archiveLines) is { } log ? File.ReadAllLines(log.FullName) : null,
-                RulesText = own?.Text ?? ShippedRules.Text,
-                Launch = (id, arguments, logFile) => new BenchProcess(id, arguments, logFile),
-                Progress = parse.InvocationConfiguration.Error.WriteLine,
-            };
-            return RunAsync(parse, request, parse.GetValue(json), cancel);
+            var options = new BenchOptions(
+                [.. parse.GetValue(names) ?? [], .. parse.GetValue(only) ?? []],
+                parse.GetValue(peer) ?? [],
+                parse.GetResult(seconds) is { Implicit: false } ? parse.GetValue(seconds) : null,
+                !parse.GetValue(noArchive),
+                parse.GetValue(archiveLines),
+                parse.GetValue(rules),
+                parse.GetValue(json));
+            return run(options, parse, cancel);
         });
         return command.WithExamples(
             "massif bench  # run all but the long benchmarks (about 25 minutes)",
@@ -124,51 +142,9 @@ internal static class BenchCommand
             "massif bench --only paths  # compare the uplink bytes of each setting of paths");
     }
 
-    private static async Task<int> RunAsync(ParseResult parse, BenchRequest request, bool json, CancellationToken cancel)
-    {
-        var error = parse.InvocationConfiguration.Error;
-        try
-        {
-            var rows = await Bench.RunAsync(request, cancel);
-            if (json) await parse.InvocationConfiguration.Output.WriteLineAsync(BenchRow.ToJson(rows));
-            else Print(parse, rows);
-            return ExitCodes.Ok;
-        }
-        catch (BenchException failure)
-        {
-            await error.WriteLineAsync($"massif bench: {failure.Message}");
-            return ExitCodes.Failed;
-        }
-        catch (OperationCanceledException)
-        {
-            await error.WriteLineAsync("massif bench: stopped");
-            return ExitCodes.Failed;
-        }
-    }
-
-    private static void Print(ParseResult parse, IReadOnlyList<BenchRow> rows)
-    {
-        var table = new TextTable(
-            "WHAT", "VALUE", "UNIT", "CPU us/event", "WIRE B/event", "DISK B/event", "LIMIT", "RATIO", "LIMITED BY", "MEMORY MiB (most)");
-        foreach (var row in rows)
-        {
-            table.Row(
-                row.Name,
-                Text(row.Value),
-                row.Unit,
-                row.CpuMicrosecondsPerEvent is { } cpu ? cpu.ToString("F2", CultureInfo.InvariantCulture) : "",
-                row.WireBytesPerEvent is { } wire ? Text(wire) : "",
-                row.DiskBytesPerEvent is { } disk ? Text(disk) : "",
-                row.Limit is { } limit ? Text(limit) : "",
-                row.Ratio is { } ratio ? ratio.ToString("P0", CultureInfo.InvariantCulture) : "",
-                row.LimitedBy ?? "",
-                string.Join(
-                    ' ',
-                    row.MemoryMebibytes.Select(node => string.Create(CultureInfo.InvariantCulture, $"{node.Key}={node.Value:F0}"))));
-        }
-
-        table.Print(parse);
-    }
-
-    private static string Text(double value) => value.ToString(value < 100 ? "0.##" : "N0", CultureInfo.InvariantCulture);
+    /// <summary>Returns why a selection of benchmarks cannot measure the given peers; null if it can.</summary>
+    private static string? CheckPeers(string[] only, string[] peers) =>
+        peers.Contains("opensearch") && only.Length > 0 && !only.Contains("sustained")
+            ? "--peer opensearch is only compared with sustained; add --only sustained."
+            : null;
 }

@@ -37,15 +37,19 @@ internal static class SelfCommand
     /// <summary>Gets or sets the beginning of the command line: the program itself, or dotnet and the program's assembly.</summary>
     public static IReadOnlyList<string> Line { get; set; } = Find();
 
-    private static string[] Find()
+    private static string Self => Environment.ProcessPath ?? throw new InvalidOperationException("This process has no program file.");
+
+    /// <summary>Returns the beginning of the command line for a program in the directory of this one.</summary>
+    public static string[] LineOf(string program)
     {
-        var self = Environment.ProcessPath ?? throw new InvalidOperationException("This process has no program file.");
-        var assembly = Path.Combine(AppContext.BaseDirectory, "massif.dll");
-        var isHost = !Path.GetFileNameWithoutExtension(self).Equals("massif", StringComparison.Ordinal);
-        return isHost && File.Exists(assembly) ? [FindDotnet(self), assembly] : [self];
+        var path = Path.Combine(AppContext.BaseDirectory, program);
+        var isSelfContained = Path.GetDirectoryName(typeof(object).Assembly.Location) == Path.GetDirectoryName(path);
+        return isSelfContained && Path.GetFileName(Self) != "dotnet" ? [path] : [FindDotnet(Self), $"{path}.dll"];
     }
 
-    /// <summary>If a test host runs this code, the dotnet program beside it must be used instead.</summary>
+    private static string[] Find() => Path.GetFileNameWithoutExtension(Self) == "massif" ? [Self] : LineOf("massif");
+
+    /// <summary>Under a test host or the launcher of the .NET tool, this is the dotnet program of the running runtime.</summary>
     private static string FindDotnet(string self)
     {
         if (Path.GetFileNameWithoutExtension(self) == "dotnet") return self;

@@ -1,28 +1,42 @@
 using System.CommandLine;
-using System.Diagnostics;
-using System.Globalization;
-using System.Text.Json;
-using Massif.Simulation;
 
 namespace Massif.Cli;
 
-/// <summary>`massif simulate`: runs a whole domain under a seeded scheduler and checks every promise.</summary>
+/// <summary>The values of the options of <c>massif simulate</c>.</summary>
+internal sealed record SimulateOptions(string World, int Replicas, long Seeds, ulong From, string? Scenario, bool Trace, bool Json);
+
+/// <summary><c>massif simulate</c>: its options and help. The program massif-simulate runs the simulation.</summary>
 internal static class SimulateCommand
 {
     private const int ReplicasMin = 4;
     private const int ReplicasMax = 16;
     private const long SeedsMax = 100_000_000;
 
-    /// <summary>Makes the command.</summary>
-    public static Command Create()
+    /// <summary>Gets the values of <c>--world</c>, the default first.</summary>
+    public static IReadOnlyList<string> Worlds { get; } = ["protocol", "domain"];
+
+    /// <summary>Gets the values of <c>--scenario</c>.</summary>
+    public static IReadOnlyList<string> Scenarios { get; } =
+    [
+        "Broker", "Chains", "ColdStore", "Commands", "CommandsInEpochs", "Custody", "Decade", "Divergence", "Epochs",
+        "Evidence", "Fleet", "GivenUpRestart", "Handover", "Lines", "OldDecisions", "Outages", "Outputs", "Overload", "Pair",
+        "Paths", "Processes", "Random", "Recovery", "Retention", "Split", "Starve", "StolenEdge", "Storm", "Timely", "Upgrade",
+        "WrongTime",
+    ];
+
+    /// <summary>Creates the command as massif has it: it validates the options and starts massif-simulate.</summary>
+    public static Command Create() => Create((_, parse, _) => CompanionProgram.Start(parse));
+
+    /// <summary>Creates the command with the function that gets the valid options and returns the exit code.</summary>
+    public static Command Create(Func<SimulateOptions, ParseResult, CancellationToken, int> run)
     {
         var world = new Option<string>("--world")
         {
             HelpName = "NAME",
-            Description = $"The world to simulate; {string.Join(" and ", Worlds.Names)} are synonyms.",
-            DefaultValueFactory = _ => Worlds.Names[0],
+            Description = $"The world to simulate; {string.Join(" and ", Worlds)} are synonyms.",
+            DefaultValueFactory = _ => Worlds[0],
         };
-        world.CompletionSources.Add([.. Worlds.Names]);
+        world.CompletionSources.Add([.. Worlds]);
         var replicas = new Option<int>("--replicas")
         {
             HelpName = "N",
@@ -36,11 +50,12 @@ internal static class SimulateCommand
             DefaultValueFactory = _ => 1_000,
         };
         var from = new Option<ulong>("--from") { HelpName = "SEED", Description = "The first seed.", DefaultValueFactory = _ => 0 };
-        var scenario = new Option<Scenario?>("--scenario")
+        var scenario = new Option<string>("--scenario")
         {
             HelpName = "NAME",
             Description = "The scenario to run. Default: chosen by each seed.",
         };
+        scenario.CompletionSources.Add([.. Scenarios.Select(name => name.ToLowerInvariant())]);
         var trace = new Option<bool>("--trace") { Description = "Print every simulation step to standard error. Requires --seeds 1." };
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var command = new Command(
@@ -52,106 +67,34 @@ internal static class SimulateCommand
         {
             world, replicas, seeds, from, scenario, trace, json,
         };
-        command.SetAction((parse, cancel) => Task.FromResult(Run(
-            new(
+        command.SetAction((parse, cancel) =>
+        {
+            var options = new SimulateOptions(
                 parse.GetValue(world)!,
                 parse.GetValue(replicas),
                 parse.GetValue(seeds),
                 parse.GetValue(from),
                 parse.GetValue(scenario),
                 parse.GetValue(trace),
-                parse.GetValue(json)),
-            cancel)));
+                parse.GetValue(json));
+            return Task.FromResult(Validate(options) is { } error
+                ? Usage.Reject(command, [error], parse.InvocationConfiguration.Error)
+                : run(options, parse, cancel));
+        });
         return command.WithExamples(
             "massif simulate --seeds 4000",
             "massif simulate --replicas 10 --seeds 300",
             "massif simulate --replicas 7 --seeds 1 --from 1234 --trace  # trace a single seed");
     }
 
-    private static int Run(Request request, CancellationToken cancel)
+    private static string? Validate(SimulateOptions options) => options switch
     {
-        if (request.Error() is { } error)
-        {
-            Console.Error.WriteLine(error);
-            Console.Error.WriteLine("Try: massif simulate --help");
-            return ExitCodes.Usage;
-        }
-
-        var watch = Stopwatch.StartNew();
-        var run = Worlds.Find(request.World, request.Replicas, request.Trace ? Console.Error.WriteLine : null, request.Scenario);
-        try
-        {
-            var outcome = SeedRunner.Run(run, request.From, request.Seeds, new Progress(request.Seeds, watch).Report, cancel: cancel);
-            Print(request, outcome, watch.Elapsed);
-            return outcome.Failure is null ? ExitCodes.Ok : ExitCodes.Failed;
-        }
-        catch (OperationCanceledException)
-        {
-            Console.Error.WriteLine("Stopped before the end. No invariant was violated up to that point.");
-            return ExitCodes.Failed;
-        }
-    }
-
-    private static void Print(Request request, RangeOutcome outcome, TimeSpan elapsed)
-    {
-        var replay = outcome.Failure is { } failed
-            ? Worlds.ReplayLine(request.World, request.Replicas, failed.Seed, request.Scenario)
-            : null;
-        if (request.Json)
-        {
-            var result = new
-            {
-                world = request.World,
-                replicas = request.Replicas,
-                from = request.From,
-                seeds = outcome.Seeds,
-                events = outcome.Events,
-                delivered = outcome.Delivered,
-                seconds = Math.Round(elapsed.TotalSeconds, 3),
-                hash = outcome.Hash.ToString(),
-                failure = outcome.Failure is { } f ? new { seed = f.Seed, invariant = f.Property, detail = f.Detail, replay } : null,
-            };
-            Console.Out.WriteLine(JsonSerializer.Serialize(result, Output.Relaxed));
-            return;
-        }
-
-        var culture = CultureInfo.InvariantCulture;
-        if (outcome.Failure is { } failure)
-        {
-            Console.Out.WriteLine(string.Create(culture, $"Broken: {failure.Property} at seed {failure.Seed}. {failure.Detail}"));
-            Console.Out.WriteLine($"Replay: {replay}");
-        }
-
-        Console.Out.WriteLine(string.Create(
-            culture,
-            $"{outcome.Seeds:N0} seeds of world {request.World} with {request.Replicas} replicas in {elapsed.TotalSeconds:F1} s, " +
-            $"{outcome.Events:N0} events, {outcome.Delivered:N0} deliveries, " +
-            $"{(outcome.Failure is null ? "every invariant held" : "one violated")}."));
-        Console.Out.WriteLine($"Trace hash {outcome.Hash}");
-    }
-
-    private sealed record Request(string World, int Replicas, long Seeds, ulong From, Scenario? Scenario, bool Trace, bool Json)
-    {
-        public string? Error() =>
-            !Worlds.Names.Contains(World) ? $"--world is {World}; allowed: {string.Join(", ", Worlds.Names)}."
-            : Replicas is < ReplicasMin or > ReplicasMax ? $"--replicas is {Replicas}; allowed: {ReplicasMin} to {ReplicasMax}."
-            : Seeds is < 1 or > SeedsMax ? $"--seeds is {Seeds}; allowed: 1 to {SeedsMax}."
-            : Trace && Seeds != 1 ? "--trace needs --seeds 1."
-            : null;
-    }
-
-    /// <summary>Prints the progress, first after three seconds and then every two seconds.</summary>
-    private sealed class Progress(long seeds, Stopwatch watch)
-    {
-        private const long EveryMilliseconds = 2_000;
-        private long _next = EveryMilliseconds;
-
-        public void Report(long done)
-        {
-            var (now, next) = (watch.ElapsedMilliseconds, Interlocked.Read(ref _next));
-            if (now < next || Interlocked.CompareExchange(ref _next, now + EveryMilliseconds, next) != next) return;
-            Console.Error.WriteLine(string.Create(
-                CultureInfo.InvariantCulture, $"{done:N0} of {seeds:N0} seeds, {done * 1000.0 / now:N0} per second"));
-        }
-    }
+        _ when !Worlds.Contains(options.World) => $"--world is {options.World}; allowed: {string.Join(", ", Worlds)}.",
+        { Replicas: < ReplicasMin or > ReplicasMax } => $"--replicas is {options.Replicas}; allowed: {ReplicasMin} to {ReplicasMax}.",
+        { Seeds: < 1 or > SeedsMax } => $"--seeds is {options.Seeds}; allowed: 1 to {SeedsMax}.",
+        { Scenario: { } name } when !Scenarios.Contains(name, StringComparer.OrdinalIgnoreCase) =>
+            $"--scenario is {name}; allowed: {string.Join(", ", Scenarios)}.",
+        { Trace: true, Seeds: not 1 } => "--trace needs --seeds 1.",
+        _ => null,
+    };
 }

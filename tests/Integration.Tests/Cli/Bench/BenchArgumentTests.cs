@@ -25,6 +25,14 @@ public sealed class BenchArgumentTests
         Assert.Equal("", output.ToString());
     }
 
+    [Fact]
+    public void The_command_offers_exactly_what_the_benchmarks_implement()
+    {
+        Assert.Equal(Bench.Names, BenchCommand.Names);
+        Assert.Equal(Bench.Peers, BenchCommand.Peers);
+        Assert.Equal(BenchRequest.SecondsDefault, BenchCommand.SecondsDefault);
+    }
+
     [Theory]
     [InlineData("", "sustained", true)]
     [InlineData("", "scale-edges", false)]

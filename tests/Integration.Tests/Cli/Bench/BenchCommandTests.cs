@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Massif.Benchmarks;
 using Massif.Cli;
+using Massif.Cli.Bench;
 
 namespace Massif.Integration.Tests.Cli;
 
@@ -12,7 +13,7 @@ public sealed class BenchCommandTests
     public async Task Json_is_one_array_of_rows_with_the_machine_first()
     {
         var (output, error) = (new StringWriter(), new StringWriter());
-        Assert.Equal(ExitCodes.Ok, await CommandLine.RunAsync(["bench", "--only", "parse", "--seconds", "1", "--json"], output, error));
+        Assert.Equal(ExitCodes.Ok, await BenchProgram.RunAsync(["--only", "parse", "--seconds", "1", "--json"], output, error));
         using var document = JsonDocument.Parse(output.ToString());
         var rows = document.RootElement.EnumerateArray().ToList();
         Assert.Equal(
@@ -105,8 +106,8 @@ public sealed class BenchCommandTests
     public async Task Sustained_measures_the_default_domain_and_compares_it_with_rsyslog()
     {
         var (output, error) = (new StringWriter(), new StringWriter());
-        string[] command = ["bench", "--only", "sustained", "--peer", "rsyslog", "--seconds", "1", "--json"];
-        Assert.True(await CommandLine.RunAsync(command, output, error) == ExitCodes.Ok, error.ToString());
+        string[] command = ["--only", "sustained", "--peer", "rsyslog", "--seconds", "1", "--json"];
+        Assert.True(await BenchProgram.RunAsync(command, output, error) == ExitCodes.Ok, error.ToString());
         var rows = JsonElement.Parse(output.ToString()).EnumerateArray().ToDictionary(row => row.GetProperty("name").GetString()!);
         Assert.All(rows.Keys, name => Assert.True(Value(name) > 0, name));
         Assert.Equal(
@@ -128,8 +129,8 @@ public sealed class BenchCommandTests
     public async Task A_peer_is_measured_with_the_same_lines_and_says_what_it_spent()
     {
         var (output, error) = (new StringWriter(), new StringWriter());
-        string[] command = ["bench", "--only", "parse", "--peer", "rsyslog", "--seconds", "1", "--json"];
-        Assert.Equal(ExitCodes.Ok, await CommandLine.RunAsync(command, output, error));
+        string[] command = ["--only", "parse", "--peer", "rsyslog", "--seconds", "1", "--json"];
+        Assert.Equal(ExitCodes.Ok, await BenchProgram.RunAsync(command, output, error));
         using var document = JsonDocument.Parse(output.ToString());
         var row = document.RootElement.EnumerateArray().Last();
         Assert.Equal("peer rsyslog: TCP to file", row.GetProperty("name").GetString());
@@ -144,8 +145,8 @@ public sealed class BenchCommandTests
     public async Task An_input_is_measured_with_the_peer_right_after_it()
     {
         var (output, error) = (new StringWriter(), new StringWriter());
-        string[] command = ["bench", "--only", "ingest", "--peer", "rsyslog", "--seconds", "1", "--json"];
-        Assert.True(await CommandLine.RunAsync(command, output, error) == ExitCodes.Ok, error.ToString());
+        string[] command = ["--only", "ingest", "--peer", "rsyslog", "--seconds", "1", "--json"];
+        Assert.True(await BenchProgram.RunAsync(command, output, error) == ExitCodes.Ok, error.ToString());
         using var document = JsonDocument.Parse(output.ToString());
         var rows = document.RootElement.EnumerateArray().TakeLast(2).ToList();
         Assert.Equal(["ingest", "peer rsyslog: TCP to file"], rows.Select(row => row.GetProperty("name").GetString()));
@@ -155,8 +156,8 @@ public sealed class BenchCommandTests
     private static async Task<Dictionary<string, double>> MeasureAsync(string name)
     {
         var (output, error) = (new StringWriter(), new StringWriter());
-        string[] command = ["bench", "--only", name, "--seconds", "1", "--json"];
-        Assert.True(await CommandLine.RunAsync(command, output, error) == ExitCodes.Ok, error.ToString());
+        string[] command = ["--only", name, "--seconds", "1", "--json"];
+        Assert.True(await BenchProgram.RunAsync(command, output, error) == ExitCodes.Ok, error.ToString());
         return JsonElement.Parse(output.ToString()).EnumerateArray()
             .Select(row => (Name: row.GetProperty("name").GetString()!, Value: row.GetProperty("value").GetDouble()))
             .Where(row => new[] { name, "peer ", "backup" }.Any(start => row.Name.StartsWith(start, StringComparison.Ordinal)))
