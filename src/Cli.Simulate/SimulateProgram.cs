@@ -18,7 +18,7 @@ internal static class SimulateProgram
     private static int Run(SimulateOptions options, ParseResult parse, CancellationToken cancel)
     {
         var error = parse.InvocationConfiguration.Error;
-        Scenario? scenario = options.Scenario is { } name ? Enum.Parse<Scenario>(name, ignoreCase: true) : null;
+        var scenario = options.Scenario is { } name ? Scenario.Find(name) : null;
         var watch = Stopwatch.StartNew();
         var progress = new Progress(options.Seeds, watch, error);
         var run = Worlds.Find(options.World, options.Replicas, options.Trace ? error.WriteLine : null, scenario);

@@ -16,7 +16,7 @@ public static class Worlds
     /// <exception cref="ArgumentException">There is no such world.</exception>
     public static Func<ulong, SeedOutcome> Find(
         string world, int replicas, Action<string>? lines = null, Scenario? scenario = null) => Names.Contains(world)
-        ? seed => DomainWorld.Run(new(seed, replicas, scenario), lines)
+        ? seed => (scenario ?? Scenario.Default).Run(new(seed, replicas), lines)
         : throw new ArgumentException($"There is no world '{world}'.", nameof(world));
 
     /// <summary>Returns the command line that runs one seed again.</summary>

@@ -8,6 +8,9 @@ public sealed class RecoveryTests
     [InlineData(RecoveryCase.MobileIntruder, null)]
     [InlineData(RecoveryCase.NoRenewal, "OnlyAgreed")]
     [InlineData(RecoveryCase.FastIntruder, "OnlyAgreed")]
-    public void An_intruder_wins_only_by_outrunning_the_renewals(RecoveryCase attack, string? broken) =>
-        Assert.Equal(broken, DomainWorld.Run(new(1, 6, Scenario.Recovery) { Recovery = attack }).Property);
+    public void An_intruder_wins_only_by_outrunning_the_renewals(RecoveryCase attack, string? broken)
+    {
+        var outcome = DomainWorld.Run(new(1, 6), (settings, prng) => RecoveryScenario.Draw(settings, prng, attack), lines: null);
+        Assert.Equal(broken, outcome.Property);
+    }
 }

@@ -18,8 +18,8 @@ internal static class SimulateCommand
     /// <summary>Gets the values of <c>--scenario</c>.</summary>
     public static IReadOnlyList<string> Scenarios { get; } =
     [
-        "Broker", "Chains", "ColdStore", "Commands", "CommandsInEpochs", "Custody", "Decade", "Divergence", "Epochs",
-        "Evidence", "Fleet", "GivenUpRestart", "Handover", "Lines", "OldDecisions", "Outages", "Outputs", "Overload", "Pair",
+        "Broker", "Chains", "ColdStore", "Commands", "CommandsInEpochs", "Custody", "Decade", "Divergence", "Epochs", "Evidence",
+        "Fleet", "GivenUpRestart", "Handover", "Lines", "Mixed", "OldDecisions", "Outages", "Outputs", "Overload", "Pair",
         "Paths", "Processes", "Random", "Recovery", "Retention", "Split", "Starve", "StolenEdge", "Storm", "Timely", "Upgrade",
         "WrongTime",
     ];

@@ -3,15 +3,18 @@ namespace Massif.Simulation;
 /// <summary>A seeded generator (xoshiro256**, seeded by splitmix64): the only source of choice in a simulation.</summary>
 /// <remarks>
 /// Blackman and Vigna 2018. Integer arithmetic only, so that a seed means the same run on every machine. Each concern takes
-/// a <see cref="Fork"/> of its own: a new draw in one place then leaves the choices of all others as they were.
+/// a named <see cref="Fork"/>, so a new draw or a new fork leaves the choices of all others as they were.
 /// </remarks>
 public sealed class Prng
 {
+    private readonly ulong _seed;
+    private readonly HashSet<string> _forks = [];
     private ulong _s0, _s1, _s2, _s3;
 
     /// <summary>Makes the generator of a seed.</summary>
     public Prng(ulong seed)
     {
+        _seed = seed;
         _s0 = SplitMix(ref seed);
         _s1 = SplitMix(ref seed);
         _s2 = SplitMix(ref seed);
@@ -79,8 +82,15 @@ public sealed class Prng
         return delay;
     }
 
-    /// <summary>Returns an independent generator for one concern.</summary>
-    public Prng Fork() => new(Next());
+    /// <summary>Returns an independent generator, which depends only on the seed of this one and on the name.</summary>
+    /// <exception cref="ArgumentException">The name is in use, so two concerns would make the same choices.</exception>
+    public Prng Fork(string name)
+    {
+        if (!_forks.Add(name)) throw new ArgumentException($"The random stream '{name}' is forked twice.", nameof(name));
+        var seed = _seed;
+        foreach (var letter in name) seed = SplitMix(ref seed) ^ letter;
+        return new(SplitMix(ref seed));
+    }
 
     private static ulong SplitMix(ref ulong state)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using Massif.Reb.Protocol;
 
 namespace Massif.Simulation;
@@ -27,6 +28,9 @@ public sealed class PropertyViolationException : Exception
 public sealed record SeedOutcome(
     ulong Seed, string? Property, string? Detail, Digest Hash, long Events, long Delivered, long VirtualNanoseconds)
 {
+    /// <summary>Gets the situations that the run has reached; see <see cref="Trace.Mark"/>.</summary>
+    public IReadOnlySet<string> Marks { get; init; } = FrozenSet<string>.Empty;
+
     /// <summary>Gets whether every property held.</summary>
     public bool Passed => Property is null;
 

@@ -14,6 +14,9 @@ public sealed class SimulatedDisk : IDisk
 {
     private readonly SortedDictionary<string, Contents> _files = new(StringComparer.Ordinal);
     private readonly Queue<Operation> _waiting = [];
+
+    // How many syncs wait with each ticket. On a full disk, thousands of them ask again and again.
+    private readonly Dictionary<long, int> _waitingSyncs = [];
     private readonly Action<long> _syncAsked;
     private readonly Prng _prng;
 
@@ -82,6 +85,7 @@ public sealed class SimulatedDisk : IDisk
     public void Sync(long ticket)
     {
         _waiting.Enqueue(new(OperationKind.Sync, string.Empty, default, ticket));
+        _waitingSyncs[ticket] = _waitingSyncs.GetValueOrDefault(ticket) + 1;
         _syncAsked(ticket);
     }
 
@@ -126,7 +130,7 @@ public sealed class SimulatedDisk : IDisk
     /// </summary>
     public bool CompleteSync(long ticket)
     {
-        if (!_waiting.Any(operation => operation.Kind == OperationKind.Sync && operation.Ticket == ticket)) return false;
+        if (!_waitingSyncs.ContainsKey(ticket)) return false;
         Error = FreeBytes < 0 ? "No space left on device" : null;
         if (Error is not null) return false;
         while (true)
@@ -134,6 +138,7 @@ public sealed class SimulatedDisk : IDisk
             var operation = _waiting.Dequeue();
             if (operation.Kind == OperationKind.Sync)
             {
+                if (--_waitingSyncs[operation.Ticket] == 0) _waitingSyncs.Remove(operation.Ticket);
                 foreach (var contents in _files.Values)
                 {
                     contents.Readable = Lies
@@ -189,6 +194,7 @@ public sealed class SimulatedDisk : IDisk
     /// </summary>
     public void SyncAll()
     {
+        _waitingSyncs.Clear();
         while (_waiting.TryDequeue(out var operation))
             if (operation.Kind != OperationKind.Sync) CarryOut(operation, operation.Bytes.Length);
     }
@@ -207,6 +213,7 @@ public sealed class SimulatedDisk : IDisk
     public void Wipe()
     {
         _waiting.Clear();
+        _waitingSyncs.Clear();
         _files.Clear();
         UsedBytes = 0;
         Error = null;
@@ -253,6 +260,7 @@ public sealed class SimulatedDisk : IDisk
     private void Restart()
     {
         _waiting.Clear();
+        _waitingSyncs.Clear();
         UsedBytes = 0;
         foreach (var name in _files.Keys.ToArray())
         {

@@ -13,6 +13,7 @@ public sealed class Trace : IDisposable
     private readonly byte[] _buffer = new byte[EntryBytes * 128];
     private readonly VirtualTime _time;
     private readonly Action<string>? _lines;
+    private readonly SortedSet<string> _marks = new(StringComparer.Ordinal);
     private int _used;
 
     /// <summary>Makes an empty trace.</summary>
@@ -29,6 +30,12 @@ public sealed class Trace : IDisposable
 
     /// <summary>Gets the number of entries.</summary>
     public long Entries { get; private set; }
+
+    /// <summary>Gets the names of the rare situations that the run has reached.</summary>
+    public IReadOnlySet<string> Marks => _marks;
+
+    /// <summary>Notes that the run has reached a situation, so that a test can require it. It does not change the hash.</summary>
+    public void Mark(string situation) => _marks.Add(situation);
 
     /// <summary>Adds an entry to the hash.</summary>
     /// <param name="kind">What happened; the world's own numbering.</param>

@@ -30,7 +30,7 @@ public sealed class PairMachine : IPartner, ILinks
 
     internal PairMachine(PairWorld world, byte number, Prng prng)
     {
-        (_world, Number, _prng) = (world, number, prng.Fork());
+        (_world, Number, _prng) = (world, number, prng.Fork("syncs"));
         Disk = new(DomainWorld.DiskBytes, prng, _syncs.Enqueue);
     }
 

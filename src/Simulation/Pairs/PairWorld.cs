@@ -39,11 +39,11 @@ public sealed class PairWorld : IDisposable
     public PairWorld(ulong seed, Action<string>? lines = null)
     {
         _kit = DomainKit.For(4, relays: 0, hasLines: false, gateways: 0);
-        _epoch = _kit.FirstEpoch(RunPlan.Draw(new(0, 4), new(0)));
+        _epoch = _kit.FirstEpoch(Workloads.DrawBatches(new(0, 4), new(0)) with { Paths = ChannelPaths.Adaptive });
         _trace = new(new VirtualTime(), lines);
         Edge = _epoch.Domain.Edges[0].Index;
         Prng = new(seed);
-        Machines = [new(this, 1, Prng.Fork()), new(this, 2, Prng.Fork())];
+        Machines = [new(this, 1, Prng.Fork("machine 1")), new(this, 2, Prng.Fork("machine 2"))];
     }
 
     /// <summary>Gets the machines.</summary>

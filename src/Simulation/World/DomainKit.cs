@@ -85,17 +85,6 @@ internal sealed class DomainKit
         CloseSeconds = 0,
     });
 
-    /// <summary>Gets <see cref="Rules"/> with a count of its alarms, a second link, and a sequence of an alarm and an event.</summary>
-    public static RuleSet ChainedRules { get; } = RuleSet.Of(
-        Counting("wide", "again") with { Key = ["massif.alarm.severity"], Distinct = "source.ip", Threshold = 2 },
-        Counting("again", "ssh-bruteforce") with { Threshold = 2 },
-        Counting("continued") with
-        {
-            Steps = [new() { AlarmsOf = ["ssh-bruteforce"], Where = "" }, new() { Where = "event.outcome == failure", Count = 3 }],
-            InOrder = true,
-        },
-        Rules.Rules[0].Definition);
-
     /// <summary>Returns the kit of a run that begins on this thread.</summary>
     public static DomainKit For(int replicas, int relays, bool hasLines, int gateways)
     {
@@ -130,23 +119,17 @@ internal sealed class DomainKit
     /// <summary>Returns the first epoch of one run; the keys do not depend on its constants.</summary>
     public RunEpoch FirstEpoch(RunPlan plan)
     {
-        var (wardens, schedule) = plan.IsDecade ? (Decade.Wardens, Decade.Schedule)
-            : plan.Recovery is null ? (0, null)
-            : (Replicas, RecoveryPlan.Schedule(Replicas));
+        var wardens = plan.Wardens;
         var recovering = Math.Sign(wardens);
-        OperatorRole? second = plan.HasOldDecisions || plan.HasCommands ? OperatorRole.Admin
-            : plan.IsDecade ? OperatorRole.Holder
-            : plan.Scenario == Scenario.WrongTime ? OperatorRole.Analyst
-            : null;
         return WithKeys(new(
             Name, (Replicas - 1 - (2 * recovering)) / 3, recovering, pathFaults: Relays / 2, epoch: 1, demo: true,
             [.. Nodes.Take(wardens).Select(WithWarden), .. Nodes.Skip(wardens)], ChannelsOf(plan), plan.Constants, plan.FeatureLevel)
         {
-            Recovery = schedule,
+            Recovery = plan.Renewals,
             Operators =
             [
                 new(Operator, OperatorRole.Admin, _operator.Signature.PublicKey),
-                .. second is { } role ? [new(FormerOperator, role, _formerOperator.Signature.PublicKey)] : NoOperators,
+                .. plan.SecondOperator is { } role ? [new(FormerOperator, role, _formerOperator.Signature.PublicKey)] : NoOperators,
             ],
         });
     }
@@ -197,12 +180,9 @@ internal sealed class DomainKit
     public SignedText SignInRun(DomainDescription present, string kind, long second, string text, bool byFormer = false) =>
         Sign(present, kind, (SimulatedClock.WallStart / VirtualTime.Second) + second, text, byFormer);
 
-    private static RuleDefinition Counting(string id, params string[] counted) =>
-        Rules.Rules[0].Definition with { Id = id, Title = id, AlarmsOf = counted, Where = "", Threshold = 1, WindowSeconds = 60 };
-
-    private static DomainChannel[] ChannelsOf(RunPlan plan) => plan.HasOverload || plan.HasBrokers
+    private static DomainChannel[] ChannelsOf(RunPlan plan) => plan.HasUrgentChannel
         ? [new("events", StreamClass.Bulk, plan.Paths), new("urgent", StreamClass.Urgent, plan.Paths)]
-        : [new("events", StreamClass.Bulk, plan.Paths) { DeadlineMilliseconds = plan.HasPathAttacks ? PathChecker.DeadlineMs : null }];
+        : [new("events", StreamClass.Bulk, plan.Paths) { DeadlineMilliseconds = plan.DeadlineMilliseconds }];
 
     private RunEpoch WithKeys(DomainDescription domain)
     {

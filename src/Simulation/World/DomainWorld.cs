@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using Massif.Domain;
 
 namespace Massif.Simulation;
@@ -10,9 +11,6 @@ namespace Massif.Simulation;
 /// </remarks>
 public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFaultsUser
 {
-    /// <summary>How long healing may take: far more than any time-out, so that only a real standstill exceeds it.</summary>
-    private const long ProgressWithin = 60 * VirtualTime.Second;
-
     internal const long DiskBytes = 1L << 30;
 
     /// <summary>What one burst may bring after the spool was seen to have room.</summary>
@@ -22,7 +20,6 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     internal const long AppendedMax = 128L * 1024 * 1024;
 
     private const long PollEvery = 50 * VirtualTime.Millisecond;
-    private const long EventsMax = 300_000;
 
     private readonly Scheduler<WorldEvent> _scheduler = new();
     private readonly SimulatedNode?[] _atNode;
@@ -31,41 +28,33 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     private readonly List<RelayProcess> _relays = [];
     private readonly List<EdgeProcess> _edges = [];
     private readonly NetworkFaults<ReadOnlyMemory<byte>> _networkFaults;
-    private readonly ProcessFaults _processFaults;
+    private readonly List<Driver> _drivers = [];
+    private readonly Prng _prng;
     private readonly RunSettings _settings;
     private readonly int _slowSync;
 
-    private DomainWorld(RunSettings settings, Action<string>? lines)
+    private DomainWorld(RunSettings settings, Func<RunSettings, Prng, RunPlan> draw, Action<string>? lines)
     {
         _settings = settings;
-        Prng = new((settings.Seed << 8) + (ulong)settings.Replicas);
+        _prng = new((settings.Seed << 8) + (ulong)settings.Replicas);
         Trace = new(_scheduler, lines);
-        Plan = RunPlan.Draw(settings, Prng.Fork());
-        Kit = DomainKit.For(settings.Replicas, Plan.Relays, Plan.HasLines, gateways: Plan.HasBrokers ? 2 : Plan.HasOutputs ? 1 : 0);
-        Places = Kit.Nodes.Count + (Plan.EpochChanges > 0 ? 1 : 0) + (Plan.HasTheft ? 1 : 0);
+        Plan = draw(settings, Fork("plan"));
+        var gateways = Plan.Workload == Workload.Messages ? 2 : Plan.HasOutputs ? 1 : 0;
+        Kit = DomainKit.For(settings.Replicas, Plan.Relays, Plan.HasLines, gateways);
+        Places = Kit.Nodes.Count + (Plan.EpochChanges > 0 ? 1 : 0) + Plan.StolenEdges;
         Newest = Kit.FirstEpoch(Plan);
-        (Checker, Outputs, Commands) = (new(this), new(this), Plan.HasCommands ? new(this) : null);
-        Adversary = new(this, Prng.Fork());
-        Network = new(Places, _scheduler, Prng.Fork(), this);
+        Checker = new(this);
+        Outputs = new(this);
+        Adversary = new(this, Fork("adversary"));
+        Network = new(Places, _scheduler, Fork("network"), this);
         _slowSync = Plan.Has(FaultKinds.SlowSync) ? 40 : 1;
         _atNode = new SimulatedNode?[Places];
         for (var node = 0; node < Kit.Nodes.Count; node++) Populate(node);
         for (var place = Kit.Nodes.Count; place < Places; place++) Network.Stop(place); // Nobody is there yet.
-        _networkFaults = new(Network, this, Prng.Fork(), Plan.Faults, Plan.MeanPause);
-        _processFaults = new(this, Prng.Fork());
-        if (Plan.EpochChanges > 0 || Plan.HasOutputs) Administration = new(this, Prng.Fork());
-        if (Plan.HasCommands) Orders = new(this, Prng.Fork());
-        if (Plan.Recovery is not null) Recovery = new(this, Prng.Fork());
-        if (_settings.Scenario == Scenario.Divergence) Divergence = new(this);
-        if (_settings.Scenario == Scenario.Fleet) Fleet = new(this, Prng.Fork());
-        if (Plan.HasOutages) Outages = new(this, Prng.Fork());
-        if (Plan.IsTimely) Timeliness = new(this, Prng.Fork());
-        if (Plan.HasOverload) Overload = new(this, Prng.Fork());
-        if (Plan.HasRetention) Retention = new(this, Prng.Fork());
-        if (Plan.Scenario == Scenario.WrongTime || Plan.IsDecade) Clocks = new(this);
-        if (Plan.HasPathAttacks) Paths = new(this, Prng.Fork());
-        if (Plan.HasBrokers) Brokers = new(this, Prng.Fork());
-        if (Plan.Scenario == Scenario.Handover) Handover = new(this, Prng.Fork());
+        _networkFaults = new(Network, this, Fork("network faults"), Plan.Faults, Plan.MeanPause);
+        ProcessFaults = new(this, Fork("process faults"));
+        Administration = new(this, Fork("administration"));
+        foreach (var driver in Plan.Drivers) _drivers.Add(driver.Create(this, Fork(driver.Name)));
     }
 
     internal RunPlan Plan { get; }
@@ -83,45 +72,12 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     /// <summary>Gets the description of that epoch.</summary>
     internal DomainDescription Domain => Newest.Domain;
 
-    /// <summary>Gets the operators; null where nothing is changed.</summary>
-    internal Administration? Administration { get; }
+    internal Administration Administration { get; }
 
-    /// <summary>Gets who orders commands to edges; null where nobody does.</summary>
-    internal CommandOrders? Orders { get; }
+    internal ProcessFaults ProcessFaults { get; }
 
-    /// <summary>Gets what is checked of them; null where there are none.</summary>
-    internal CommandChecker? Commands { get; }
-
-    /// <summary>Gets what stops nodes for minutes; null in other scenarios.</summary>
-    internal OutageDriver? Outages { get; }
-
-    internal DivergenceDriver? Divergence { get; }
-
-    internal FleetDriver? Fleet { get; }
-
-    /// <summary>Gets the checker of time order and latency; null in other scenarios.</summary>
-    internal TimelinessChecker? Timeliness { get; }
-
-    /// <summary>Gets the driver of the archives; null in other scenarios.</summary>
-    internal OverloadDriver? Overload { get; }
-
-    /// <summary>Gets the driver of full disks and clock steps; null in other scenarios.</summary>
-    internal RetentionDriver? Retention { get; }
-
-    /// <summary>Gets the driver of wardens; null in other scenarios.</summary>
-    internal RecoveryDriver? Recovery { get; }
-
-    /// <summary>Gets the attacker of paths; null in other scenarios.</summary>
-    internal PathDriver? Paths { get; }
-
-    /// <summary>Gets the driver of MQTT clients; null in other scenarios.</summary>
-    internal BrokerDriver? Brokers { get; }
-
-    internal HandoverDriver? Handover { get; }
-
-    internal TimeDriver? Clocks { get; }
-
-    internal Prng Prng { get; }
+    /// <summary>Gets the drivers in the order of the plan. It is a span, because every frame and every turn visits them.</summary>
+    internal ReadOnlySpan<Driver> Drivers => CollectionsMarshal.AsSpan(_drivers);
 
     internal Trace Trace { get; }
 
@@ -138,7 +94,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     internal Adversary Adversary { get; }
 
-    internal bool HasHealed => _processFaults.HaveHealed;
+    internal bool HasHealed => ProcessFaults.HaveHealed;
 
     internal IReadOnlyList<SimulatedNode> Nodes => _nodes;
 
@@ -154,31 +110,38 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     internal IEnumerable<ByzantineReplica> ByzantineCores => _cores.OfType<ByzantineReplica>();
 
-    /// <summary>Runs one seed to its end.</summary>
-    /// <param name="settings">Which run.</param>
-    /// <param name="lines">Takes the trace as text; null when nobody reads it.</param>
-    public static SeedOutcome Run(RunSettings settings, Action<string>? lines = null)
-    {
-        ArgumentNullException.ThrowIfNull(settings);
-        if (settings.Scenario == Scenario.Pair) return Pairs.PairWorld.Run(settings, lines);
-        if (settings.Scenario == Scenario.ColdStore) return ColdWorld.Run(settings, lines);
-        if (settings.Scenario is Scenario.Recovery or Scenario.Decade)
-            settings = settings with { Replicas = Math.Max(6, settings.Replicas) };
-        var world = new DomainWorld(settings, lines);
-        using var trace = world.Trace;
-        using var archives = world.Retention;
-        using var directories = world.Clocks;
-        var (property, detail) = SeedOutcome.Judge(world.RunToTheEnd);
-        if (property is not null) trace.Write($"BROKEN {property}: {detail}");
-        return new(settings.Seed, property, detail, trace.Hash(), world._scheduler.Happened, world.Checker.Deliveries, world.Time.Now);
-    }
-
     /// <summary>Runs one seed and returns only the name of the broken property, or null: for mutants in an assembly of their own.</summary>
+    /// <remarks>A failed assertion of the product is named <c>Invariant</c>, and any other exception <c>Crash</c>.</remarks>
     /// <param name="scenario">Name of the scenario; empty: the seed decides.</param>
     /// <param name="replicas">Number of core replicas.</param>
     /// <param name="seed">The seed.</param>
-    public static string? BrokenProperty(string scenario, int replicas, ulong seed) =>
-        Run(new(seed, replicas, string.IsNullOrEmpty(scenario) ? null : Enum.Parse<Scenario>(scenario))).Property;
+    public static string? BrokenProperty(string scenario, int replicas, ulong seed)
+    {
+        var found = string.IsNullOrEmpty(scenario) ? Scenario.Default : Scenario.Find(scenario);
+        if (found is null) throw new ArgumentException($"There is no scenario '{scenario}'.", nameof(scenario));
+        return found.Run(new(seed, replicas)).Property;
+    }
+
+    /// <summary>Draws the plan of one seed, and runs it to its end.</summary>
+    internal static SeedOutcome Run(RunSettings settings, Func<RunSettings, Prng, RunPlan> draw, Action<string>? lines)
+    {
+        var world = new DomainWorld(settings, draw, lines);
+        using var trace = world.Trace;
+        try
+        {
+            var (property, detail) = SeedOutcome.Judge(world.RunToTheEnd);
+            if (property is not null) trace.Write($"BROKEN {property}: {detail}");
+            var events = world._scheduler.Happened;
+            return new(settings.Seed, property, detail, trace.Hash(), events, world.Checker.Deliveries, world.Time.Now)
+            {
+                Marks = trace.Marks,
+            };
+        }
+        finally
+        {
+            foreach (var driver in world._drivers.OfType<IDisposable>()) driver.Dispose();
+        }
+    }
 
     void INetworkUser<ReadOnlyMemory<byte>>.Plan(long delay, in NetworkEvent<ReadOnlyMemory<byte>> planned) =>
         _scheduler.In(delay, new(WorldEventKind.Network, 0, 0, 0, planned));
@@ -186,8 +149,14 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     void INetworkUser<ReadOnlyMemory<byte>>.Receive(int from, int to, ReadOnlyMemory<byte> frame)
     {
         Trace.Add(1, (from << 8) + to, FrameTrace.SumOf(frame.Span), 0);
-        if (Handover is null) _atNode[to]?.Receive(from, frame);
-        else if (Handover.Intercept(NodeAt(from), NodeAt(to), frame.ToArray()) is { } arrived) NodeAt(to).Receive(from, arrived);
+        if (_atNode[to] is not { } receiver) return;
+        foreach (var driver in Drivers)
+        {
+            if (driver.Intercept(NodeAt(from), receiver, frame) is not { } arrived) return;
+            frame = arrived;
+        }
+
+        receiver.Receive(from, frame);
     }
 
     void INetworkUser<ReadOnlyMemory<byte>>.LinkChanged(int one, int other, bool up)
@@ -208,6 +177,16 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     }
 
     internal void Schedule(long delay, in WorldEvent planned) => _scheduler.In(delay, planned);
+
+    /// <summary>Calls <see cref="Driver.Next"/> after a delay. A driver cannot do this in its constructor.</summary>
+    internal void ScheduleTurn(long delay, Driver driver) =>
+        Schedule(delay, new(WorldEventKind.Driver, 0, 0, _drivers.IndexOf(driver), default));
+
+    /// <summary>Returns the random stream with a name. Nothing draws from the root, so no stream can shift another.</summary>
+    internal Prng Fork(string name) => _prng.Fork(name);
+
+    /// <summary>Returns a driver that the plan lists before the caller.</summary>
+    internal T DriverOf<T>() => _drivers.OfType<T>().Single();
 
     /// <summary>Returns whether one node has a link to the other, by the description that it has.</summary>
     internal bool IsLinked(int one, int other)
@@ -234,14 +213,14 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     /// <summary>Gets how many correct cores lack their votes or their state, or soon will: they count among the f.</summary>
     internal int Unfit => _cores.Count(core => core is not ByzantineReplica && Newest.SinceOf(core.Index) != 0
-        && (!core.IsMember || core.IsUnfit || Administration?.IsLeaving(core) == true));
+        && (!core.IsMember || core.IsUnfit || Administration.IsLeaving(core)));
 
     /// <summary>A Byzantine core pretends to be in the next epoch, and shows a description that was never ordered.</summary>
     private bool Lies(SimulatedNode who, SimulatedNode to)
     {
         if ((who as ByzantineReplica)?.FalseDescription(to.Domain.Epoch) is not { } description) return false;
         to.TakeDescription(who, description);
-        Network.ConnectLater(who.Index, to.Index, Prng.Between(1, 200 * VirtualTime.Millisecond));
+        Network.ConnectLater(who.Index, to.Index, who.Prng.Between(1, 200 * VirtualTime.Millisecond));
         return true;
     }
 
@@ -285,26 +264,26 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
 
     internal SimulatedNode? NodeOf(string id) => Domain.Find(id) is { } node ? _atNode[node.Index.Value] : null;
 
-    internal SimulatedClock NewClock()
+    internal SimulatedClock NewClock(Prng prng)
     {
         var drifts = Plan.Has(FaultKinds.Drift);
         Span<byte> boot = stackalloc byte[16];
-        System.Buffers.Binary.BinaryPrimitives.WriteUInt64LittleEndian(boot, Prng.Next());
+        System.Buffers.Binary.BinaryPrimitives.WriteUInt64LittleEndian(boot, prng.Next());
         return new(
             _scheduler,
-            monotonicStart: Prng.Between(1, 1_000 * VirtualTime.Second),
-            driftPerMillion: drifts ? (int)Prng.Between(-50_000, 50_000) : 0,
-            skew: drifts ? Prng.Between(-VirtualTime.Second, VirtualTime.Second) : 0,
+            monotonicStart: prng.Between(1, 1_000 * VirtualTime.Second),
+            driftPerMillion: drifts ? (int)prng.Between(-50_000, 50_000) : 0,
+            skew: drifts ? prng.Between(-VirtualTime.Second, VirtualTime.Second) : 0,
             new Guid(boot));
     }
 
-    internal long TurnDelay() => Prng.Between(5_000, Plan.Has(NodeFaults.SlowNodes) ? 3 * VirtualTime.Millisecond : 150_000);
+    internal long TurnDelay(Prng prng) => prng.Between(5_000, Plan.Has(NodeFaults.SlowNodes) ? 3 * VirtualTime.Millisecond : 150_000);
 
-    internal long SyncDelay(SimulatedNode node)
+    internal long SyncDelay(SimulatedNode node, Prng prng)
     {
-        if (Plan.IsTimely || Plan.HasPathAttacks) return Prng.Between(100_000, TimelinessChecker.StepMax);
+        if (Plan.MaxSyncDelay is { } max) return prng.Between(100_000, max);
         var slow = HasHealed || node.Index % 2 == 0 ? 1 : _slowSync;
-        return slow * Prng.Delay(100_000, VirtualTime.Millisecond, 20);
+        return slow * prng.Delay(100_000, VirtualTime.Millisecond, 20);
     }
 
     private void Populate(int node)
@@ -329,11 +308,9 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (Plan.Byzantine.Contains(new((byte)node))) return new ByzantineReplica(this, node);
         if (node < Kit.Replicas && Domain.Nodes[node].Warden is not null) return new ByzantineReplica(this, node) { IsDormant = true };
         if (node < Kit.Replicas) return new CoreProcess(this, node);
-        var canLie = node == Plan.ByzantineRelay || Plan.HasPathAttacks;
-        if (node < Kit.Replicas + Kit.Relays)
-            return new RelayProcess(this, node, canLie ? Plan.RelayTactics : Reb.Overlay.Misbehaviours.None);
+        if (node < Kit.Replicas + Kit.Relays) return new RelayProcess(this, node) { CanLie = node == Plan.ByzantineRelay };
         var edge = node - Kit.Replicas - Kit.Relays;
-        if (Plan.HasBrokers)
+        if (Plan.Workload == Workload.Messages)
             return edge < Kit.Edges ? new BrokerEdge(this, node) : new BrokerProcess(this, node, _nodes.OfType<BrokerEdge>().First());
         if (edge == Kit.Edges) return new GatewayProcess(this, node);
         if (edge < Plan.CorrectEdges) return Plan.HasLines ? new LineEdge(this, node) : new BatchEdge(this, node);
@@ -344,11 +321,11 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     {
         Begin();
         RunUntil(Plan.FaultyPeriod);
-        Overload?.CheckOverload();
+        foreach (var driver in Drivers) driver.BeforeHealing();
         Trace.Write("Faults heal.");
         _networkFaults.Heal();
-        _processFaults.Heal();
-        var limit = Plan.FaultyPeriod + (ProgressWithin * (Plan.HasEvidence ? 5 : 1)); // Rule E4 can take a minute in each epoch.
+        ProcessFaults.Heal();
+        var limit = Plan.FaultyPeriod + Plan.ProgressWithin;
         while (Missing() is { } missing)
         {
             if (Time.Now > limit) throw new PropertyViolationException("Progress", missing);
@@ -359,8 +336,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         Outputs.CheckEnd();
         Checker.Forks.CheckEnd();
         Checker.States.CheckEnd();
-        Timeliness?.CheckEnd();
-        Retention?.CheckEnd();
+        foreach (var driver in Drivers) driver.CheckEnd();
     }
 
     private string? Missing()
@@ -374,27 +350,19 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
                 $"{edge.Name} is not drained: takes more {edge.CanTake}, released {source?.Released} of {source?.NextSeq - 1}");
         }
 
-        return Recovery?.Missing() ?? Divergence?.Missing() ?? Fleet?.Missing()
-            ?? Administration?.Missing() ?? Checker.Missing() ?? Outputs.Missing() ?? Commands?.Missing() ?? Overload?.Missing()
-            ?? Paths?.Checker.Missing() ?? Brokers?.Missing() ?? Retention?.Missing() ?? Clocks?.Missing;
+        if ((Administration.Missing() ?? Checker.Missing() ?? Outputs.Missing()) is { } missing) return missing;
+        return _drivers.Select(driver => driver.Missing()).FirstOrDefault(text => text is not null);
     }
 
     private void Begin()
     {
-        if (Trace.IsRead) Trace.Write($"{_settings}: {Plan}");
+        if (Trace.IsRead) Trace.Write($"{_settings}: {Plan.Describe()}");
         foreach (var node in _nodes) node.Start(20 * VirtualTime.Millisecond);
         foreach (var edge in _edges)
-            Schedule(Prng.Between(1, 50 * VirtualTime.Millisecond), new(WorldEventKind.Feed, edge.Index, 0, 0, default));
+            Schedule(edge.Prng.Between(1, 50 * VirtualTime.Millisecond), new(WorldEventKind.Feed, edge.Index, 0, 0, default));
         foreach (var edge in _nodes.OfType<ByzantineEdge>()) edge.PlanNext();
-        Administration?.PlanNext();
-        Orders?.PlanNext();
-        Recovery?.PlanNext();
-        Outages?.PlanNext();
-        Overload?.PlanNext();
-        Retention?.PlanNext();
-        Clocks?.PlanNext();
-        Paths?.PlanNext();
-        Brokers?.PlanNext();
+        Administration.Begin();
+        foreach (var driver in Drivers) driver.Begin();
     }
 
     private void RunUntil(long limit)
@@ -402,8 +370,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         while (_scheduler.TryNext(limit, out var planned))
         {
             Handle(planned);
-            var takesMinutes = Plan.HasCommands || Plan.HasOutages || Plan.IsDecade || Plan.Recovery is not null;
-            if (_scheduler.Happened > EventsMax * (takesMinutes ? 10 : 1))
+            if (_scheduler.Happened > Plan.MaxEvents)
             {
                 throw new PropertyViolationException(
                     "Progress",
@@ -418,22 +385,15 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         {
             case WorldEventKind.Network: Network.Handle(planned.Network); return;
             case WorldEventKind.NetworkFaults: _networkFaults.Handle((int)planned.Number); return;
-            case WorldEventKind.ProcessFault: _processFaults.Next((int)planned.Number); return;
-            case WorldEventKind.Wardens when Clocks is not null: Clocks.Next(); return;
-            case WorldEventKind.Operator: Administration!.Next(); return;
-            case WorldEventKind.Order: Orders!.Next(); return;
-            case WorldEventKind.Wardens: Recovery!.Next(); return;
-            case WorldEventKind.Outage: Outages!.Next(); return;
-            case WorldEventKind.Archive when Retention is not null: Retention.Next(); return;
-            case WorldEventKind.Archive: Overload!.Next(); return;
-            case WorldEventKind.PathAttack: Paths!.Next(); return;
-            case WorldEventKind.Clients: Brokers!.Next(); return;
+            case WorldEventKind.ProcessFault: ProcessFaults.Next((int)planned.Number); return;
+            case WorldEventKind.Operator: Administration.Next(); return;
+            case WorldEventKind.Driver: _drivers[(int)planned.Number].Next(); return;
         }
 
         var node = _atNode[planned.Node]!;
         switch (planned.Kind)
         {
-            case WorldEventKind.Restart: _processFaults.Restart(node); break;
+            case WorldEventKind.Restart: ProcessFaults.Restart(node); break;
             case WorldEventKind.DiskHasRoom: ProcessFaults.MakeRoom(node); break;
             case WorldEventKind.Feed: ((EdgeProcess)node).Feed(); break;
             case WorldEventKind.Act when node is ByzantineEdge edge: edge.Act((int)planned.Number); break;
@@ -467,13 +427,8 @@ internal enum WorldEventKind : byte
     Operator,
     GoOn,
     Write,
-    Order,
     Enforce,
-    Outage,
-    Wardens,
-    Archive,
-    PathAttack,
-    Clients,
+    Driver,
 }
 
 /// <summary>One planned event.</summary>

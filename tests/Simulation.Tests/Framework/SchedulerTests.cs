@@ -39,10 +39,23 @@ public sealed class SchedulerTests
     public void The_same_seed_draws_the_same_numbers_and_forks_do_not_disturb_each_other()
     {
         var (one, other) = (new Prng(42), new Prng(42));
-        var fork = one.Fork();
-        other.Fork();
+        var fork = one.Fork("a");
         for (var i = 0; i < 100; i++) fork.Next();
         for (var i = 0; i < 100; i++) Assert.Equal(one.Next(), other.Next());
+    }
+
+    [Fact]
+    public void A_fork_depends_only_on_the_seed_and_its_name()
+    {
+        var busy = new Prng(42);
+        busy.Next();
+        var first = busy.Fork("ab").Next();
+        var second = busy.Fork("ba").Next();
+
+        Assert.Equal(second, new Prng(42).Fork("ba").Next());
+        Assert.NotEqual(first, second);
+        Assert.NotEqual(second, new Prng(43).Fork("ba").Next());
+        Assert.Throws<ArgumentException>(() => busy.Fork("ab"));
     }
 
     [Fact]

@@ -28,9 +28,6 @@ internal sealed class DomainChecker(DomainWorld world)
     /// <summary>Gets what is checked when an edge is stolen and replaced.</summary>
     public TheftChecker Theft { get; } = new(world);
 
-    /// <summary>Gets what is checked when operators decide.</summary>
-    public DecisionChecker Decisions { get; } = new(world);
-
     /// <summary>Gets the comparison of the cores' replicated state.</summary>
     public StateChecker States { get; } = new();
 
@@ -162,7 +159,6 @@ internal sealed class DomainChecker(DomainWorld world)
         Demand.That(core.Domain.RestartState is null, "NoGivenUpRestart", $"{core.Name} begins epoch {core.Domain.Epoch} with a restart");
         world.Reached(core.Epoch);
         OutputChecker.Restarted(core);
-        Decisions.Restarted(core);
         core.AwaitsStart = core.Host.Replica.Order.LacksStart;
         foreach (var incarnation in _incarnations)
         {
@@ -192,8 +188,6 @@ internal sealed class DomainChecker(DomainWorld world)
     public void Observe(CoreProcess core)
     {
         world.Outputs.Observe(core);
-        Decisions.Observe(core);
-        world.Commands?.Observe(core);
         Theft.Observe(core);
         States.Observe(core);
         _tips.Clear();
@@ -393,7 +387,7 @@ internal sealed class DomainChecker(DomainWorld world)
     private void Delivered(CoreProcess core, in InstanceId instance)
     {
         Deliveries++;
-        world.Paths?.Checker.Delivered(core, instance.Seq);
+        foreach (var driver in world.Drivers) driver.OnDelivered(core, instance.Seq);
         world.Trace.Add(0x602, core.Index, instance.Seq, instance.IncarnationNumber + instance.Stream.Source);
         if (world.Trace.IsRead) world.Trace.Write($"{core.Name} delivers {instance}");
         if (!core.Host!.Replica.TryRead(instance.Incarnation, instance.Seq, out var batch))

@@ -35,6 +35,9 @@ internal sealed class OutputChecker(DomainWorld world)
         Gap,
     }
 
+    /// <summary>Gets or sets whether an output may leave out what too few cores have.</summary>
+    public bool AllowsGaps { get; set; } = true;
+
     /// <summary>A correct replica is back: its whole feed has to be right again.</summary>
     public static void Restarted(CoreProcess core) => core.FeedSeen = core.Host!.Feed.Log.Low - 1;
 
@@ -169,9 +172,9 @@ internal sealed class OutputChecker(DomainWorld world)
     /// <summary>Operators have decided which outputs there are.</summary>
     private void Define(ulong position, PastDecision decision)
     {
-        if (decision.Kind == TopicTable.DecisionKind) world.Brokers!.OnDecided(position);
+        foreach (var driver in world.Drivers) driver.OnDecided(position, decision);
         if (decision.Kind != "outputs") return;
-        var outputs = OutputList.Parse("outputs", world.Administration!.Outputs!.TextOf(decision.DecidedAt), new())!.Outputs;
+        var outputs = OutputList.Parse("outputs", world.Administration.Outputs!.TextOf(decision.DecidedAt), new())!.Outputs;
         foreach (var output in outputs)
             if (!_names.Contains(output.Name)) _defined.Add((output.Name, output.From == OutputStart.Now ? position : 0));
         _names = [.. outputs.Select(output => output.Name)];
@@ -184,7 +187,7 @@ internal sealed class OutputChecker(DomainWorld world)
     private void CheckGap(Output output, uint number, ulong from, ulong to)
     {
         var definition = output.Definition!;
-        Demand.That(world.Recovery is null, "NoGap", $"output {number} leaves out {from} to {to} during renewals");
+        Demand.That(AllowsGaps, "NoGap", $"output {number} leaves out {from} to {to}, although nothing was lost");
         var near = world.CorrectCores.Where(core => core.Alive && world.Network.IsUp(core.Index, world.Gateway!.Index)).ToList();
         for (var position = from; position <= to; position++)
         {

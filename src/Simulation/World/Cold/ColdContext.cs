@@ -1,10 +1,8 @@
 namespace Massif.Simulation;
 
-/// <summary>What the parts of one run share: the time, the trace, and the counts of what has occurred.</summary>
+/// <summary>What the parts of one run share: the time, the trace and the directory.</summary>
 internal sealed class ColdContext : VirtualTime, IDisposable
 {
-    private readonly Dictionary<ColdOccurrence, int> _counts = [];
-
     public ColdContext(Action<string>? lines)
     {
         Trace = new(this, lines is null ? null : line => lines(WithDate(line)));
@@ -21,8 +19,6 @@ internal sealed class ColdContext : VirtualTime, IDisposable
     /// <summary>Gets the same in nanoseconds since 1970 UTC.</summary>
     public long Nanoseconds => SimulatedClock.WallStart + Now;
 
-    public IReadOnlyDictionary<ColdOccurrence, int> Counts => _counts;
-
     /// <summary>Gets a directory for the run, in memory if possible, because the archives sync their files many thousand times.</summary>
     public string Directory { get; } = System.IO.Directory.Exists("/dev/shm")
         ? System.IO.Directory.CreateDirectory($"/dev/shm/massif-simulation-{Guid.NewGuid():N}").FullName
@@ -30,10 +26,10 @@ internal sealed class ColdContext : VirtualTime, IDisposable
 
     public void Pass(TimeSpan time) => Now += time.Ticks * TimeSpan.NanosecondsPerTick;
 
-    /// <summary>Counts and traces an occurrence.</summary>
+    /// <summary>Marks and traces an occurrence.</summary>
     public void Note(ColdOccurrence occurrence, string subject)
     {
-        _counts[occurrence] = _counts.GetValueOrDefault(occurrence) + 1;
+        Trace.Mark(occurrence.ToString());
         Write($"{occurrence}: {subject}");
     }
 

@@ -1,6 +1,6 @@
 namespace Massif.Simulation;
 
-/// <summary>A fault or operation of the scenario <see cref="Scenario.ColdStore"/>. Each is counted when it takes effect.</summary>
+/// <summary>A fault or operation in a run with a cold store. Each is marked when it takes effect.</summary>
 public enum ColdOccurrence
 {
     /// <summary>The store is down for a request.</summary>

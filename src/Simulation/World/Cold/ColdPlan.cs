@@ -2,7 +2,7 @@ using Massif.Domain;
 
 namespace Massif.Simulation;
 
-/// <summary>The settings of one run of <see cref="Scenario.ColdStore"/>, and the faults that it may have.</summary>
+/// <summary>The settings of one run with a cold store, and the faults that it may have.</summary>
 internal sealed class ColdPlan
 {
     /// <summary>The channel that can have a retention of its own.</summary>

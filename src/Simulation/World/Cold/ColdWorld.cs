@@ -8,7 +8,7 @@ using Massif.Reb.Protocol;
 
 namespace Massif.Simulation;
 
-/// <summary>Runs <see cref="Scenario.ColdStore"/>: real archives and cold tiers for days of virtual time, on one simulated store.</summary>
+/// <summary>Runs real archives and cold tiers for days of virtual time, on one simulated store.</summary>
 /// <remarks>Agreement is not simulated here. An <see cref="OrderedHistory"/> gives all cores the same batches and seals.</remarks>
 public sealed class ColdWorld : IDisposable
 {
@@ -30,15 +30,15 @@ public sealed class ColdWorld : IDisposable
         _prng = new(settings.Seed);
         _kit = DomainKit.For(settings.Replicas, relays: 0, hasLines: false, gateways: 0);
         _nodes = [.. _kit.Nodes];
-        Plan = new(_prng.Fork());
+        Plan = new(_prng.Fork("plan"));
         Faults = (settings.Replicas - 1) / 3;
         Context = new(lines);
-        History = new(Context, _prng.Fork());
+        History = new(Context, _prng.Fork("history"));
         BeginEpoch(archive: null);
-        Injector = new(this, _prng.Fork());
-        Adversary = new(this, _prng.Fork());
-        Operator = new(this, _prng.Fork());
-        _disasters = new(this, _prng.Fork());
+        Injector = new(this, _prng.Fork("faults"));
+        Adversary = new(this, _prng.Fork("adversary"));
+        Operator = new(this, _prng.Fork("operator"));
+        _disasters = new(this, _prng.Fork("disasters"));
         Uploads = new(this);
         Checker = new(this);
         _catalogs = new(this);
@@ -46,7 +46,7 @@ public sealed class ColdWorld : IDisposable
 
         // The faulty cores come first, so that their forgeries exist when the others upload.
         var faulty = settings.Byzantine ?? (Plan.HasFaultyCores ? Faults : 0);
-        Cores = [.. Domain.Replicas.Select((core, index) => new ColdCore(this, core.Id, isCorrect: index >= faulty, _prng.Fork()))];
+        Cores = [.. Domain.Replicas.Select((core, index) => new ColdCore(this, core.Id, isCorrect: index >= faulty, _prng.Fork(core.Id)))];
         CorrectCores = [.. Cores.Where(core => core.IsCorrect)];
     }
 
@@ -96,17 +96,17 @@ public sealed class ColdWorld : IDisposable
     /// <summary>Runs one seed.</summary>
     /// <param name="settings">The seed and the size of the domain.</param>
     /// <param name="lines">Receives the trace as text; null if nobody reads it.</param>
-    /// <param name="onEnd">Receives how often each fault and operation has occurred.</param>
-    public static SeedOutcome Run(
-        RunSettings settings, Action<string>? lines = null, Action<IReadOnlyDictionary<ColdOccurrence, int>>? onEnd = null)
+    public static SeedOutcome Run(RunSettings settings, Action<string>? lines = null)
     {
         ArgumentNullException.ThrowIfNull(settings);
         using var world = new ColdWorld(settings, lines);
         var trace = world.Context.Trace;
         var (property, detail) = SeedOutcome.Judge(world.RunToTheEnd);
         if (property is not null) trace.Write($"BROKEN {property}: {detail}");
-        onEnd?.Invoke(world.Context.Counts);
-        return new(settings.Seed, property, detail, trace.Hash(), trace.Entries, world.Checker.CheckedEvents, world.Context.Now);
+        return new(settings.Seed, property, detail, trace.Hash(), trace.Entries, world.Checker.CheckedEvents, world.Context.Now)
+        {
+            Marks = trace.Marks,
+        };
     }
 
     /// <inheritdoc />

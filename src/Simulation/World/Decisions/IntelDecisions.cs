@@ -24,7 +24,7 @@ internal sealed class IntelDecisions(DomainWorld world, Prng prng)
         var revision = prng.Pick(cores).Host!.State.Intel.Table.Find("bad")?.Info.Revision ?? "";
         var edit = new IntelEdit("bad", revision, prng.OneIn(8) ? null : records.WrittenSpan.ToArray());
         var signed = world.Kit.SignInRun(world.Domain, IntelEdit.DecisionKind, ++_edits, edit.ToString());
-        world.Administration!.Stale!.Note(signed);
+        world.Administration.Note(signed);
         if (world.Trace.IsRead) world.Trace.Write("an operator edits an indicator list");
         return signed;
     }

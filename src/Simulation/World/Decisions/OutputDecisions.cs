@@ -40,7 +40,7 @@ internal sealed class OutputDecisions(DomainWorld world, Prng prng)
         _signed = world.Kit.SignInRun(world.Domain, DecisionKind.Outputs, number, _text);
         _texts.Add(_signed.Time, _signed.Text);
         if (world.Trace.IsRead) world.Trace.Write($"an operator signs the outputs {string.Join(", ", _outputs)}");
-        world.Administration!.Stale?.Note(_signed);
+        world.Administration.Note(_signed);
         return _signed;
     }
 

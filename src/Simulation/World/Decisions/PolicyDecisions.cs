@@ -37,7 +37,7 @@ internal sealed class PolicyDecisions(DomainWorld world, Prng prng)
             : prng.OneIn(4) ? (DecisionKind.Assets, new RulesDecision(Assets(), RulesDecision.HashOf(state.Assets.Source.Text)).ToString())
             : (DecisionKind.Contexts, Switch(current).ToString());
         var signed = world.Kit.SignInRun(world.Domain, kind, ++_decisions, text);
-        world.Administration!.Stale!.Note(signed);
+        world.Administration.Note(signed);
         if (world.Trace.IsRead) world.Trace.Write($"an operator decides on the {kind} while {current.Contexts.Count} contexts are active");
         return signed;
     }

@@ -22,7 +22,7 @@ internal sealed class ScanDecisions(DomainWorld world, Prng prng)
         else plan.Add(scan);
         if (plan.ToEdits() is not [var edit]) return null;
         var signed = world.Kit.SignInRun(world.Domain, DecisionKind.Scans, ++_edits, (edit with { More = prng.OneIn(3) }).ToString());
-        world.Administration!.Stale!.Note(signed);
+        world.Administration.Note(signed);
         if (world.Trace.IsRead) world.Trace.Write("an operator edits the scan inventory");
         return signed;
     }

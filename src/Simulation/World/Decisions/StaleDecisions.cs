@@ -18,18 +18,14 @@ internal sealed class StaleDecisions(DomainWorld world, Prng prng)
 
     private const int Number = 1_000_000;
 
-    private readonly List<SignedText> _earlier = [];
-
-    /// <summary>An operator signs something. The adversary reads it, and keeps it.</summary>
-    public void Note(SignedText signed) => _earlier.Add(signed);
-
     /// <summary>
     /// Returns a decision that is signed for this epoch, so that everybody votes for a proposal with it: an earlier one, or one from the
     /// future.
     /// </summary>
     public SignedText Valid()
     {
-        var present = _earlier.Where(signed => signed.Epoch == world.Domain.Epoch && signed.Kind != DecisionKind.Domain).ToList();
+        var present = world.Administration.Earlier
+            .Where(signed => signed.Epoch == world.Domain.Epoch && signed.Kind != DecisionKind.Domain).ToList();
         return present.Count > 0 && prng.Chance(80) ? prng.Pick(present) : Sign(Future, byFormer: false);
     }
 
@@ -39,7 +35,7 @@ internal sealed class StaleDecisions(DomainWorld world, Prng prng)
     /// </summary>
     public byte[]? PutInto(Proposal proposal)
     {
-        var past = _earlier.Where(signed => signed.Epoch < world.Domain.Epoch).ToList();
+        var past = world.Administration.Earlier.Where(signed => signed.Epoch < world.Domain.Epoch).ToList();
         if (past.Count == 0) return null;
         var decision = prng.Chance(60) ? prng.Pick(past) : Sign(Late, byFormer: true);
         var before = proposal.Value;

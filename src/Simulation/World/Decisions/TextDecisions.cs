@@ -7,7 +7,7 @@ using Massif.RuleFiles;
 namespace Massif.Simulation;
 
 /// <summary>The operator who changes a text of the domain now and then: the rules, or the people.</summary>
-internal sealed class TextDecisions(DomainWorld world, Prng prng, string kind)
+internal sealed class TextDecisions(DomainWorld world, Prng prng, string kind, string suffix = "")
 {
     // By number. The first is what holds before any decision.
     private readonly List<string> _names = [kind == DecisionKind.Rules ? NameOf(DomainKit.Rules) : PeopleList.Empty.Text];
@@ -34,7 +34,7 @@ internal sealed class TextDecisions(DomainWorld world, Prng prng, string kind)
         {
             if (_names.Count > _required && (_changes <= 0 || world.HasHealed || prng.OneIn(3))) return null;
             _changes--;
-            _text = Text(kind, _names.Count) + (kind == DecisionKind.Rules && world.Plan.HasWorkspace ? IntelDecisions.Rule : "");
+            _text = Text(kind, _names.Count) + suffix;
             _names.Add(kind == DecisionKind.Rules ? NameOf(RuleFile.Parse("rules", _text, new())!) : _text);
         }
         else if (_signed.Epoch == world.Domain.Epoch)
@@ -43,7 +43,7 @@ internal sealed class TextDecisions(DomainWorld world, Prng prng, string kind)
         }
 
         _signed = world.Kit.SignInRun(world.Domain, kind, ++_signatures, _text);
-        world.Administration!.Stale!.Note(_signed);
+        world.Administration.Note(_signed);
         if (world.Trace.IsRead) world.Trace.Write($"an operator signs {kind} {_names.Count - 1}");
         return _signed;
     }

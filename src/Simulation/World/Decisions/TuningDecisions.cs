@@ -17,7 +17,7 @@ internal sealed class TuningDecisions(DomainWorld world, Prng prng)
         if (prng.OneIn(2)) edit = edit with { Do = TuningEdit.Except, Where = $"source.ip:10.0.0.{prng.Below(3)}" };
         else if (prng.OneIn(2)) edit = new(TuningEdit.Enable, edit.Rules);
         var signed = world.Kit.SignInRun(world.Domain, DecisionKind.Tuning, ++_edits, edit.ToString());
-        world.Administration!.Stale!.Note(signed);
+        world.Administration.Note(signed);
         return signed;
     }
 }

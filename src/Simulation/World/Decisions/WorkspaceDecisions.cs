@@ -17,7 +17,7 @@ internal sealed class WorkspaceDecisions(DomainWorld world, Prng prng)
         var version = prng.Pick(cores).Host!.State.Workspace.Current.Find(WorkspaceItemType.Search, "root")?.Version ?? 0;
         var edit = new WorkspaceEdit(WorkspaceItemType.Search, "root", version, prng.OneIn(4) ? null : "where=root");
         var signed = world.Kit.SignInRun(world.Domain, WorkspaceEdit.DecisionKind, ++_edits, edit.ToString());
-        world.Administration!.Stale!.Note(signed);
+        world.Administration.Note(signed);
         if (world.Trace.IsRead) world.Trace.Write($"an operator edits version {version} of a saved search");
         return signed;
     }

@@ -4,14 +4,15 @@ using Massif.Domain;
 using Massif.Mis.Edge.Commands;
 using Massif.Mis.Edge.Enforcers.Nftables;
 using Massif.Mis.Edge.Enforcers.Programs;
+using Massif.Reb.Overlay;
 using Massif.Replicated.Commands;
 
 namespace Massif.Simulation;
 
 /// <summary>The operators who order, approve and undo commands to edges while everything else goes on.</summary>
-internal sealed class CommandOrders(DomainWorld world, Prng prng)
+internal sealed class CommandOrders(DomainWorld world, Prng prng, CommandChecker checker) : Driver
 {
-    private const long MeanPause = 3 * VirtualTime.Second;
+    public const long MeanPause = 3 * VirtualTime.Second;
 
     private static readonly string[] Accounts = ["alice", "bob", "backup", AccountName.Root];
 
@@ -38,15 +39,43 @@ internal sealed class CommandOrders(DomainWorld world, Prng prng)
     public static AddressRange AddressOf(EdgeProcess edge) =>
         Range(string.Create(CultureInfo.InvariantCulture, $"192.0.2.{40 + ((edge.Index + (3 * edge.Incarnation)) % 8)}"));
 
-    public void PlanNext() => world.Schedule(prng.Between(1, 2 * MeanPause), new(WorldEventKind.Order, 0, 0, 0, default));
+    /// <summary>Gives each edge an enforcer, and returns the driver.</summary>
+    public static CommandOrders Create(DomainWorld world, Prng prng)
+    {
+        var checker = new CommandChecker(world);
+        foreach (var edge in world.Edges.Cast<LineEdge>()) edge.Enforcer = new(world, edge, checker);
+        return new(world, prng, checker);
+    }
+
+    public override void Begin() => PlanNext();
+
+    public override void OnTurnEnded(CoreProcess core)
+    {
+        if (!core.IsByzantine) checker.Observe(core);
+    }
+
+    public override void OnTurnEnded(LineEdge edge) => checker.TurnEnded(edge, edge.LastTicket);
+
+    public override string? Missing() => checker.Missing();
+
+    public override Lie CreateLie(ByzantineLinks links, Prng liar)
+    {
+        var lies = new CommandLies(links.Core, liar);
+        return (_, frame) =>
+        {
+            if (!links.TryOpen(frame, out var envelope) || envelope.Content != EnvelopeContent.Commands) return null;
+            var edge = envelope.Destination(0);
+            if (lies.InsteadOf(envelope.Body, edge) is { } body) links.Send(envelope.Content, body, edge);
+            return true;
+        };
+    }
 
     /// <summary>
     /// Somebody orders something, as long as there are faults, and one thing after them. The adversary repeats what was ordered before.
     /// </summary>
-    public void Next()
+    public override void Next()
     {
         PlanNext();
-        if (world.Fleet?.Next() is { } edit) Submit(edit);
         if (world.HasHealed)
         {
             // An order holds only in its epoch. The operator is told so, and orders again what no core has.
@@ -61,6 +90,8 @@ internal sealed class CommandOrders(DomainWorld world, Prng prng)
         _earlier.Add(Sign(Any(prng.Pick(known))));
         Submit(_earlier[^1]);
     }
+
+    private void PlanNext() => world.ScheduleTurn(prng.Between(1, 2 * MeanPause), this);
 
     private static bool HasLast(CommandBook book) => CommandChecker.Read(book, after: 0).Any(one => one.Target == LastTarget.ToString());
 
@@ -107,7 +138,7 @@ internal sealed class CommandOrders(DomainWorld world, Prng prng)
             $"192.0.2.{prng.Below(CommandChecker.Addresses) >> bits << bits}/{32 - bits}"));
     }
 
-    private void Submit(SignedText signed)
+    public void Submit(SignedText signed)
     {
         var cores = world.Cores.ToArray();
         prng.Shuffle(cores.AsSpan());

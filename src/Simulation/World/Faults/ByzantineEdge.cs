@@ -26,7 +26,7 @@ internal sealed class ByzantineEdge : SimulatedNode
     public ByzantineEdge(DomainWorld world, int index)
         : base(world, index)
     {
-        _prng = world.Prng.Fork();
+        _prng = Prng.Fork("lies");
         (_hasWrongMacs, _showsOneInTheEnd, _changesItsMind) = (_prng.Chance(40), _prng.Chance(30), _prng.Chance(30));
     }
 

@@ -19,8 +19,7 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
     private readonly Prng _prng;
     private readonly EnvelopeSender _sender;
     private readonly ulong _avoided;
-    private readonly OutputLies _toGateways;
-    private readonly CommandLies? _toEdges;
+    private readonly List<Lie> _lies = [];
     private readonly Vote[] _votes = new Vote[VotesFrame.MaxVotes];
     private readonly StreamStatus[] _statuses = new StreamStatus[StatusFrame.MaxStatuses];
     private readonly List<ReadOnlyMemory<byte>> _old = [];
@@ -31,9 +30,17 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
         var paths = new OverlayPaths(node.Domain, node.Node, [.. node.Domain.Edges.Select(edge => edge.Index)]);
         _sender = new(node.Node, prng.Next(), paths, node.Epoch.Keys.Of(node.Index), node.Domain.Nodes.Count, new Counters());
         _avoided = Uses(Tactics.Withhold) ? prng.Next() & prng.Next() : 0;
-        _toGateways = new(world, inner, prng);
-        if (world.Plan.HasCommands) _toEdges = new(node, prng);
+        ToGateways = new(world, inner, prng.Fork("outputs"));
+        foreach (var (planned, driver) in world.Plan.Drivers.Zip(world.Drivers.ToArray()))
+            if (driver.CreateLie(this, prng.Fork(planned.Name)) is { } lie) _lies.Add(lie);
     }
+
+    public CoreProcess Core => _node;
+
+    /// <summary>Gets the links that send a frame as it is.</summary>
+    public ILinks Inner => _inner;
+
+    public OutputLies ToGateways { get; }
 
     public bool IsUp(NodeIndex to) => _inner.IsUp(to);
 
@@ -47,15 +54,13 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
         if (type == FrameType.Votes) Learn(frame);
         if (Uses(Tactics.Silent) && _prng.Chance(90)) return true;
         if ((_avoided >> to.Value & 1) != 0 && _prng.Chance(80)) return true;
-        if (_node.Domain[to].Role == NodeRole.Gateway) return _toGateways.TrySend(to, frame);
-        SpeakOutOfTurn(to);
-        if (type == FrameType.Votes && _world.Plan.Recovery == RecoveryCase.Liar) _inner.TrySend(to, frame); // It equivocates.
-        if (type == FrameType.Envelope && _toEdges is not null && SendLie(_toEdges, Opened(frame))) return true;
+        var isToGateway = _node.Domain[to].Role == NodeRole.Gateway;
+        if (!isToGateway) SpeakOutOfTurn(to);
+        foreach (var lie in _lies)
+            if (lie(to, frame) is { } isSent) return isSent;
+        if (isToGateway) return ToGateways.TrySend(to, frame);
         return type switch
         {
-            FrameType.OrderProposal when _world.Plan.Recovery == RecoveryCase.FailingLeader => true,
-            FrameType.StateDigests when _world.Plan.Recovery == RecoveryCase.DifferentState && frame.Length > Frames.HeaderLength =>
-                _inner.TrySend(to, (byte[])[.. frame.Span[..^1], (byte)~frame.Span[^1]]),
             FrameType.Votes when Uses(Tactics.Split) => SendUnplanned(to, frame),
             FrameType.Votes when Uses(Tactics.ChangeVotes) => _inner.TrySend(to, Changed(to, frame)),
             FrameType.Status when Uses(Tactics.ForgeStatus) => _inner.TrySend(to, ForgedStatus(frame)),
@@ -67,9 +72,7 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
             FrameType.Payload when Uses(Tactics.WithholdPayloads) && _prng.Chance(60) => true,
             FrameType.Payload or FrameType.CheckpointOffer or FrameType.CheckpointPart or FrameType.Digests
                 when Uses(Tactics.ChangePayloads) => _inner.TrySend(to, WithOneByteChanged(frame)),
-            FrameType.Envelope when _world.Overload is { } overload => SendForgedCredit(to, frame, overload.FalseCredit()),
             FrameType.Envelope when Uses(Tactics.ForgeSourceStatus) => SendForgedSourceStatus(to, frame),
-            FrameType.OrderProposal when _world.Administration?.Stale is { } stale => _inner.TrySend(to, Proposed(frame, stale)),
             _ => _inner.TrySend(to, frame),
         };
     }
@@ -86,6 +89,17 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
 
         if (count > 0) _inner.TrySend(new(to.Index), VotesFrame.Build(_votes.AsSpan(0, count)));
     }
+
+    /// <summary>Returns whether a frame is an envelope, which is decrypted if it is sealed.</summary>
+    public bool TryOpen(ReadOnlyMemory<byte> frame, out Envelope envelope)
+    {
+        envelope = default;
+        return (FrameType)Frames.TypeOf(frame.Span) == FrameType.Envelope && Envelope.TryOpen(Opened(frame), out envelope);
+    }
+
+    /// <summary>Sends an envelope in the name of this core, by default on any path.</summary>
+    public bool Send(EnvelopeContent content, byte[] body, NodeIndex edge, int? path = null) =>
+        _sender.Send(content, Digest.Of(body), body, [edge], path ?? _prng.Below(_sender.Paths.Count), this);
 
     private bool Uses(Tactics tactic) => _world.Plan.Uses(tactic);
 
@@ -161,26 +175,6 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
         return forged;
     }
 
-    private bool SendLie(CommandLies lies, ReadOnlySpan<byte> frame)
-    {
-        if (!Envelope.TryOpen(frame, out var envelope)) return false;
-        if (envelope.Content is not (EnvelopeContent.Commands or EnvelopeContent.FleetResponse)) return false;
-        var edge = envelope.Destination(0);
-        var isCommand = envelope.Content == EnvelopeContent.Commands;
-        if ((isCommand ? lies.InsteadOf(envelope.Body, edge) : _world.Fleet!.Lie(_node, envelope.Body)) is { } body)
-            _sender.Send(envelope.Content, Digest.Of(body), body, [edge], _prng.Below(_sender.Paths.Count), this);
-        return true;
-    }
-
-    private bool SendForgedCredit(NodeIndex to, ReadOnlyMemory<byte> frame, long credit)
-    {
-        if (!Envelope.TryOpen(Opened(frame), out var envelope) || envelope.Content != EnvelopeContent.Status)
-            return _inner.TrySend(to, frame);
-        var count = StatusFrame.ReadForSource(envelope.Body, _statuses, out var canAgree, out _);
-        var body = StatusFrame.BuildForSource(_statuses.AsSpan(0, count), canAgree, credit);
-        return _sender.Send(EnvelopeContent.Status, Digest.Of(body), body, [envelope.Destination(0)], path: 0, this);
-    }
-
     private bool SendForgedSourceStatus(NodeIndex to, ReadOnlyMemory<byte> frame)
     {
         if (!Envelope.TryOpen(Opened(frame), out var envelope)) return _inner.TrySend(to, frame);
@@ -190,8 +184,7 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
         if (_prng.Chance(50)) SpeakForAnother(envelope.Destination(0), _statuses[0]);
         foreach (ref var status in _statuses.AsSpan(0, count)) status = _world.Adversary.Forged(status);
         var body = StatusFrame.BuildForSource(_statuses.AsSpan(0, count), !canAgree);
-        var path = _prng.Below(_sender.Paths.Count);
-        return _sender.Send(EnvelopeContent.Status, Digest.Of(body), body, [envelope.Destination(0)], path, this);
+        return Send(EnvelopeContent.Status, body, envelope.Destination(0));
     }
 
     /// <summary>STATUS in the name of another replica, as if it had come along here: only its MAC shows that it did not (R1).</summary>
@@ -205,14 +198,6 @@ internal sealed class ByzantineLinks : ILinks, IFrameOutput
         var frame = Envelope.Build(address, [edge], Digest.Of(body), body, _node.Epoch.Keys.Of(_node.Index));
         Envelope.CountHop(frame);
         _inner.TrySend(edge, frame);
-    }
-
-    /// <summary>A proposal, now and then with a decision that nobody may vote for: this leader loses its turn for a while (T6).</summary>
-    private ReadOnlyMemory<byte> Proposed(ReadOnlyMemory<byte> frame, StaleDecisions stale)
-    {
-        if (!_prng.OneIn(6)) return frame;
-        var reader = new WireReader(Frames.BodyOf(frame.Span));
-        return OrderFrames.ReadProposal(ref reader) is { Certificate: null } proposal ? stale.PutInto(proposal) ?? frame : frame;
     }
 
     private byte[] WithOneByteChanged(ReadOnlyMemory<byte> frame)

@@ -12,7 +12,7 @@ internal sealed class ByzantineReplica : CoreProcess
     private ByzantineLinks? _links;
 
     public ByzantineReplica(DomainWorld world, int index)
-        : base(world, index) => _prng = world.Prng.Fork();
+        : base(world, index) => _prng = Prng.Fork("lies");
 
     /// <summary>Gets or sets whether it behaves, and is checked, like a correct core. Set it only while the process is stopped.</summary>
     public bool IsDormant { get; set; }
@@ -25,8 +25,9 @@ internal sealed class ByzantineReplica : CoreProcess
     /// <summary>Returns what it shows to a node of an epoch instead of how that epoch ended, or before it ends; mostly null.</summary>
     public SignedText? FalseDescription(uint epoch)
     {
-        if (World.Administration?.GivenUpIn(epoch) is { } givenUp) return _prng.Chance(50) ? givenUp.Restart : null;
-        if (World.Administration?.UnorderedIn(epoch) is not { } unordered || !_prng.OneIn(3)) return null;
+        foreach (var driver in World.Drivers)
+            if (driver.FalseDescription(epoch) is { } description) return description;
+        if (World.Administration.UnorderedIn(epoch) is not { } unordered || !_prng.OneIn(3)) return null;
         var signature = Signer.Sign(OrderStatements.OfEnd(epoch, unordered.Digest));
         return unordered with { Ends = [.. Domain.Replicas.Select(core => new EndSignature(core.Id, signature))] };
     }
@@ -36,6 +37,9 @@ internal sealed class ByzantineReplica : CoreProcess
     {
         if (IsDormant || _prng.Chance(50)) base.Submit(decision);
     }
+
+    /// <summary>Keeps a decision for its next proposal.</summary>
+    public void Propose(SignedText decision) => base.Submit(decision.ToBytes());
 
     /// <summary>Sends a frame of another Byzantine node over its own link.</summary>
     public void PassOn(NodeIndex to, byte[] frame) => Links?.TrySend(to, frame);
@@ -57,20 +61,17 @@ internal sealed class ByzantineReplica : CoreProcess
             return;
         }
 
-        if (World.Administration?.Stale is { } stale) base.Submit(stale.Valid().ToBytes()); // For its next proposal.
-        if (World.Administration?.GivenUpIn(Domain.Epoch) is { } givenUp && World.CorrectCores.ToList() is { Count: > 0 } others)
-            _prng.Pick(others).TakeFromPeer(givenUp.Restart, givenUp.State);
+        foreach (var driver in World.Drivers) driver.OnByzantineTurn(this);
         var to = _prng.Below(World.Kit.Replicas);
         if (to != Index && World.Adversary.Invent(Replica, Signer) is { } frame) Links!.TrySend(new NodeIndex((ushort)to), frame);
     }
 
     protected override ILinks NewLinks(NodeLinks links) =>
-        IsDormant ? base.NewLinks(links) : _links = new(World, this, links, _prng.Fork());
+        IsDormant ? base.NewLinks(links) : _links = new(World, this, links, _prng.Fork(FormattableString.Invariant($"start {Incarnation}")));
 
     protected override void Observe()
     {
         if (IsDormant) base.Observe();
-        else World.Divergence?.Observe(Host!);
     }
 
     protected override void Started()

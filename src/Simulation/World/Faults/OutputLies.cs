@@ -3,7 +3,6 @@ using Massif.Domain;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
-using Massif.Simulation.Mqtt;
 
 namespace Massif.Simulation;
 
@@ -12,12 +11,9 @@ internal sealed class OutputLies(DomainWorld world, ILinks links, Prng prng)
 {
     private const int PositionsMax = 64;
 
-    private readonly BrokerLies? _toBrokers = world.Plan.HasBrokers ? new(links, prng) : null;
-
     /// <summary>Sends a frame of the host, another one, or none.</summary>
     public bool TrySend(NodeIndex to, ReadOnlyMemory<byte> frame)
     {
-        if (_toBrokers is not null) frame = _toBrokers.Replace(to, frame);
         var body = frame[Frames.HeaderLength..];
         switch ((FrameType)Frames.TypeOf(frame.Span))
         {

@@ -10,7 +10,6 @@ internal sealed class ProcessFaults
     private readonly Kind[] _kinds;
     private readonly long _meanPause;
     private readonly bool _power;
-    private readonly List<(int From, int To)> _starved = [];
     private readonly Dictionary<CoreProcess, (SimulatedNode.Backup Data, ulong Start)> _copies = [];
     private SimulatedNode.Backup? _copyOfGateway;
     private bool _gatewayWasLost;
@@ -21,7 +20,7 @@ internal sealed class ProcessFaults
         var plan = world.Plan;
         var kinds = new List<Kind>();
         if (plan.Has(FaultKinds.Crash)) kinds.Add(Kind.Crash);
-        if (plan.LossBudget > 0) kinds.Add(Kind.LoseDisk);
+        if (plan.Has(FaultKinds.LoseState) && plan.LossBudget > 0) kinds.Add(Kind.LoseDisk);
         if (plan.Has(FaultKinds.LoseState)) kinds.Add(Kind.LoseSpool);
         if (plan.Has(FaultKinds.Blackout)) kinds.Add(Kind.Blackout);
         if (plan.Has(NodeFaults.DiskFull)) kinds.Add(Kind.DiskFull);
@@ -30,9 +29,8 @@ internal sealed class ProcessFaults
         if (plan.ByzantineRelay >= 0) kinds.Add(Kind.RelayMisbehaves);
         _kinds = [.. kinds];
         _power = plan.Has(FaultKinds.PowerCut);
-        _meanPause = plan.Scenario == Scenario.Storm ? Math.Max(1, plan.MeanPause / 4) : plan.MeanPause;
+        _meanPause = plan.MeanPause / plan.FaultsPerPause;
         if (_kinds.Length > 0) PlanNext();
-        if (plan.Scenario == Scenario.Starve) Starve(_prng.Pick([.. world.CorrectCores]));
     }
 
     private enum Kind
@@ -77,12 +75,16 @@ internal sealed class ProcessFaults
         }
     }
 
+    /// <summary>Lets a node crash after a delay, unless the faults have healed by then.</summary>
+    public void PlanCrash(SimulatedNode node, long delay) =>
+        _world.Schedule(delay, new(WorldEventKind.ProcessFault, 0, 0, node.Index, default));
+
     /// <summary>A node that was down is due again.</summary>
     public void Restart(SimulatedNode node)
     {
         if (node.Alive) return;
         node.Start(20 * VirtualTime.Millisecond);
-        if (_world.Plan.Scenario == Scenario.Storm && _prng.Chance(30)) PlanCrash(node, 20 * VirtualTime.Millisecond);
+        foreach (var driver in _world.Drivers) driver.OnRestarted(node);
     }
 
     public static void MakeRoom(SimulatedNode node) => node.Disk.TotalBytes = DomainWorld.DiskBytes;
@@ -91,8 +93,6 @@ internal sealed class ProcessFaults
     public void Heal()
     {
         HaveHealed = true;
-        foreach (var (from, to) in _starved) _world.Network.Unblock(from, to);
-        _starved.Clear();
         foreach (var node in _world.Nodes)
         {
             MakeRoom(node);
@@ -105,23 +105,6 @@ internal sealed class ProcessFaults
 
     private void PlanNext() =>
         _world.Schedule(_prng.Between(1, 2 * _meanPause), new(WorldEventKind.ProcessFault, 0, 0, NextFault, default));
-
-    private void PlanCrash(SimulatedNode node, long within) =>
-        _world.Schedule(_prng.Between(1, within), new(WorldEventKind.ProcessFault, 0, 0, node.Index, default));
-
-    /// <summary>A replica hears nothing, or nothing of the other replicas, and is restarted while it lags behind.</summary>
-    private void Starve(CoreProcess victim)
-    {
-        var heard = _prng.Chance(50) ? _world.Kit.Replicas : _world.Kit.Nodes.Count;
-        for (var from = 0; from < heard; from++)
-        {
-            if (from == victim.Index) continue;
-            _world.Network.Block(from, victim.Index);
-            _starved.Add((from, victim.Index));
-        }
-
-        if (_prng.Chance(70)) PlanCrash(victim, 4 * _world.Plan.MeanPause);
-    }
 
     private void Crash(SimulatedNode node, long downFor)
     {

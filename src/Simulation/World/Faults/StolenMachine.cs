@@ -27,7 +27,7 @@ internal sealed class StolenMachine : SimulatedNode
     public StolenMachine(DomainWorld world, int place, EdgeProcess edge)
         : base(world, place)
     {
-        (_edge, _prng) = (edge, world.Prng.Fork());
+        (_edge, _prng) = (edge, Prng.Fork("thief"));
         Restore(edge.TakeBackup());
     }
 

@@ -59,9 +59,9 @@ internal sealed class BrokerProcess(DomainWorld world, int index, BrokerEdge edg
     protected override void Open(in ClockReading now)
     {
         var (links, counters, keys) = (new NodeLinks(World, this), new Counters(), Epoch.Keys);
-        var registers = new RegisterClient(Domain, Node, links, keys.SignerOf(Index), keys.Verifier, World.Prng.Next(), counters);
+        var registers = new RegisterClient(Domain, Node, links, keys.SignerOf(Index), keys.Verifier, Prng.Next(), counters);
         var parts = new BrokerParts(
-            Domain, Node, Limits, links, Disk, this, registers, GatewayBroker.RendererFor(Domain), World.Prng.Next(), counters)
+            Domain, Node, Limits, links, Disk, this, registers, GatewayBroker.RendererFor(Domain), Prng.Next(), counters)
         {
             Log = line => World.Trace.Write($"{Name} {line}"),
         };

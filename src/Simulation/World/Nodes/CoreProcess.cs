@@ -82,11 +82,10 @@ internal class CoreProcess : SimulatedNode
             5,
             NextNonce,
             new Counters());
-        var usual = World.Plan.HasChains ? DomainKit.ChainedRules : DomainKit.Rules;
-        var (rules, ledger) = (World.Plan.HasProcesses ? ProcessRules.All : usual, World.Checker.Forks.Watch(Domain[Node].Id));
-        Host = new(parts, rules, now, hasArchive: World.Plan.HasOverload || World.Plan.HasRetention, IsByzantine ? null : ledger);
+        var ledger = World.Checker.Forks.Watch(Domain[Node].Id);
+        Host = new(parts, World.Plan.Rules, now, hasArchive: World.Plan.HasArchives, IsByzantine ? null : ledger);
         if (World.Trace.IsRead) World.Trace.Write($"{Name} writes version {Host.History.Version} of the state in epoch {Domain.Epoch}");
-        World.Timeliness?.Watch(this);
+        foreach (var driver in World.Drivers) driver.OnOpened(this);
         Started();
     }
 
@@ -99,6 +98,7 @@ internal class CoreProcess : SimulatedNode
     protected override void EndTurn(in ClockReading now)
     {
         Host!.EndTurn(now);
+        foreach (var driver in World.Drivers) driver.OnTurnEnded(this);
         Observe();
         if (Host.Replica.Order.Epoch.Next is { } next) GoOnWith(next);
     }
@@ -138,7 +138,7 @@ internal class CoreProcess : SimulatedNode
         // A segment can be full while a cut waits for its batches. Where there are only batches, the applications have little to forget.
         var isInCut = (World.Plan.HasLines || World.Plan.HasOutputs) && Host!.Replica.Order.Core.Applied is null;
         // These snapshots hold every waiting cut. In a long partition they alone would break BoundedWriting, so they get half of it.
-        if (isInCut && World.Prng.OneIn(4) && Disk.AppendedBytes < DomainWorld.AppendedMax / 2)
+        if (isInCut && Prng.OneIn(4) && Disk.AppendedBytes < DomainWorld.AppendedMax / 2)
             Host!.Replica.Kernel.Journal.RequestSnapshot();
         if (Host!.Replica.IsSettled) SettledStart = Math.Max(SettledStart, Host.Replica.StartCounter);
         World.Checker.Observe(this);

@@ -57,10 +57,13 @@ internal abstract class EdgeProcess(DomainWorld world, int index) : SimulatedNod
     }
 
     /// <summary>Gets the ticket of the last sync that was asked for.</summary>
-    protected long LastTicket { get; private set; }
+    public long LastTicket { get; private set; }
 
-    /// <summary>Gets whether it publishes in the urgent channel.</summary>
-    public bool IsUrgent => World.Plan.HasOverload && this == World.Edges[^1];
+    /// <summary>Gets or sets whether it publishes in the urgent channel. Set it before the edge starts.</summary>
+    public bool IsUrgent { get; set; }
+
+    /// <summary>Gets or sets the time over which it receives its input, in nanoseconds; null for about as long as faults last.</summary>
+    public long? FeedPeriod { get; set; }
 
     protected SourceParts NewParts() => new(
         Domain,
@@ -154,7 +157,7 @@ internal abstract class EdgeProcess(DomainWorld world, int index) : SimulatedNod
 
     private void OnSent(NodeIndex to, ReadOnlyMemory<byte> frame)
     {
-        World.Paths?.Checker.Sent(to, frame.Length);
+        foreach (var driver in World.Drivers) driver.OnEdgeSent(to, frame.Length);
         if (InitialMessage.TryRead(_wiretap.InitialOf(frame, Epoch.Keys), out var message))
             World.Checker.Published(this, message, _durable);
     }
@@ -171,12 +174,11 @@ internal sealed class LineEdge : EdgeProcess
     public LineEdge(DomainWorld world, int index)
         : base(world, index)
     {
-        _feed = new(world, this, world.Prng.Fork());
-        if (world.Plan.HasCommands) Enforcer = new(world, this);
+        _feed = new(world, this, Prng.Fork("lines"));
     }
 
-    /// <summary>Gets where commands take effect; null where there are none.</summary>
-    public SimulatedEnforcer? Enforcer { get; }
+    /// <summary>Gets or sets where commands take effect; null where there are none. Set it before the edge starts.</summary>
+    public SimulatedEnforcer? Enforcer { get; set; }
 
     /// <summary>Gets the commands that the edge accepted last; null while it is down.</summary>
     public CommandState? Commands => _host?.AcceptedCommands;
@@ -211,7 +213,7 @@ internal sealed class LineEdge : EdgeProcess
     /// <inheritdoc />
     public override void Kill(bool power)
     {
-        if (Alive) World.Commands?.Stopped(this, hasLostDisk: false);
+        if (Alive) Enforcer?.Checker.Stopped(this, hasLostDisk: false);
         base.Kill(power);
         if (power) Enforcer?.Clear();
     }
@@ -220,16 +222,16 @@ internal sealed class LineEdge : EdgeProcess
     public override void LoseSpool()
     {
         base.LoseSpool();
-        World.Commands?.Stopped(this, hasLostDisk: true);
+        Enforcer?.Checker.Stopped(this, hasLostDisk: true);
     }
 
     protected override void Open(in ClockReading now)
     {
         var options = DomainKit.EdgeOptions(World.Plan.SpoolLimit, World.Plan.BatchDelay);
-        if (World.Plan.HasCommands) options = options with { Commands = CommandOrders.Limits };
+        if (Enforcer is not null) options = options with { Commands = CommandOrders.Limits };
         _host = new(options, NewParts(), null, now, Enforcer, new SimulatedAccessPoints());
         // It would refuse a block of itself. Here the cores have to prevent it, also at the other edges.
-        if (World.Plan.HasCommands)
+        if (Enforcer is not null)
         {
             var own = CommandOrders.AddressOf(this);
             _host.Post(new EdgeSurroundings(new Dictionary<AddressRange, string>(), IsStopped: false) { Own = [own] });
@@ -241,7 +243,7 @@ internal sealed class LineEdge : EdgeProcess
     protected override void OnCompleted(long ticket)
     {
         base.OnCompleted(ticket);
-        World.Commands?.Completed(this, ticket);
+        Enforcer?.Checker.Completed(this, ticket);
     }
 
     protected override void Drop()
@@ -276,8 +278,7 @@ internal sealed class LineEdge : EdgeProcess
         _host.EndTurn(now);
         Closed(before, now);
         TurnEnded();
-        World.Commands?.TurnEnded(this, LastTicket);
-        World.Fleet?.Observe(this, _host.Fleet);
+        foreach (var driver in World.Drivers) driver.OnTurnEnded(this);
     }
 
     private void Closed(ulong before, in ClockReading now)
@@ -300,10 +301,14 @@ internal sealed class LineEdge : EdgeProcess
 /// <summary>The source of the bus alone: batches whose contents nobody reads.</summary>
 internal sealed class BatchEdge(DomainWorld world, int index) : EdgeProcess(world, index)
 {
-    private readonly Prng _prng = world.Prng.Fork();
     private readonly Queue<int> _waiting = new();
     private SourceHost? _host;
     private int _fed;
+
+    /// <summary>Gets a text that each payload contains if it is long enough, and that no relay may see.</summary>
+    public static ReadOnlySpan<byte> Marker => "confidential"u8;
+
+    private Prng BatchPrng => field ??= Prng.Fork("batches");
 
     public override SourceHost? Source => _host;
 
@@ -321,17 +326,17 @@ internal sealed class BatchEdge(DomainWorld world, int index) : EdgeProcess(worl
         {
             _fed++;
             var line = World.Checker.Lines.New(Index, listener: 0, out var serial);
-            var payload = new byte[_prng.Between(sizeof(int) + 1, IsUrgent ? 64 : World.Plan.PaddingBytes)];
-            if (World.Paths is not null) PathChecker.Marker.TryCopyTo(payload.AsSpan(payload.Length / 3));
+            var payload = new byte[BatchPrng.Between(sizeof(int) + 1, IsUrgent ? 64 : World.Plan.PaddingBytes)];
+            Marker.TryCopyTo(payload.AsSpan(payload.Length / 3));
             BinaryPrimitives.WriteInt32LittleEndian(payload, serial);
             World.Checker.Lines.Expect(line, LineLedger.NameOf(payload));
             _waiting.Enqueue(line);
             PostCollected(new(EdgeInputKind.Chunk, Bytes: payload));
         }
 
-        var period = World.Plan.HasOverload ? OverloadDriver.FeedPeriod(IsUrgent) : World.Plan.FaultyPeriod * 5 / 4;
+        var period = FeedPeriod ?? World.Plan.FaultyPeriod * 5 / 4;
         var pause = period / World.Plan.LinesPerEdge;
-        World.Schedule(_prng.Between(1, 2 * pause), new(WorldEventKind.Feed, Index, 0, 0, default));
+        World.Schedule(BatchPrng.Between(1, 2 * pause), new(WorldEventKind.Feed, Index, 0, 0, default));
     }
 
     protected override void Open(in ClockReading now)
@@ -353,7 +358,7 @@ internal sealed class BatchEdge(DomainWorld world, int index) : EdgeProcess(worl
     {
         if (input.Kind == EdgeInputKind.Chunk)
         {
-            World.Paths?.Checker.Published(_host!.NextSeq, input.Bytes.Length);
+            foreach (var driver in World.Drivers) driver.OnPublished(_host!.NextSeq, input.Bytes.Length);
             Published(_host!.Publish(input.Bytes.Span, input.Bytes.Length, now), [_waiting.Dequeue()]);
             return;
         }
@@ -371,7 +376,8 @@ internal sealed class BatchEdge(DomainWorld world, int index) : EdgeProcess(worl
     protected override void EndTurn(in ClockReading now)
     {
         _host!.EndTurn(now);
-        while (_host.TakePathEvent() is { } news) World.Paths?.Checker.Reported(news);
+        while (_host.TakePathEvent() is { } news)
+            foreach (var driver in World.Drivers) driver.OnPathEvent(news);
         TurnEnded();
     }
 }

@@ -49,8 +49,8 @@ internal sealed class GatewayProcess : SimulatedNode
     {
         if ((FrameType)Frames.TypeOf(frame.Span) != FrameType.OutputAck) return;
         World.Outputs.Acknowledged(OutputFrames.ReadAck(Frames.BodyOf(frame.Span))!);
-        if (!World.Plan.Has(FaultKinds.PowerCut) || World.HasHealed || !World.Prng.OneIn(50)) return;
-        World.Schedule(World.Prng.Between(1, 200_000), new(WorldEventKind.ProcessFault, 0, 0, Index, default)); // It must know this then.
+        if (!World.Plan.Has(FaultKinds.PowerCut) || World.HasHealed || !Prng.OneIn(50)) return;
+        World.Schedule(Prng.Between(1, 200_000), new(WorldEventKind.ProcessFault, 0, 0, Index, default)); // It must know this then.
     }
 
     private sealed class Reported(WriterReport report) : IHostRequest

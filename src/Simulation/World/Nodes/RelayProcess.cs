@@ -10,10 +10,13 @@ using Massif.Telemetry;
 namespace Massif.Simulation;
 
 /// <summary>A relay: the production host; a Byzantine one has the links that demonstrations use.</summary>
-internal sealed class RelayProcess(DomainWorld world, int index, Misbehaviours tactics) : SimulatedNode(world, index)
+internal sealed class RelayProcess(DomainWorld world, int index) : SimulatedNode(world, index)
 {
     private RelayHost? _host;
     private MisbehavingLinks? _links;
+
+    /// <summary>Gets or sets whether it has the tactics of the plan. Set it before the relay starts.</summary>
+    public bool CanLie { get; set; }
 
     /// <summary>Gets or sets whether it misbehaves at present.</summary>
     public bool Misbehaves { get; set; }
@@ -26,7 +29,7 @@ internal sealed class RelayProcess(DomainWorld world, int index, Misbehaviours t
     protected override void Open(in ClockReading now)
     {
         var links = new NodeLinks(World, this);
-        _links = tactics == Misbehaviours.None ? null : new(links, tactics, Domain.Nodes.Count);
+        _links = CanLie ? new(links, World.Plan.RelayTactics, Domain.Nodes.Count) : null;
         _host = new(Node, Domain.Nodes.Count, (ILinks?)_links ?? links, new Counters());
     }
 
@@ -35,11 +38,13 @@ internal sealed class RelayProcess(DomainWorld world, int index, Misbehaviours t
     protected override void Step(in EdgeInput input, in ClockReading now)
     {
         var isReadable = input.Bus.Kind == HostInputKind.Frame && Domain.Has(Feature.SealedEnvelopes)
-            && World.Plan.ByzantineEdges == 0 && World.Plan.Byzantine.IsEmpty && !World.Plan.HasTheft
+            && World.Plan.ByzantineEdges == 0 && World.Plan.Byzantine.IsEmpty && World.Plan.StolenEdges == 0
             && Envelope.TryOpen(input.Bus.Frame.Span, out var envelope) && envelope.Content != EnvelopeContent.Sealed;
         Demand.That(!isReadable, "Confidentiality", $"{Name} can read an envelope");
-        PathChecker.Relayed(this, input.Bus.Frame.Span);
-        if (World.Paths?.Drops(this, input.Bus.Frame.Length) != true) _host!.Step(input.Bus);
+        Demand.That(input.Bus.Frame.Span.IndexOf(BatchEdge.Marker) < 0, "Confidentiality", $"{Name} can read a payload");
+        foreach (var driver in World.Drivers)
+            if (driver.Drops(this, input.Bus.Frame.Length)) return;
+        _host!.Step(input.Bus);
     }
 
     protected override void OnDeadline(in ClockReading now) => PassTime(now);

@@ -9,10 +9,12 @@ namespace Massif.Simulation;
 /// The firewall of an edge: takes its time, fails now and then, and keeps its blocks when the process of the edge ends, but not when the
 /// machine does.
 /// </summary>
-internal sealed class SimulatedEnforcer(DomainWorld world, LineEdge edge) : IEnforcement
+internal sealed class SimulatedEnforcer(DomainWorld world, LineEdge edge, CommandChecker checker) : IEnforcement
 {
-    private readonly Prng _prng = world.Prng.Fork();
+    private readonly Prng _prng = edge.Prng.Fork("enforcer");
     private (long Number, IReadOnlyList<Block> Blocks, RestrictionList Restrictions) _next;
+
+    public CommandChecker Checker => checker;
 
     /// <summary>Gets what is blocked.</summary>
     public IReadOnlyList<Block> Blocks { get; private set; } = [];
@@ -39,7 +41,7 @@ internal sealed class SimulatedEnforcer(DomainWorld world, LineEdge edge) : IEnf
         if (fails) Plan(200 * VirtualTime.Millisecond);
         else (_, Blocks, Restrictions) = _next;
         edge.Tell(new(number, failures) { Error = fails ? "it is busy" : null, AppliedBy = "firewall" });
-        if (!fails) world.Commands!.Enforced(edge);
+        if (!fails) checker.Enforced(edge);
     }
 
     /// <summary>The machine is off.</summary>

@@ -20,6 +20,8 @@ internal abstract class SimulatedNode
 
     private readonly Queue<EdgeInput>[] _inboxes;
     private readonly bool[] _unread;
+    private readonly Prng _turnDelays;
+    private readonly Prng _syncDelays;
     private readonly SortedDictionary<uint, SignedText> _received = []; // In its data directory, by the epoch that each leads to.
     private RunEpoch _installed;
     private DescriptionVotes _shown;
@@ -30,8 +32,11 @@ internal abstract class SimulatedNode
     protected SimulatedNode(DomainWorld world, int index)
     {
         (World, Index) = (world, index);
-        Clock = world.NewClock();
-        Disk = new(DomainWorld.DiskBytes, world.Prng.Fork(), ticket => SyncAsked(ticket));
+        Prng = world.Fork(FormattableString.Invariant($"node {index}"));
+        _turnDelays = Prng.Fork("turns");
+        _syncDelays = Prng.Fork("syncs");
+        Clock = world.NewClock(Prng.Fork("clock"));
+        Disk = new(DomainWorld.DiskBytes, Prng.Fork("disk"), ticket => SyncAsked(ticket));
         _inboxes = [.. Enumerable.Range(0, world.Places + 2).Select(_ => new Queue<EdgeInput>())];
         _unread = new bool[world.Places];
         Epoch = _installed = world.Newest;
@@ -68,6 +73,9 @@ internal abstract class SimulatedNode
 
     /// <summary>Gets whether the machine was stolen, and no new one is installed yet.</summary>
     public bool IsStolen { get; protected set; }
+
+    /// <summary>Gets the random stream of this machine, from which its parts fork theirs.</summary>
+    public Prng Prng { get; }
 
     public SimulatedClock Clock { get; }
 
@@ -164,7 +172,7 @@ internal abstract class SimulatedNode
     {
         if (_nextEpoch is not null) return;
         _nextEpoch = next;
-        World.Schedule(World.Prng.Between(0, 5 * VirtualTime.Millisecond), new(WorldEventKind.GoOn, Index, Incarnation, 0, default));
+        World.Schedule(Prng.Between(0, 5 * VirtualTime.Millisecond), new(WorldEventKind.GoOn, Index, Incarnation, 0, default));
     }
 
     /// <summary>Stores the next description and begins the epoch.</summary>
@@ -180,7 +188,7 @@ internal abstract class SimulatedNode
     /// <summary>The process starts again. What it did not sync may be lost, as in a crash.</summary>
     protected virtual void BeginEpoch(RunEpoch next)
     {
-        Kill(power: World.Prng.OneIn(4));
+        Kill(power: Prng.OneIn(4));
         Start(20 * VirtualTime.Millisecond);
     }
 
@@ -205,7 +213,7 @@ internal abstract class SimulatedNode
         if (!Alive) return;
         if (IsRefusedByTheLink(frame.Span))
         {
-            World.Network.Reset(Index, from, World.Prng.Between(1, 100 * VirtualTime.Millisecond));
+            World.Network.Reset(Index, from, Prng.Between(1, 100 * VirtualTime.Millisecond));
             return;
         }
 
@@ -272,14 +280,14 @@ internal abstract class SimulatedNode
     }
 
     protected virtual void SyncAsked(long ticket) =>
-        World.Schedule(World.SyncDelay(this), new(WorldEventKind.Synced, Index, Incarnation, ticket, default));
+        World.Schedule(World.SyncDelay(this, _syncDelays), new(WorldEventKind.Synced, Index, Incarnation, ticket, default));
 
     protected void PostCollected(in EdgeInput input) => Post(_inboxes.Length - 1, input);
 
     private void Post(int inbox, in EdgeInput input)
     {
         _inboxes[inbox].Enqueue(input);
-        PlanAt(World.Time.Now + World.TurnDelay());
+        PlanAt(World.Time.Now + World.TurnDelay(_turnDelays));
     }
 
     private int TakeInTurn()
@@ -316,7 +324,7 @@ internal abstract class SimulatedNode
         foreach (var inbox in _inboxes)
         {
             if (inbox.Count == 0) continue;
-            PlanAt(World.Time.Now + World.TurnDelay());
+            PlanAt(World.Time.Now + World.TurnDelay(_turnDelays));
             return;
         }
 
@@ -368,7 +376,7 @@ internal sealed class NodeLinks(DomainWorld world, SimulatedNode node) : ILinks
     {
         if (!IsUp(to)) return;
         if (world.Trace.IsRead) world.Trace.Write($"{node.Name} closes the link to {to}: {reason}");
-        world.Network.Reset(node.Index, world.PlaceOf(to, node), world.Prng.Between(1, 100 * VirtualTime.Millisecond));
+        world.Network.Reset(node.Index, world.PlaceOf(to, node), node.Prng.Between(1, 100 * VirtualTime.Millisecond));
     }
 }
 

@@ -21,7 +21,10 @@ internal sealed class SimulatedWarden(DomainWorld world, ByzantineReplica core, 
     /// <summary>Gets or sets the step that a faulty warden never takes in time.</summary>
     public WardenStep? Omits { get; set; }
 
-    private bool Crashes => world.Plan.Recovery == RecoveryCase.CrashingWardens && !world.HasHealed;
+    /// <summary>Gets whether it crashes after each step while faults last.</summary>
+    public bool IsUnstable { get; init; }
+
+    private bool Crashes => IsUnstable && !world.HasHealed;
 
     private NSec.Cryptography.Key Key => world.Kit.WardenOf(core.Name).Signature;
 

@@ -10,7 +10,7 @@ namespace Massif.Simulation;
 /// </summary>
 internal sealed class SimulatedWriters(DomainWorld world, GatewayProcess gateway) : IOutputWriters
 {
-    private readonly Prng _prng = world.Prng.Fork();
+    private readonly Prng _prng = gateway.Prng.Fork("writers");
     private readonly SortedDictionary<uint, List<ulong>> _files = []; // By output: the positions whose records stand there.
     private readonly Dictionary<uint, Writer> _writers = [];
     private readonly HashSet<uint> _doomed = []; // Outputs during whose next block the gateway ends.

@@ -11,7 +11,7 @@ public sealed class SimulateTests
     public void The_command_offers_exactly_what_the_simulator_implements()
     {
         Assert.Equal(Worlds.Names, SimulateCommand.Worlds);
-        Assert.Equal(Enum.GetNames<Scenario>().Order(), SimulateCommand.Scenarios.Order());
+        Assert.Equal(Scenario.All.Select(scenario => scenario.Name).Order(), SimulateCommand.Scenarios.Order());
     }
 
     [Theory]

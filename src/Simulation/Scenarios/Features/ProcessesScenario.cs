@@ -2,13 +2,18 @@ using Massif.Cep;
 
 namespace Massif.Simulation;
 
-/// <summary>The rules of <see cref="Scenario.Processes"/>. The address of a failed login is its activity, and the host its case.</summary>
-internal static class ProcessRules
+/// <summary>The address of a failed login is its activity, and the host its case.</summary>
+internal static class ProcessesScenario
 {
     private static readonly PetriNet Net = new(
         ["new"], ["done"], [new("a", ["new"], ["open"]), new("b", ["open"], ["open"]), new("c", ["open"], ["done"])]);
 
-    public static RuleSet All { get; } = RuleSet.Of(DomainKit.Rules.Rules[0].Definition, new RuleDefinition
+    public static Scenario Definition { get; } = new(
+        "Processes",
+        "As Chains, with a process that raises and withdraws predictions.",
+        Draw);
+
+    private static RuleSet Rules { get; } = RuleSet.Of(DomainKit.Rules.Rules[0].Definition, new RuleDefinition
     {
         Id = "process",
         Version = 1,
@@ -27,4 +32,6 @@ internal static class ProcessRules
             ],
         },
     });
+
+    private static RunPlan Draw(RunSettings settings, Prng prng) => ChainsScenario.Draw(settings, prng) with { Rules = Rules };
 }

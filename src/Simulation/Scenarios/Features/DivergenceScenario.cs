@@ -1,32 +1,28 @@
 using Massif.Cep;
-using Massif.Mis.Core;
 
 namespace Massif.Simulation;
 
 /// <summary>Gives one core an alarm that the others lack, and checks that it is named and repaired (T20, T21).</summary>
-internal sealed class DivergenceDriver(DomainWorld world)
+internal sealed class DivergenceScenario(DomainWorld world) : Driver
 {
     private bool _isFalsified;
 
-    /// <summary>The diverged core counts as Byzantine, so that no checker is relaxed for the others.</summary>
-    public static RunPlan Draw(RunSettings settings, Prng prng) =>
-        RunPlan.Draw(settings with { Scenario = Scenario.Outages, Byzantine = 1 }, prng) with
-        {
-            HasOutages = false,
-            EpochChanges = 0,
-            FaultyPeriod = 10 * VirtualTime.Second,
-        };
+    public static Scenario Definition { get; } = new(
+        "Divergence",
+        "The state of one core is falsified. The others must raise an alarm, and the core must repair itself.",
+        Draw);
 
     /// <summary>Falsifies the state of a core once, after its first cut.</summary>
-    public void Observe(CoreHost host)
+    public override void OnTurnEnded(CoreProcess core)
     {
-        if (_isFalsified || host.Replica.Order.Core.Applied is not { Height: > 0, Time: var time }) return;
+        var host = core.Host!;
+        if (_isFalsified || !core.IsByzantine || host.Replica.Order.Core.Applied is not { Height: > 0, Time: var time }) return;
         _isFalsified = true;
         host.Correlation.OnAlarm(Alarm.Of(BuiltInRule.AgentDown, "invented", time));
     }
 
     /// <summary>Returns what has not happened yet; null if all has.</summary>
-    public string? Missing()
+    public override string? Missing()
     {
         var (victim, correct) = (world.ByzantineCores.First(), world.CorrectCores.First().Host!);
         var named = correct.Correlation.Store.After(0, int.MaxValue).Alarms.Select(stored => stored.Read())
@@ -43,5 +39,16 @@ internal sealed class DivergenceDriver(DomainWorld world)
         }
 
         return null;
+    }
+
+    /// <summary>The diverged core counts as Byzantine, so that no checker is relaxed for the others.</summary>
+    private static RunPlan Draw(RunSettings settings, Prng prng)
+    {
+        var plan = OutagesScenario.DrawIdle(settings with { Byzantine = 1 }, prng);
+        return plan.WithDriver("divergence", (world, _) => new DivergenceScenario(world)) with
+        {
+            EpochChanges = 0,
+            FaultyPeriod = 10 * VirtualTime.Second,
+        };
     }
 }

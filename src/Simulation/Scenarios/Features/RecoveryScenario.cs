@@ -1,13 +1,15 @@
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Reb.Links;
 using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
 using Massif.Replicated.Renewals;
 
 namespace Massif.Simulation;
 
-/// <summary>Runs the wardens and the attack of <see cref="Scenario.Recovery"/>, and checks the grants.</summary>
-internal sealed class RecoveryDriver
+/// <summary>Runs the wardens and one attack, and checks the grants.</summary>
+internal sealed class RecoveryScenario : Driver
 {
     private readonly DomainWorld _world;
     private readonly Prng _prng;
@@ -21,14 +23,31 @@ internal sealed class RecoveryDriver
     private long _nextIntrusion = VirtualTime.Second;
     private bool _isAccused;
 
-    public RecoveryDriver(DomainWorld world, Prng prng)
+    private RecoveryScenario(DomainWorld world, Prng prng, RecoveryCase attack)
     {
-        (_world, _prng, _attack) = (world, prng, world.Plan.Recovery!.Value);
-        _wardens = [.. world.ByzantineCores.Select(core => new SimulatedWarden(world, core, prng.Fork()))];
+        _world = world;
+        _prng = prng;
+        _attack = attack;
+        world.Outputs.AllowsGaps = false; // A renewal must not cost an output any item.
+        _wardens =
+        [
+            .. world.ByzantineCores.Select(core =>
+                new SimulatedWarden(world, core, prng.Fork(core.Name)) { IsUnstable = attack == RecoveryCase.CrashingWardens }),
+        ];
         _victim = _attack == RecoveryCase.FaultyWarden ? prng.Pick([.. world.ByzantineCores]) : LastInSchedule().First();
         if (_attack == RecoveryCase.FaultyWarden)
             _wardens[_victim.Index].Omits = prng.Pick([WardenStep.Ask, WardenStep.Submit, WardenStep.Report]);
     }
+
+    public static Scenario Definition { get; } = new(
+        "Recovery",
+        "Wardens renew at least six cores with k = 1, against one of eight attacks.",
+        (settings, prng) => Draw(settings, prng, (RecoveryCase)(settings.Seed % (ulong)RecoveryCase.NoRenewal)))
+    {
+        MinReplicas = 6,
+        SweepSizes = [6],
+        SweepWeight = 4,
+    };
 
     private DateTimeOffset Now => AgreedRenewals.TimeOf(SimulatedClock.WallStart + _world.Time.Now);
 
@@ -40,10 +59,44 @@ internal sealed class RecoveryDriver
         _ => null,
     };
 
-    public void PlanNext() =>
-        _world.Schedule(_prng.Between(50, 250) * VirtualTime.Millisecond, new(WorldEventKind.Wardens, 0, 0, 0, default));
+    public static RunPlan Draw(RunSettings settings, Prng prng, RecoveryCase attack)
+    {
+        var schedule = new RecoverySchedule(TimeSpan.FromSeconds(6 * settings.Replicas), TimeSpan.FromSeconds(4));
+        var faults = (settings.Replicas - 3) / 3; // n = 3f + 2k + 1
+        var byzantine = attack is RecoveryCase.Accusers or RecoveryCase.Liar ? faults : 0;
+        var plan = Workloads.DrawBatches(settings with { Byzantine = byzantine }, prng).WithDescribableConstants();
+        return plan.WithMinutes().WithDriver("recovery", (world, choices) => new RecoveryScenario(world, choices, attack)) with
+        {
+            Wardens = settings.Replicas,
+            Renewals = schedule,
+            HasOutputs = true,
+            Faults = attack is RecoveryCase.Liar or RecoveryCase.CrashingWardens ? plan.Faults & FaultKinds.Reset : FaultKinds.None,
+            More = plan.More & NodeFaults.SlowNodes,
+            // The intruder leaves no evidence at other cores, so only the schedule removes it.
+            Tactics = attack == RecoveryCase.Liar ? (plan.Tactics & ~Tactics.Split) | Tactics.ForgeItems | Tactics.ChangeVotes
+                : HasIntruder(attack) ? Tactics.ForgeItems : Tactics.None,
+            CorrectEdges = 1,
+            ByzantineEdges = 0,
+            LinesPerEdge = attack == RecoveryCase.FailingLeader ? 100 : 40 * Rounds(attack),
+            PaddingBytes = 64,
+            FaultyPeriod = Rounds(attack) * schedule.Every.Ticks * 100,
+            MeanPause = VirtualTime.Second,
+            JournalLimit = 64 * 1024 * 1024,
+        };
+    }
 
-    public void Next()
+    public override Lie CreateLie(ByzantineLinks links, Prng liar) => (to, frame) =>
+    {
+        var type = (FrameType)Frames.TypeOf(frame.Span);
+        if (_attack == RecoveryCase.Liar && type == FrameType.Votes) links.Inner.TrySend(to, frame); // Changed votes follow.
+        if (_attack == RecoveryCase.FailingLeader && type == FrameType.OrderProposal) return true;
+        if (_attack != RecoveryCase.DifferentState || type != FrameType.StateDigests || frame.Length <= Frames.HeaderLength) return null;
+        return links.Inner.TrySend(to, (byte[])[.. frame.Span[..^1], (byte)~frame.Span[^1]]);
+    };
+
+    public override void Begin() => PlanNext();
+
+    public override void Next()
     {
         PlanNext();
         ForgetOldEpochs();
@@ -61,7 +114,7 @@ internal sealed class RecoveryDriver
     }
 
     /// <summary>Returns what has not happened yet; null when the run may end.</summary>
-    public string? Missing()
+    public override string? Missing()
     {
         if (_attack == RecoveryCase.NoRenewal) return null;
         if (_state is null) return "the cores have no state of renewals";
@@ -78,9 +131,15 @@ internal sealed class RecoveryDriver
             : null;
     }
 
+    private void PlanNext() => _world.ScheduleTurn(_prng.Between(50, 250) * VirtualTime.Millisecond, this);
+
+    private static bool HasIntruder(RecoveryCase attack) => attack is RecoveryCase.MobileIntruder or >= RecoveryCase.NoRenewal;
+
+    private static int Rounds(RecoveryCase attack) => attack == RecoveryCase.Liar || HasIntruder(attack) ? 3 : 1;
+
     private bool IsBehind(CoreRenewal core) => (_attack != RecoveryCase.FaultyWarden || core.Core != _victim.Name)
         && _world.NodeOf(core.Core) is CoreProcess process && !(_attack == RecoveryCase.Liar && process.IsByzantine)
-        && (core.Grant is not null || core.Renewals < _attack.Rounds());
+        && (core.Grant is not null || core.Renewals < Rounds(_attack));
 
     private IEnumerable<ByzantineReplica> LastInSchedule() =>
         _world.ByzantineCores.OrderByDescending(core => RenewalSchedule.Of(_world.Domain)!.NextSlot(core.Name, Now));
@@ -135,7 +194,7 @@ internal sealed class RecoveryDriver
             if (_attack == RecoveryCase.SilentCore) _victim.Kill(power: false);
             else Take(_victim);
         }
-        else if (_world.Time.Now >= _nextIntrusion && _attack.HasIntruder())
+        else if (_world.Time.Now >= _nextIntrusion && HasIntruder(_attack))
         {
             var window = (domain.Recovery!.Every + domain.Recovery.Slot).Ticks * 100;
             _nextIntrusion += _attack == RecoveryCase.FastIntruder ? window / 4 : window;

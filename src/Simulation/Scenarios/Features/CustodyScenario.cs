@@ -7,22 +7,34 @@ using Massif.Vault.Sharing;
 namespace Massif.Simulation;
 
 /// <summary>Keeps an alarm and runs the custodians. Those of Byzantine cores deal false shares. The first key must stay usable.</summary>
-internal sealed class CustodyDriver(DomainWorld world, Prng prng)
+internal sealed class CustodyScenario(DomainWorld world, Prng prng) : Driver
 {
     private readonly Dictionary<(int Core, uint Since), CustodianMachine> _machines = [];
     private readonly Dictionary<int, (long Version, SignedText Post)> _sent = [];
     private (byte[] Key, byte[] Wrap)? _record;
     private CustodyState _latest = CustodyState.None;
 
+    public static Scenario Definition { get; } = new(
+        "Custody",
+        "As Lines, while custodians generate and reshare a key, some of them cheat, and cores change.",
+        (settings, prng) => ChainsScenario.Draw(settings, prng).WithEpochs(prng)
+            .WithDriver("custody", (world, choices) => new CustodyScenario(world, choices)));
+
+    /// <summary>The last change is saved for a resharing.</summary>
+    public override bool AllowsEpochChange => IsSettled || world.Administration.ChangesLeft != 1;
+
     /// <summary>Gets whether all correct custodians of this epoch hold a share.</summary>
-    public bool IsSettled => _latest is { Round: null, Key: { } key } && key.Round.IsFor(world.Domain)
+    private bool IsSettled => _latest is { Round: null, Key: { } key } && key.Round.IsFor(world.Domain)
         && world.CorrectCores.All(core => key.HoldersIn(world.Domain).Any(holder => holder.Core == core.Name));
 
-    /// <summary>Returns whether an operator would sign a description.</summary>
-    public bool Allows(DomainDescription next) => IsSettled && HandoverRules.Check(_latest, world.Domain, next) is null;
+    /// <summary>An operator changes no node if that would endanger the key.</summary>
+    public override DomainDescription Amend(DomainDescription next) =>
+        IsSettled && HandoverRules.Check(_latest, world.Domain, next) is null ? next : DomainEdit.Next(world.Domain, world.Domain.Nodes);
+
+    public override void OnOperatorTurn() => world.Administration.Submit(StepAll());
 
     /// <summary>Gives each custodian a turn. Returns the decision that makes the domain need a key, until it does.</summary>
-    public SignedText? Next()
+    private SignedText? StepAll()
     {
         foreach (var core in world.Cores.Where(core => core.Host is not null && core.IsMember)) Step(core);
         if (_latest.Key is { } key) _record ??= KeyWrap.Wrap(key.Commitments[0], Seed());
@@ -32,7 +44,7 @@ internal sealed class CustodyDriver(DomainWorld world, Prng prng)
     }
 
     /// <summary>Returns what the custodians have yet to do; null if every f + 1 neighbors among the correct ones unwrap the key.</summary>
-    public string? Missing()
+    public override string? Missing()
     {
         if (FirstAlarm() is null) return null;
         if (!IsSettled || _record is not var (key, wrap)) return "a correct custodian has no share";

@@ -10,13 +10,22 @@ namespace Massif.Simulation;
 
 /// <summary>Keeps alarms, and runs each core's <see cref="PieceKeeper"/>. Byzantine cores forge records and pieces.</summary>
 /// <remarks>The wrap is the key itself, so that no custodians are needed.</remarks>
-internal sealed class EvidenceDriver(DomainWorld world, Prng prng)
+internal sealed class EvidenceScenario(DomainWorld world, Prng prng) : Driver
 {
     private const int MaxKeeps = 6;
 
     private readonly Dictionary<(string Core, uint Since), Machine> _machines = [];
     private readonly Dictionary<string, RecordHeader> _sealed = [];
+    private readonly CaseDecisions _cases = new(world, prng.Fork("cases"));
     private int _keeps, _posts;
+
+    public static Scenario Definition { get; } = new(
+        "Evidence",
+        "Alarms are kept in resilient storage, while cores crash, forge pieces and are replaced.",
+        Draw);
+
+    /// <summary>Members change only while every record is complete (E11).</summary>
+    public override bool? IsEpochChangeDue => MissingPiece() is null;
 
     private bool HasBegun => Tables.Any(table => !table.Records.IsEmpty);
 
@@ -25,8 +34,26 @@ internal sealed class EvidenceDriver(DomainWorld world, Prng prng)
 
     private IEnumerable<EvidenceTable> Tables => Running.Intersect(world.CorrectCores).Select(core => core.Host!.State.Evidence!.Table);
 
+    public override void OnOperatorTurn()
+    {
+        var operators = world.Administration;
+        operators.Submit(_cases.Next());
+        foreach (var signed in NextTexts(mayKeep: !operators.IsChangePending)) operators.Submit(signed);
+    }
+
+    public override string? Missing() => MissingPiece() ?? (world.Administration.ChangesLeft > 0 ? "the epoch has not changed" : null);
+
+    private static RunPlan Draw(RunSettings settings, Prng prng)
+    {
+        var plan = ChainsScenario.Draw(settings, prng).WithEpochs(prng);
+        return plan.WithDriver("evidence", (world, choices) => new EvidenceScenario(world, choices)) with
+        {
+            ProgressWithin = 5 * plan.ProgressWithin, // Rule E4 can take a minute in each epoch.
+        };
+    }
+
     /// <summary>Returns the decisions and posts to submit.</summary>
-    public IEnumerable<SignedText> Next(bool mayKeep)
+    private IEnumerable<SignedText> NextTexts(bool mayKeep)
     {
         var cores = Running.ToArray();
         if (mayKeep && (_keeps < MaxKeeps || !HasBegun) && cores.Length > 0 && prng.OneIn(3)
@@ -47,7 +74,7 @@ internal sealed class EvidenceDriver(DomainWorld world, Prng prng)
     }
 
     /// <summary>Returns what the run still waits for; null if every correct core holds a piece of every record.</summary>
-    public string? Missing() => !HasBegun ? "nothing is kept"
+    private string? MissingPiece() => !HasBegun ? "nothing is kept"
         : Tables.SelectMany(table => table.Records.Values).All(one => world.CorrectCores.All(core => one.Info.Holders.Contains(core.Name)))
             ? null
             : "a core lacks a piece of a record";
@@ -70,7 +97,7 @@ internal sealed class EvidenceDriver(DomainWorld world, Prng prng)
         ?? (_machines[(core.Name, core.KeysSince)] = new(this, core));
 
     /// <summary>The disk of a core, and the keeper of its current process. All tasks complete synchronously.</summary>
-    private sealed class Machine(EvidenceDriver driver, CoreProcess core) : IPieceFiles, IRecordSource
+    private sealed class Machine(EvidenceScenario driver, CoreProcess core) : IPieceFiles, IRecordSource
     {
         private readonly Dictionary<string, byte[]> _files = [];
         private (object Host, PieceKeeper Keeper)? _process;

@@ -2,13 +2,14 @@ using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Edge.Fleet;
+using Massif.Reb.Overlay;
 using Massif.Replicated.Fleet;
 using static System.FormattableString;
 
 namespace Massif.Simulation;
 
 /// <summary>Changes a configuration and enrolls more agents than a token allows, while Byzantine cores lie about it (A1 to A4).</summary>
-internal sealed class FleetDriver(DomainWorld world, Prng prng)
+internal sealed class FleetScenario(DomainWorld world, Prng prng) : Driver
 {
     private const int Uses = 3;
     private const string Target = "group/web", Forged = "forged";
@@ -17,10 +18,33 @@ internal sealed class FleetDriver(DomainWorld world, Prng prng)
     private readonly Dictionary<FleetLink, FleetView> _views = [];
     private readonly List<FleetResponse> _old = [];
 
+    public static Scenario Definition { get; } = new(
+        "Fleet",
+        "As CommandsInEpochs, with central configurations and agents that enroll.",
+        (settings, prng) => CommandsInEpochsScenario.Draw(settings, prng)
+            .WithDriver("fleet", (world, choices) => new FleetScenario(world, choices)));
+
     private List<FleetState> States =>
         [.. world.CorrectCores.Select(core => core.Host?.State.Get<AgreedFleet>().Current).OfType<FleetState>()];
 
-    public SignedText? Next()
+    public override void Begin() => PlanNext();
+
+    public override void Next()
+    {
+        PlanNext();
+        if (NextEdit() is { } edit) world.DriverOf<CommandOrders>().Submit(edit);
+    }
+
+    public override Lie CreateLie(ByzantineLinks links, Prng liar) => (_, frame) =>
+    {
+        if (!links.TryOpen(frame, out var envelope) || envelope.Content != EnvelopeContent.FleetResponse) return null;
+        links.Send(envelope.Content, FalseResponse(links.Core, envelope.Body), envelope.Destination(0));
+        return true;
+    };
+
+    private void PlanNext() => world.ScheduleTurn(prng.Between(1, 2 * CommandOrders.MeanPause), this);
+
+    private SignedText? NextEdit()
     {
         var (name, edges) = (Invariant($"agent-{prng.Below(100)}"), world.Edges.Cast<LineEdge>().ToList());
         foreach (var edge in edges) edge.Fleet?.Enroll(Enrollment.Sign(_secret, name, FleetManifest.HashOf(name)));
@@ -34,7 +58,7 @@ internal sealed class FleetDriver(DomainWorld world, Prng prng)
     }
 
     /// <summary>Returns a Byzantine core's response. All such cores forge the same manifest.</summary>
-    public byte[] Lie(CoreProcess core, ReadOnlySpan<byte> body)
+    private byte[] FalseResponse(CoreProcess core, ReadOnlySpan<byte> body)
     {
         var response = ApiJson.TryRead<FleetResponse>(body)!;
         _old.Add(response);
@@ -50,8 +74,9 @@ internal sealed class FleetDriver(DomainWorld world, Prng prng)
         return Encoding.UTF8.GetBytes(ApiJson.Write(response));
     }
 
-    public void Observe(LineEdge edge, FleetLink link)
+    public override void OnTurnEnded(LineEdge edge)
     {
+        var link = edge.Fleet!;
         link.IsActive = true;
         var before = _views.GetValueOrDefault(link);
         if (link.View is not { Certificate.Manifest: var manifest } view || ReferenceEquals(view, before)) return;
@@ -64,7 +89,7 @@ internal sealed class FleetDriver(DomainWorld world, Prng prng)
         Demand.That(view.Roster.Agents.Length <= Uses, "TokenUses", $"{view.Roster.Agents.Length} agents have used one token");
     }
 
-    public string? Missing()
+    public override string? Missing()
     {
         if (States is not [{ Roster.Agents.Length: Uses, Configurations.Count: > 0 } state, ..]) return "the fleet is incomplete";
         var behind = world.Edges.Cast<LineEdge>().FirstOrDefault(edge => edge.Fleet?.View?.Certificate.Manifest.Version != state.Version);

@@ -1,10 +1,10 @@
 namespace Massif.Simulation;
 
 /// <summary>Fills the disks and steps the clocks of all cores at once, while their real archives store the feed (G11).</summary>
-internal sealed class RetentionDriver(DomainWorld world, Prng prng) : IDisposable
+internal sealed class RetentionScenario(DomainWorld world, Prng prng) : Driver, IDisposable
 {
     /// <summary>How long the faults last, in nanoseconds.</summary>
-    public const long Duration = 8 * VirtualTime.Second;
+    private const long Duration = 8 * VirtualTime.Second;
 
     private const long Tick = 200 * VirtualTime.Millisecond, Year = 365 * 86_400 * VirtualTime.Second;
 
@@ -15,10 +15,15 @@ internal sealed class RetentionDriver(DomainWorld world, Prng prng) : IDisposabl
     private long _fillAt = prng.Between(1, 3) * VirtualTime.Second, _freeAt = long.MaxValue;
     private long _stepAt = prng.Between(1, 3 * VirtualTime.Second);
 
-    public void PlanNext() => world.Schedule(Tick, new(WorldEventKind.Archive, 0, 0, 0, default));
+    public static Scenario Definition { get; } = new(
+        "Retention",
+        "The disks of all cores fill up and their clocks step, while real archives store the events.",
+        Draw);
+
+    public override void Begin() => PlanNext();
 
     /// <summary>Causes the faults that are due, and lets each archive work.</summary>
-    public void Next()
+    public override void Next()
     {
         PlanNext();
         if (world.Time.Now >= _freeAt || (world.HasHealed && _freeAt != long.MaxValue)) Free();
@@ -32,12 +37,12 @@ internal sealed class RetentionDriver(DomainWorld world, Prng prng) : IDisposabl
     }
 
     /// <summary>Returns which archive is still behind; null if none is.</summary>
-    public string? Missing() => world.CorrectCores.FirstOrDefault(core => ArchiveOf(core).IsBehind) is { } behind
+    public override string? Missing() => world.CorrectCores.FirstOrDefault(core => ArchiveOf(core).IsBehind) is { } behind
         ? $"the archive of {behind.Name} is behind"
         : null;
 
     /// <summary>Checks that the faults have only delayed expiry.</summary>
-    public void CheckEnd()
+    public override void CheckEnd()
     {
         foreach (var archive in _archives.Values) archive.CheckExpiryAfter(20 * Year);
     }
@@ -45,6 +50,21 @@ internal sealed class RetentionDriver(DomainWorld world, Prng prng) : IDisposabl
     public void Dispose()
     {
         foreach (var archive in _archives.Values) archive.Dispose();
+    }
+
+    private void PlanNext() => world.ScheduleTurn(Tick, this);
+
+    private static RunPlan Draw(RunSettings settings, Prng prng)
+    {
+        var plan = OverloadScenario.DrawWithArchives(settings with { Byzantine = 0 }, prng);
+        return plan.WithDriver("retention", (world, choices) => new RetentionScenario(world, choices)) with
+        {
+            CorrectEdges = 1,
+            PaddingBytes = 128 * 1024,
+            FaultyPeriod = Duration,
+            EpochChanges = 0,
+            JournalLimit = 2 * 1024 * 1024,
+        };
     }
 
     private SimulatedArchive ArchiveOf(CoreProcess core)

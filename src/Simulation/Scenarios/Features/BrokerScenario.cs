@@ -7,7 +7,7 @@ using Massif.Simulation.Mqtt;
 namespace Massif.Simulation;
 
 /// <summary>Runs the clients, the topic decisions and the forging edge of the broker scenario.</summary>
-internal sealed class BrokerDriver
+internal sealed class BrokerScenario : Driver
 {
     private readonly DomainWorld _world;
     private readonly Prng _prng;
@@ -16,12 +16,14 @@ internal sealed class BrokerDriver
     private readonly BrokerProcess[] _gateways;
     private readonly SimulatedPublisher[] _publishers;
     private readonly SimulatedSubscriber[] _subscribers;
+    private readonly int _messages;
     private SignedText? _decision;
     private int _signatures;
     private bool _hasTopics;
 
-    public BrokerDriver(DomainWorld world, Prng prng)
+    private BrokerScenario(DomainWorld world, Prng prng, int messages)
     {
+        _messages = messages;
         (_world, _prng, _checker) = (world, prng, new(world.Trace));
         _edges = [.. world.Nodes.OfType<BrokerEdge>()];
         _gateways = [.. world.Nodes.OfType<BrokerProcess>()];
@@ -34,17 +36,48 @@ internal sealed class BrokerDriver
         ];
     }
 
-    /// <summary>Gets whether it is time for the revocation and the epoch change.</summary>
-    public bool IsMidway => _checker.Published >= Messages / 3;
+    public static Scenario Definition { get; } = new(
+        "Broker",
+        "MQTT clients use two gateways, while a core and an edge lie, nodes crash, and the epoch and the rights change.",
+        (settings, prng) => Draw(settings, prng, messages: 90));
+
+    public override bool? IsEpochChangeDue => IsMidway;
 
     public int Published => _checker.Published;
 
-    private int Messages => _world.Plan.Scenario == Scenario.Handover ? 30 : 90;
+    /// <summary>Gets whether it is time for the revocation and the epoch change.</summary>
+    private bool IsMidway => _checker.Published >= _messages / 3;
 
-    public void PlanNext() =>
-        _world.Schedule(_prng.Between(1, 20 * VirtualTime.Millisecond), new(WorldEventKind.Clients, 0, 0, 0, default));
+    public static RunPlan Draw(RunSettings settings, Prng prng, int messages)
+    {
+        var plan = Workloads.DrawBatches(settings, prng).WithDescribableConstants();
+        return plan.WithDriver("broker", (world, choices) => new BrokerScenario(world, choices, messages)) with
+        {
+            Workload = Workload.Messages,
+            HasUrgentChannel = true,
+            Faults = (plan.Faults & ~(FaultKinds.Datagrams | FaultKinds.LoseState)) | FaultKinds.Crash | FaultKinds.PowerCut,
+            More = plan.More & NodeFaults.SlowNodes,
+            Tactics = (Tactics)prng.Subset((ulong)(Tactics.ForgeItems | Tactics.WithholdItems | Tactics.ConfuseGateways)),
+            FaultyPeriod = prng.Between(6, 10) * VirtualTime.Second,
+            MeanPause = prng.Between(200, 800) * VirtualTime.Millisecond,
+            EpochChanges = 1,
+            SpoolLimit = 32 * 1024 * 1024,
+            JournalLimit = 64 * 1024 * 1024,
+        };
+    }
 
-    public void Next()
+    public override Lie CreateLie(ByzantineLinks links, Prng liar)
+    {
+        var lies = new BrokerLies(links.Inner, liar);
+        return (to, frame) =>
+            links.Core.Domain[to].Role == NodeRole.Gateway ? links.ToGateways.TrySend(to, lies.Replace(to, frame)) : null;
+    }
+
+    public override void OnOperatorTurn() => _world.Administration.Submit(NextDecision());
+
+    public override void Begin() => PlanNext();
+
+    public override void Next()
     {
         PlanNext();
         if (!_hasTopics) return;
@@ -60,7 +93,7 @@ internal sealed class BrokerDriver
     }
 
     /// <summary>Returns the decision that the cores have to order; null while there is none.</summary>
-    public SignedText? NextDecision()
+    private SignedText? NextDecision()
     {
         if (_checker.RevokedAt is not null || (_hasTopics && !IsMidway)) return null;
         if (_decision?.Epoch == _world.Domain.Epoch) return _decision;
@@ -69,19 +102,22 @@ internal sealed class BrokerDriver
     }
 
     /// <summary>The first correct core has added the pending decision to its feed.</summary>
-    public void OnDecided(ulong position)
+    public override void OnDecided(ulong position, PastDecision decision)
     {
+        if (decision.Kind != TopicTable.DecisionKind) return;
         if (_world.Trace.IsRead) _world.Trace.Write($"the topic table changes at position {position}");
         if (_hasTopics) _checker.RevokedAt = position;
         (_hasTopics, _decision) = (true, null);
     }
 
     /// <summary>Returns what has not happened yet; null if everything has.</summary>
-    public string? Missing() =>
-        _checker.Published < Messages ? $"only {_checker.Published} messages are published"
+    public override string? Missing() =>
+        _checker.Published < _messages ? $"only {_checker.Published} messages are published"
         : _world.Domain.Epoch == 1 ? "the epoch has not changed"
         : _publishers.FirstOrDefault(one => one.Pending > 0) is { } publisher ? $"{publisher.Name} lacks {publisher.Pending} PUBACKs"
         : _checker.Missing() ?? (AgreeOnRetained() ? null : "the gateways and cores differ in their retained messages");
+
+    private void PlanNext() => _world.ScheduleTurn(_prng.Between(1, 20 * VirtualTime.Millisecond), this);
 
     private bool AgreeOnRetained()
     {
@@ -101,13 +137,13 @@ internal sealed class BrokerDriver
     private void Publish()
     {
         var publisher = _prng.Pick(_publishers);
-        if (_checker.Published >= Messages)
+        if (_checker.Published >= _messages)
         {
             if (_checker.LacksDirect && _prng.OneIn(10)) publisher.Publish(TopicPlan.Crash);
             return;
         }
 
-        if (_checker.RevokedAt is null && _checker.Published >= Messages * 3 / 4) return; // The rest must follow the revocation.
+        if (_checker.RevokedAt is null && _checker.Published >= _messages * 3 / 4) return; // The rest must follow the revocation.
         publisher.Publish(_prng.Pick(TopicPlan.Topics));
         if (!_edges[1].Alive || !_prng.OneIn(6)) return;
         _edges[1].Publish(_prng.Below(3) switch

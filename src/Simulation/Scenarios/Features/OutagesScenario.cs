@@ -10,10 +10,10 @@ namespace Massif.Simulation;
 /// In the middle of each episode a core restarts or the epoch changes, which must not repeat the alarm. Byzantine cores either state the
 /// opposite of every agreed phase or state nothing.
 /// </remarks>
-internal sealed class OutageDriver(DomainWorld world, Prng prng)
+internal sealed class OutagesScenario(DomainWorld world, Prng prng) : Driver
 {
     /// <summary>The length of all episodes together, in nanoseconds.</summary>
-    public const long Duration = ((Episodes * EpisodeSeconds) + 1) * VirtualTime.Second;
+    private const long Duration = ((Episodes * EpisodeSeconds) + 1) * VirtualTime.Second;
 
     private const int Episodes = 2;
     private const int BeginsAt = 2, AlarmDueAt = 72, DisturbedAt = 75, EndsAt = 150, EpisodeSeconds = 160; // Seconds into an episode.
@@ -29,22 +29,55 @@ internal sealed class OutageDriver(DomainWorld world, Prng prng)
     private bool _isSilent;
     private bool _changesEpoch;
 
-    /// <summary>Gets whether operators may change the epoch. Elsewhere it would restart the timeouts before the alarm is due.</summary>
-    public bool AllowsEpochChange => _changesEpoch && _second % EpisodeSeconds is DisturbedAt or DisturbedAt + 1;
+    public static Scenario Definition { get; } = new(
+        "Outages",
+        "Nodes stop and links are cut for minutes, while cores restart, epochs change, and Byzantine cores lie about it.",
+        Draw);
 
-    public void PlanNext() => world.Schedule(VirtualTime.Second, new(WorldEventKind.Outage, 0, 0, 0, default));
+    /// <summary>Gets whether operators may change the epoch. Elsewhere it would restart the timeouts before the alarm is due.</summary>
+    public override bool AllowsEpochChange => _changesEpoch && _second % EpisodeSeconds is DisturbedAt or DisturbedAt + 1;
+
+    /// <summary>No other faults, so that it is known which alarms are due. Most of the time the domain is idle.</summary>
+    public static RunPlan DrawIdle(RunSettings settings, Prng prng)
+    {
+        var plan = Workloads.DrawLines(settings, prng).WithEpochs(prng).WithOutputs().WithPathsOf(settings.Seed);
+        return plan with
+        {
+            Faults = plan.Faults & (FaultKinds.Drift | FaultKinds.SlowLink),
+            More = plan.More & NodeFaults.ByzantineRelay,
+            Tactics = Tactics.None,
+            ByzantineEdges = 0,
+            LinesPerEdge = 8,
+            PaddingBytes = 0,
+            FaultyPeriod = Duration,
+            MeanPause = 10 * VirtualTime.Second,
+            Constants = plan.Constants with { StatusIntervalMilliseconds = 2_000 },
+            JournalLimit = 64 * 1024 * 1024,
+        };
+    }
+
+    public override void Begin()
+    {
+        foreach (var edge in world.Edges) edge.FeedPeriod = 10 * VirtualTime.Second; // Outages need an idle domain.
+        PlanNext();
+    }
 
     /// <summary>Does what is due in this second.</summary>
-    public void Next()
+    public override void Next()
     {
         if (++_second < Episodes * EpisodeSeconds) PlanNext();
-        foreach (var liar in world.ByzantineCores) Lie(liar);
+        foreach (var liar in world.ByzantineCores) StateOpposites(liar);
         var at = _second % EpisodeSeconds;
-        if (at == BeginsAt) Begin();
+        if (at == BeginsAt) BeginEpisode();
         if (at is AlarmDueAt or 0) Check();
         if (at == DisturbedAt && !_changesEpoch) Restart(prng.Pick([.. world.CorrectCores.Where(core => core.Alive)]));
         if (at == _restartAt && _victim is { Alive: false }) _victim.Start(20 * VirtualTime.Millisecond);
     }
+
+    private void PlanNext() => world.ScheduleTurn(VirtualTime.Second, this);
+
+    private static RunPlan Draw(RunSettings settings, Prng prng) =>
+        DrawIdle(settings, prng).WithMinutes().WithDriver("outages", (world, choices) => new OutagesScenario(world, choices));
 
     private static void Restart(SimulatedNode node)
     {
@@ -56,7 +89,7 @@ internal sealed class OutageDriver(DomainWorld world, Prng prng)
         .Select(stored => stored.Read()).Where(alarm => alarm.RuleId == BuiltInRule.NodeDown.Id)
         .CountBy(alarm => alarm.Key.Single().Value).ToDictionary();
 
-    private void Begin()
+    private void BeginEpisode()
     {
         (_isSilent, _changesEpoch) = (prng.OneIn(3), prng.Chance(50));
         var before = AlarmsOf(world.CorrectCores.First().Host!);
@@ -91,7 +124,7 @@ internal sealed class OutageDriver(DomainWorld world, Prng prng)
         _expected[node.Name] = (before.Least + least, before.Most + most);
     }
 
-    private void Lie(ByzantineReplica liar)
+    private void StateOpposites(ByzantineReplica liar)
     {
         if (liar.Host is not { Replica.Order.LacksStart: false } host) return;
         var opposites = liar.Domain.Nodes.Select(node => host.Outages!.PhaseOf(node.Index.Value).EndedBy(node.Index.Value));

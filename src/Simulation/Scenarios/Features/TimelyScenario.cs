@@ -4,7 +4,7 @@ using Massif.Replicated.Detection;
 namespace Massif.Simulation;
 
 /// <summary>Checks that with correct clocks and fast links, the rules see batches in time order and without needless delay (T10).</summary>
-internal sealed class TimelinessChecker
+internal sealed class TimelyScenario : Driver
 {
     /// <summary>The longest delay of a link, and of a sync.</summary>
     public const long StepMax = VirtualTime.Millisecond;
@@ -19,7 +19,7 @@ internal sealed class TimelinessChecker
     private readonly Dictionary<string, List<Release>> _releases = [];
 
     /// <summary>Makes the links of a world fast. In half of the runs, the cores' clocks are correct but not synchronized.</summary>
-    public TimelinessChecker(DomainWorld world, Prng prng)
+    private TimelyScenario(DomainWorld world, Prng prng)
     {
         _world = world;
         for (var from = 0; from < world.Places; from++)
@@ -28,8 +28,32 @@ internal sealed class TimelinessChecker
         foreach (var core in world.Cores) core.Clock.Quality = ClockQuality.Unsync;
     }
 
+    public static Scenario Definition { get; } = new(
+        "Timely",
+        "Lines without faults, with correct clocks and fast links: the rules must see them promptly and in order.",
+        Draw);
+
+    /// <summary>Lines without faults. In most runs all edges send, so that they have watermarks.</summary>
+    public static RunPlan DrawWithoutFaults(RunSettings settings, Prng prng)
+    {
+        var plan = Workloads.DrawLines(settings with { Byzantine = 0 }, prng).WithPathsOf(settings.Seed);
+        return plan with
+        {
+            Faults = FaultKinds.None,
+            More = NodeFaults.None,
+            ByzantineRelay = -1,
+            CorrectEdges = prng.OneIn(4) ? plan.CorrectEdges : DomainKit.EdgesOfLines,
+            ByzantineEdges = 0,
+            LinesPerEdge = 60,
+            PaddingBytes = 0,
+            FaultyPeriod = prng.Between(3, 8) * VirtualTime.Second,
+            JournalLimit = 64 * 1024 * 1024,
+            BatchDelay = 5,
+        };
+    }
+
     /// <summary>Records what the rules of a core evaluate, and when.</summary>
-    public void Watch(CoreProcess core)
+    public override void OnOpened(CoreProcess core)
     {
         var releases = _releases[core.Name] = [];
         core.Host!.Correlation.Released = header =>
@@ -40,7 +64,7 @@ internal sealed class TimelinessChecker
     }
 
     /// <summary>Fails if a batch was released out of order, or later than the watermarks and the delay allow.</summary>
-    public void CheckEnd()
+    public override void CheckEnd()
     {
         foreach (var (core, releases) in _releases)
         {
@@ -56,6 +80,12 @@ internal sealed class TimelinessChecker
             }
         }
     }
+
+    private static RunPlan Draw(RunSettings settings, Prng prng) =>
+        DrawWithoutFaults(settings, prng).WithDriver("timely", (world, choices) => new TimelyScenario(world, choices)) with
+        {
+            MaxSyncDelay = StepMax,
+        };
 
     private sealed record Release(ushort Edge, long Time, long At);
 }

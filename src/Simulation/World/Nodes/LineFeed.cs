@@ -46,7 +46,7 @@ internal sealed class LineFeed
         }
 
         var lines = _world.Plan.LinesPerEdge;
-        var period = _world.Plan.HasOutages ? 10 * VirtualTime.Second : _world.Plan.FaultyPeriod; // Outages need an idle domain.
+        var period = _edge.FeedPeriod ?? _world.Plan.FaultyPeriod;
         _world.Schedule(_prng.Between(1, 2 * period / lines / 2), new(WorldEventKind.Feed, _edge.Index, 0, 0, default));
     }
 

@@ -1,7 +1,9 @@
 using Massif.Contracts;
 using Massif.Mis.Core.Feeds;
 using Massif.Reb.Kernel;
+using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
 
 namespace Massif.Simulation;
 
@@ -10,10 +12,10 @@ namespace Massif.Simulation;
 /// Either more than f correct archives lag, and Byzantine cores claim to have room. Or the lagging archives and the Byzantine cores, which
 /// then claim to have no room, are f together.
 /// </remarks>
-internal sealed class OverloadDriver
+internal sealed class OverloadScenario : Driver
 {
     /// <summary>How long archives lag, in nanoseconds. Longer than every timeout after which a node reports a stall.</summary>
-    public const long Duration = 18 * VirtualTime.Second;
+    private const long Duration = 18 * VirtualTime.Second;
 
     private const long Tick = 100 * VirtualTime.Millisecond;
     private const int PartsPerTick = 16;
@@ -26,7 +28,7 @@ internal sealed class OverloadDriver
     private readonly Dictionary<ulong, int> _missed = []; // By feed position, the number of archives that skipped it.
     private int _ticks;
 
-    public OverloadDriver(DomainWorld world, Prng prng)
+    private OverloadScenario(DomainWorld world, Prng prng)
     {
         (_world, _prng, _manyLag) = (world, prng, prng.Chance(60));
         var (cores, faults) = (world.CorrectCores.ToArray(), world.Domain.Quorums.Faults);
@@ -34,23 +36,62 @@ internal sealed class OverloadDriver
         var count = !_manyLag ? faults - world.Plan.Byzantine.Count : prng.Chance(60) ? faults + 1 : cores.Length;
         var isStalled = prng.Chance(70);
         _lagging = cores.Take(count).ToDictionary(core => core, _ => isStalled ? 0 : (int)prng.Between(4, 20));
+        world.Edges[0].FeedPeriod = 2 * VirtualTime.Second;
+        world.Edges[1].FeedPeriod = 10 * VirtualTime.Second;
+        world.Edges[1].IsUrgent = true;
     }
 
+    public static Scenario Definition { get; } = new(
+        "Overload",
+        "Archives stall or are slow while one edge floods the bulk stream and another sends urgent batches.",
+        Draw);
+
     /// <summary>Gets whether operators may change the epoch. By then, the bulk edge is waiting for credit.</summary>
-    public bool AllowsEpochChange => _world.Time.Now / VirtualTime.Second is >= 3 and < 10;
+    public override bool AllowsEpochChange => _world.Time.Now / VirtualTime.Second is >= 3 and < 10;
 
     private bool IsCalm => _world.Plan.Faults == FaultKinds.None;
 
-    /// <summary>Returns the time over which an edge receives its batches, in nanoseconds.</summary>
-    public static long FeedPeriod(bool isUrgent) => (isUrgent ? 10 : 2) * VirtualTime.Second;
+    /// <summary>Two thirds of the runs have no other faults, so that it is known what must arrive in time.</summary>
+    public static RunPlan DrawWithArchives(RunSettings settings, Prng prng)
+    {
+        const FaultKinds Possible = FaultKinds.Datagrams | FaultKinds.Reset | FaultKinds.Clog | FaultKinds.Crash | FaultKinds.PowerCut;
+        return Workloads.DrawBatches(settings, prng) with
+        {
+            HasArchives = true,
+            Faults = prng.OneIn(3) ? (FaultKinds)prng.Subset((ulong)Possible) : FaultKinds.None,
+            More = NodeFaults.Retention,
+            Tactics = Tactics.None,
+            CorrectEdges = 2,
+            ByzantineEdges = 0,
+            LinesPerEdge = 80,
+            PaddingBytes = 192 * 1024, // Twice the journal on average.
+            FaultyPeriod = Duration,
+            MeanPause = VirtualTime.Second,
+            EpochChanges = prng.OneIn(3) ? 1 : 0,
+            Constants = new() { Window = 16, DigestMemory = 4_096, CheckpointInterval = 16 },
+            SpoolLimit = 32 * 1024 * 1024,
+            JournalLimit = 4 * 1024 * 1024,
+        };
+    }
 
-    /// <summary>Returns the credit that a Byzantine core grants.</summary>
-    public long FalseCredit() => _manyLag ? ArchiveCredit.Unlimited - _prng.Below(2) : 0;
+    /// <summary>A Byzantine core grants unlimited credit, or none.</summary>
+    public override Lie CreateLie(ByzantineLinks links, Prng liar)
+    {
+        var statuses = new StreamStatus[StatusFrame.MaxStatuses];
+        return (to, frame) =>
+        {
+            if (!links.TryOpen(frame, out var envelope) || envelope.Content != EnvelopeContent.Status) return null;
+            var count = StatusFrame.ReadForSource(envelope.Body, statuses, out var canAgree, out _);
+            var credit = _manyLag ? ArchiveCredit.Unlimited - liar.Below(2) : 0;
+            var body = StatusFrame.BuildForSource(statuses.AsSpan(0, count), canAgree, credit);
+            return links.Send(EnvelopeContent.Status, body, envelope.Destination(0), path: 0);
+        };
+    }
 
-    public void PlanNext() => _world.Schedule(Tick, new(WorldEventKind.Archive, 0, 0, 0, default));
+    public override void Begin() => PlanNext();
 
     /// <summary>Lets each archive read what it can in one tick.</summary>
-    public void Next()
+    public override void Next()
     {
         PlanNext();
         _ticks++;
@@ -64,12 +105,12 @@ internal sealed class OverloadDriver
     }
 
     /// <summary>Checks what must have happened while the archives lagged.</summary>
-    public void CheckOverload()
+    public override void BeforeHealing()
     {
         if (!IsCalm) return;
         var (bulk, urgent) = (_world.Edges[0], _world.Edges[1]);
         Demand.That(urgent.IsDrained, "UrgentNotHeld", $"{urgent.Name} has released only {urgent.Source!.Released} urgent batches");
-        var change = _world.Administration?.Missing();
+        var change = _world.Administration.Missing();
         Demand.That(change is null, "EpochChangeNotHeld", $"{change}");
         if (_world.Plan.EpochChanges > 0) return; // A new core is one more that lags, or one fewer.
         if (!_manyLag) Demand.That(bulk.IsDrained, "FewSlowNobody", $"{bulk.Name} has released only {bulk.Source!.Released} batches");
@@ -77,9 +118,17 @@ internal sealed class OverloadDriver
     }
 
     /// <summary>Returns which archive is still behind; null if none is.</summary>
-    public string? Missing() => _world.CorrectCores.FirstOrDefault(core => ArchiveOf(core).Next <= core.Host?.Feed.Head) is { } behind
+    public override string? Missing() => _world.CorrectCores.FirstOrDefault(core => ArchiveOf(core).Next <= core.Host?.Feed.Head) is { } behind
         ? $"the archive of {behind.Name} is behind"
         : null;
+
+    private void PlanNext() => _world.ScheduleTurn(Tick, this);
+
+    private static RunPlan Draw(RunSettings settings, Prng prng) =>
+        DrawWithArchives(settings, prng).WithDriver("overload", (world, choices) => new OverloadScenario(world, choices)) with
+        {
+            HasUrgentChannel = true,
+        };
 
     private Archive ArchiveOf(CoreProcess core)
     {

@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
@@ -9,48 +10,66 @@ namespace Massif.Simulation;
 /// One correct core hears nothing. Another misses decisions until it has skipped a batch with a checkpoint, and the responses to its
 /// requests are lost for a while. The third is replaced in half of the runs. Byzantine cores deny that they have anything.
 /// </remarks>
-internal sealed class HandoverDriver
+internal sealed class HandoverScenario : Driver
 {
     private const long MaxWait = 10 * VirtualTime.Second; // For the end of the epoch without the deaf core.
 
     private readonly DomainWorld _world;
     private readonly Prng _prng;
     private readonly CoreProcess _deaf, _jumper;
+    private readonly CoreProcess? _replaced; // By the next epoch.
+    private readonly BrokerScenario _broker;
     private readonly int _beginsAt; // Number of published messages.
     private readonly long _lossDuration;
     private bool _hasBegun;
     private long? _jumpedAt;
     private ulong _checked; // The jumper has skipped no batch up to this position.
 
-    public HandoverDriver(DomainWorld world, Prng prng)
+    private HandoverScenario(DomainWorld world, Prng prng)
     {
         (_world, _prng) = (world, prng);
         var cores = world.CorrectCores.ToArray();
         prng.Shuffle(cores.AsSpan());
         (_deaf, _jumper) = (cores[0], cores[1]);
-        Replaced = prng.Chance(50) ? cores[2] : null;
+        _broker = world.DriverOf<BrokerScenario>();
+        _replaced = prng.Chance(50) ? cores[2] : null;
         _beginsAt = 2 + prng.Below(8);
         _lossDuration = (prng.OneIn(5) ? 14 : prng.Between(1, 5)) * VirtualTime.Second; // A gateway waits 10 s before it reports a gap.
     }
 
-    /// <summary>Adapts a plan of the broker scenario. The driver makes the only network faults, so that the jump is quick.</summary>
-    public static RunPlan Adapt(RunPlan plan) => plan with
-    {
-        Scenario = Scenario.Handover,
-        Faults = FaultKinds.Crash | FaultKinds.PowerCut,
-        MeanPause = 2 * plan.MeanPause,
-    };
+    public static Scenario Definition { get; } = new(
+        "Handover",
+        "As Broker, and the epoch ends while one correct core lags and another has skipped messages.",
+        Draw);
 
-    /// <summary>Gets the core that the next epoch replaces; null for none.</summary>
-    public CoreProcess? Replaced { get; }
+    public override bool? IsEpochChangeDue => HasJumped;
 
-    /// <summary>Gets whether the epoch may end.</summary>
-    public bool HasJumped => _jumpedAt is not null;
+    private bool HasJumped => _jumpedAt is not null;
 
     private long Now => _world.Time.Now;
 
-    /// <summary>Returns what arrives in place of a frame; null if it is lost.</summary>
-    public byte[]? Intercept(SimulatedNode from, SimulatedNode to, byte[] frame)
+    public override IReadOnlyList<DomainNode> NextNodes(DomainDescription current) =>
+        _replaced is null ? current.Nodes : _world.Administration.WithNewKeys(current, _replaced.Index);
+
+    public override ReadOnlyMemory<byte>? Intercept(SimulatedNode from, SimulatedNode to, ReadOnlyMemory<byte> frame)
+    {
+        // Not a conditional expression, which would convert null to an empty frame.
+        if (Replace(from, to, frame.ToArray()) is { } arrived) return arrived;
+        return null;
+    }
+
+    /// <summary>The driver makes the only network faults, so that the jump is quick.</summary>
+    private static RunPlan Draw(RunSettings settings, Prng prng)
+    {
+        var plan = BrokerScenario.Draw(settings with { Byzantine = settings.Byzantine ?? 1 }, prng, messages: 30);
+        return plan.WithDriver("handover", (world, choices) => new HandoverScenario(world, choices)) with
+        {
+            Faults = FaultKinds.Crash | FaultKinds.PowerCut,
+            MeanPause = 2 * plan.MeanPause,
+        };
+    }
+
+    private byte[]? Replace(SimulatedNode from, SimulatedNode to, byte[] frame)
     {
         Advance();
         if (!_hasBegun) return frame;
@@ -72,7 +91,7 @@ internal sealed class HandoverDriver
 
     private void Advance()
     {
-        _hasBegun |= _world.Brokers!.Published >= _beginsAt;
+        _hasBegun |= _broker.Published >= _beginsAt;
         if (!_hasBegun || HasJumped || !HasSkippedBatch()) return;
         _jumpedAt = Now;
         if (_world.Trace.IsRead) _world.Trace.Write($"{_jumper.Name} has skipped to {_jumper.Host?.Feed.Head}, and {_deaf.Name} lags");
