@@ -214,7 +214,10 @@ public sealed class ArchiveRepair
         var (first, last) = PreviousRun(view, channels, gap.Last, apart);
         if (last < gap.Last)
         {
-            patch = Begin(new(channels, Math.Max(last, floor) + 1, gap.Last), [], Retention.TimeOf(now));
+            // A gap may have no event to date it. Dated by a wrong clock, it would take all earlier files with it when it expires.
+            var span = new ArchiveSpan(channels, Math.Max(last, floor) + 1, gap.Last);
+            var ordered = view.TimeAfter(span.Last) ?? view.TimeBefore(span.First) ?? Retention.TimeOf(now);
+            patch = Begin(span, [], ordered);
             patch.Adoptions = adoptions;
             return false;
         }
