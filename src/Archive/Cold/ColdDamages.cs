@@ -44,8 +44,12 @@ internal sealed class ColdDamages(string? directory)
         lock (_gate)
         {
             if (Marks.KindOf(entry) is null or DamageKind.Moved) Marks.Set(entry, kind);
-            if (_repairs.Count < MaxRepairs) _repairs.TryAdd(entry, Marks.KindOf(entry) == DamageKind.False ? FalseDamage : new(cause));
+            // Beyond this number the tier's next step saves the marks, so that a mass loss does not write the file for each object.
+            if (_repairs.Count >= MaxRepairs) return;
+            _repairs.TryAdd(entry, Marks.KindOf(entry) == DamageKind.False ? FalseDamage : new(cause));
         }
+
+        TrySaveMarks();
     }
 
     /// <summary>Records that an object contradicts the ledger or the other cores. Its repair never waits for a turn.</summary>
@@ -56,6 +60,8 @@ internal sealed class ColdDamages(string? directory)
             Marks.Set(entry, DamageKind.False);
             _repairs[entry] = FalseDamage;
         }
+
+        TrySaveMarks();
     }
 
     /// <summary>Records that an object is intact, or no longer in the catalog.</summary>
@@ -132,6 +138,19 @@ internal sealed class ColdDamages(string? directory)
         DamageKind.Keyless => "its key is missing",
         _ => "it is altered or lost",
     };
+
+    // The status shows a mark at once, so a crash must not take it back.
+    private void TrySaveMarks()
+    {
+        try
+        {
+            Marks.Save();
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // The tier's next step tries again, and reports the error.
+        }
+    }
 
     private int CountRepairs()
     {

@@ -30,6 +30,7 @@ internal sealed class DamageMarks
     private const byte Format = 1;
 
     private readonly Lock _gate = new();
+    private readonly Lock _saving = new();
     private readonly SortedDictionary<string, SortedList<ulong, DamageKind>> _channels = new(StringComparer.Ordinal);
     private readonly string? _path;
     private long _version, _savedVersion;
@@ -122,9 +123,14 @@ internal sealed class DamageMarks
         }
     }
 
-    /// <summary>Writes the file, if the marks have changed. One caller at a time.</summary>
+    /// <summary>Writes the file, if the marks have changed.</summary>
     /// <exception cref="IOException">The disk cannot be written.</exception>
     public void Save()
+    {
+        lock (_saving) WriteIfChanged();
+    }
+
+    private void WriteIfChanged()
     {
         var version = Version;
         if (_path is null || version == _savedVersion) return;

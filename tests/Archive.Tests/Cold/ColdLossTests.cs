@@ -47,6 +47,16 @@ public sealed class ColdLossTests : IDisposable
     }
 
     [Fact]
+    public void A_loss_that_a_read_finds_outlasts_an_immediate_crash()
+    {
+        _core.Offload();
+        var (entry, _) = Lose(1);
+        Assert.Throws<IOException>(() => _core.Open.View.Read(entry.Last));
+        _core.Archive.Reopen();
+        Assert.Equal(1, _core.Tier.Status.Damaged);
+    }
+
+    [Fact]
     public void The_hourly_comparison_downloads_nothing_and_sees_a_wrong_length()
     {
         var verified = _core.Offload().VerifiedBytes;
@@ -199,6 +209,21 @@ public sealed class ColdLossTests : IDisposable
 
             return count;
         }
+    }
+
+    [Theory]
+    [InlineData(-365)]
+    [InlineData(365)]
+    public void A_gap_without_events_gets_an_agreed_time_whatever_the_clock_says(int wrongDays)
+    {
+        _core.Open.SkipTo(Batches + 11);
+        Assert.Null(_core.Open.Repair.BeginGap(_core.Open.View.Shared, _core.Now)); // It closes the open file, which is then packed.
+        _core.Open.Tidy(_core.Now, long.MaxValue);
+        var patch = _core.Open.Repair.BeginGap(_core.Open.View.Shared, _core.Now.AddDays(wrongDays));
+        Assert.NotNull(patch);
+        patch.Prepend(new(Batches + 1, []));
+        Assert.True(_core.Open.Repair.Store(patch));
+        Assert.Equal(_core.Archive.Ordered, _core.Open.Blocks.Single(block => block.Head.First == Batches + 1).Head.Ordered);
     }
 
     [Fact]
