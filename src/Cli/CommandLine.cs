@@ -33,8 +33,15 @@ internal static class CommandLine
     /// <param name="arguments">The arguments without the program's name.</param>
     /// <param name="output">Standard output for help and version; null for the process's.</param>
     /// <param name="error">Standard error for usage errors; null for the process's.</param>
-    public static async Task<int> RunAsync(string[] arguments, TextWriter? output = null, TextWriter? error = null) =>
-        await InvokeAsync(ParseAlone(arguments) ?? Parse(Create(), arguments), arguments, output, error);
+    public static Task<int> RunAsync(string[] arguments, TextWriter? output = null, TextWriter? error = null) =>
+        RunAsync(arguments, new CommandStreams { Output = output ?? Console.Out, Error = error ?? Console.Error });
+
+    /// <summary>Runs one command line with the given streams, and returns the exit code.</summary>
+    /// <param name="arguments">The arguments without the program's name.</param>
+    /// <param name="streams">Standard input, output and error.</param>
+    /// <param name="root">A result of <see cref="Create"/> to use again; null to create the commands.</param>
+    public static async Task<int> RunAsync(string[] arguments, CommandStreams streams, RootCommand? root = null) =>
+        await InvokeAsync(ParseAlone(arguments) ?? Parse(root ?? Create(), arguments), arguments, streams);
 
     /// <summary>Runs the arguments of a <see cref="CompanionProgram"/> with its own variant of a top-level command.</summary>
     public static Task<int> RunCompanionAsync(Command command, string[] arguments, TextWriter output, TextWriter error)
@@ -43,19 +50,14 @@ internal static class CommandLine
         root.Subcommands.Remove(root.Subcommands.Single(other => other.Name == command.Name));
         root.Add(command);
         string[] line = [command.Name, .. arguments];
-        return InvokeAsync(Parse(root, line), line, output, error);
+        return InvokeAsync(Parse(root, line), line, new() { Output = output, Error = error });
     }
 
-    private static async Task<int> InvokeAsync(ParseResult parsed, string[] arguments, TextWriter? output, TextWriter? error)
+    private static async Task<int> InvokeAsync(ParseResult parsed, string[] arguments, CommandStreams configuration)
     {
         var command = parsed.CommandResult.Command;
-        var configuration = new InvocationConfiguration
-        {
-            EnableDefaultExceptionHandler = false,
-            ProcessTerminationTimeout = null, // The built-in handler aborts at a second signal; StopSignals does not.
-            Output = output ?? Console.Out,
-            Error = error ?? Console.Error,
-        };
+        configuration.EnableDefaultExceptionHandler = false;
+        configuration.ProcessTerminationTimeout = null; // The built-in handler aborts at a second signal; StopSignals does not.
         if (UnknownArguments.Find(parsed, arguments) is { } unknown) return Usage.Reject(command, [unknown], configuration.Error);
         if (parsed.Action is ParseErrorAction) return Usage.Reject(command, Usage.ErrorsOf(parsed), configuration.Error);
         // A command without a token cannot stop itself, so the system ends it on a signal. Nodes handle signals themselves.

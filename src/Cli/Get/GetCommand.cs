@@ -49,7 +49,7 @@ internal static class GetCommand
                 set = only;
             }
 
-            using var input = Console.OpenStandardInput();
+            using var input = CommandStreams.OpenInput(parse);
             LineTest.Run(input, set.Translator, lines.Of(parse), parse.InvocationConfiguration.Output, parse.GetValue(json));
             return ExitCodes.Ok;
         });

@@ -46,7 +46,7 @@ internal static class ExplainCommand
                 if (!explanation.ReadsEvents) return ExitCodes.Usage;
             }
 
-            using var input = Console.OpenStandardInput();
+            using var input = CommandStreams.OpenInput(parse);
             var (draft, isJson) = (new EventDraft(), parse.GetValue(json));
             var number = 0;
             LineInput.Read(input, ParserSet.Standard.Translator, lines.Of(parse), draft, () =>

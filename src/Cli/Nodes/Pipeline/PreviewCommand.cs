@@ -39,7 +39,7 @@ internal static class PreviewCommand
             if (node!.Edge is not EdgeOptions edge || (edge.Pipeline.Count == 0 && edge.Probes.Count == 0))
                 throw Failure.Invalid($"{path}: edge.pipeline: has no steps, and edge.probes is empty");
             if (Report.Errors(GeoIpFile.LoadAll(edge.GeoIpFiles, path), parse) is { } unusable) return unusable;
-            using var input = Console.OpenStandardInput();
+            using var input = CommandStreams.OpenInput(parse);
             var output = new PreviewOutput(parse, parse.GetValue(json), parse.GetValue(totals));
             Preview.Run(input, edge, lines.Of(parse), output);
             return Report.Errors(GeoIpFile.LoadAll(edge.GeoIpFiles, path), parse) ?? ExitCodes.Ok; // Lookups may find corrupt records.
