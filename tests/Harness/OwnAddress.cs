@@ -14,6 +14,11 @@ public static class OwnAddress
     /// <summary>Gets the address with a port that the system chooses.</summary>
     public static IPEndPoint AnyPort => new(Value, 0);
 
+    /// <summary>Returns another address, for a test that uses fixed ports beside other tests. It is one of eight million.</summary>
+    public static IPAddress Another() => OperatingSystem.IsLinux()
+        ? new([127, (byte)Random.Shared.Next(128, 256), (byte)Random.Shared.Next(256), (byte)Random.Shared.Next(1, 255)])
+        : IPAddress.Loopback;
+
     // Process ids on Linux have at most 22 bits.
     private static IPAddress Of(int process) =>
         new([127, (byte)(64 | ((process >> 16) & 63)), (byte)(process >> 8), (byte)process]);

@@ -12,6 +12,9 @@ public static class Wait
         ? TimeSpan.FromSeconds(seconds)
         : TimeSpan.FromMinutes(5);
 
+    /// <summary>The command between two checks of a shell loop that waits for an event.</summary>
+    public const string ShellPause = "sleep 0.2";
+
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(2);
     private static readonly TimeSpan LongestPause = TimeSpan.FromMilliseconds(200);
 

@@ -18,8 +18,8 @@ internal static class PublishedProgram
         SelfCommand.Line = [SelfCommand.Line[0], Assembly];
         ReleaseSigner.RunningDirectory = Path.GetDirectoryName(Assembly)!;
 
-        // A command that computes holds a thread of the pool, which the replicas of a parallel test need.
-        ThreadPool.SetMinThreads(4 * Environment.ProcessorCount, 1);
+        // A command that computes and a sender that waits each hold a thread of the pool, which the nodes of all running tests need.
+        ThreadPool.SetMinThreads(16 * Environment.ProcessorCount, 1);
 
         // .NET parses all CAs of the system at its first handshake, which is a third of the start of a node. Only deep tests download.
         if (Environment.GetEnvironmentVariable("MASSIF_TEST_TIER") is not ("Fast" or "System")) return;

@@ -3,13 +3,11 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using Massif.Events;
-using Massif.Integration.Tests.BadDays;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Agents;
 
 /// <summary>A real agent reads files that are rotated, and sends them to real receivers that crash and come back.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class AgentTests : IAsyncLifetime, IAsyncDisposable
 {
@@ -52,6 +50,7 @@ public sealed class AgentTests : IAsyncLifetime, IAsyncDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Every_line_arrives_although_files_are_rotated_and_the_edge_and_the_agent_are_killed()
     {
         var edge = _domain.StartProcess("edge1");

@@ -1,12 +1,9 @@
 using System.Text.Json;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using Massif.Mis.Edge.Agent;
 
 namespace Massif.Integration.Tests.Agents;
 
 /// <summary>The life of an enrolled agent, through the command line.</summary>
-[Collection(BadDaysCollection.Name)]
 public sealed class EnrollmentTests : IAsyncLifetime
 {
     private LiveDomain It { get; } = FleetDomain.Create();
@@ -35,7 +32,7 @@ public sealed class EnrollmentTests : IAsyncLifetime
         using (var agent = Start("web-1"))
         {
             await It.DeliveredAsync("marker one", 1, It.Cores);
-            await It.SucceedAsync("agent", "retire", "web-1", "--yes");
+            await It.RunAsync("agent", "retire", "web-1", "--yes");
             await Wait.UntilAsync(() => agent.LastWords().Contains("rejected: 500 this agent was retired", StringComparison.Ordinal));
             await JoinAsync(token, "web-1", 1, "was retired");
             await File.AppendAllTextAsync($"{logs}/shop.log", "marker two\n");
@@ -82,12 +79,12 @@ public sealed class EnrollmentTests : IAsyncLifetime
     {
         Configure("web-1", "agents", "name: claimed\ncommands: {}");
         var first = await It.InviteAgentAsync();
-        await It.SucceedAsync("domain", "rotate", "--yes");
+        await It.RunAsync("domain", "rotate", "--yes");
         await JoinAsync(first, "web-1", 0, "Enrolled");
         var (second, settings) = (await It.InviteAgentAsync(), await File.ReadAllTextAsync(It.NodeFile("edge1")));
         await It.StopHereAsync("edge1");
-        await It.SucceedAsync("domain", "rotate", "--yes");
-        await It.SucceedAsync("domain", "replace", "edge1", "--yes");
+        await It.RunAsync("domain", "rotate", "--yes");
+        await It.RunAsync("domain", "replace", "edge1", "--yes");
         await File.WriteAllTextAsync(It.NodeFile("edge1"), settings);
         It.ReadDescription();
         await It.StartHereAsync("edge1");
@@ -95,7 +92,7 @@ public sealed class EnrollmentTests : IAsyncLifetime
         await JoinAsync(second, "web-2", 0, "Enrolled");
         await It.DeliveredAsync("marker", 1, It.Cores);
         var found = "";
-        await Wait.UntilAsync(async () => (found = await It.SucceedAsync("search", "marker", "--json")).Length > 0, () => "the event");
+        await Wait.UntilAsync(async () => (found = await It.RunAsync("search", "marker", "--json")).Length > 0, () => "the event");
         using var one = JsonDocument.Parse(found);
         Assert.Equal("CN=web-1", one.RootElement.GetProperty("log.source.tls.subject").GetString());
         Assert.Equal("web-1", one.RootElement.GetProperty("host.name").GetString());
@@ -110,7 +107,7 @@ public sealed class EnrollmentTests : IAsyncLifetime
         await It.StopHereAsync("edge1");
         var options = Massif.Domain.NodeOptions.Load(It.NodeFile("edge1"), Mis.Edge.EdgeOptions.Read).Options!;
         Assert.Contains("inventory.json", new Massif.Admin.NodeFiles(It.NodeFile("edge1"), options).Kept.Select(Path.GetFileName));
-        await It.SucceedAsync("domain", "rotate", "--yes"); // The cores forget the report.
+        await It.RunAsync("domain", "rotate", "--yes"); // The cores forget the report.
         It.ReadDescription();
         await It.StartHereAsync("edge1");
         await It.InventoryAsync(agents => agents is [{ Name: "old-1", SilentSeconds: > 0 }]);
@@ -128,7 +125,7 @@ public sealed class EnrollmentTests : IAsyncLifetime
 
     private async Task JoinAsync(string token, string home, int expected, string text, params string[] more)
     {
-        var (code, output, error) = await CommandLineTests.Run(
+        var (code, output, error) = await InProcess.RunAsync(
             ["agent", "join", token, "--config", It.At($"{home}/agent.yaml"), "--name", Path.GetFileName(home), .. more]);
         Assert.True(code == expected && (output + error).Contains(text, StringComparison.Ordinal), $"{code}: {output}{error}");
     }

@@ -1,8 +1,6 @@
 using System.Net;
 using Massif.Client;
 using Massif.Contracts;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Agents;
@@ -20,20 +18,13 @@ internal static class FleetDomain
             """);
     });
 
-    public static async Task<string> SucceedAsync(this LiveDomain it, params string[] arguments)
-    {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", it.Home]);
-        Assert.True(code == 0, $"{code}: {output}{error}");
-        return output;
-    }
-
     public static async Task<string> InviteAgentAsync(this LiveDomain it, params string[] options) =>
-        (await it.SucceedAsync(["agent", "invite", "--address", it.Listener("agents").ToString(), .. options])).Split(' ')[4];
+        (await it.RunAsync(["agent", "invite", "--address", it.Listener("agents").ToString(), .. options])).Split(' ')[4];
 
     public static async Task ConfigureAgentsAsync(this LiveDomain it, string text)
     {
         await File.WriteAllTextAsync(it.At("central.yaml"), text);
-        await it.SucceedAsync("fleet", "apply", "group/default", it.At("central.yaml"), "--yes");
+        await it.RunAsync("fleet", "apply", "group/default", it.At("central.yaml"), "--yes");
     }
 
     public static Task InventoryAsync(this LiveDomain it, Func<IReadOnlyList<AgentStatus>, bool> holds) => Wait.UntilAsync(

@@ -1,13 +1,10 @@
 using System.Net;
 using System.Security.Cryptography;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Agents;
 
 /// <summary>Details and collections, from the command line through the cores and an edge to an agent process, and back as events.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class OnDemandTests : IAsyncLifetime
 {
@@ -46,21 +43,21 @@ public sealed class OnDemandTests : IAsyncLifetime
               collections: [{{CollectionOf(It, "agent")}}]
 
             """);
-        await RunAsync("domain", "add", "channel", "staff", "--yes");
+        await It.RunAsync("domain", "add", "channel", "staff", "--yes");
         using var agent = new TestProcess(It.At("agent.log"), ["agent", "-c", It.At("agent.yaml")]);
 
-        await RunAsync("command", "collect", "ports");
+        await It.RunAsync("command", "collect", "ports");
         await It.DeliveredAsync("collected on edge", 1, It.Cores);
-        await RunAsync("command", "collect", "ports", "--agent", "web1");
+        await It.RunAsync("command", "collect", "ports", "--agent", "web1");
         await It.DeliveredAsync("collected on agent", 1, It.Cores);
 
         foreach (var round in Enumerable.Range(1, 2))
         {
-            var id = (await RunAsync("command", "detail", "debug", "--agent", "web1"))[..16];
+            var id = (await It.RunAsync("command", "detail", "debug", "--agent", "web1"))[..16];
             await Wait.UntilAsync(() => File.Exists(position));
             await File.AppendAllTextAsync(log, "marker wanted\n");
             await It.DeliveredAsync("marker wanted", round, It.Cores);
-            await RunAsync("command", "undo", id);
+            await It.RunAsync("command", "undo", id);
             await Wait.UntilAsync(() => !File.Exists(position));
             await File.AppendAllTextAsync(log, "marker between\n");
         }
@@ -72,12 +69,5 @@ public sealed class OnDemandTests : IAsyncLifetime
     {
         var hash = Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(domain.At("collect"))));
         return $"{{name: ports, run: {domain.At("collect")}, sha256: {hash}, arguments: [{node}]}}";
-    }
-
-    private async Task<string> RunAsync(params string[] arguments)
-    {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", It.Home]);
-        Assert.True(code == 0, $"{code}: {output}{error}");
-        return output;
     }
 }

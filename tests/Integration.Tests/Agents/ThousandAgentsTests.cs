@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Massif.Integration.Tests.BadDays;
 using Massif.Mis.Edge.Agent;
 using Massif.Mis.Edge.Central;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -8,7 +7,7 @@ using Xunit.Abstractions;
 namespace Massif.Integration.Tests.Agents;
 
 /// <summary>Prints how long a fleet takes to converge. Its agents have real keys, files and connections, but no inputs or queues.</summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Heavy)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class ThousandAgentsTests(ITestOutputHelper output)
 {
@@ -63,7 +62,7 @@ public sealed class ThousandAgentsTests(ITestOutputHelper output)
             while (!cancel.IsCancellationRequested)
             {
                 await Task.WhenAny(run(cancel));
-                await Task.WhenAny(Task.Delay(1_000, cancel));
+                await Task.WhenAny(RealTime.PassAsync(TimeSpan.FromSeconds(1), because: "an agent reconnects at this pace", cancel));
             }
         }
     }

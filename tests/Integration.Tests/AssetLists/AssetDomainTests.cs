@@ -1,10 +1,7 @@
 using Massif.Client;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.AssetLists;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class AssetDomainTests
 {
@@ -12,8 +9,7 @@ public sealed class AssetDomainTests
     public async Task Applied_assets_replace_the_local_file_and_the_archive_shows_who_reached_what()
     {
         await using var it = new LiveDomain();
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        await it.StartAllHereAsync();
         const string Text = "assets: [{name: Agreed, worth: 5, addresses: [192.0.2.0/24]}]\n";
         var local = Text.Replace("Agreed", "Local", StringComparison.Ordinal);
         await File.WriteAllTextAsync(Path.Combine(it.Home, AssetFile.Name), local);
@@ -35,7 +31,7 @@ public sealed class AssetDomainTests
             Packet("ALLOW", "203.0.113.8", "192.0.2.1", 443),
             "<38>1 - DB-1 sshd 7 - - Accepted publickey for deploy from 10.2.0.1 port 40000 ssh2",
         ]);
-        await Wait.UntilAsync(async () => (await RunAsync("search", "user.name:deploy", "--count")).Trim() == "1", () => "the login");
+        await it.ArchivedAsync("user.name:deploy", 1);
         var query = new TrafficQuery(DateTimeOffset.UtcNow.AddDays(-1)) { MergesPublic = true, Own = asset.Networks };
         var traffic = await TrafficClient.ReadAsync(it.Client.SearchAsync, query, default);
         Assert.Empty(traffic.Warnings);
@@ -51,7 +47,7 @@ public sealed class AssetDomainTests
 
         async Task<string> RunAsync(params string[] arguments)
         {
-            var (code, output, error) = await Task.Run(() => CommandLineTests.Run([.. arguments, "--domain", it.Home]));
+            var (code, output, error) = await it.TryAsync(arguments);
             return code == 0 ? output : error;
         }
     }

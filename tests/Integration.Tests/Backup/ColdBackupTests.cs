@@ -1,11 +1,9 @@
 using System.Text.Json;
 using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Backup;
 
 /// <summary>The backup of a domain whose cold store is a directory, which nothing protects from deletion.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class ColdBackupTests
 {
@@ -16,32 +14,32 @@ public sealed class ColdBackupTests
         var recipient = await rig.CreateRecipientAsync();
         var encrypted = rig.It.At("encrypted");
         var plain = rig.It.At("plain");
-        await rig.StartAsync();
+        await rig.It.StartAllHereAsync();
         var events = await rig.SendAsync("moved", 300);
-        await rig.RunAsync("archive", "offload");
-        Assert.Contains("Last complete backup: none", await rig.RunAsync("status"), StringComparison.Ordinal);
+        await rig.It.RunAsync("archive", "offload");
+        Assert.Contains("Last complete backup: none", await rig.It.RunAsync("status"), StringComparison.Ordinal);
 
-        var copy = JsonElement.Parse(await rig.RunAsync("domain", "backup", rig.Backup, "--json"));
+        var copy = JsonElement.Parse(await rig.It.RunAsync("domain", "backup", rig.Backup, "--json"));
         Assert.InRange(copy.GetProperty("events").GetInt32(), 300, 399);
         Assert.False(copy.TryGetProperty("cold_events", out _));
         Assert.Equal(0, copy.GetProperty("cold_keys").GetInt32());
-        var status = JsonElement.Parse(await rig.RunAsync("status", "--json"));
+        var status = JsonElement.Parse(await rig.It.RunAsync("status", "--json"));
         Assert.InRange(status.GetProperty("last_backup").GetProperty("age_seconds").GetInt32(), 0, 600);
 
         string[] refer = ["domain", "backup", "--cold-events", "refer", "--verify", "--json"];
-        var reference = JsonElement.Parse(await rig.RunAsync([.. refer, encrypted, "--recipient", recipient]));
+        var reference = JsonElement.Parse(await rig.It.RunAsync([.. refer, encrypted, "--recipient", recipient]));
         Assert.InRange(reference.GetProperty("cold_events").GetInt32(), 300, 399);
         Assert.Equal(1, reference.GetProperty("cold_keys").GetInt32());
-        Assert.Contains("keys of the cold tier are left out", (await rig.TryAsync([.. refer, plain])).Error, StringComparison.Ordinal);
+        Assert.Contains("keys of the cold tier are left out", (await rig.It.TryAsync([.. refer, plain])).Error, StringComparison.Ordinal);
         await rig.FailsAsync("were not confirmed in the store", [.. refer, rig.It.At("other"), "--store", $"file://{rig.Identity}"]);
-        var withoutObjects = JsonElement.Parse(await rig.RunAsync([.. refer, rig.It.At("other"), "--store", $"file://{plain}"]));
+        var withoutObjects = JsonElement.Parse(await rig.It.RunAsync([.. refer, rig.It.At("other"), "--store", $"file://{plain}"]));
         Assert.InRange(withoutObjects.GetProperty("events").GetInt32(), 300, 399); // What is not found is copied after all.
         await rig.StopAsync(rig.Nodes);
 
         string[] verify = ["domain", "restore", "--verify"];
-        await rig.RunAsync([.. verify, encrypted, "--identity", rig.Identity]);
+        await rig.It.RunAsync([.. verify, encrypted, "--identity", rig.Identity]);
         await rig.FailsAsync("add --key", [.. verify, plain]);
-        await rig.RunAsync([.. verify, plain, "--key", rig.It.At("cold.key")]);
+        await rig.It.RunAsync([.. verify, plain, "--key", rig.It.At("cold.key")]);
 
         foreach (var file in Directory.GetFiles(rig.It.At("cold"), "*-0", SearchOption.AllDirectories))
         {
@@ -55,8 +53,8 @@ public sealed class ColdBackupTests
         Directory.Delete(rig.It.At("cold"), recursive: true);
         await rig.FailsAsync("is missing or empty", [.. verify, encrypted, "--identity", rig.Identity]);
 
-        await rig.RunAsync([.. verify, rig.Backup]);
-        var exported = await CommandLineTests.Run("archive", "export", rig.Backup, "moved");
+        await rig.It.RunAsync([.. verify, rig.Backup]);
+        var exported = await InProcess.RunAsync("archive", "export", rig.Backup, "moved");
         Assert.Equal(0, exported.Code);
         Assert.Equal(events, exported.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries));
     }

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Massif.Cli;
-using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 using Massif.Vault;
 
@@ -53,9 +52,9 @@ public sealed class EncryptedBackupTests : IDisposable
         Assert.Empty(DomainMaker.Create(_directory["domain"], new() { RulesText = "rules: []\n", Address = "127.0.0.2" }));
         var (recipient, _) = (await KeyAsync("key"), await KeyAsync("other"));
         string[] backup = ["backup", "-c", _directory["domain/nodes/core1/node.yaml"], _directory["ours"], "--encrypt-to"];
-        Assert.Equal(2, (await CommandLineTests.Run([.. backup, recipient[..^1] + (recipient[^1] == 'q' ? 'p' : 'q')])).Code);
-        Assert.Matches("would not be encrypted", (await CommandLineTests.Run([.. backup[..3], _directory["plain.age"]])).Error);
-        Assert.Equal(0, (await CommandLineTests.Run([.. backup, recipient])).Code);
+        Assert.Equal(2, (await InProcess.RunAsync([.. backup, recipient[..^1] + (recipient[^1] == 'q' ? 'p' : 'q')])).Code);
+        Assert.Matches("would not be encrypted", (await InProcess.RunAsync([.. backup[..3], _directory["plain.age"]])).Error);
+        Assert.Equal(0, (await InProcess.RunAsync([.. backup, recipient])).Code);
         await RunAsync($"age -d -i key ours >plain; tar -tzf plain key.pem; age -r {recipient} plain >theirs; head -c -1 ours >short");
 
         Assert.Contains("add --identity", await RestoreAsync("ours", null), StringComparison.Ordinal);
@@ -91,7 +90,7 @@ public sealed class EncryptedBackupTests : IDisposable
     private async Task<string> RestoreAsync(string file, string? identity)
     {
         string[] option = identity is null ? [] : ["--identity", _directory[identity]];
-        return (await CommandLineTests.Run(["restore", _directory[file], _directory["restored"], .. option])).Error;
+        return (await InProcess.RunAsync(["restore", _directory[file], _directory["restored"], .. option])).Error;
     }
 
     private Task<string> KeyAsync(string name) => RunAsync($"age-keygen -o {name}; age-keygen -y {name}");

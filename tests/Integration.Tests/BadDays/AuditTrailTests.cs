@@ -4,13 +4,11 @@ using System.Text;
 using System.Text.Json;
 using Massif.Client;
 using Massif.Contracts;
-using Massif.Integration.Tests.Cli;
 using Massif.WebConsole.SignIn;
 
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>What the users of a team console and of the API do ends up in the ledger of a running domain.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class AuditTrailTests
 {
@@ -20,18 +18,17 @@ public sealed class AuditTrailTests
     public async Task Each_action_of_a_session_is_recorded_once_with_its_user_across_an_epoch_change()
     {
         await using var it = new LiveDomain();
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
-        await ChangeAsync(it, "add", "console", "console1");
-        await RunAsync(it, "user", "set", "bob", "viewer");
-        await RunAsync(it, "user", "set", "carol", "viewer", "--channel", "urgent");
+        await it.StartAllHereAsync();
+        await it.ChangeAsync("domain", "add", "console", "console1");
+        await it.RunAsync("user", "set", "bob", "viewer");
+        await it.RunAsync("user", "set", "carol", "viewer", "--channel", "urgent");
         await Senders.SendAsync(it.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9"));
         await it.AgreeAsync(alarms: 1);
         var alarm = (await it.Client.GetAlarmsAsync(default)).Alarms[0].Id;
 
         var home = Path.Combine(it.Home, "clients", "console1");
         var settings = Path.Combine(home, "console.yaml");
-        await File.WriteAllTextAsync(settings, $"id: console1\nlisten: \"{OwnAddress.Value}:23900\"\n");
+        await File.WriteAllTextAsync(settings, $"id: console1\nlisten: \"{it.Address}:7700\"\n");
         using var console = new TestProcess(it.At("console.log"), ["console", "-c", settings]);
         var files = TeamSettings.Load(settings).Settings!.Directory;
         await Wait.UntilAsync(() => Task.FromResult(TeamLinks.Make(files, "bob").Link is not null), () => console.LastWords());
@@ -47,8 +44,8 @@ public sealed class AuditTrailTests
         await PostAsync(browser, "/sign-out", new { }, HttpStatusCode.OK);
         await JoinAsync(browser, TeamLinks.Make(files, "carol").Link!);
         using (var hidden = await browser.GetAsync($"/ledger/proof/{alarm}")) Assert.Equal(HttpStatusCode.NotFound, hidden.StatusCode);
-        await RunAsync(it, "alarm", "show", alarm);
-        await ChangeAsync(it, "add", "operator", "eve", "--role", "analyst", "--channel", "events");
+        await it.RunAsync("alarm", "show", alarm);
+        await it.ChangeAsync("domain", "add", "operator", "eve", "--role", "analyst", "--channel", "events");
 
         // The end of the epoch has closed each core's window for polls.
         List<(long Index, AuditRecord Record)> entries = [];
@@ -73,12 +70,12 @@ public sealed class AuditTrailTests
         Assert.Distinct(shown.Select(read => read.Claimant));
 
         var export = entries.Single(entry => entry.Record.Action == AuditAction.Export).Index.ToString(null, null);
-        await RunAsync(it, "ledger", "prove", "--entry", export, "--out", it.At("proof"));
+        await it.RunAsync("ledger", "prove", "--entry", export, "--out", it.At("proof"));
         Assert.Contains(Where, await VerifyAsync(it), StringComparison.Ordinal);
-        var ofBob = await RunAsync(it, "ledger", "ls", "--user", "bob", "--since", "1h");
+        var ofBob = await it.RunAsync("ledger", "ls", "--user", "bob", "--since", "1h");
         Assert.Contains($"console/console1: bob export where=\"{Where}\"", ofBob, StringComparison.Ordinal);
         Assert.DoesNotContain("operator/operator", ofBob, StringComparison.Ordinal);
-        var restricted = await CommandLineTests.Run("ledger", "ls", "--kind", "audit", "--domain", Path.Combine(it.Home, "clients", "eve"));
+        var restricted = await InProcess.RunAsync("ledger", "ls", "--kind", "audit", "--domain", Path.Combine(it.Home, "clients", "eve"));
         Assert.All(restricted.Output.TrimEnd().Split('\n'), line => Assert.EndsWith("(body unavailable)", line, StringComparison.Ordinal));
     }
 
@@ -86,14 +83,13 @@ public sealed class AuditTrailTests
     public async Task Reading_an_event_from_the_ledger_is_recorded()
     {
         await using var it = new LiveDomain(options => options with { Replicas = 1, Relays = 0 });
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        await it.StartAllHereAsync();
         var next = Domain.DomainText.Of(it.Description).Replace("{name: events,", "{name: events, ledger: true,", StringComparison.Ordinal);
         await File.WriteAllTextAsync(it.At("next.yaml"), next);
-        await ChangeAsync(it, "apply", it.At("next.yaml"));
+        await it.ChangeAsync("domain", "apply", it.At("next.yaml"));
         await Senders.SendAsync(it.Listener("syslog-tcp"), ["<13>1 - db-1 app - - - secret"]);
         await Wait.UntilAsync(
-            async () => (await RunAsync(it, "ledger", "ls", "--kind", "event")).Contains("edge1/", StringComparison.Ordinal),
+            async () => (await it.RunAsync("ledger", "ls", "--kind", "event")).Contains("edge1/", StringComparison.Ordinal),
             () => "the event");
         await Wait.UntilAsync(
             async () => (await ListAsync(it)).Exists(entry => entry.Record.Details?.GetValueOrDefault("route") == LedgerApi.Bodies.Path),
@@ -111,7 +107,7 @@ public sealed class AuditTrailTests
 
     private static async Task<List<(long Index, AuditRecord Record)>> ListAsync(LiveDomain it) =>
     [
-        .. (await CommandLineTests.Run("ledger", "ls", "--kind", "audit", "--json", "--domain", it.Home)).Output.Split('\n')[..^1]
+        .. (await InProcess.RunAsync("ledger", "ls", "--kind", "audit", "--json", "--domain", it.Home)).Output.Split('\n')[..^1]
             .Select(line => JsonSerializer.Deserialize<JsonElement>(line))
             .Where(entry => entry.GetProperty("body").GetString() is not null)
             .Select(entry => (
@@ -120,22 +116,8 @@ public sealed class AuditTrailTests
 
     private static async Task<string> VerifyAsync(LiveDomain it)
     {
-        var (code, output, error) = await CommandLineTests.Run("verify", it.At("proof"), "--policy", it.At("policy"));
+        var (code, output, error) = await InProcess.RunAsync("verify", it.At("proof"), "--policy", it.At("policy"));
         Assert.True(code == 0, error);
-        return output;
-    }
-
-    private static async Task ChangeAsync(LiveDomain it, params string[] arguments)
-    {
-        await RunAsync(it, ["domain", .. arguments, "--yes"]);
-        it.ReadDescription();
-        await it.InEpochAsync();
-    }
-
-    private static async Task<string> RunAsync(LiveDomain it, params string[] arguments)
-    {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", it.Home]);
-        Assert.True(code == 0, output + error);
         return output;
     }
 }

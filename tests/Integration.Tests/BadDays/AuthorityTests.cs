@@ -1,10 +1,8 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class AuthorityTests
 {
@@ -30,28 +28,28 @@ public sealed class AuthorityTests
         Assert.Contains("to its owner: operator, bob.", steps, StringComparison.Ordinal);
         Assert.Contains("their files are not here: far.", steps, StringComparison.Ordinal);
         Assert.Matches(@"ok +the CA expires in 36\d\d days", await CheckAsync());
-        Assert.Equal(0, (await CommandLineTests.Run("history", "--domain", bob)).Code);
+        Assert.Equal(0, (await InProcess.RunAsync("history", "--domain", bob)).Code);
         var key = await File.ReadAllTextAsync(Path.Combine(domain.Home, "ca.key"));
         File.Copy(domain.At("old.key"), Path.Combine(domain.Home, "ca.key"), overwrite: true);
-        Assert.NotEqual(0, (await CommandLineTests.Run("domain", "replace-ca", "--yes", "--domain", domain.Home)).Code);
+        Assert.NotEqual(0, (await InProcess.RunAsync("domain", "replace-ca", "--yes", "--domain", domain.Home)).Code);
         await File.WriteAllTextAsync(Path.Combine(domain.Home, "ca.key"), key);
         Assert.Contains("to its owner: operator, bob.", await RunAsync("domain", "replace-ca", "--yes"), StringComparison.Ordinal);
         Assert.Equal(key, await File.ReadAllTextAsync(Path.Combine(domain.Home, "ca.key")));
         Assert.Contains("operator, bob, far.", await RunAsync("domain", "replace-ca", "--finish", "--yes"), StringComparison.Ordinal);
-        Assert.NotEqual(0, (await CommandLineTests.Run("history", "--domain", bob)).Code);
+        Assert.NotEqual(0, (await InProcess.RunAsync("history", "--domain", bob)).Code);
 
         File.Copy(Path.Combine(domain.Home, "clients", "bob", "cert.pem"), Path.Combine(bob, "cert.pem"), overwrite: true);
-        Assert.Equal(0, (await CommandLineTests.Run("history", "--domain", bob)).Code);
-        var kept = await CommandLineTests.Run("ledger", "keep", domain.At("copy"), "--once", "--domain", bank);
+        Assert.Equal(0, (await InProcess.RunAsync("history", "--domain", bob)).Code);
+        var kept = await InProcess.RunAsync("ledger", "keep", domain.At("copy"), "--once", "--domain", bank);
         Assert.True(kept.Code == 0, kept.Output + kept.Error);
         await RunAsync("domain", "add", "operator", "eve", "--role", "analyst", "--yes");
-        Assert.Equal(0, (await CommandLineTests.Run("history", "--domain", CopyOf("eve"))).Code);
+        Assert.Equal(0, (await InProcess.RunAsync("history", "--domain", CopyOf("eve"))).Code);
 
-        async Task<string> CheckAsync() => (await CommandLineTests.Run("check", "--timeout", "1", "--domain", domain.Home)).Output;
+        async Task<string> CheckAsync() => (await InProcess.RunAsync("check", "--timeout", "1", "--domain", domain.Home)).Output;
 
         async Task<string> RunAsync(params string[] arguments)
         {
-            var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", domain.Home]);
+            var (code, output, error) = await domain.TryAsync(arguments);
             Assert.True(code == 0, output + error);
             return output + error;
         }

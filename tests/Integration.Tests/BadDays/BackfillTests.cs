@@ -1,15 +1,13 @@
-using Massif.Integration.Tests.Cli;
-
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>The searchable history outlives the cores that received it.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class BackfillTests
 {
     private const int Lines = 3_000;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Events_of_both_levels_survive_the_replacement_of_all_cores_and_the_loss_of_all_archives()
     {
         await using var domain = await StartAsync(replicas: 4);
@@ -17,7 +15,7 @@ public sealed class BackfillTests
         foreach (var core in domain.Cores.ToList())
         {
             await domain.StopHereAsync(core);
-            await RunAsync(domain, "domain", "replace", core, "--yes");
+            await domain.RunAsync("domain", "replace", core, "--yes");
             domain.ReadDescription();
             await domain.StartHereAsync(core);
             await domain.InEpochAsync();
@@ -26,15 +24,15 @@ public sealed class BackfillTests
         await FilledAsync(domain);
         Assert.Equal((0, before, ""), await domain.CommandAsync("search", "history", "--json"));
         var id = System.Text.Json.JsonElement.Parse(before.Split('\n')[^2]).GetProperty("event.id").GetString()!;
-        await RunAsync(domain, "ledger", "prove", id, "--out", domain.At("proof")); // No journal has its batch.
+        await domain.RunAsync("ledger", "prove", id, "--out", domain.At("proof")); // No journal has its batch.
 
         var backup = domain.At("backup");
-        Assert.DoesNotContain("Copied 0 ", await RunAsync(domain, "archive", "backup", backup), StringComparison.Ordinal);
+        Assert.DoesNotContain("Copied 0 ", await domain.RunAsync("archive", "backup", backup), StringComparison.Ordinal);
         var largest = Directory.GetFiles(backup, "*.events").MaxBy(file => new FileInfo(file).Length)!;
         await File.WriteAllBytesAsync(largest, (await File.ReadAllBytesAsync(largest))[..100]);
-        Assert.Equal(1, (await CommandLineTests.Run("archive", "export", backup)).Code);
-        await RunAsync(domain, "archive", "backup", backup);
-        Assert.Equal((0, before, ""), await CommandLineTests.Run("archive", "export", backup, "history"));
+        Assert.Equal(1, (await InProcess.RunAsync("archive", "export", backup)).Code);
+        await domain.RunAsync("archive", "backup", backup);
+        Assert.Equal((0, before, ""), await InProcess.RunAsync("archive", "export", backup, "history"));
         foreach (var core in domain.Cores)
         {
             await domain.StopHereAsync(core);
@@ -61,7 +59,7 @@ public sealed class BackfillTests
     {
         await using var domain = await StartAsync(replicas: 1);
         var before = await SendAtBothLevelsAsync(domain);
-        await RunAsync(domain, "domain", "add", "core", "core2", "core3", "core4", "--address", OwnAddress.Value.ToString(), "--yes");
+        await domain.RunAsync("domain", "add", "core", "core2", "core3", "core4", "--address", domain.Address, "--yes");
         domain.ReadDescription();
         await domain.StartHereAsync(["core2", "core3", "core4"]);
         await FilledAsync(domain);
@@ -76,8 +74,7 @@ public sealed class BackfillTests
     private static async Task<LiveDomain> StartAsync(int replicas)
     {
         var domain = new LiveDomain(options => options with { FeatureLevel = 1, Replicas = replicas, Relays = 0, PathFaults = 0 });
-        await domain.StartHereAsync(domain.Description.Nodes.Select(node => node.Id));
-        await domain.ReadyAsync(domain.Description.Nodes.Select(node => node.Id));
+        await domain.StartAllHereAsync();
         return domain;
     }
 
@@ -85,18 +82,16 @@ public sealed class BackfillTests
     {
         await SendAsync(Lines);
         await Wait.UntilAsync(
-            async () => (await CommandLineTests.Run("domain", "upgrade", "--yes", "--domain", domain.Home)).Code == 0,
+            async () => (await InProcess.RunAsync("domain", "upgrade", "--yes", "--domain", domain.Home)).Code == 0,
             () => "the upgrade fails");
-        domain.ReadDescription();
-        await domain.InEpochAsync();
+        await domain.NextEpochAsync();
         await SendAsync(2 * Lines);
-        return await RunAsync(domain, "search", "history", "--json");
+        return await domain.RunAsync("search", "history", "--json");
 
         async Task SendAsync(int total)
         {
             await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.Numbered("history", Lines));
-            await Wait.UntilAsync(
-                async () => (await domain.CommandAsync("search", "history", "--count")).Output == $"{total}\n", () => "lines are missing");
+            await domain.ArchivedAsync("history", total);
         }
     }
 
@@ -105,11 +100,4 @@ public sealed class BackfillTests
         all => all.Sum("massif_archive_events") >= 2 * Lines && all.Sum("massif_archive_gaps") == 0
             && all.Sum("massif_archive_backfilling") == 0,
         "its archive is not complete")));
-
-    private static async Task<string> RunAsync(LiveDomain domain, params string[] arguments)
-    {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", domain.Home]);
-        Assert.True(code == 0, output + error);
-        return output;
-    }
 }

@@ -1,10 +1,8 @@
 using System.Net;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>Nodes are backed up while they run, are killed and deleted, and come back: every event arrives once.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class BackupTests : IAsyncLifetime
 {
@@ -109,7 +107,7 @@ public sealed class BackupTests : IAsyncLifetime
 
     private async Task BackUpAsync(string id, params string[] more)
     {
-        var (code, _, error) = await CommandLineTests.Run(["backup", "-c", It.NodeFile(id), It.At(id + ".tgz"), .. more]);
+        var (code, _, error) = await InProcess.RunAsync(["backup", "-c", It.NodeFile(id), It.At(id + ".tgz"), .. more]);
         Assert.Equal((0, ""), (code, error));
     }
 
@@ -118,7 +116,7 @@ public sealed class BackupTests : IAsyncLifetime
         It.Process(id).Kill();
         var home = Path.GetDirectoryName(It.NodeFile(id))!;
         Directory.Delete(home, recursive: true);
-        var (code, _, error) = await CommandLineTests.Run("restore", It.At(id + ".tgz"), home);
+        var (code, _, error) = await InProcess.RunAsync("restore", It.At(id + ".tgz"), home);
         Assert.Equal((0, ""), (code, error));
         It.StartProcess(id);
         await Wait.UntilAsync(async () => (await It.AskAsync(id, "healthz")).Status == HttpStatusCode.OK, () => It.LastWords(id));

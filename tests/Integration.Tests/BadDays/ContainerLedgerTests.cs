@@ -1,22 +1,16 @@
 using System.Globalization;
 using System.Text.Json;
 using Massif.Domain;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>From a real Docker engine in Swarm mode to histories, bills and proofs.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class ContainerLedgerTests : IAsyncLifetime
 {
     private LiveDomain It { get; } = new();
 
-    public async Task InitializeAsync()
-    {
-        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id));
-        await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
-    }
+    public Task InitializeAsync() => It.StartAllHereAsync();
 
     public async Task DisposeAsync() => await It.DisposeAsync();
 
@@ -58,7 +52,7 @@ public sealed class ContainerLedgerTests : IAsyncLifetime
         Assert.Equal(
             ["create", "start", "pause", "unpause", "die", "stop"], hand.Select(one => Text(one, "action")).Where(one => one != "kill"));
 
-        var bill = await RunAsync("ledger", "usage", "--json");
+        var bill = await It.RunAsync("ledger", "usage", "--json");
         var rows = JsonSerializer.Deserialize<JsonElement>(bill).GetProperty("rows").EnumerateArray().ToList();
         Assert.Equal([(null, 1), ("web", 3)], rows.Select(row => (Text(row, "name"), row.GetProperty("containers").GetInt32())));
         Assert.All(rows, row => Assert.Equal(row.GetProperty("least_seconds").GetDouble(), row.GetProperty("most_seconds").GetDouble()));
@@ -67,8 +61,8 @@ public sealed class ContainerLedgerTests : IAsyncLifetime
         Assert.Equal(Seconds(times) - Seconds(paused), rows[0].GetProperty("least_seconds").GetDouble(), tolerance: 0.5);
 
         await CheckProofAsync(Text(hand[1], "event_id")!, bill);
-        await RunAsync("ledger", "erase", Text(hand[1], "event_id")!, "--yes");
-        var (code, output, _) = await TryAsync("ledger", "usage");
+        await It.RunAsync("ledger", "erase", Text(hand[1], "event_id")!, "--yes");
+        var (code, output, _) = await It.TryAsync("ledger", "usage");
         Assert.Equal(1, code);
         Assert.Contains("the body was erased", output, StringComparison.Ordinal);
     }
@@ -82,13 +76,11 @@ public sealed class ContainerLedgerTests : IAsyncLifetime
     /// <summary>The pipeline would drop everything except imitations, which it puts into the ledger channel.</summary>
     private async Task ConnectAsync(OwnDocker docker)
     {
-        await RunAsync("domain", "add", "channel", "billing", "--ledger", "--yes");
-        await RunAsync("domain", "add", "operator", "customer", "--role", "analyst", "--channel", "billing", "--yes");
-        await RunAsync("domain", "add", "operator", "provider", "--role", "holder", "--yes");
-        await RunAsync("domain", "add", "operator", "auditor", "--role", "holder", "--yes");
-        await RunAsync("domain", "add", "operator", "tenant", "--role", "holder", "--channel", "billing", "--yes");
-        It.ReadDescription();
-        await It.InEpochAsync();
+        await It.RunAsync("domain", "add", "channel", "billing", "--ledger", "--yes");
+        await It.RunAsync("domain", "add", "operator", "customer", "--role", "analyst", "--channel", "billing", "--yes");
+        await It.RunAsync("domain", "add", "operator", "provider", "--role", "holder", "--yes");
+        await It.RunAsync("domain", "add", "operator", "auditor", "--role", "holder", "--yes");
+        await It.ChangeAsync("domain", "add", "operator", "tenant", "--role", "holder", "--channel", "billing");
         await It.StopHereAsync("edge1");
         await File.AppendAllTextAsync(It.NodeFile("edge1"), $$$"""
               containers: [{name: docker, socket: {{{docker.Socket}}}, ledger: {channel: billing}}]
@@ -97,35 +89,35 @@ public sealed class ContainerLedgerTests : IAsyncLifetime
 
             """);
         await It.StartHereAsync("edge1");
-        await Wait.UntilAsync(async () => (await TryAsync("ledger", "usage")).Code == 0, () => "the input has not connected");
+        await Wait.UntilAsync(async () => (await It.TryAsync("ledger", "usage")).Code == 0, () => "the input has not connected");
     }
 
     private async Task CheckProofAsync(string id, string bill)
     {
-        await RunAsync("ledger", "policy", "--out", It.At("policy"));
-        await RunAsync("ledger", "prove", id, "--out", It.At("proof"));
+        await It.RunAsync("ledger", "policy", "--out", It.At("policy"));
+        await It.RunAsync("ledger", "prove", id, "--out", It.At("proof"));
         string[] verify = ["verify", It.At("proof"), "--policy", It.At("policy"), "--edge-key"];
-        var (code, output, _) = await CommandLineTests.Run([.. verify, KeyOf("edge1")]);
+        var (code, output, _) = await InProcess.RunAsync([.. verify, KeyOf("edge1")]);
         Assert.Equal(0, code);
         Assert.Contains($"signed by    edge1, key {KeyOf("edge1")}", output, StringComparison.Ordinal);
-        Assert.Equal(1, (await CommandLineTests.Run([.. verify, KeyOf("core1")])).Code);
+        Assert.Equal(1, (await InProcess.RunAsync([.. verify, KeyOf("core1")])).Code);
 
         // A sender imitates the event. The rows stay the same, and a customer reproduces the earlier bill.
         var imitation = output.Split('\n')[^2].Replace("hand", "imitation", StringComparison.Ordinal);
         await Senders.SendAsync(It.Listener("syslog-tcp"), [$"<30>Dec  1 10:00:00 edge1 massif: {imitation}"]);
         await Wait.UntilAsync(
-            async () => (await RunAsync("ledger", "ls", "--kind", "event", "--json")).Contains("imitation", StringComparison.Ordinal),
+            async () => (await It.RunAsync("ledger", "ls", "--kind", "event", "--json")).Contains("imitation", StringComparison.Ordinal),
             () => "the imitation is not in the ledger");
-        var (before, after) = (JsonElement.Parse(bill), JsonElement.Parse(await RunAsync("ledger", "usage", "--json")));
+        var (before, after) = (JsonElement.Parse(bill), JsonElement.Parse(await It.RunAsync("ledger", "usage", "--json")));
         Assert.Equal(before.GetProperty("rows").GetRawText(), after.GetProperty("rows").GetRawText());
         string[] same = ["ledger", "usage", "--json", "--size", before.GetProperty("size").GetRawText()];
-        Assert.Equal(bill, (await CommandLineTests.Run([.. same, "--domain", Path.Combine(It.Home, "clients", "customer")])).Output);
+        Assert.Equal(bill, (await InProcess.RunAsync([.. same, "--domain", Path.Combine(It.Home, "clients", "customer")])).Output);
         foreach (var holder in new[] { "provider", "auditor", "tenant" })
         {
             string[] own = ["--domain", Path.Combine(It.Home, "clients", holder)];
-            var kept = await CommandLineTests.Run(["ledger", "keep", It.At(holder), "--once", .. own]);
+            var kept = await InProcess.RunAsync(["ledger", "keep", It.At(holder), "--once", .. own]);
             Assert.True(kept.Code == 0, kept.Error);
-            Assert.Equal(bill, (await CommandLineTests.Run([.. same, "--copy", It.At(holder), .. own])).Output);
+            Assert.Equal(bill, (await InProcess.RunAsync([.. same, "--copy", It.At(holder), .. own])).Output);
         }
 
         string KeyOf(string node) => SignedRecord.TextOf(It.Description.Find(node)!.EndToEndKeys.Signature);
@@ -137,21 +129,11 @@ public sealed class ContainerLedgerTests : IAsyncLifetime
         await Wait.UntilAsync(
             async () =>
             {
-                var lines = (await TryAsync("ledger", "history", name, "--json")).Output.Split('\n')[..^1];
+                var lines = (await It.TryAsync("ledger", "history", name, "--json")).Output.Split('\n')[..^1];
                 records = [.. lines.Select(line => JsonElement.Parse(line))];
                 return records.Count(one => Text(one, "action") == action) >= count;
             },
             () => $"{name} has no {action}: {string.Join(", ", records)}");
         return records;
-    }
-
-    private Task<(int Code, string Output, string Error)> TryAsync(params string[] arguments) =>
-        CommandLineTests.Run([.. arguments, "--domain", It.Home]);
-
-    private async Task<string> RunAsync(params string[] arguments)
-    {
-        var (code, output, error) = await TryAsync(arguments);
-        Assert.True(code == 0, output + error);
-        return output;
     }
 }

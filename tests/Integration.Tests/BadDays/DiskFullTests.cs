@@ -7,7 +7,6 @@ using Massif.Contracts;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>A full disk: senders wait, no accepted event is lost, and work continues when there is room.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class DiskFullTests
 {

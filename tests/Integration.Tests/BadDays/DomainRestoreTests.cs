@@ -3,13 +3,11 @@ using System.Text.Json;
 using Massif.Backup;
 using Massif.Client;
 using Massif.Domain;
-using Massif.Integration.Tests.Cli;
 using Massif.Integration.Tests.Wardens;
 
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>A domain loses every machine, and comes back from its backup.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class DomainRestoreTests
 {
@@ -18,19 +16,19 @@ public sealed class DomainRestoreTests
     {
         await using var rig = new RestoreRig(options => options);
         var (it, recipient) = (rig.It, await rig.CreateRecipientAsync());
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         var early = await rig.SendAsync("plaintext", 2_000);
         var (alarm, record) = await rig.KeepAlarmAsync();
-        await rig.RunAsync("alarm", "close", alarm);
-        await rig.RunAsync("domain", "backup", rig.Backup, "--recipient", recipient);
+        await it.RunAsync("alarm", "close", alarm);
+        await it.RunAsync("domain", "backup", rig.Backup, "--recipient", recipient);
         var first = rig.Manifest.Parts.Where(part => part.Kind != Part.State).Select(part => part.Sha256).ToHashSet();
         var later = await rig.SendAsync("second", 100);
-        var again = JsonElement.Parse(await rig.RunAsync("domain", "backup", rig.Backup, "--json"));
+        var again = JsonElement.Parse(await it.RunAsync("domain", "backup", rig.Backup, "--json"));
         Assert.InRange(again.GetProperty("copied").GetInt32(), 100, 1_999);
         Assert.Subset(rig.Manifest.Parts.Select(part => part.Sha256).ToHashSet(), first);
         Assert.All(
             rig.Manifest.Parts, part => Assert.StartsWith("age-encryption", File.ReadAllText(rig.FileOf(part)), StringComparison.Ordinal));
-        var alarms = await rig.RunAsync("alarm", "show", alarm, "--json");
+        var alarms = await it.RunAsync("alarm", "show", alarm, "--json");
         await rig.BackUpNodesAsync();
         var lost = await rig.SendAsync("lost", 50);
         string[] restore = ["domain", "restore", rig.Backup, "--identity", rig.Identity, "--yes"];
@@ -40,46 +38,47 @@ public sealed class DomainRestoreTests
         await Senders.SendAsync(it.Listener("syslog-tcp"), Senders.Numbered("spooled", 50));
         await rig.FailsAsync("add --identity", "domain", "restore", rig.Backup, "--yes");
         await rig.FailsAsync("Too few cores have the state", "output", "ls");
-        var check = (await rig.TryAsync("check")).Output;
+        var check = (await it.TryAsync("check")).Output;
         Assert.Matches("(?m)^history +PROBLEM .*\n.*massif domain restore DIR", check);
         Assert.DoesNotMatch("(?m)^(outputs|rules|votes) ", check);
         Assert.Contains(
-            $"operator operator (admin): {KeyFingerprint.Of(it.Description.Operators[0])}", await rig.RunAsync(restore),
+            $"operator operator (admin): {KeyFingerprint.Of(it.Description.Operators[0])}", await it.RunAsync(restore),
             StringComparison.Ordinal);
         it.ReadDescription();
         await it.ReadyAsync(rig.Nodes);
 
         Assert.Equal(early, await rig.SearchAsync("plaintext"));
         Assert.Equal(later, await rig.SearchAsync("second"));
-        Assert.Equal(alarms, await rig.RunAsync("alarm", "show", alarm, "--json"));
+        Assert.Equal(alarms, await it.RunAsync("alarm", "show", alarm, "--json"));
         var fresh = await rig.SendAsync("fresh", 50);
         string[] spooled = [];
         await Wait.UntilAsync(async () => (spooled = await rig.SearchAsync("spooled")).Length == 50, () => "spooled lines are missing");
         Assert.Empty(fresh.Concat(spooled).Select(RestoreRig.IdOf).Intersect(lost.Select(RestoreRig.IdOf)));
-        await rig.RunAsync("ledger", "prove", RestoreRig.IdOf(early[0]), "--out", it.At("event.proof"));
-        await rig.RunAsync("evidence", "export", record, "--out", it.At("export"));
+        await it.RunAsync("ledger", "prove", RestoreRig.IdOf(early[0]), "--out", it.At("event.proof"));
+        await it.RunAsync("evidence", "export", record, "--out", it.At("export"));
         await rig.FailsAsync("the domain is alive", restore);
-        await rig.RunAsync("domain", "backup", rig.Backup);
-        var exported = await CommandLineTests.Run("archive", "export", rig.Backup, "plaintext", "--identity", rig.Identity);
+        await it.RunAsync("domain", "backup", rig.Backup);
+        var exported = await InProcess.RunAsync("archive", "export", rig.Backup, "plaintext", "--identity", rig.Identity);
         Assert.Equal(early, exported.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries));
     }
 
     [ToolFact("age-keygen")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_single_core_rejects_bad_backups_and_is_restored_with_new_keys()
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 });
         var recipient = await rig.CreateRecipientAsync();
-        await rig.StartAsync();
+        await rig.It.StartAllHereAsync();
         var events = await rig.SendAsync("earlier", 300);
         var (_, record) = await rig.KeepAlarmAsync();
-        await rig.RunAsync("domain", "backup", rig.Backup, "--recipient", recipient);
-        var plain = await rig.TryAsync("domain", "backup", rig.It.At("plain"));
+        await rig.It.RunAsync("domain", "backup", rig.Backup, "--recipient", recipient);
+        var plain = await rig.It.TryAsync("domain", "backup", rig.It.At("plain"));
         Assert.True(plain.Code == 0 && plain.Error.Contains("kept evidence (1 record)", StringComparison.Ordinal), plain.Error);
         await rig.FailsAsync("is not encrypted", "domain", "backup", rig.It.At("plain"), "--recipient", recipient);
         await rig.StopAsync(rig.Nodes);
 
         string[] restore = ["domain", "restore", rig.Backup, "--identity", rig.Identity, "--yes", "--new-keys"];
-        await rig.RunAsync([.. restore, "--verify"]);
+        await rig.It.RunAsync([.. restore, "--verify"]);
         var manifest = Path.Combine(rig.Backup, "manifest");
         foreach (var file in rig.Manifest.Parts.Select(rig.FileOf).Append(manifest).ToList())
         {
@@ -96,10 +95,10 @@ public sealed class DomainRestoreTests
         await rig.FailsAsync("run this command again", restore);
         rig.It.ReadDescription();
         await rig.It.StartHereAsync(rig.Nodes);
-        await rig.RunAsync(restore);
+        await rig.It.RunAsync(restore);
         Assert.Equal(events, await rig.SearchAsync("earlier"));
         await rig.SendAsync("fresh", 10);
-        await rig.RunAsync("evidence", "export", record, "--out", rig.It.At("export"));
+        await rig.It.RunAsync("evidence", "export", record, "--out", rig.It.At("export"));
 
         async Task RejectsAsync(string file, string reason, Func<byte[], byte[]> damage)
         {
@@ -117,22 +116,20 @@ public sealed class DomainRestoreTests
     public async Task A_backup_forgets_erased_entries_replaces_damaged_parts_and_reports_a_gap()
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 });
-        await rig.StartAsync();
+        await rig.It.StartAllHereAsync();
         await Senders.SendAsync(rig.It.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9").Take(5));
         await rig.SendAsync("earlier", 100);
         await rig.It.AgreeAsync(alarms: 1);
-        await rig.RunAsync("domain", "backup", rig.Backup);
+        await rig.It.RunAsync("domain", "backup", rig.Backup);
         var saved = Bodies();
-        await rig.RunAsync("ledger", "erase", (await rig.It.Client.GetAlarmsAsync(default)).Alarms[0].Id, "--yes");
+        await rig.It.RunAsync("ledger", "erase", (await rig.It.Client.GetAlarmsAsync(default)).Alarms[0].Id, "--yes");
         File.Delete(rig.FileOf(rig.Manifest.PartsOf(Part.Events).First()));
-        await rig.RunAsync("domain", "backup", rig.Backup);
+        await rig.It.RunAsync("domain", "backup", rig.Backup);
         Assert.Contains(saved.Except(Bodies()), body => body.Contains("203.0.113.9", StringComparison.Ordinal));
-        await rig.RunAsync("domain", "restore", rig.Backup, "--verify");
+        await rig.It.RunAsync("domain", "restore", rig.Backup, "--verify");
 
         await rig.SendAsync("unsaved", 100);
-        await rig.RunAsync("domain", "rotate", "--yes"); // A restart then does not replay these events.
-        rig.It.ReadDescription();
-        await rig.It.InEpochAsync();
+        await rig.It.ChangeAsync("domain", "rotate"); // A restart then does not replay these events.
         await rig.It.StopHereAsync("core1");
         Directory.Delete(Path.Combine(rig.It.DataOf("core1"), "archive"), recursive: true);
         foreach (var file in Directory.GetFiles(rig.It.DataOf("core1"), "feed-*")) File.Delete(file);
@@ -155,26 +152,24 @@ public sealed class DomainRestoreTests
         await using var rig = new RestoreRig(
             options => options, it => it.Edit("core1", "\ncore:\n", "\ncore:\n  archive: {channels: [{name: events, days: 90}]}\n"));
         var it = rig.It;
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         await rig.BackUpNodesAsync();
-        await rig.RunAsync("domain", "add", "operator", "bob", "--role", "admin", "--yes");
+        await it.RunAsync("domain", "add", "operator", "bob", "--role", "admin", "--yes");
         await File.WriteAllTextAsync(
-            it.At("new.yaml"), await rig.RunAsync("domain", "show", "--yaml") + "approvals:\n  domain: {admins: 2}\n");
-        await rig.RunAsync("domain", "apply", it.At("new.yaml"), "--yes");
-        it.ReadDescription();
-        await it.InEpochAsync();
+            it.At("new.yaml"), await it.RunAsync("domain", "show", "--yaml") + "approvals:\n  domain: {admins: 2}\n");
+        await it.ChangeAsync("domain", "apply", it.At("new.yaml"));
         var events = await rig.SendAsync("archived", 500);
-        await rig.RunAsync("domain", "backup", rig.Backup);
+        await it.RunAsync("domain", "backup", rig.Backup);
         await rig.SendAsync("lost", 10);
         await rig.LoseAsync([.. it.Cores]);
 
-        var proposed = await rig.TryAsync("domain", "restore", rig.Backup, "--yes");
+        var proposed = await it.TryAsync("domain", "restore", rig.Backup, "--yes");
         Assert.True(proposed.Code == 6, proposed.Output + proposed.Error);
         var proposal = System.Text.RegularExpressions.Regex.Match(proposed.Output + proposed.Error, @"\S+\.proposal").Value;
-        Assert.Equal(6, (await rig.TryAsync("proposal", "submit", proposal)).Code);
-        var signed = await CommandLineTests.Run("proposal", "sign", proposal, "--yes", "--domain", Path.Combine(it.Home, "clients", "bob"));
+        Assert.Equal(6, (await it.TryAsync("proposal", "submit", proposal)).Code);
+        var signed = await InProcess.RunAsync("proposal", "sign", proposal, "--yes", "--domain", Path.Combine(it.Home, "clients", "bob"));
         Assert.True(signed.Code == 0 && signed.Output.Contains("whose state core", StringComparison.Ordinal), signed.Output + signed.Error);
-        await rig.RunAsync("proposal", "submit", proposal);
+        await it.RunAsync("proposal", "submit", proposal);
         File.Delete(proposal);
         it.ReadDescription();
         Assert.Equal(events, await rig.SearchAsync("archived"));
@@ -189,22 +184,20 @@ public sealed class DomainRestoreTests
         await using var rig = new RestoreRig(options => options with { Replicas = 1 });
         await using var wardens = new WardedDomain(rig.It);
         var recipient = await rig.CreateRecipientAsync();
-        await rig.StartAsync();
-        await rig.RunAsync("domain", "add", "warden", "core1", "--yes");
-        rig.It.ReadDescription();
-        await rig.It.InEpochAsync();
+        await rig.It.StartAllHereAsync();
+        await rig.It.ChangeAsync("domain", "add", "warden", "core1");
         await rig.It.StopHereAsync("core1");
         wardens.Start("core1");
         await rig.It.ReadyAsync("core1");
         var (_, record) = await rig.KeepAlarmAsync();
-        await rig.RunAsync("domain", "backup", rig.Backup, "--recipient", recipient);
+        await rig.It.RunAsync("domain", "backup", rig.Backup, "--recipient", recipient);
         await wardens["core1"].TerminateAsync();
         await rig.It.StopHereAsync("edge1");
 
         string[] restore = ["domain", "restore", rig.Backup, "--identity", rig.Identity, "--yes", "--new-keys"];
         await rig.FailsAsync("run this command again", restore);
         wardens.Start("core1");
-        await rig.RunAsync(restore);
-        await rig.RunAsync("evidence", "export", record, "--out", rig.It.At("export"));
+        await rig.It.RunAsync(restore);
+        await rig.It.RunAsync("evidence", "export", record, "--out", rig.It.At("export"));
     }
 }

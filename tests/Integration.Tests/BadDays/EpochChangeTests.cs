@@ -1,10 +1,8 @@
 using System.Security.Cryptography.X509Certificates;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>What the clients of a core notice of an epoch change.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class EpochChangeTests
 {
@@ -12,25 +10,24 @@ public sealed class EpochChangeTests
     public async Task A_tail_outlasts_epoch_changes_unless_its_operator_is_removed()
     {
         await using var it = new LiveDomain();
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        await it.StartAllHereAsync();
         using var kept = new Client(it, "operator");
         using var tail = await kept.FollowAsync();
         await SendAsync(it, "first");
         Assert.True(await FindAsync(tail, "first"));
 
-        await ChangeAsync(it, "add", "operator", "guest", "--role", "analyst");
+        await it.ChangeAsync("domain", "add", "operator", "guest", "--role", "analyst");
         using var guest = new Client(it, "guest");
         using var guestTail = await guest.FollowAsync();
         await guest.GetStatusAsync();
-        await ChangeAsync(it, "rotate");
+        await it.ChangeAsync("domain", "rotate");
         await SendAsync(it, "second");
         Assert.True(await FindAsync(tail, "second"));
         Assert.True(await FindAsync(guestTail, "second"));
         await guest.GetStatusAsync();
         Assert.Equal(2, guest.Handshakes);
 
-        await ChangeAsync(it, "remove", "guest");
+        await it.ChangeAsync("domain", "remove", "guest");
         await SendAsync(it, "third");
         Assert.True(await FindAsync(tail, "third"));
         Assert.False(await FindAsync(guestTail, "third"));
@@ -41,14 +38,6 @@ public sealed class EpochChangeTests
     }
 
     private static Task SendAsync(LiveDomain it, string marker) => Senders.SendAsync(it.Listener("syslog-tcp"), [$"marker-{marker}"]);
-
-    private static async Task ChangeAsync(LiveDomain it, params string[] arguments)
-    {
-        var (code, output, error) = await CommandLineTests.Run(["domain", .. arguments, "--domain", it.Home, "--yes"]);
-        Assert.True(code == 0, output + error);
-        it.ReadDescription();
-        await it.InEpochAsync();
-    }
 
     /// <summary>Reads up to an event; false if the stream ends before it.</summary>
     private static async Task<bool> FindAsync(StreamReader tail, string marker)

@@ -1,12 +1,10 @@
 using Massif.Cep;
 using Massif.Client;
 using Massif.Domain;
-using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.BadDays;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class FeatureLevelTests
 {
@@ -56,7 +54,7 @@ public sealed class FeatureLevelTests
     }
 
     private static Task<(int Code, string Output, string Error)> UpgradeAsync(LiveDomain domain) =>
-        CommandLineTests.Run("domain", "upgrade", "--yes", "--domain", domain.Home);
+        InProcess.RunAsync("domain", "upgrade", "--yes", "--domain", domain.Home);
 
     /// <summary>Leaves what a command leaves that is killed after signing the upgrade.</summary>
     private static void StageUpgrade(LiveDomain domain, int level)

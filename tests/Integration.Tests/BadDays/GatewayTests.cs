@@ -1,9 +1,6 @@
-using Massif.Integration.Tests.Cli;
-
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>A gateway loses its state or gets an old one back, and every line stands in its file once all the same.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class GatewayTests : IAsyncLifetime
 {
@@ -16,8 +13,7 @@ public sealed class GatewayTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id));
-        await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
+        await It.StartAllHereAsync();
         await CommandAsync(0, "output", "add", "archive", "--to", "file", $"path={Archive.Path}");
     }
 
@@ -59,22 +55,12 @@ public sealed class GatewayTests : IAsyncLifetime
         Assert.Contains(
             "gateway1 still writes archive.", await CommandAsync(2, "domain", "remove", Gateway, "--yes"), StringComparison.Ordinal);
         await SendAsync(1);
-        await ListAsync("archive  gateway1  works");
+        await It.PrintsAsync("archive  gateway1  works", "output", "ls");
         await It.StopHereAsync(Gateway);
-        await ListAsync("gateway1 has no link to the cores");
+        await It.PrintsAsync("gateway1 has no link to the cores", "output", "ls");
         Assert.Matches(
             "(?m)^outputs +PROBLEM +archive: nothing is written: gateway1 has no link to the cores\n +-> Start gateway1",
             await CommandAsync(1, "check"));
-    }
-
-    /// <summary>Waits until the list of outputs has a text.</summary>
-    private async Task ListAsync(string text)
-    {
-        var told = "";
-        await Wait.UntilAsync(
-            async () => (told = (await CommandLineTests.Run(["output", "ls", "--domain", It.Home])).Output)
-                .Contains(text, StringComparison.Ordinal),
-            () => told);
     }
 
     private async Task SendAsync(int count)
@@ -87,7 +73,7 @@ public sealed class GatewayTests : IAsyncLifetime
 
     private async Task<string> CommandAsync(int expected, params string[] arguments)
     {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", It.Home]);
+        var (code, output, error) = await It.TryAsync(arguments);
         Assert.True(code == expected, $"{code}: {output}{error}");
         return output + error;
     }

@@ -4,7 +4,7 @@ using Massif.Domain;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>What happens to every domain some day, and must not look like trouble.</summary>
-[Collection(BadDaysCollection.Name)]
+[Trait(Tier.Name, Tier.System)]
 public sealed class HealthyDomainTests
 {
     /// <summary>An edge may be silent for ever. Its batches are then older than the newest snapshot of the replicas.</summary>

@@ -1,10 +1,8 @@
 using System.Text.Json;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>The ledger of a running domain, used through the command line.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class LedgerTests : IAsyncLifetime
 {
@@ -12,11 +10,7 @@ public sealed class LedgerTests : IAsyncLifetime
 
     private LiveDomain It { get; } = new();
 
-    public async Task InitializeAsync()
-    {
-        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id));
-        await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
-    }
+    public Task InitializeAsync() => It.StartAllHereAsync();
 
     public async Task DisposeAsync() => await It.DisposeAsync();
 
@@ -27,12 +21,12 @@ public sealed class LedgerTests : IAsyncLifetime
         var alarm = (await EntriesAsync("alarm", 1))[0];
         var (id, body) = (IdOf(alarm), JsonSerializer.Deserialize<JsonElement>(alarm.GetProperty("body").GetString()!));
         var eventId = body.GetProperty("events")[0].GetString()!;
-        await RunAsync("ledger", "policy", "--out", It.At("policy"));
+        await It.RunAsync("ledger", "policy", "--out", It.At("policy"));
         Assert.Contains("ssh-bruteforce", await ProveAsync(id[..8]), StringComparison.Ordinal);
         Assert.Contains("Failed password for root from 203.0.113.9", await ProveAsync(eventId), StringComparison.Ordinal);
 
         Assert.Contains("stated by the cores", (await VerifyAsync("proof")).Output, StringComparison.Ordinal);
-        await RunAsync("ledger", "prove", eventId, "--form", "batch", "--out", It.At("batch"));
+        await It.RunAsync("ledger", "prove", eventId, "--form", "batch", "--out", It.At("batch"));
         Assert.Contains("hashed into the log", (await VerifyAsync("batch")).Output, StringComparison.Ordinal);
 
         var proof = await File.ReadAllBytesAsync(It.At("proof"));
@@ -46,12 +40,13 @@ public sealed class LedgerTests : IAsyncLifetime
             async () => (await EntriesAsync("alarm", 1))[^1].GetProperty("body").GetString()!
                 .Contains("\"count\":6", StringComparison.Ordinal),
             () => "the last revision is missing");
-        await RunAsync("ledger", "erase", id, "--yes");
+        await It.RunAsync("ledger", "erase", id, "--yes");
         Assert.All(await EntriesAsync("alarm", 1), entry => Assert.Equal("erased", entry.GetProperty("missing").GetString()));
-        Assert.Equal(1, (await TryAsync("ledger", "prove", id)).Code);
+        Assert.Equal(1, (await It.TryAsync("ledger", "prove", id)).Code);
         Assert.Equal(0, (await VerifyAsync("proof")).Code);
         Assert.Contains(eventId, await ProveAsync(eventId), StringComparison.Ordinal);
-        Assert.Contains("cannot be erased", (await TryAsync("ledger", "erase", "--entry", "0", "--yes")).Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "cannot be erased", (await It.TryAsync("ledger", "erase", "--entry", "0", "--yes")).Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -67,18 +62,18 @@ public sealed class LedgerTests : IAsyncLifetime
         await It.StartHereAsync("core1");
         await It.ReadyAsync("core1");
         await It.StopHereAsync("core2");
-        await RunAsync("domain", "replace", "core2", "--yes");
+        await It.RunAsync("domain", "replace", "core2", "--yes");
         It.ReadDescription();
         await It.StartHereAsync("core2");
         await It.InEpochAsync();
-        await Wait.UntilAsync(async () => (await TryAsync("ledger", "status")).Code == 0, () => "a copy is incomplete");
+        await Wait.UntilAsync(async () => (await It.TryAsync("ledger", "status")).Code == 0, () => "a copy is incomplete");
         Assert.Equal(good, await File.ReadAllBytesAsync(tile));
         Assert.Equal(good, await File.ReadAllBytesAsync(tile.Replace("core1", "core2", StringComparison.Ordinal)));
 
         await It.StopHereAsync("core3");
-        await RunAsync("ledger", "policy", "--out", It.At("policy"));
+        await It.RunAsync("ledger", "policy", "--out", It.At("policy"));
         Assert.Contains("payment", await ProveAsync(first), StringComparison.Ordinal);
-        Assert.Equal(1, (await TryAsync("ledger", "status")).Code);
+        Assert.Equal(1, (await It.TryAsync("ledger", "status")).Code);
     }
 
     [Fact]
@@ -88,31 +83,27 @@ public sealed class LedgerTests : IAsyncLifetime
         var ids = (await EntriesAsync("event", Payments)).ConvertAll(IdOf);
         Assert.Equal(ids, (await PageBackwardAsync()).AsEnumerable().Reverse());
         foreach (var channel in new[] { "payments", "events" })
-            await RunAsync("domain", "add", "operator", $"reads-{channel}", "--role", "analyst", "--channel", channel, "--yes");
-        It.ReadDescription();
-        await It.InEpochAsync();
+            await It.ChangeAsync("domain", "add", "operator", $"reads-{channel}", "--role", "analyst", "--channel", channel);
         foreach (var (channel, mayRead) in new[] { ("payments", true), ("events", false) })
         {
             var home = Path.Combine(It.Home, "clients", $"reads-{channel}");
-            Assert.Equal(mayRead ? 0 : 1, (await CommandLineTests.Run(["ledger", "prove", ids[0], "--domain", home])).Code);
-            var (code, listed, _) = await CommandLineTests.Run(["ledger", "ls", "--json", "--domain", home]);
+            Assert.Equal(mayRead ? 0 : 1, (await InProcess.RunAsync(["ledger", "prove", ids[0], "--domain", home])).Code);
+            var (code, listed, _) = await InProcess.RunAsync(["ledger", "ls", "--json", "--domain", home]);
             Assert.Equal((0, mayRead), (code, listed.Contains(ids[0], StringComparison.Ordinal)));
         }
 
-        await RunAsync("ledger", "erase", ids[0], "--yes");
-        Assert.Contains("has been erased", (await TryAsync("ledger", "prove", ids[0])).Error, StringComparison.Ordinal);
-        Assert.Equal((0, ""), await TryAsync("ledger", "prove", ids[1]) is var other ? (other.Code, other.Error) : default);
+        await It.RunAsync("ledger", "erase", ids[0], "--yes");
+        Assert.Contains("has been erased", (await It.TryAsync("ledger", "prove", ids[0])).Error, StringComparison.Ordinal);
+        Assert.Equal((0, ""), await It.TryAsync("ledger", "prove", ids[1]) is var other ? (other.Code, other.Error) : default);
     }
 
     [Fact]
     public async Task Holders_endorse_proofs_and_their_copies_serve_without_any_core()
     {
-        await RunAsync("domain", "add", "operator", "bank", "court", "--role", "holder", "--yes");
-        It.ReadDescription();
-        await It.InEpochAsync();
+        await It.ChangeAsync("domain", "add", "operator", "bank", "court", "--role", "holder");
         string[] KeepOf(string id) => ["ledger", "keep", It.At(id), "--once", "--domain", Path.Combine(It.Home, "clients", id)];
-        Assert.Equal(2, (await TryAsync("ledger", "keep", It.At("bank"), "--once")).Code);
-        var refused = await CommandLineTests.Run("alarm", "ls", "--domain", Path.Combine(It.Home, "clients", "bank"));
+        Assert.Equal(2, (await It.TryAsync("ledger", "keep", It.At("bank"), "--once")).Code);
+        var refused = await InProcess.RunAsync("alarm", "ls", "--domain", Path.Combine(It.Home, "clients", "bank"));
         Assert.Contains("bank is a holder", refused.Error, StringComparison.Ordinal);
         await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.9"));
         var alarm = (await EntriesAsync("alarm", 1))[0];
@@ -120,31 +111,31 @@ public sealed class LedgerTests : IAsyncLifetime
         var eventId = body.GetProperty("events")[0].GetString()!;
 
         // Holders that have never run do not affect the default policy.
-        await RunAsync("ledger", "policy", "--out", It.At("policy"));
+        await It.RunAsync("ledger", "policy", "--out", It.At("policy"));
         await ProveAsync(eventId);
-        await RunAsync("ledger", "policy", "--holders", "--out", It.At("policy"));
+        await It.RunAsync("ledger", "policy", "--holders", "--out", It.At("policy"));
         Assert.Contains("0 of the 2 required cosignatures of Holders", (await VerifyAsync("proof")).Error, StringComparison.Ordinal);
-        Assert.Equal(1, (await TryAsync("ledger", "prove", eventId, "--wait", "1s")).Code);
+        Assert.Equal(1, (await It.TryAsync("ledger", "prove", eventId, "--wait", "1s")).Code);
 
         // The two end at different sizes, and the proof uses one that both have signed.
-        Assert.Equal(0, (await CommandLineTests.Run(KeepOf("bank"))).Code);
+        Assert.Equal(0, (await InProcess.RunAsync(KeepOf("bank"))).Code);
         await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.Numbered("later", 1));
         await It.DeliveredAsync("later", 1, It.Cores);
-        Assert.Equal(0, (await CommandLineTests.Run(KeepOf("court"))).Code);
+        Assert.Equal(0, (await InProcess.RunAsync(KeepOf("court"))).Code);
         Assert.Contains("bank, court", await ProveAsync(eventId), StringComparison.Ordinal);
-        await RunAsync("ledger", "prove", eventId, "--form", "statement", "--out", It.At("stated"));
+        await It.RunAsync("ledger", "prove", eventId, "--form", "statement", "--out", It.At("stated"));
         Assert.Contains("--form batch", (await VerifyAsync("stated")).Error, StringComparison.Ordinal);
-        Assert.Matches(@"\nbank +\d+ +\d+ s ago +0 +0 +0 +all", (await TryAsync("ledger", "status")).Output);
-        var denied = await CommandLineTests.Run(["ledger", "prove", eventId, "--domain", Path.Combine(It.Home, "clients", "bank")]);
+        Assert.Matches(@"\nbank +\d+ +\d+ s ago +0 +0 +0 +all", (await It.TryAsync("ledger", "status")).Output);
+        var denied = await InProcess.RunAsync(["ledger", "prove", eventId, "--domain", Path.Combine(It.Home, "clients", "bank")]);
         Assert.Contains("holder can prove only events that have their own entries", denied.Error, StringComparison.Ordinal);
 
         foreach (var core in It.Cores) await It.StopHereAsync(core);
-        await RunAsync("ledger", "policy", "--copy", It.At("bank"), "--out", It.At("policy"));
+        await It.RunAsync("ledger", "policy", "--copy", It.At("bank"), "--out", It.At("policy"));
         string[] copy = ["--copy", It.At("bank"), "--policy", It.At("policy")];
-        Assert.Contains(id, (await CommandLineTests.Run(["ledger", "ls", .. copy])).Output, StringComparison.Ordinal);
-        Assert.Equal(0, (await CommandLineTests.Run(["ledger", "prove", id[..8], "--out", It.At("proof"), .. copy])).Code);
+        Assert.Contains(id, (await InProcess.RunAsync(["ledger", "ls", .. copy])).Output, StringComparison.Ordinal);
+        Assert.Equal(0, (await InProcess.RunAsync(["ledger", "prove", id[..8], "--out", It.At("proof"), .. copy])).Code);
         Assert.Contains("ssh-bruteforce", (await VerifyAsync("proof")).Output, StringComparison.Ordinal);
-        Assert.Equal(0, (await CommandLineTests.Run(["ledger", "prove", "--entry", "0", "--out", It.At("proof"), .. copy])).Code);
+        Assert.Equal(0, (await InProcess.RunAsync(["ledger", "prove", "--entry", "0", "--out", It.At("proof"), .. copy])).Code);
         Assert.StartsWith("VALID: epoch", (await VerifyAsync("proof")).Output, StringComparison.Ordinal);
     }
 
@@ -167,9 +158,7 @@ public sealed class LedgerTests : IAsyncLifetime
 
     private async Task AddLedgerChannelAsync()
     {
-        await RunAsync("domain", "add", "channel", "payments", "--ledger", "--yes");
-        It.ReadDescription();
-        await It.InEpochAsync();
+        await It.ChangeAsync("domain", "add", "channel", "payments", "--ledger");
         await It.StopHereAsync("edge1");
         await File.AppendAllTextAsync(It.NodeFile("edge1"), "  pipeline: [{channel: payments, if: message contains payment}]\n");
         await It.StartHereAsync("edge1");
@@ -181,28 +170,19 @@ public sealed class LedgerTests : IAsyncLifetime
     {
         string[] lines = [];
         await Wait.UntilAsync(
-            async () => (lines = (await TryAsync("ledger", "ls", "--kind", kind, "--json")).Output.Split('\n')[..^1]).Length >= count,
+            async () => (lines = (await It.TryAsync("ledger", "ls", "--kind", kind, "--json")).Output.Split('\n')[..^1]).Length >= count,
             () => $"the ledger has {lines.Length} entries of the kind {kind}");
         return [.. lines.Select(line => JsonSerializer.Deserialize<JsonElement>(line))];
     }
 
     private async Task<string> ProveAsync(string id)
     {
-        await RunAsync("ledger", "prove", id, "--out", It.At("proof"));
+        await It.RunAsync("ledger", "prove", id, "--out", It.At("proof"));
         var (code, output, error) = await VerifyAsync("proof");
         Assert.True(code == 0, error);
         return output;
     }
 
     private Task<(int Code, string Output, string Error)> VerifyAsync(string file) =>
-        CommandLineTests.Run(["verify", It.At(file), "--policy", It.At("policy")]);
-
-    private Task<(int Code, string Output, string Error)> TryAsync(params string[] arguments) =>
-        CommandLineTests.Run([.. arguments, "--domain", It.Home]);
-
-    private async Task RunAsync(params string[] arguments)
-    {
-        var (code, output, error) = await TryAsync(arguments);
-        Assert.True(code == 0, output + error);
-    }
+        InProcess.RunAsync(["verify", It.At(file), "--policy", It.At("policy")]);
 }

@@ -20,7 +20,6 @@ public sealed class ProcessDomain : IAsyncLifetime
 }
 
 /// <summary>Failures and attacks in a domain of processes.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class LiveTests(ProcessDomain shared) : IClassFixture<ProcessDomain>, IAsyncLifetime
 {

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Massif.Client;
-using Massif.Integration.Tests.Cli;
 using Xunit.Abstractions;
 
 namespace Massif.Integration.Tests.BadDays;
@@ -9,7 +8,7 @@ namespace Massif.Integration.Tests.BadDays;
 /// core1 and edge1 have two members each, and edge1 has a partner, all in network namespaces. Under load they are killed, frozen and cut
 /// off, and core1 is killed, all at random. MASSIF_MEMBER_FAULTS sets the number of faults, MASSIF_FAULT_SEED which ones.
 /// </summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Network)]
 [Trait(Tier.Name, Tier.System)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class MemberFaultTests(ITestOutputHelper output) : IAsyncLifetime, IDisposable
@@ -89,9 +88,10 @@ public sealed class MemberFaultTests(ITestOutputHelper output) : IAsyncLifetime,
         {
             var faults = _past.Count;
             await ChangeAsync(random);
-            await Task.Delay(random.Next(600)); // Faults need no rhythm.
+            await RealTime.PassAsync(TimeSpan.FromMilliseconds(random.Next(600)), because: "faults need no rhythm");
             if (_past.Count == faults || _past.Count % HealthyAfter != 0) continue;
-            if (_past.Count % (2 * HealthyAfter) != 0) await Task.Delay(BeyondRemoval);
+            if (_past.Count % (2 * HealthyAfter) != 0)
+                await RealTime.PassAsync(BeyondRemoval, because: "the faults must outlast a limit of the cluster");
             await HealthyAsync();
         }
 
@@ -150,7 +150,7 @@ public sealed class MemberFaultTests(ITestOutputHelper output) : IAsyncLifetime,
 
     private async Task RunAsync(params string[] arguments)
     {
-        var (code, said, error) = await CommandLineTests.Run(["domain", .. arguments, "--domain", It.Home, "--yes"]);
+        var (code, said, error) = await InProcess.RunAsync(["domain", .. arguments, "--domain", It.Home, "--yes"]);
         Assert.True(code == 0, said + error);
     }
 

@@ -1,12 +1,10 @@
 using System.Text.Json;
 using System.Threading.Channels;
 using Massif.Client;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>Members and keys change while events flow: nothing is lost, nothing comes twice, and senders notice nothing.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class MembershipTests : IAsyncLifetime
 {
@@ -18,8 +16,7 @@ public sealed class MembershipTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id));
-        await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
+        await It.StartAllHereAsync();
         // One connection for the whole test.
         _sender = Senders.SendAsync(It.Listener("syslog-tcp"), _lines.Reader.ReadAllAsync().ToBlockingEnumerable());
     }
@@ -67,7 +64,7 @@ public sealed class MembershipTests : IAsyncLifetime
         }
 
         await Wait.UntilAsync(
-            async () => await CommandLineTests.Run(["domain", "recover", "--domain", It.Home, "--yes"]) is { Code: 0 },
+            async () => await InProcess.RunAsync(["domain", "recover", "--domain", It.Home, "--yes"]) is { Code: 0 },
             () => "the domain cannot be restarted");
         It.ReadDescription();
         foreach (var id in new[] { "core3", "core4" })
@@ -88,7 +85,7 @@ public sealed class MembershipTests : IAsyncLifetime
     {
         using var stop = new CancellationTokenSource();
         var load = LoadAsync(stop.Token);
-        var address = It.Description.Replicas[0].Addresses[0].Host;
+        var address = It.Address;
         await ChangeAsync("add", "core", "core5", "--address", address);
         await It.StartHereAsync("core5");
         await ChangeAsync("add", "edge", "edge2", "--address", address);
@@ -106,8 +103,8 @@ public sealed class MembershipTests : IAsyncLifetime
     [Trait(Tier.Name, Tier.Deep)]
     public async Task An_edge_that_nobody_can_ask_is_removed_only_by_force()
     {
-        await ChangeAsync("add", "edge", "edge2", "--address", It.Description.Replicas[0].Addresses[0].Host); // It never starts.
-        var (code, _, error) = await CommandLineTests.Run(["domain", "remove", "edge2", "--domain", It.Home, "--yes"]);
+        await ChangeAsync("add", "edge", "edge2", "--address", It.Address); // It never starts.
+        var (code, _, error) = await InProcess.RunAsync(["domain", "remove", "edge2", "--domain", It.Home, "--yes"]);
         Assert.Equal(1, code);
         Assert.Contains("edge2 has no link to the cores, so they do not know what is left in its spool", error, StringComparison.Ordinal);
         await ChangeAsync("remove", "edge2", "--force");
@@ -118,12 +115,15 @@ public sealed class MembershipTests : IAsyncLifetime
     private async Task LoadAsync(CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
-            await _lines.Writer.WriteAsync($"<13>Nov 21 11:15:51 web-1 load: epochs {++_sent:D7}", default);
+        {
+            for (var i = 0; i < 50; i++) await _lines.Writer.WriteAsync($"<13>Nov 21 11:15:51 web-1 load: epochs {++_sent:D7}", default);
+            await RealTime.PassAsync(TimeSpan.FromMilliseconds(20), because: "the pace of the load", CancellationToken.None);
+        }
     }
 
     private async Task ChangeAsync(params string[] arguments)
     {
-        var (code, output, error) = await CommandLineTests.Run(["domain", .. arguments, "--domain", It.Home, "--yes"]);
+        var (code, output, error) = await InProcess.RunAsync(["domain", .. arguments, "--domain", It.Home, "--yes"]);
         Assert.True(code == 0, output + error);
         It.ReadDescription();
     }
@@ -140,7 +140,7 @@ public sealed class MembershipTests : IAsyncLifetime
 
     private async Task<IEnumerable<string?>> HistoryAsync()
     {
-        var (code, output, error) = await CommandLineTests.Run(["history", "--json", "--domain", It.Home]);
+        var (code, output, error) = await InProcess.RunAsync(["history", "--json", "--domain", It.Home]);
         Assert.True(code == 0, output + error);
         return output.TrimEnd().Split('\n')
             .Select(line => JsonDocument.Parse(line).RootElement.GetProperty("changes").EnumerateArray().First().GetString());

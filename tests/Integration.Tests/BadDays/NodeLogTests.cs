@@ -4,7 +4,6 @@ using System.Text.RegularExpressions;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>What a node says to the person who started it.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class NodeLogTests
 {

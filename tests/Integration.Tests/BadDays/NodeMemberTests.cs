@@ -1,12 +1,10 @@
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>Members of a core and of an edge, as separate processes, are added, killed, drained and removed under load.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class NodeMemberTests : IAsyncLifetime
 {
@@ -14,11 +12,7 @@ public sealed class NodeMemberTests : IAsyncLifetime
 
     private LiveDomain It { get; } = new(options => options with { Relays = 0 });
 
-    public async Task InitializeAsync()
-    {
-        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id));
-        await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
-    }
+    public Task InitializeAsync() => It.StartAllHereAsync();
 
     public async Task DisposeAsync()
     {
@@ -27,6 +21,7 @@ public sealed class NodeMemberTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Alarms_and_searches_stay_the_same_while_members_come_and_go()
     {
         await using var load = new AttackLoad(It);
@@ -80,7 +75,7 @@ public sealed class NodeMemberTests : IAsyncLifetime
     }
 
     private Task AddAsync(string node, params string[] ids) =>
-        RunAsync(["add", "member", node, .. ids, "--address", OwnAddress.Value.ToString()]);
+        RunAsync(["add", "member", node, .. ids, "--address", It.Address]);
 
     private Task SeenAsync(string id, Func<MemberReport?, bool> holds)
     {
@@ -98,7 +93,7 @@ public sealed class NodeMemberTests : IAsyncLifetime
 
     private async Task RunAsync(params string[] arguments)
     {
-        var (code, output, error) = await CommandLineTests.Run(["domain", .. arguments, "--domain", It.Home, "--yes"]);
+        var (code, output, error) = await InProcess.RunAsync(["domain", .. arguments, "--domain", It.Home, "--yes"]);
         Assert.True(code == 0, output + error);
     }
 }

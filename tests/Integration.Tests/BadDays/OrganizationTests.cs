@@ -1,19 +1,15 @@
 using System.Text.RegularExpressions;
 using Massif.Client;
 using Massif.Domain;
-using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 using Massif.Reb.Protocol;
 
 namespace Massif.Integration.Tests.BadDays;
 
-/// <summary>Two organizations share a domain, whose cores and whose joined edge are processes.</summary>
-[Collection(BadDaysCollection.Name)]
+/// <summary>Two organizations share a domain, whose joined edge is a process.</summary>
 [Trait(Tier.Name, Tier.System)]
 public sealed class OrganizationTests : IAsyncLifetime
 {
-    private static readonly string Host = OwnAddress.Value.ToString();
-
     private LiveDomain It { get; } = new(options => options with { Relays = 0 });
 
     private string Bob => It.At("bob");
@@ -22,7 +18,7 @@ public sealed class OrganizationTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        foreach (var id in It.Cores) It.StartProcess(id);
+        await It.StartHereAsync(It.Cores);
         await It.ReadyAsync(It.Cores);
     }
 
@@ -43,7 +39,7 @@ public sealed class OrganizationTests : IAsyncLifetime
         Assert.False(removal.Approvals.Any);
         await CoresRejectAsync(DecisionKind.Domain, DomainText.Of(removal));
 
-        await ApproveAsync(await JoinAsync(6, It.At("edge2"), "edge", "edge2", "--address", Host, "--organization", "globex"));
+        await ApproveAsync(await JoinAsync(6, It.At("edge2"), "edge", "edge2", "--address", It.Address, "--organization", "globex"));
         var nodeFile = Path.Combine(It.At("edge2"), "node.yaml");
         using var edge = new TestProcess(It.At("edge2.log"), ["edge", "-c", nodeFile]);
         await CarriesAsync(nodeFile, "joined");
@@ -66,14 +62,14 @@ public sealed class OrganizationTests : IAsyncLifetime
         await RunAsync(6, "proposal", "submit", FileIn(output));
         Assert.DoesNotContain("alice", await RunAsync(0, "user", "ls"), StringComparison.Ordinal);
         Assert.Matches("Changes:\n.*alice", await ApproveAsync(output));
-        await PrintsAsync("alice", "user", "ls");
+        await It.PrintsAsync("alice", "user", "ls");
         Assert.Contains("applied earlier", await RunAsync(0, "proposal", "submit", FileIn(output)), StringComparison.Ordinal);
-        await PrintsAsync("# approved: bob ", "ledger", "ls", "--kind", "decision", "--json");
+        await It.PrintsAsync("# approved: bob ", "ledger", "ls", "--kind", "decision", "--json");
     }
 
     private async Task RecoveryNeedsTwoAsync()
     {
-        foreach (var id in new[] { "core3", "core4" }) It.Process(id).Kill();
+        foreach (var id in new[] { "core3", "core4" }) await It.StopHereAsync(id);
         using var client = new RestartClient(It.Options);
         var output = "";
         await Wait.UntilAsync( // Until the two remaining cores are at rest and have noticed that they have no quorum.
@@ -92,7 +88,7 @@ public sealed class OrganizationTests : IAsyncLifetime
         Assert.Contains("needs the signatures of 2 administrators", answer.Error, StringComparison.Ordinal);
 
         Assert.Contains("RECOVERY from the state of core1, core2", await ApproveAsync(output), StringComparison.Ordinal);
-        foreach (var id in new[] { "core3", "core4" }) It.StartProcess(id);
+        await It.StartHereAsync(["core3", "core4"]);
         await It.ReadyAsync(It.Cores);
     }
 
@@ -114,11 +110,12 @@ public sealed class OrganizationTests : IAsyncLifetime
         string[] options = guest[0] == "edge" ? ["http", "syslog", "replay", "decisions"] : [];
         string[] chosen = [.. options.SelectMany(name => new[] { $"--{name}-port", $"{ports.Next()}" })];
         ports.Dispose();
-        using var inviter = new TestProcess(log, ["domain", "invite", .. guest, .. chosen, "--listen", $"{Host}:0", "--domain", It.Home]);
+        using var inviter = new TestProcess(
+            log, ["domain", "invite", .. guest, .. chosen, "--listen", $"{It.Address}:0", "--domain", It.Home]);
         await Wait.UntilAsync(
             () => inviter.HasEnded || (File.Exists(log) && File.ReadAllText(log).Contains("Waiting on", StringComparison.Ordinal)));
         var token = Regex.Match(await File.ReadAllTextAsync(log), @"massif join (\S+)").Groups[1].Value;
-        var joined = await CommandLineTests.Run("join", token, directory);
+        var joined = await InProcess.RunAsync("join", token, directory);
         Assert.True(joined.Code == code, joined.Error + inviter.LastWords());
         await Wait.UntilAsync(() => inviter.HasEnded);
 
@@ -155,9 +152,6 @@ public sealed class OrganizationTests : IAsyncLifetime
         using (key) return SignedText.Sign(Current, kind, "operator", key, DateTimeOffset.UtcNow, text);
     }
 
-    private Task PrintsAsync(string text, params string[] arguments) => Wait.UntilAsync(
-        async () => (await TryAsync(It.Home, arguments)).Output.Contains(text, StringComparison.Ordinal), () => $"never printed: {text}");
-
     private async Task<string> RunAsync(int expected, params string[] arguments)
     {
         var (code, output, error) = await TryAsync(It.Home, arguments);
@@ -166,7 +160,7 @@ public sealed class OrganizationTests : IAsyncLifetime
     }
 
     private static Task<(int Code, string Output, string Error)> TryAsync(string home, params string[] arguments) =>
-        CommandLineTests.Run([.. arguments, "--domain", home]);
+        InProcess.RunAsync([.. arguments, "--domain", home]);
 
     private static string FileIn(string output) => Regex.Match(output, "Proposal: (.*)").Groups[1].Value;
 }

@@ -2,13 +2,11 @@ using System.Security.Cryptography.X509Certificates;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>Operators and consoles of a running domain decide what their roles allow, until they are removed.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class PeopleTests : IAsyncLifetime
 {
@@ -61,21 +59,21 @@ public sealed class PeopleTests : IAsyncLifetime
         var proposed = await RunAsync("command", "deny", "203.0.113.0/28", "--yes");
         Assert.Contains("deny 203.0.113.0/28: proposed", proposed, StringComparison.Ordinal);
         var id = proposed.Split(' ')[0];
-        var (code, _, error) = await CommandLineTests.Run("command", "approve", id, "--domain", It.Home);
+        var (code, _, error) = await InProcess.RunAsync("command", "approve", id, "--domain", It.Home);
         Assert.NotEqual(0, code);
         Assert.Contains("approved by a user other than the proposer", error, StringComparison.Ordinal);
-        (_, var approved, _) = await CommandLineTests.Run("command", "approve", id, "--domain", bob);
+        (_, var approved, _) = await InProcess.RunAsync("command", "approve", id, "--domain", bob);
         Assert.Contains($"{id}  deny 203.0.113.0/28: sent", approved, StringComparison.Ordinal); // No edge runs here.
 
-        (code, _, error) = await CommandLineTests.Run("domain", "remove", "bob", "--yes", "--domain", bob);
-        error = CommandLineTests.WithoutSlowNotes(error);
+        (code, _, error) = await InProcess.RunAsync("domain", "remove", "bob", "--yes", "--domain", bob);
+        error = InProcess.WithoutSlowNotes(error);
         Assert.Equal((2, "You are bob. Another operator with the role admin can remove you.\n"), (code, error));
         await RunAsync("domain", "remove", "bob", "--yes");
         Assert.False(Directory.Exists(bob));
         using var late = new VotingClient(It.ClientOf(certificate) with { Timeout = TimeSpan.FromSeconds(1) });
         Assert.All((await late.GetStatusAsync(default)).Replicas, replica => Assert.Null(replica.Report));
 
-        (code, _, error) = await CommandLineTests.Run("domain", "add", "operator", "bob", "--role", "admin", "--yes", "--domain", It.Home);
+        (code, _, error) = await InProcess.RunAsync("domain", "add", "operator", "bob", "--role", "admin", "--yes", "--domain", It.Home);
         Assert.Equal(2, code);
         Assert.Contains("the certificate of an earlier bob, who was removed, would be valid again", error, StringComparison.Ordinal);
     }
@@ -104,10 +102,9 @@ public sealed class PeopleTests : IAsyncLifetime
 
     private async Task<string> RunAsync(params string[] arguments)
     {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", It.Home]);
+        var (code, output, error) = await It.TryAsync(arguments);
         Assert.True(code == 0, output + error);
-        It.ReadDescription();
-        await It.InEpochAsync();
+        await It.NextEpochAsync();
         return output;
     }
 }

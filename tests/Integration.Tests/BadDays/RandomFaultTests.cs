@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Threading.Channels;
 using Massif.Cep;
 using Massif.Client;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
@@ -10,7 +9,6 @@ namespace Massif.Integration.Tests.BadDays;
 /// Cores and the gateway fail at random while events flow, never more than f cores at once. Every line stands in the gateway's file once,
 /// and each fault's brute force raises one alarm. MASSIF_FAULTS sets the number of faults, MASSIF_FAULT_SEED which ones.
 /// </summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class RandomFaultTests : IAsyncLifetime
@@ -108,17 +106,16 @@ public sealed class RandomFaultTests : IAsyncLifetime
 
     private async Task LoadAsync(CancellationToken stop)
     {
-        using var pace = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
         while (!stop.IsCancellationRequested)
         {
             for (var i = 0; i < 10; i++) await _lines.Writer.WriteAsync($"<13>Nov 21 11:15:51 web-1 load: number {++_sent}", default);
-            await pace.WaitForNextTickAsync(default);
+            await RealTime.PassAsync(TimeSpan.FromMilliseconds(20), because: "the pace of the load", CancellationToken.None);
         }
     }
 
     private async Task CommandAsync(params string[] arguments)
     {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", It.Home]);
+        var (code, output, error) = await It.TryAsync(arguments);
         Assert.True(code == 0, $"{code}: {output}{error}{Past}");
     }
 

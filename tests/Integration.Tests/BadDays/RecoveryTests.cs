@@ -3,7 +3,6 @@ using System.Text.Json;
 using Massif.Client;
 using Massif.Domain;
 using Massif.Hosting;
-using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
@@ -11,7 +10,6 @@ using Massif.Telemetry;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>More than f cores are lost, and an operator restarts the domain with what is left.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class RecoveryTests : IAsyncLifetime
 {
@@ -23,8 +21,7 @@ public sealed class RecoveryTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id));
-        await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
+        await It.StartAllHereAsync();
         await SendAsync("before", Before);
         await It.DeliveredAsync("before", Before, It.Cores);
     }
@@ -62,7 +59,7 @@ public sealed class RecoveryTests : IAsyncLifetime
         Assert.Equal("2", await File.ReadAllTextAsync(restarted)); // Otherwise the next start would remove what came since.
 
         await It.StopHereAsync("core1");
-        var (code, output, error) = await CommandLineTests.Run(["domain", "rotate", "--domain", It.Home, "--yes"]);
+        var (code, output, error) = await InProcess.RunAsync(["domain", "rotate", "--domain", It.Home, "--yes"]);
         Assert.True(code == 0, output + error);
         It.ReadDescription();
         string[] others = ["core2", "core3", "core4"];
@@ -96,7 +93,7 @@ public sealed class RecoveryTests : IAsyncLifetime
         await RecoveredAsync("--state", "core2");
         await GoesOnAsync("core2");
         Assert.NotEqual(origin, await LedgerOriginAsync());
-        Assert.Contains(origin, (await CommandLineTests.Run(["ledger", "ls", "--domain", It.Home])).Output, StringComparison.Ordinal);
+        Assert.Contains(origin, (await InProcess.RunAsync(["ledger", "ls", "--domain", It.Home])).Output, StringComparison.Ordinal);
         Assert.Matches(@"edge1: \d+ batch(es)? left out, because core2.* did not have them", await HistoryAsync());
         var lost = await LostAsync();
         Assert.True(lost > 0);
@@ -106,6 +103,7 @@ public sealed class RecoveryTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Cores_that_do_not_answer_must_be_named_as_lost()
     {
         foreach (var id in new[] { "core3", "core4" }) await It.StopHereAsync(id);
@@ -120,6 +118,7 @@ public sealed class RecoveryTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_other_nodes_follow_a_single_core_only_when_they_get_its_description_by_hand()
     {
         string[] lost = ["core2", "core3", "core4"];
@@ -216,7 +215,7 @@ public sealed class RecoveryTests : IAsyncLifetime
     /// <summary>New events are delivered. The core is one that has all batches from before the restart.</summary>
     private async Task<string> LedgerOriginAsync()
     {
-        var (code, policy, error) = await CommandLineTests.Run(["ledger", "policy", "--domain", It.Home]);
+        var (code, policy, error) = await InProcess.RunAsync(["ledger", "policy", "--domain", It.Home]);
         Assert.True(code == 0, error);
         return policy.Split("\nlog ")[1].Split('+')[0];
     }
@@ -245,11 +244,11 @@ public sealed class RecoveryTests : IAsyncLifetime
         Senders.SendAsync(It.Listener("syslog-tcp"), Senders.Numbered(marker, count)).WaitAsync(Wait.Hang);
 
     private Task<(int Code, string Output, string Error)> RecoverAsync(params string[] options) =>
-        CommandLineTests.Run(["domain", "recover", "--domain", It.Home, "--yes", .. options]);
+        InProcess.RunAsync(["domain", "recover", "--domain", It.Home, "--yes", .. options]);
 
     private async Task<string> HistoryAsync()
     {
-        var (code, output, error) = await CommandLineTests.Run(["history", "--json", "--domain", It.Home]);
+        var (code, output, error) = await InProcess.RunAsync(["history", "--json", "--domain", It.Home]);
         Assert.True(code == 0, output + error);
         return string.Join('\n', JsonDocument.Parse(output.TrimEnd().Split('\n')[^1]).RootElement.GetProperty("changes").EnumerateArray());
     }

@@ -5,7 +5,6 @@ using Massif.Client;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>A replica that restarts with another disk detects this, sends no more ECHO, and catches up.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class ReplicaDiskTests : IAsyncLifetime
 {

@@ -1,11 +1,9 @@
-using Massif.Integration.Tests.Cli;
-
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>People change the rules of a running domain, and lose none that they did not mean.</summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(CommonDomain.Collection)]
 [Trait(Tier.Name, Tier.System)]
-public sealed class RuleChangeTests : IAsyncLifetime
+public sealed class RuleChangeTests(CommonDomain common)
 {
     private const string Own =
         """
@@ -23,15 +21,7 @@ public sealed class RuleChangeTests : IAsyncLifetime
 
         """;
 
-    private LiveDomain It { get; } = new();
-
-    public async Task InitializeAsync()
-    {
-        await It.StartHereAsync(It.Cores);
-        await It.ReadyAsync(It.Cores);
-    }
-
-    public async Task DisposeAsync() => await It.DisposeAsync();
+    private LiveDomain It => common.Domain;
 
     [Fact]
     public async Task Rules_are_added_changed_and_removed_without_losing_others()
@@ -57,7 +47,7 @@ public sealed class RuleChangeTests : IAsyncLifetime
         var shown = (await RunAsync("show", "own-rule")).Output;
         Assert.StartsWith("rules:\n  # Asked for by the auditors.\n  - id: own-rule\n    version: 2\n", shown, StringComparison.Ordinal);
         await File.WriteAllTextAsync(file, shown);
-        Assert.Equal(0, (await CommandLineTests.Run("check-config", file)).Code);
+        Assert.Equal(0, (await InProcess.RunAsync("check-config", file)).Code);
         Assert.Contains("Did you mean own-rule?", (await RunAsync("explain", "own")).Error, StringComparison.Ordinal);
         await DoneAsync("rm", "own-rule", "--yes");
         Assert.Equal(included, await IdsAsync());
@@ -66,6 +56,7 @@ public sealed class RuleChangeTests : IAsyncLifetime
         await File.WriteAllTextAsync(file, all);
         await DoneAsync("apply", file, "--yes");
         Assert.Equal([.. included, "own-rule"], await IdsAsync());
+        await DoneAsync("rm", "own-rule", "--yes"); // It would raise alarms about the logins of other tests.
     }
 
     private async Task<IReadOnlyList<string>> IdsAsync()
@@ -84,5 +75,5 @@ public sealed class RuleChangeTests : IAsyncLifetime
     }
 
     private Task<(int Code, string Output, string Error)> RunAsync(params string[] arguments) =>
-        CommandLineTests.Run(["rules", .. arguments, "--domain", It.Home]);
+        InProcess.RunAsync(["rules", .. arguments, "--domain", It.Home]);
 }

@@ -1,6 +1,5 @@
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
@@ -8,7 +7,6 @@ namespace Massif.Integration.Tests.BadDays;
 /// A node that cannot start reports the reason and the place, and exits with code 2; or with 4 if a later start may succeed without a
 /// change.
 /// </summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class StartTests : IAsyncLifetime
 {
@@ -55,7 +53,7 @@ public sealed class StartTests : IAsyncLifetime
     [InlineData("core1", "  listen: \"127.0.0.1:", "  listen: \"192.0.2.1:", "bus.listen 192.0.2.1:")]
     public async Task An_address_of_another_machine_ends_the_start(string id, string old, string replacement, string named)
     {
-        old = old.Replace("127.0.0.1", OwnAddress.Value.ToString(), StringComparison.Ordinal);
+        old = old.Replace("127.0.0.1", It.Address, StringComparison.Ordinal);
         var text = await File.ReadAllTextAsync(It.NodeFile(id));
         var at = text.IndexOf(old, StringComparison.Ordinal);
         await File.WriteAllTextAsync(It.NodeFile(id), text[..at] + replacement + text[(at + old.Length)..]);
@@ -95,7 +93,7 @@ public sealed class StartTests : IAsyncLifetime
     [InlineData("edge1", "core", "edge1 is an edge: run massif edge -c ")]
     public async Task A_node_started_in_another_role_is_told_which(string id, string role, string named)
     {
-        var (code, _, error) = await CommandLineTests.Run(role, "-c", It.NodeFile(id));
+        var (code, _, error) = await InProcess.RunAsync(role, "-c", It.NodeFile(id));
         Assert.Equal(2, code);
         Assert.Contains(named, error, StringComparison.Ordinal);
     }
@@ -114,11 +112,11 @@ public sealed class StartTests : IAsyncLifetime
     [Fact]
     public async Task Misbehaving_is_refused_where_the_domain_is_no_demonstration()
     {
-        var (code, _, error) = await CommandLineTests.Run("relay", "-c", It.NodeFile("relay1"), "--misbehave", "corrupt");
+        var (code, _, error) = await InProcess.RunAsync("relay", "-c", It.NodeFile("relay1"), "--misbehave", "corrupt");
         Assert.Equal(2, code);
         Assert.Contains("demo: true", error, StringComparison.Ordinal);
 
-        (code, _, error) = await CommandLineTests.Run("relay", "-c", It.NodeFile("relay1"), "--misbehave", "lie");
+        (code, _, error) = await InProcess.RunAsync("relay", "-c", It.NodeFile("relay1"), "--misbehave", "lie");
         Assert.Equal(2, code);
         Assert.Contains("corrupt, delay, replay, drop, misroute", error, StringComparison.Ordinal);
     }
@@ -126,7 +124,7 @@ public sealed class StartTests : IAsyncLifetime
     private async Task<(int Code, string Error)> StartAsync(string id)
     {
         var role = It.Description.Find(id)!.Role.ToString().ToLowerInvariant();
-        var (code, _, error) = await CommandLineTests.Run(role, "-c", It.NodeFile(id));
+        var (code, _, error) = await InProcess.RunAsync(role, "-c", It.NodeFile(id));
         return (code, error);
     }
 }

@@ -3,7 +3,6 @@ using System.Net;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>SIGTERM, and the format of a node's log.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class StopTests
 {

@@ -3,6 +3,7 @@ using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;
 
+[Trait(Tier.Name, Tier.System)]
 public sealed class RuntimeSettingsTests
 {
     [Fact]

@@ -1,5 +1,3 @@
-using static Massif.Integration.Tests.Cli.CommandLineTests;
-
 namespace Massif.Integration.Tests.Cli;
 
 /// <summary>Completion scripts in the real shells, and man pages in the real formatter.</summary>
@@ -68,9 +66,10 @@ public sealed class ShellToolTests : IDisposable
     }
 
     [ToolFact("man", also: "lexgrog")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Man_pages_format_without_warnings()
     {
-        Assert.Equal(0, (await Run("help", "--man", _directory.Path)).Code);
+        Assert.Equal(0, (await InProcess.RunAsync("help", "--man", _directory.Path)).Code);
         const string Script = "for page in *.1; do MANWIDTH=80 man --warnings=w -l $page > /dev/null && lexgrog $page || exit; done";
         var result = await Shell.RunAsync("sh", ["-c", Script], _directory.Path);
         Assert.Equal((0, ""), (result.Code, result.Error));
@@ -87,7 +86,7 @@ public sealed class ShellToolTests : IDisposable
 
     private async Task PrepareAsync(string shell)
     {
-        _directory.Write("_massif", (await Run("completion", shell)).Output);
+        _directory.Write("_massif", (await InProcess.RunAsync("completion", shell)).Output);
         _directory.Write("one.yaml", "");
         Directory.CreateDirectory(_directory["only"]);
     }

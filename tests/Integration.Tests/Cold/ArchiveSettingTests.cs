@@ -7,7 +7,6 @@ using Massif.Integration.Tests.BadDays;
 namespace Massif.Integration.Tests.Cold;
 
 /// <summary>Four cores get their retention and a shared directory from the domain.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class ArchiveSettingTests
 {
@@ -16,22 +15,22 @@ public sealed class ArchiveSettingTests
     {
         await using var rig = new RestoreRig(options => options);
         var it = rig.It;
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         var (store, first, second) = ($"file://{it.At("store")}", WriteKey(it, 'a'), WriteKey(it, 'b'));
         await rig.FailsAsync("did not confirm access", "archive", "set", "--cold", $"file://{first}/x", "--cold-key", first, "--yes");
         await ChangeAsync(rig, "archive", "set", "--days", "400", "--cold", store, "--cold-key", first);
         var early = await rig.SendAsync("early", 100);
-        await rig.RunAsync("archive", "offload");
+        await it.RunAsync("archive", "offload");
         await ChangeAsync(rig, "archive", "set", "--cold-key", second);
 
-        var moved = await rig.RunAsync("archive", "set", "--cold", $"file://{it.At("empty")}", "--dry-run");
+        var moved = await it.RunAsync("archive", "set", "--cold", $"file://{it.At("empty")}", "--dry-run");
         Assert.Matches(@"will lack the store or key of 1\d\d events .*\(cold objects: \d+\)", moved);
         await rig.FailsAsync("pass --yes", "archive", "set", "--no-cold");
 
         foreach (var core in it.Cores.ToList())
         {
             await it.StopHereAsync(core);
-            await rig.RunAsync("domain", "replace", core, "--yes");
+            await it.RunAsync("domain", "replace", core, "--yes");
             it.ReadDescription();
             await it.StartHereAsync(core);
             await it.InEpochAsync();
@@ -39,7 +38,7 @@ public sealed class ArchiveSettingTests
         }
 
         await Wait.UntilAsync(async () => (await rig.SearchAsync("early")).SequenceEqual(early), () => "the history is not searchable");
-        var cores = JsonElement.Parse(await rig.RunAsync("archive", "show", "--json")).GetProperty("cores").EnumerateArray();
+        var cores = JsonElement.Parse(await it.RunAsync("archive", "show", "--json")).GetProperty("cores").EnumerateArray();
         Assert.All(cores, core => Assert.Equal(400, core.GetProperty("keeps").GetProperty("days").GetInt32()));
         Assert.Contains(ColdKeyring.In(it.DataOf("core1")).Path, new NodeFiles(it.NodeFile("core1"), it["core1"]).Paths);
     }
@@ -56,10 +55,10 @@ public sealed class ArchiveSettingTests
                 domain.Edit(core, "\ncore:\n", FormattableString.Invariant($"\ncore:\n  archive: {{days: {days}, {cold}}}\n"));
         });
         var it = rig.It;
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         var early = await rig.SendAsync("early", 100);
-        await rig.RunAsync("archive", "offload");
-        var (code, check, _) = await rig.TryAsync("check");
+        await it.RunAsync("archive", "offload");
+        var (code, check, _) = await it.TryAsync("check");
         Assert.True(code == 1 && check.Contains("the cores keep different days", StringComparison.Ordinal), check);
 
         // Without the description's consent, a core gives its key only to an administrator.
@@ -75,18 +74,18 @@ public sealed class ArchiveSettingTests
         await File.WriteAllTextAsync(it.NodeFile("core4"), original);
         await rig.FailsAsync("30 days instead of 500, and no cold store", "domain", "replace", "core4", "--yes");
 
-        var upgrade = await rig.RunAsync("domain", "upgrade", "--yes", "--force");
+        var upgrade = await it.RunAsync("domain", "upgrade", "--yes", "--force");
         Assert.Contains("the longest retention of any core: 500 days", upgrade, StringComparison.Ordinal);
         it.ReadDescription();
         await it.ReadyAsync("core1", "core2", "core3");
-        await rig.RunAsync("domain", "replace", "core4", "--yes");
+        await it.RunAsync("domain", "replace", "core4", "--yes");
         it.ReadDescription();
         await it.StartHereAsync("core4");
         await it.InEpochAsync();
         await it.MetricAsync("core4", all => all.Sum("massif_cold_adopted_objects_total") > 0, "it has adopted nothing");
         Assert.Equal(early, await rig.SearchAsync("early"));
 
-        var shortened = await rig.RunAsync("archive", "set", "--days", "7", "--dry-run");
+        var shortened = await it.RunAsync("archive", "set", "--days", "7", "--dry-run");
         Assert.Contains("core1, core2: node.yaml still keeps 400 days", shortened, StringComparison.Ordinal);
         Assert.Contains("the archives give up: days from 500 to 7", shortened, StringComparison.Ordinal);
     }
@@ -98,11 +97,11 @@ public sealed class ArchiveSettingTests
         await using var rig = new RestoreRig(
             options => options with { Replicas = 1 }, domain => domain.Edit("core1", "\ncore:\n", $"\ncore:\n{Archive}"));
         var it = rig.It;
-        await rig.StartAsync();
-        var added = await rig.TryAsync("domain", "add", "core", "core2", "core3", "core4", "--address", "127.0.0.1", "--dry-run");
+        await it.StartAllHereAsync();
+        var added = await it.TryAsync("domain", "add", "core", "core2", "core3", "core4", "--address", "127.0.0.1", "--dry-run");
         Assert.Contains("core2, core3, core4 would keep 30 days instead of 400", added.Error, StringComparison.Ordinal);
 
-        await rig.RunAsync("domain", "backup", rig.Backup);
+        await it.RunAsync("domain", "backup", rig.Backup);
         await rig.StopAsync(rig.Nodes);
         it.Edit("core1", Archive, "");
         await rig.FailsAsync("core1 would keep 30 days instead of 400", "domain", "restore", rig.Backup, "--new-keys", "--yes");
@@ -113,24 +112,24 @@ public sealed class ArchiveSettingTests
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 });
         var it = rig.It;
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         await ChangeAsync(rig, "domain", "add", "operator", "bob", "--role", "admin");
         await File.WriteAllTextAsync(it.At("new.yaml"), DomainText.Of(it.Description) + "approvals:\n  domain: {admins: 2}\n");
         await ChangeAsync(rig, "domain", "apply", it.At("new.yaml"));
 
-        var (code, output, error) = await rig.TryAsync(
+        var (code, output, error) = await it.TryAsync(
             "archive", "set", "--cold", $"file://{it.At("mount/store")}", "--cold-key", WriteKey(it, 'a'), "--yes");
         Assert.True(code == 6, output + error);
         Assert.False(Directory.Exists(it.At("mount")));
         var proposal = Directory.GetFiles(Path.Combine(it.Home, "proposals")).Single();
-        var signed = await Cli.CommandLineTests.Run(
+        var signed = await InProcess.RunAsync(
             "proposal", "sign", proposal, "--yes", "--domain", Path.Combine(it.Home, "clients", "bob"));
         Assert.True(signed.Code == 0, signed.Error);
 
         await File.WriteAllTextAsync(it.At("mount"), "");
         await rig.FailsAsync("did not confirm access", "proposal", "submit", proposal);
         File.Delete(it.At("mount"));
-        await rig.RunAsync("proposal", "submit", proposal);
+        await it.RunAsync("proposal", "submit", proposal);
         Assert.True(Directory.Exists(it.At("mount/store")));
     }
 
@@ -143,9 +142,7 @@ public sealed class ArchiveSettingTests
 
     private static async Task ChangeAsync(RestoreRig rig, params string[] arguments)
     {
-        await rig.RunAsync([.. arguments, "--yes"]);
-        rig.It.ReadDescription();
-        await rig.It.InEpochAsync();
+        await rig.It.ChangeAsync(arguments);
         await rig.It.ReadyAsync(rig.Nodes);
     }
 }

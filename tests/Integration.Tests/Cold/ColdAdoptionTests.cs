@@ -2,27 +2,26 @@ using System.Text.Json;
 using Massif.Archive;
 using Massif.Domain;
 using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Cold;
 
 /// <summary>The history comes back from a cold store that no catalog and no backup lists.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class ColdAdoptionTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_restore_adopts_the_newer_objects_of_all_channels_records_what_is_missing_and_can_be_backed_up()
     {
         await using var rig = new RestoreRig(options => options, domain => Configure(domain, "channels: [{name: payments, days: 90}], "));
         var it = rig.It;
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         await AddPaymentsAsync(rig);
         var early = await OffloadAsync(rig, "early");
         var before = await rig.SendAsync("before", 20); // Its object also gets events from after the backup.
-        await rig.RunAsync("ledger", "policy", "--out", it.At("old-policy"));
-        await rig.RunAsync("ledger", "prove", RestoreRig.IdOf(early[0]), "--out", it.At("old.proof"));
-        await rig.RunAsync("domain", "backup", rig.Backup);
+        await it.RunAsync("ledger", "policy", "--out", it.At("old-policy"));
+        await it.RunAsync("ledger", "prove", RestoreRig.IdOf(early[0]), "--out", it.At("old.proof"));
+        await it.RunAsync("domain", "backup", rig.Backup);
         await rig.BackUpNodesAsync();
         var payments = await OffloadAsync(rig, "payment");
         var known = Objects(it);
@@ -37,15 +36,15 @@ public sealed class ColdAdoptionTests
         Directory.Move(it.At("unmounted"), it.At("cold"));
         await rig.FailsAsync("Recorded as missing", "domain", "restore", rig.Backup, "--yes");
         await ExpectAllAsync();
-        Assert.Equal(0, (await CommandLineTests.Run("verify", it.At("old.proof"), "--policy", it.At("old-policy"))).Code);
-        await rig.RunAsync("ledger", "prove", RestoreRig.IdOf(before[0]), "--out", it.At("before.proof"));
+        Assert.Equal(0, (await InProcess.RunAsync("verify", it.At("old.proof"), "--policy", it.At("old-policy"))).Code);
+        await it.RunAsync("ledger", "prove", RestoreRig.IdOf(before[0]), "--out", it.At("before.proof"));
         await rig.FailsAsync("have lost their seals", "ledger", "prove", RestoreRig.IdOf(newest[0]), "--out", it.At("newest.proof"));
-        await rig.RunAsync("ledger", "status");
+        await it.RunAsync("ledger", "status");
 
         var fresh = await rig.SendAsync("fresh", 20);
-        await rig.RunAsync("domain", "backup", it.At("second"));
+        await it.RunAsync("domain", "backup", it.At("second"));
         await rig.LoseAsync(rig.Nodes);
-        await rig.RunAsync("domain", "restore", it.At("second"), "--yes");
+        await it.RunAsync("domain", "restore", it.At("second"), "--yes");
         await ExpectAllAsync();
         Assert.Equal(fresh, await rig.SearchAsync("fresh"));
 
@@ -65,37 +64,35 @@ public sealed class ColdAdoptionTests
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1, FeatureLevel = level }, domain => Configure(domain));
         var it = rig.It;
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         var events = (await OffloadAsync(rig, "first")).Concat(await rig.SendAsync("second", 20)).ToList();
         await it.StopHereAsync("edge1"); // An event about itself after the last offload would be lost with the archive.
-        await rig.RunAsync("archive", "offload");
-        await rig.RunAsync("domain", "rotate", "--yes"); // A restart then does not replay these events.
-        it.ReadDescription();
-        await it.InEpochAsync();
+        await it.RunAsync("archive", "offload");
+        await it.ChangeAsync("domain", "rotate"); // A restart then does not replay these events.
         await it.StopHereAsync("core1");
         Directory.Delete(Path.Combine(it.DataOf("core1"), "archive"), recursive: true);
         foreach (var file in Directory.GetFiles(it.DataOf("core1"), "feed-*")) File.Delete(file);
 
         string[] store = ["--store", it.At("cold"), "--key", it.At("key")];
         string[] described = [.. store, "--description", Path.Combine(it.Home, "domain.yaml")];
-        var listed = await CommandLineTests.Run(["cold", "ls", .. described]);
+        var listed = await InProcess.RunAsync(["cold", "ls", .. described]);
         Assert.Contains(level == FeatureLevels.Level4 ? " vouched" : " unvouched", listed.Output, StringComparison.Ordinal);
-        Assert.Equal(level == FeatureLevels.Level4 ? 0 : 1, (await CommandLineTests.Run(["cold", "verify", .. described])).Code);
-        var exported = (await CommandLineTests.Run(["cold", "export", "first or second", .. store])).Output
+        Assert.Equal(level == FeatureLevels.Level4 ? 0 : 1, (await InProcess.RunAsync(["cold", "verify", .. described])).Code);
+        var exported = (await InProcess.RunAsync(["cold", "export", "first or second", .. store])).Output
             .Split('\n', StringSplitOptions.RemoveEmptyEntries);
         Assert.Equal(events.Select(RestoreRig.IdOf), exported.Select(RestoreRig.IdOf));
         Assert.All(exported, json => Assert.True(JsonElement.Parse(json).GetProperty("massif.unvouched").GetBoolean()));
 
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         await rig.SendAsync("later", 1);
         Assert.Empty(await rig.SearchAsync("first"));
-        Assert.Contains("Adopted 2 objects", await rig.RunAsync(["cold", "adopt", .. store]), StringComparison.Ordinal);
+        Assert.Contains("Adopted 2 objects", await it.RunAsync(["cold", "adopt", .. store]), StringComparison.Ordinal);
         Assert.Equal(events, await rig.SearchAsync("first or second"));
 
         var name = Objects(it)[0];
         await File.WriteAllTextAsync($"{name[..^34]}{new string('0', 32)}-0", "garbage");
         await rig.FailsAsync("massif cold export", ["cold", "adopt", .. store]);
-        Assert.Equal(1, (await CommandLineTests.Run(["cold", "verify", .. store])).Code);
+        Assert.Equal(1, (await InProcess.RunAsync(["cold", "verify", .. store])).Code);
     }
 
     [Fact]
@@ -104,9 +101,9 @@ public sealed class ColdAdoptionTests
         await using var rig = new RestoreRig(
             options => options with { Replicas = 1, FeatureLevel = FeatureLevels.Level3 }, domain => Configure(domain));
         var it = rig.It;
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         var early = await OffloadAsync(rig, "early");
-        await rig.RunAsync("domain", "backup", rig.Backup);
+        await it.RunAsync("domain", "backup", rig.Backup);
         await rig.BackUpNodesAsync();
         await OffloadAsync(rig, "newer");
         await rig.LoseAsync(rig.Nodes);
@@ -119,14 +116,15 @@ public sealed class ColdAdoptionTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_restore_learns_of_later_cores_from_the_store_and_refuses_to_lose_history()
     {
         await using var rig = new RestoreRig(options => options);
         var it = rig.It;
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         Storage.AtomicFile.Write(it.At("key"), new string('a', 64), isPrivate: true);
         await ChangeAsync(rig, "archive", "set", "--cold", $"file://{it.At("cold")}", "--cold-key", it.At("key"));
-        await rig.RunAsync("domain", "backup", rig.Backup);
+        await it.RunAsync("domain", "backup", rig.Backup);
         await rig.BackUpNodesAsync();
         CopyDirectory(it.Home, it.At("old-home"));
 
@@ -135,7 +133,7 @@ public sealed class ColdAdoptionTests
         foreach (var core in (string[])["core1", "core2", "core3"])
         {
             await it.StopHereAsync(core);
-            await rig.RunAsync("domain", "replace", core, "--yes", "--force");
+            await it.RunAsync("domain", "replace", core, "--yes", "--force");
             it.ReadDescription();
             await it.StartHereAsync(core);
             await it.InEpochAsync();
@@ -146,7 +144,7 @@ public sealed class ColdAdoptionTests
         var newer = await OffloadAsync(rig, "newer"); // The backup knows only one of the cores that sign it.
         string[] keys = ["--key", it.At("key"), "--key", it.At("new-key")];
         string[] list = ["cold", "ls", "--store", it.At("cold"), "--description", it.At("old-home/domain.yaml"), "--json"];
-        var newest = (await CommandLineTests.Run([.. list, .. keys])).Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)[^1];
+        var newest = (await InProcess.RunAsync([.. list, .. keys])).Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)[^1];
         Assert.True(JsonElement.Parse(newest).GetProperty("vouched").GetBoolean(), newest);
 
         await rig.StopAsync(rig.Nodes);
@@ -171,14 +169,14 @@ public sealed class ColdAdoptionTests
         Assert.DoesNotContain("leaves out", described, StringComparison.Ordinal);
         Directory.Move(it.At("descriptions"), descriptions);
 
-        await rig.RunAsync([.. restore, "--force"]);
+        await it.RunAsync([.. restore, "--force"]);
         it.ReadDescription();
         await it.ReadyAsync(rig.Nodes);
         Assert.Equal(newer, await rig.SearchAsync("newer"));
 
         async Task<string> DryRunAsync(string[] arguments)
         {
-            var (code, output, error) = await rig.TryAsync([.. arguments, "--dry-run"]);
+            var (code, output, error) = await it.TryAsync([.. arguments, "--dry-run"]);
             Assert.True(code == 0, output + error);
             return output + error;
         }
@@ -186,9 +184,7 @@ public sealed class ColdAdoptionTests
 
     private static async Task ChangeAsync(RestoreRig rig, params string[] arguments)
     {
-        await rig.RunAsync([.. arguments, "--yes"]);
-        rig.It.ReadDescription();
-        await rig.It.InEpochAsync();
+        await rig.It.ChangeAsync(arguments);
         await rig.It.ReadyAsync(rig.Nodes);
     }
 
@@ -207,15 +203,13 @@ public sealed class ColdAdoptionTests
     private static async Task<string[]> OffloadAsync(RestoreRig rig, string marker)
     {
         var events = await rig.SendAsync(marker, 20);
-        await rig.RunAsync("archive", "offload");
+        await rig.It.RunAsync("archive", "offload");
         return events;
     }
 
     private static async Task AddPaymentsAsync(RestoreRig rig)
     {
-        await rig.RunAsync("domain", "add", "channel", "payments", "--yes");
-        rig.It.ReadDescription();
-        await rig.It.InEpochAsync();
+        await rig.It.ChangeAsync("domain", "add", "channel", "payments");
         await rig.It.StopHereAsync("edge1");
         await File.AppendAllTextAsync(rig.It.NodeFile("edge1"), "  pipeline: [{channel: payments, if: message contains payment}]\n");
         await rig.It.StartHereAsync("edge1");

@@ -4,7 +4,6 @@ using Massif.Integration.Tests.BadDays;
 namespace Massif.Integration.Tests.Cold;
 
 /// <summary>Four cores share a directory, from which an object disappears.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class ColdLossTests
 {
@@ -13,17 +12,15 @@ public sealed class ColdLossTests
     {
         await using var rig = new RestoreRig(options => options, Configure);
         var it = rig.It;
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         await rig.SendAsync("early", 10);
-        await rig.RunAsync("archive", "offload");
+        await it.RunAsync("archive", "offload");
         var before = Objects();
         await rig.SendAsync("middle", 20);
-        await rig.RunAsync("archive", "offload");
+        await it.RunAsync("archive", "offload");
         var lost = Objects().Except(before).ToDictionary(path => path, File.ReadAllBytes);
         await rig.SendAsync("late", 30);
-        await rig.RunAsync("domain", "rotate", "--yes"); // The cores then cannot repair the object from their journals.
-        it.ReadDescription();
-        await it.InEpochAsync();
+        await it.ChangeAsync("domain", "rotate"); // The cores then cannot repair the object from their journals.
         await rig.StopAsync(it.Cores);
         foreach (var file in it.Cores.SelectMany(core => Directory.GetFiles(it.DataOf(core), "feed-*")).Concat(lost.Keys))
             File.Delete(file);
@@ -31,24 +28,24 @@ public sealed class ColdLossTests
         await it.ReadyAsync(rig.Nodes);
 
         foreach (var core in it.Cores) await it.MetricAsync(core, all => all.Sum("massif_archive_losses") > 0, "it reports no loss");
-        var status = await rig.TryAsync("status");
+        var status = await it.TryAsync("status");
         Assert.True(status.Code == 1 && status.Output.Contains("HISTORY IS LOST", StringComparison.Ordinal), status.Output);
-        Assert.Matches("(?m)^history +PROBLEM +history is lost", (await rig.TryAsync("check")).Output);
-        await rig.RunAsync("archive", "write-off", "--reason", "deleted by mistake", "--merge", "--dry-run");
-        var listed = await rig.TryAsync("archive", "losses", "--json");
+        Assert.Matches("(?m)^history +PROBLEM +history is lost", (await it.TryAsync("check")).Output);
+        await it.RunAsync("archive", "write-off", "--reason", "deleted by mistake", "--merge", "--dry-run");
+        var listed = await it.TryAsync("archive", "losses", "--json");
         Assert.Equal(1, listed.Code);
         Assert.InRange(JsonElement.Parse(listed.Output).GetProperty("open")[0].GetProperty("events").GetInt32(), 20, 29);
 
-        await rig.RunAsync("archive", "write-off", "--reason", "deleted by mistake", "--yes");
-        await rig.RunAsync("status");
-        Assert.Contains("written off: deleted by mistake", await rig.RunAsync("history"), StringComparison.Ordinal);
-        Assert.Contains("deleted by mistake", await rig.RunAsync("archive", "losses"), StringComparison.Ordinal);
-        var search = await rig.TryAsync("search", "early or middle or late", "--count");
+        await it.RunAsync("archive", "write-off", "--reason", "deleted by mistake", "--yes");
+        await it.RunAsync("status");
+        Assert.Contains("written off: deleted by mistake", await it.RunAsync("history"), StringComparison.Ordinal);
+        Assert.Contains("deleted by mistake", await it.RunAsync("archive", "losses"), StringComparison.Ordinal);
+        var search = await it.TryAsync("search", "early or middle or late", "--count");
         Assert.Equal((0, "40\n"), (search.Code, search.Output));
         Assert.Contains("their loss has been written off", search.Error, StringComparison.Ordinal);
-        await rig.RunAsync("archive", "offload");
-        await rig.RunAsync("archive", "backup", it.At("events"));
-        await rig.RunAsync("domain", "backup", rig.Backup);
+        await it.RunAsync("archive", "offload");
+        await it.RunAsync("archive", "backup", it.At("events"));
+        await it.RunAsync("domain", "backup", rig.Backup);
 
         await it.StopHereAsync("core1");
         Directory.Delete(Path.Combine(it.DataOf("core1"), "archive"), recursive: true);
@@ -58,7 +55,7 @@ public sealed class ColdLossTests
             "a core with a new archive has not adopted the history around the loss");
 
         foreach (var (path, bytes) in lost) await File.WriteAllBytesAsync(path, bytes);
-        Assert.Equal("60\n", await rig.RunAsync("search", "early or middle or late", "--count"));
+        Assert.Equal("60\n", await it.RunAsync("search", "early or middle or late", "--count"));
 
         string[] Objects() => Directory.GetFiles(it.At("store"), "*-0", SearchOption.AllDirectories);
     }

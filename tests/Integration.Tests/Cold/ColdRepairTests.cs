@@ -2,7 +2,6 @@ using Massif.Integration.Tests.BadDays;
 
 namespace Massif.Integration.Tests.Cold;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class ColdRepairTests
 {
@@ -11,13 +10,11 @@ public sealed class ColdRepairTests
     {
         await using var rig = new RestoreRig(options => options with { Replicas = 1 }, Configure);
         var it = rig.It;
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         var events = await rig.SendAsync("early", 20);
-        await rig.RunAsync("archive", "offload");
-        await rig.RunAsync("domain", "backup", rig.Backup);
-        await rig.RunAsync("domain", "rotate", "--yes"); // The core then cannot repair the object from its journal.
-        it.ReadDescription();
-        await it.InEpochAsync();
+        await it.RunAsync("archive", "offload");
+        await it.RunAsync("domain", "backup", rig.Backup);
+        await it.ChangeAsync("domain", "rotate"); // The core then cannot repair the object from its journal.
         await rig.SendAsync("late", 1); // So that the archive has stored the end of the old epoch.
         await it.StopHereAsync("core1");
         var objects = Directory.GetFiles(it.At("store"), "*-0", SearchOption.AllDirectories);
@@ -26,7 +23,7 @@ public sealed class ColdRepairTests
         await it.ReadyAsync(rig.Nodes);
         await it.MetricAsync("core1", all => all.Sum("massif_archive_losses") > 0, "it reports no loss");
 
-        await rig.RunAsync("archive", "backup", it.At("events"), "--from", rig.Backup);
+        await it.RunAsync("archive", "backup", it.At("events"), "--from", rig.Backup);
         await it.StopHereAsync("core1");
         it.Edit("core1", "archive: {", $"archive: {{restore_from: {it.At("events")}, ");
         await it.StartHereAsync("core1");

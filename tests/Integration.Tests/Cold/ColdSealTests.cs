@@ -3,7 +3,6 @@ using Massif.Integration.Tests.BadDays;
 namespace Massif.Integration.Tests.Cold;
 
 /// <summary>Four cores share a directory.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class ColdSealTests
 {
@@ -12,11 +11,9 @@ public sealed class ColdSealTests
     {
         await using var rig = new RestoreRig(options => options, Configure);
         var it = rig.It;
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         string[] prove = ["ledger", "prove", RestoreRig.IdOf((await rig.SendAsync("early", 10))[0]), "--out", it.At("event.proof")];
-        await rig.RunAsync("domain", "add", "channel", "payments", "--ledger", "--yes");
-        it.ReadDescription();
-        await it.InEpochAsync();
+        await it.ChangeAsync("domain", "add", "channel", "payments", "--ledger");
         await it.StopHereAsync("edge1");
         await File.AppendAllTextAsync(it.NodeFile("edge1"), "  pipeline: [{channel: payments, if: message contains payment}]\n");
         await it.StartHereAsync("edge1");
@@ -28,18 +25,33 @@ public sealed class ColdSealTests
             newer.SetLength(64 * 1024 * 1024); // The local share.
         }
 
-        await rig.RunAsync("archive", "offload");
+        await it.RunAsync("archive", "offload");
         await Wait.UntilAsync(() => Task.FromResult(!it.Cores.Any(core => File.Exists(FileOf(core, "seals/000")))), () => "none moved");
 
+        // A core keeps the cold seals that it has read, as its verification of the archive does at a time of its own.
+        await it.RunAsync("ledger", "policy", "--out", it.At("policy"));
+        await it.RunAsync(prove);
         Directory.Move(it.At("store"), it.At("unmounted"));
-        var (code, _, error) = await rig.TryAsync(prove);
-        Assert.True(code != 0 && error.Contains("Cannot read the cold seals", StringComparison.Ordinal), error);
-        Directory.Move(it.At("unmounted"), it.At("store"));
+        await ExpectProofAsync();
 
-        await rig.RunAsync("domain", "backup", rig.Backup);
+        await rig.StopAsync(it.Cores);
+        await it.StartHereAsync(it.Cores);
+        var error = "";
+        await Wait.UntilAsync( // Until the cores have opened their ledgers, the error is another one.
+            async () =>
+            {
+                (var code, _, error) = await it.TryAsync(prove);
+                Assert.NotEqual(0, code);
+                return error.Contains("Cannot read the cold seals", StringComparison.Ordinal);
+            },
+            () => error);
+        Directory.Move(it.At("unmounted"), it.At("store"));
+        await it.ReadyAsync(rig.Nodes);
+
+        await it.RunAsync("domain", "backup", rig.Backup);
         await rig.BackUpNodesAsync();
         await rig.LoseAsync(rig.Nodes);
-        await rig.RunAsync("domain", "restore", rig.Backup, "--yes");
+        await it.RunAsync("domain", "restore", rig.Backup, "--yes");
         it.ReadDescription();
         await it.ReadyAsync(rig.Nodes);
         await rig.StopAsync(it.Cores);
@@ -48,9 +60,15 @@ public sealed class ColdSealTests
         await it.StartHereAsync(it.Cores);
         await Wait.UntilAsync(() => Task.FromResult(it.Cores.All(core => File.Exists(FileOf(core, "cold/000")))), () => "no cold seals");
         await it.ReadyAsync(rig.Nodes);
-        await rig.RunAsync(prove);
-        await rig.RunAsync("ledger", "policy", "--out", it.At("policy"));
-        Assert.Equal(0, (await Cli.CommandLineTests.Run("verify", it.At("event.proof"), "--policy", it.At("policy"))).Code);
+        await it.RunAsync("ledger", "policy", "--out", it.At("policy"));
+        await ExpectProofAsync();
+
+        async Task ExpectProofAsync()
+        {
+            File.Delete(it.At("event.proof"));
+            await it.RunAsync(prove);
+            Assert.Equal(0, (await InProcess.RunAsync("verify", it.At("event.proof"), "--policy", it.At("policy"))).Code);
+        }
 
         string FileOf(string core, string name) => Path.Combine(it.DataOf(core), "ledger", name);
     }

@@ -4,8 +4,7 @@ using Massif.Integration.Tests.BadDays;
 namespace Massif.Integration.Tests.Cold;
 
 /// <summary>Four cores share a locked bucket.</summary>
-[Collection(BadDaysCollection.Name)]
-[Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.Deep)]
 public sealed class ColdTierTests
 {
     [ToolFact(SeaweedFs.Tool)]
@@ -16,18 +15,18 @@ public sealed class ColdTierTests
         await using var proxy = await S3FaultProxy.StartAsync(server.Endpoint);
         await using var rig = new RestoreRig(options => options, domain => Configure(domain, proxy.Endpoint));
         var it = rig.It;
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         var early = await rig.SendAsync("early", 2_000);
 
         proxy.Fault = _ => S3Fault.AlterBytes;
-        var offload = rig.TryAsync("archive", "offload");
+        var offload = it.TryAsync("archive", "offload");
         await it.MetricAsync("core1", all => all.Sum("massif_cold_failing") == 1, "the fault is not reported");
         Assert.NotEmpty(LocalFiles("core1"));
         var later = await rig.SendAsync("later", 100);
         var requests = 0;
         proxy.Fault = _ => Interlocked.Increment(ref requests) % 5 == 0 ? S3Fault.SlowDown : S3Fault.None;
         await offload;
-        await rig.RunAsync("archive", "offload");
+        await it.RunAsync("archive", "offload");
         Assert.Empty(it.Cores.SelectMany(LocalFiles));
 
         proxy.Fault = _ => S3Fault.Down;
@@ -35,9 +34,7 @@ public sealed class ColdTierTests
         proxy.Fault = _ => S3Fault.None;
         Assert.Equal(early, await rig.SearchAsync("early"));
 
-        await rig.RunAsync("domain", "rotate", "--yes"); // A restart then does not replay these events.
-        it.ReadDescription();
-        await it.InEpochAsync();
+        await it.ChangeAsync("domain", "rotate"); // A restart then does not replay these events.
         await it.StopHereAsync("core1");
         Directory.Delete(Path.Combine(it.DataOf("core1"), "archive"), recursive: true);
         foreach (var file in Directory.GetFiles(it.DataOf("core1"), "feed-*")) File.Delete(file);
@@ -46,19 +43,19 @@ public sealed class ColdTierTests
         Assert.Equal(0, (await it.MetricsAsync("core1")).Sum("massif_cold_fetched_bytes_total"));
 
         var local = await rig.SendAsync("unmoved", 10);
-        await rig.RunAsync("domain", "backup", rig.Backup);
-        var backup = JsonElement.Parse(await rig.RunAsync("domain", "backup", rig.Backup, "--json"));
+        await it.RunAsync("domain", "backup", rig.Backup);
+        var backup = JsonElement.Parse(await it.RunAsync("domain", "backup", rig.Backup, "--json"));
         Assert.InRange(backup.GetProperty("events").GetInt32(), 0, 99);
         Assert.InRange(backup.GetProperty("cold_events").GetInt32(), 2_100, 2_199);
         await rig.BackUpNodesAsync();
         await rig.LoseAsync(rig.Nodes);
-        Assert.Contains("events in the cold tier", await rig.RunAsync("domain", "restore", rig.Backup, "--yes"), StringComparison.Ordinal);
+        Assert.Contains("events in the cold tier", await it.RunAsync("domain", "restore", rig.Backup, "--yes"), StringComparison.Ordinal);
         it.ReadDescription();
         await it.ReadyAsync(rig.Nodes);
         Assert.Equal(early.Concat(later).Concat(local), await rig.SearchAsync("early or later or unmoved"));
-        await rig.RunAsync("ledger", "prove", RestoreRig.IdOf(early[0]), "--out", it.At("event.proof"));
-        await rig.RunAsync("ledger", "policy", "--out", it.At("policy"));
-        Assert.Equal(0, (await Cli.CommandLineTests.Run("verify", it.At("event.proof"), "--policy", it.At("policy"))).Code);
+        await it.RunAsync("ledger", "prove", RestoreRig.IdOf(early[0]), "--out", it.At("event.proof"));
+        await it.RunAsync("ledger", "policy", "--out", it.At("policy"));
+        Assert.Equal(0, (await InProcess.RunAsync("verify", it.At("event.proof"), "--policy", it.At("policy"))).Code);
 
         string[] LocalFiles(string core) => Directory.GetFiles(Path.Combine(it.DataOf(core), "archive"), "*.events");
     }

@@ -14,7 +14,7 @@ namespace Massif.Integration.Tests.Demo;
 
 /// <summary>The demonstration as used by people and scripts: real processes, real sockets, real disks, kill -9.</summary>
 [Trait(Tier.Name, Tier.System)]
-[Collection(BadDays.BadDaysCollection.Name)]
+[Collection(Collections.Heavy)]
 public sealed partial class DemoCommandTests : IDisposable
 {
     private const int Nodes = 8;
@@ -44,13 +44,13 @@ public sealed partial class DemoCommandTests : IDisposable
         Assert.All(faults, fault => Assert.Equal(JsonValueKind.String, fault.GetProperty("detected").ValueKind));
         Assert.Equal(["kill", "misbehave", "restart"], faults.Select(fault => fault.GetProperty("kind").GetString()));
         Assert.Equal(faults[0].GetProperty("node").GetString(), faults[2].GetProperty("node").GetString());
-        Assert.Equal(ExpectedAlarms(samples), AlarmsOf(json));
+        Assert.Equal(ExpectedAlarms(samples), AlarmsOf(json, killed: faults[0].GetProperty("node").GetString()!));
         Assert.Matches(@"(?s)FAULT relay\d begins.*mode of the edge: paranoid.*mode of the edge: calm", result.Error);
         Assert.Equal(
             ["192.0.2.66", "198.51.100.66", "198.51.100.67", "198.51.100.68", "198.51.100.69"], // The attackers, and nobody else.
             json.GetProperty("blocked").EnumerateArray().Select(block => block.GetProperty("address").GetString()).Order());
         var proof = json.GetProperty("proof");
-        var verified = await Cli.CommandLineTests.Run(
+        var verified = await InProcess.RunAsync(
             "verify", $"{proof.GetProperty("file")}", "--policy", $"{proof.GetProperty("policy")}");
         Assert.StartsWith($"VALID: alarm {proof.GetProperty("id")}", verified.Output, StringComparison.Ordinal);
         Assert.Equal([Out], Directory.GetDirectories(_temporary.Path)); // All others are removed after success.
@@ -249,12 +249,14 @@ public sealed partial class DemoCommandTests : IDisposable
             .Select(alarm => $"{alarm[1]} {alarm[2]}")
             .Order();
 
-    private static IEnumerable<string> AlarmsOf(JsonElement json) =>
-        json.GetProperty("alarms").EnumerateArray()
-            .Where(alarm => alarm.GetProperty("rule").GetString() != Cep.BuiltInRule.NodeDown.Id) // On a busy machine, a restart is slow.
-            .Select(alarm =>
-                $"{alarm.GetProperty("key").GetProperty("source.ip").GetString()} {alarm.GetProperty("count").GetInt64()}")
-            .Order();
+    /// <summary>Leaves out that the killed core is down: a busy machine can need more than a minute until its restart.</summary>
+    private static IEnumerable<string> AlarmsOf(JsonElement json, string killed) =>
+        from alarm in json.GetProperty("alarms").EnumerateArray()
+        let key = string.Join(' ', alarm.GetProperty("key").EnumerateObject().Select(field => field.Value.GetString()))
+        where alarm.GetProperty("rule").GetString() != Cep.BuiltInRule.NodeDown.Id || key != killed
+        let text = $"{key} {alarm.GetProperty("count").GetInt64()}"
+        orderby text
+        select text;
 
     [GeneratedRegex(@"\] node (\S+): (\w+), process (\d+)$")]
     private static partial Regex NodeLine();

@@ -1,13 +1,10 @@
 using Massif.Client;
 using Massif.Contracts;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using Massif.Integration.Tests.Wardens;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Diversity;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class DrawnImageTests
 {
@@ -18,19 +15,13 @@ public sealed class DrawnImageTests
         await using var wardens = new WardedDomain(domain);
         await domain.StartHereAsync([.. domain.Cores, "edge1"]);
         await domain.ReadyAsync(domain.Cores);
-        await wardens.RunAsync("domain", "add", "warden", "core1", "--yes");
-        domain.ReadDescription();
-        await domain.InEpochAsync();
+        await domain.ChangeAsync("domain", "add", "warden", "core1");
 
         string[] reports = [.. "debian ubuntu alma suse photon".Split(' ').Select(name => domain.At($"{name}.json"))];
-        foreach (var report in reports) await File.WriteAllTextAsync(report, DiversityCommandTests.Trivy);
-        await wardens.RunAsync(["diversity", "apply", $"core1={reports[0]}", $"core2={reports[1]}", "--candidate", .. reports]);
-        Assert.Matches("core1 +debian +alma 33%, suse 33%, photon 33%", await wardens.RunAsync("diversity", "show"));
-        var check = "";
-        await Wait.UntilAsync(
-            async () => (check = (await CommandLineTests.Run("check", "--domain", domain.Home)).Output)
-                .Contains("CVE-2030-0001", StringComparison.Ordinal),
-            () => check);
+        foreach (var report in reports) await File.WriteAllTextAsync(report, ScannerReports.Trivy);
+        await domain.RunAsync(["diversity", "apply", $"core1={reports[0]}", $"core2={reports[1]}", "--candidate", .. reports]);
+        Assert.Matches("core1 +debian +alma 33%, suse 33%, photon 33%", await domain.RunAsync("diversity", "show"));
+        var check = await domain.PrintsAsync("CVE-2030-0001", "check");
         Assert.Matches("diversity +warning .* share: 3 .*CVE-2030-0001.* on core1, core2\n", check);
 
         await domain.StopHereAsync("core1");
@@ -38,7 +29,7 @@ public sealed class DrawnImageTests
         await File.AppendAllTextAsync(wardens.PathOf("core1", NewWarden.FileName), $"images: {images}\n");
         wardens.Start("core1");
         await domain.ReadyAsync("core1");
-        await wardens.RunAsync("warden", "renew", "core1");
+        await domain.RunAsync("warden", "renew", "core1");
         await Wait.UntilAsync(
             () => Task.FromResult(wardens["core1"].LastWords().Contains(images, StringComparison.Ordinal)),
             () => wardens["core1"].LastWords());
@@ -54,8 +45,8 @@ public sealed class DrawnImageTests
                 && await AttestClient.ReadAsync(wardens.Client, default) is [var start] && start.Attestation.Image == image,
             () => $"core1 does not run {image}");
 
-        await wardens.RunAsync("diversity", "clear");
-        await wardens.RunAsync("domain", "add", "edge", "edge2", "--address", "127.0.0.1", "--host", "Rack-1", "--site", "north", "--yes");
-        Assert.Matches("edge2 .* rack-1 +north", await wardens.RunAsync("domain", "show"));
+        await domain.RunAsync("diversity", "clear");
+        await domain.RunAsync("domain", "add", "edge", "edge2", "--address", "127.0.0.1", "--host", "Rack-1", "--site", "north", "--yes");
+        Assert.Matches("edge2 .* rack-1 +north", await domain.RunAsync("domain", "show"));
     }
 }

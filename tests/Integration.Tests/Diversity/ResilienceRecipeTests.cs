@@ -1,14 +1,13 @@
 using System.Text.Json.Nodes;
-using Massif.Integration.Tests.BadDays;
 
 namespace Massif.Integration.Tests.Diversity;
 
 /// <summary>Runs the commands of docs/operate/resilience.md, each recipe with the loss that it survives.</summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Heavy)]
+[Trait(Tier.Name, Tier.Deep)]
 public sealed class ResilienceRecipeTests
 {
     [Theory]
-    [Trait(Tier.Name, Tier.Deep)]
     [InlineData("Hardened single node")]
     [InlineData("Loosely coupled group")]
     [InlineData("Closely coupled group")]
@@ -18,7 +17,6 @@ public sealed class ResilienceRecipeTests
         Assert.Matches("during|after", $"{(await RunAsync(section))[^1]["user.name"]}");
 
     [Fact]
-    [Trait(Tier.Name, Tier.System)]
     public async Task A_hierarchy_keeps_the_first_id_and_the_fields_through_an_outage()
     {
         var events = (await RunAsync("Hierarchy of domains")).FindAll(one => $"{one["user.name"]}" == "during");
@@ -38,12 +36,11 @@ public sealed class ResilienceRecipeTests
         var net = $"127.{1 + ((Environment.ProcessId >> 7) % 60)}";
         var subnet = Environment.ProcessId % 128;
         // Listeners on 127.0.0.1 move to an address of this test, so that they cannot collide with another domain.
-        var program = directory.Write("bin/massif", $"""
+        Scripts.Write(directory["bin/massif"], $"""
             #!/bin/sh
             [ "$1" = init ] || exec dotnet '{PublishedProgram.Assembly}' "$@"
             dotnet '{PublishedProgram.Assembly}' "$@" && sed -i 's/"127.0.0.1:/"{net}.{subnet}.200:/' "$2"/nodes/*/node.yaml
             """);
-        File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         var script = $"""
             PATH=$PWD/bin:$PATH NET={net}.{subnet} PRIVATE={net}.{subnet + 128}
             trap 'kill -9 $(jobs -p) || true; wait' EXIT

@@ -1,12 +1,9 @@
 using System.Text;
 using System.Text.Json;
 using Massif.Client;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Evidence;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class CaseReportTests
 {
@@ -16,15 +13,13 @@ public sealed class CaseReportTests
     public async Task A_worked_case_is_shown_kept_and_proved_offline()
     {
         await using var it = new LiveDomain(options => options with { Replicas = 1, Relays = 0 });
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        await it.StartAllHereAsync();
         await File.WriteAllTextAsync(
             it.At("new.yaml"), "rules: [{id: one, version: 1, title: One, where: event.outcome == failure, key: [source.ip]}]\n");
         var home = it.Home;
         await RunAsync(0, "rules", "apply", it.At("new.yaml"), "--yes");
         await RunAsync(0, "domain", "add", "operator", "ann", "--role", "analyst", "--yes"); // An analyst generates no RSA key.
-        it.ReadDescription();
-        await it.InEpochAsync();
+        await it.NextEpochAsync();
         home = Path.Combine(it.Home, "clients", "ann");
         await Senders.SendAsync(it.Listener("syslog-tcp"), Enumerable.Range(1, 2).SelectMany(i => new[]
         {
@@ -32,7 +27,7 @@ public sealed class CaseReportTests
             $"<38>Nov 21 11:15:50 db-{i} app: bystander{i}",
         }));
         await Wait.UntilAsync(async () => (await it.Client.GetAlarmsAsync(default)).Alarms.Count == 2, () => "two alarms");
-        await Wait.UntilAsync(async () => (await RunAsync(0, "search", "bystander2", "--count")).StartsWith('1'), () => "the archive");
+        await it.ArchivedAsync("bystander2", 1);
         var ids = (await it.Client.GetAlarmsAsync(default)).Alarms.OrderBy(one => one.Key[0].Value).Select(one => one.Id).ToList();
         var seen = (await JsonAsync("search", "bystander1")).GetProperty("event.id").GetString()!;
 
@@ -70,7 +65,7 @@ public sealed class CaseReportTests
 
         async Task<string> RunAsync(int expected, params string[] words)
         {
-            var (code, output, error) = await Task.Run(() => CommandLineTests.Run([.. words, "--domain", home]));
+            var (code, output, error) = await Task.Run(() => InProcess.RunAsync([.. words, "--domain", home]));
             Assert.True(code == expected, $"{string.Join(' ', words)}: {code} {output}{error}");
             return output + error;
         }
@@ -78,7 +73,7 @@ public sealed class CaseReportTests
         async Task<string> VerifyAsync(string text, params string[] more)
         {
             await File.WriteAllTextAsync(it.At("copy.html"), text, Encoding.Unicode);
-            var (code, _, error) = await CommandLineTests.Run(["verify", it.At("copy.html"), "--policy", it.At("policy"), .. more]);
+            var (code, _, error) = await InProcess.RunAsync(["verify", it.At("copy.html"), "--policy", it.At("policy"), .. more]);
             return $"{code} {error}";
         }
     }

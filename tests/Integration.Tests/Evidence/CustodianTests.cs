@@ -2,13 +2,10 @@ using System.Net.Sockets;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using Massif.Vault.Sharing;
 
 namespace Massif.Integration.Tests.Evidence;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class CustodianTests : IAsyncLifetime
 {
@@ -16,8 +13,7 @@ public sealed class CustodianTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id));
-        await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
+        await It.StartAllHereAsync();
         await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.77"));
         await Wait.UntilAsync(async () => (await It.Client.GetAlarmsAsync(default)).Alarms.Count > 0, () => "an alarm");
     }
@@ -47,7 +43,7 @@ public sealed class CustodianTests : IAsyncLifetime
         // On a busy machine, the resharing can take longer than the command waits.
         string[] replace = ["domain", "replace", "core1", "--yes", "--force", "--domain", It.Home];
         var result = (Code: 1, Output: "", Error: "");
-        var change = Wait.UntilAsync(async () => (result = await CommandLineTests.Run(replace)).Code == 0, () => result.Error);
+        var change = Wait.UntilAsync(async () => (result = await InProcess.RunAsync(replace)).Code == 0, () => result.Error);
         await It.StartHereAsync("core4");
         await change;
         await It.StopHereAsync("core1");
@@ -63,7 +59,7 @@ public sealed class CustodianTests : IAsyncLifetime
         Assert.False(File.Exists(file));
         var (key, wrap) = await GenerateAsync(holders: 4);
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, new FileInfo(file).UnixFileMode);
-        Assert.Equal(0, (await CommandLineTests.Run("backup", "-c", It.NodeFile("core1"), It.At("backup.tgz"))).Code);
+        Assert.Equal(0, (await InProcess.RunAsync("backup", "-c", It.NodeFile("core1"), It.At("backup.tgz"))).Code);
         var listing = (await Shell.RunAsync("tar", ["tzf", "backup.tgz"], It.At(""))).Output;
         Assert.Matches("node.yaml", listing);
         Assert.DoesNotMatch("key-share", listing);
@@ -78,7 +74,7 @@ public sealed class CustodianTests : IAsyncLifetime
         foreach (var core in It.Cores.Skip(2)) await It.StopHereAsync(core);
         string[] recover = ["domain", "recover", "--lost", "core3", "--lost", "core4", "--state", "core2", "--yes", "--domain", It.Home];
         var result = (Code: 1, Output: "", Error: "");
-        await Wait.UntilAsync(async () => (result = await CommandLineTests.Run(recover)).Code == 0, () => result.Error);
+        await Wait.UntilAsync(async () => (result = await InProcess.RunAsync(recover)).Code == 0, () => result.Error);
         It.ReadDescription();
         await It.StartHereAsync(It.Cores.Skip(2));
         await UnwrapsAsync(key, wrap, "core3", "core4");

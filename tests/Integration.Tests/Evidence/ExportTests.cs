@@ -1,13 +1,10 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Massif.Client;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using Massif.Vault;
 
 namespace Massif.Integration.Tests.Evidence;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class ExportTests : IAsyncLifetime
 {
@@ -19,8 +16,7 @@ public sealed class ExportTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id));
-        await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
+        await It.StartAllHereAsync();
         await Senders.SendAsync(It.Listener("syslog-tcp"),
         [
             "<13>1 - db-1 app - - - bystander", .. Senders.BruteForce(Attacker).Take(5),
@@ -40,7 +36,7 @@ public sealed class ExportTests : IAsyncLifetime
     [ToolFact("openssl", also: "age")]
     public async Task A_kept_incident_is_exported_backed_up_and_rebuilt_with_one_core_stopped()
     {
-        await Wait.UntilAsync(async () => (await It.CommandAsync("search", "bystander", "--count")).Output == "1\n", () => "the archive");
+        await It.ArchivedAsync("bystander", 1);
         await It.StopHereAsync("core4");
         Assert.Matches("no such record", await RunAsync(1, "evidence", "export", _incident, "--out", It.At("a")));
         var record = IdIn(await RunAsync(0, "incident", "keep", _incident[..8], "--search", "bystander", "--json"));
@@ -53,7 +49,7 @@ public sealed class ExportTests : IAsyncLifetime
         await PrintsAsync("(?s)(for counsel.*){3}", "history");
         await AnyChangeIsDetectedAsync(It.At("b"));
         await File.WriteAllTextAsync(It.At("b/added"), "x");
-        Assert.Matches("not part of it: added", (await CommandLineTests.Run("evidence", "verify", It.At("b"))).Error);
+        Assert.Matches("not part of it: added", (await InProcess.RunAsync("evidence", "verify", It.At("b"))).Error);
 
         var recipient = await ShellAsync(It.At(""), "age-keygen -o identity && age-keygen -y identity");
         string[] backup = ["evidence", "backup", "--to", It.At("backup"), "--recipient", recipient.Trim()];
@@ -85,7 +81,7 @@ public sealed class ExportTests : IAsyncLifetime
     [Fact]
     public async Task A_later_and_smaller_record_does_not_hide_a_search()
     {
-        await PrintsAsync("^1\n", "search", "bystander", "--count");
+        await It.ArchivedAsync("bystander", 1);
         await RunAsync(0, "domain", "add", "operator", "ann", "--role", "analyst", "--yes"); // An analyst generates no RSA key.
         Reread();
         await It.InEpochAsync();
@@ -95,6 +91,7 @@ public sealed class ExportTests : IAsyncLifetime
     }
 
     [ToolFact("openssl")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task An_analyst_gets_no_signature_without_a_key_and_one_administrator_cannot_release()
     {
         await RunAsync(0, "domain", "add", "operator", "ann", "--role", "analyst", "--yes");
@@ -144,9 +141,9 @@ public sealed class ExportTests : IAsyncLifetime
         await ExportAsync(_incident, "after");
         await ShellAsync(It.At(""), "cmp before/manifest.json after/manifest.json && ! cmp before/key.pem after/key.pem");
         string[] verify = ["evidence", "verify", It.At("after"), "--policy", It.At("before/ledger.policy")];
-        Assert.Matches("add --chain", (await CommandLineTests.Run(verify)).Error);
+        Assert.Matches("add --chain", (await InProcess.RunAsync(verify)).Error);
         await RunAsync(0, "ledger", "chain", "--out", It.At("chain"));
-        Assert.Equal(0, (await CommandLineTests.Run([.. verify, "--chain", It.At("chain")])).Code);
+        Assert.Equal(0, (await InProcess.RunAsync([.. verify, "--chain", It.At("chain")])).Code);
     }
 
     private static string IdIn(string output) => JsonElement.Parse(output.Split('\n')[0]).GetProperty("id").GetString()!;
@@ -159,7 +156,7 @@ public sealed class ExportTests : IAsyncLifetime
     }
 
     private static Task<string> FollowReadmeAsync(string folder) => ShellAsync(
-        folder, $"massif() {{ dotnet '{AppContext.BaseDirectory}massif.dll' \"$@\"; }}; eval \"$(grep '^    ' README.txt)\"");
+        folder, $"massif() {{ dotnet '{PublishedProgram.Assembly}' \"$@\"; }}; eval \"$(grep '^    ' README.txt)\"");
 
     private static async Task AnyChangeIsDetectedAsync(string folder)
     {
@@ -167,7 +164,7 @@ public sealed class ExportTests : IAsyncLifetime
         {
             var original = await File.ReadAllBytesAsync(file);
             await File.WriteAllBytesAsync(file, original.Length == 0 ? [1] : [(byte)(original[0] ^ 1), .. original[1..]]);
-            var (code, _, error) = await CommandLineTests.Run("evidence", "verify", folder);
+            var (code, _, error) = await InProcess.RunAsync("evidence", "verify", folder);
             Assert.True(code == 1 && error.Contains(Path.GetFileName(file), StringComparison.Ordinal), $"{file}: {error}");
             await File.WriteAllBytesAsync(file, original);
         }
@@ -193,14 +190,14 @@ public sealed class ExportTests : IAsyncLifetime
         await RunAsync(0, "proposal", "submit", file);
     }
 
-    private Task<(int Code, string Output, string Error)> RebuildAsync(string folder, params string[] cores) => CommandLineTests.Run(
+    private Task<(int Code, string Output, string Error)> RebuildAsync(string folder, params string[] cores) => InProcess.RunAsync(
         ["evidence", "rebuild", .. cores.Select(core => Path.Combine(It.Home, "nodes", core)), "--out", It.At(folder)]);
 
     private async Task<string> PrintsAsync(string pattern, params string[] arguments)
     {
         var output = "";
         await Wait.UntilAsync(
-            async () => Regex.IsMatch(output = (await CommandLineTests.Run([.. arguments, "--domain", It.Home])).Output, pattern),
+            async () => Regex.IsMatch(output = (await It.TryAsync(arguments)).Output, pattern),
             () => output);
         return output;
     }
@@ -210,7 +207,7 @@ public sealed class ExportTests : IAsyncLifetime
     private async Task<string> RunAsAsync(string? user, int expected, params string[] arguments)
     {
         var home = user is null ? It.Home : Path.Combine(It.Home, "clients", user);
-        var (code, output, error) = await Task.Run(() => CommandLineTests.Run([.. arguments, "--domain", home]));
+        var (code, output, error) = await Task.Run(() => InProcess.RunAsync([.. arguments, "--domain", home]));
         Assert.True(code == expected, $"{string.Join(' ', arguments)}: {code}\n{output}{error}");
         return output + error;
     }

@@ -6,8 +6,6 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using Massif.Vault;
 using NSec.Cryptography;
 using Xunit.Abstractions;
@@ -15,7 +13,6 @@ using Xunit.Abstractions;
 namespace Massif.Integration.Tests.Evidence;
 
 /// <summary>The cores' side of resilient storage, on real nodes.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class ResilientStorageTests(ITestOutputHelper output)
 {
@@ -78,7 +75,7 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
     {
         await using var it = await StartAsync(replicas: 1);
         var record = await KeepAsync(it, await RaiseAsync(it));
-        await RunAsync(it, "domain", "add", "core", "core2", "core3", "core4", "--address", $"{OwnAddress.Value}", "--yes");
+        await RunAsync(it, "domain", "add", "core", "core2", "core3", "core4", "--address", it.Address, "--yes");
         it.ReadDescription();
         await it.StartHereAsync(["core2", "core3", "core4"]);
         await StatusAsync(it, status => status.Lacking.Count == 0);
@@ -94,6 +91,7 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_flood_stops_at_the_quota_of_its_rule_and_only_a_release_deletes_pieces()
     {
         await using var it = await StartAsync(replicas: 4);
@@ -137,8 +135,7 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
     private static async Task<LiveDomain> StartAsync(int replicas)
     {
         var it = new LiveDomain(options => options with { Replicas = replicas, Relays = 0, PathFaults = 0, DiskLimitMebibytes = 32 });
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        await it.StartAllHereAsync();
         return it;
     }
 
@@ -218,7 +215,7 @@ public sealed class ResilientStorageTests(ITestOutputHelper output)
 
     private static async Task<string> RunAsync(LiveDomain it, params string[] arguments)
     {
-        var (code, printed, error) = await CommandLineTests.Run([.. arguments, "--domain", it.Home]);
+        var (code, printed, error) = await it.TryAsync(arguments);
         return code == 0 ? printed : printed + error;
     }
 }

@@ -4,12 +4,9 @@ using Massif.Admin;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Events;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Evidence;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class WholeEvidenceTests
 {
@@ -88,18 +85,16 @@ public sealed class WholeEvidenceTests
             if (!file.Contains("\n  archive:", StringComparison.Ordinal)) file = Regex.Replace(file, "\ncore:", "$0\n  archive:");
             File.WriteAllText(made.NodeFile("core1"), Regex.Replace(file, "\n  archive:.*", "$0\n    enabled: false"));
         });
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        await it.StartAllHereAsync();
         await File.WriteAllTextAsync(it.At("new.yaml"), Rules);
         string[][] commands = [["rules", "apply", it.At("new.yaml")], ["domain", "add", "operator", "ann", "--role", "analyst"]];
         foreach (var command in commands)
         {
-            var (code, output, error) = await CommandLineTests.Run([.. command, "--yes", "--domain", it.Home]);
+            var (code, output, error) = await InProcess.RunAsync([.. command, "--yes", "--domain", it.Home]);
             Assert.True(code == 0, output + error);
         }
 
-        it.ReadDescription();
-        await it.InEpochAsync();
+        await it.NextEpochAsync();
         return it;
     }
 
@@ -124,7 +119,7 @@ public sealed class WholeEvidenceTests
     private static async Task<string> RunAsync(LiveDomain it, params string[] arguments)
     {
         var (_, output, error) = await Task.Run(() =>
-            CommandLineTests.Run([.. arguments, "--domain", Path.Combine(it.Home, "clients", "ann")]));
+            InProcess.RunAsync([.. arguments, "--domain", Path.Combine(it.Home, "clients", "ann")]));
         return output + error;
     }
 }

@@ -2,12 +2,9 @@ using System.Text.Json.Nodes;
 using Massif.Admin;
 using Massif.Analysis.Exposure;
 using Massif.Configuration;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Exposure;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class ExposureDomainTests
 {
@@ -24,13 +21,12 @@ public sealed class ExposureDomainTests
     public async Task One_scan_gives_paths_that_logins_extend_and_the_watch_reports_once()
     {
         await using var it = new LiveDomain();
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        await it.StartAllHereAsync();
         await RunAsync(1, "exposure paths --below 1");
         await File.WriteAllTextAsync(it.At("scan.xml"), Report);
         await RunAsync(0, "scan import --from anywhere", it.At("scan.xml"));
         await Senders.SendAsync(it.Listener("syslog-tcp"), ["archived"]);
-        await ShowsAsync("search archived", "archived"); // While only one archive has begun, every search is incomplete.
+        await it.ArchivedAsync("archived", 1); // While only one archive has begun, every search is incomplete.
         var path = JsonNode.Parse(await RunAsync(0, "exposure paths --json --below 0.8"))!;
         Assert.Equal("reachable 0.75 CVE-2026-0001", $"{path["status"]} {path["score"]} {path["steps"]![0]!["vulnerability"]}");
         await RunAsync(1, "exposure paths --below 0.75");
@@ -65,7 +61,7 @@ public sealed class ExposureDomainTests
 
         async Task<string> RunAsync(int? expected, string command, params string[] more)
         {
-            var (code, output, error) = await Task.Run(() => CommandLineTests.Run([.. command.Split(' '), .. more, "--domain", it.Home]));
+            var (code, output, error) = await Task.Run(() => InProcess.RunAsync([.. command.Split(' '), .. more, "--domain", it.Home]));
             Assert.True(code == (expected ?? code), $"{command}: status {code}: {error}");
             return output;
         }

@@ -1,10 +1,7 @@
 using System.Text;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Fleet;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class FleetCommandTests : IAsyncLifetime
 {
@@ -39,7 +36,7 @@ public sealed class FleetCommandTests : IAsyncLifetime
         await ExpectAsync(0, "\"removed\":true.*\"configuration\":\"current\"", "fleet", "ls", "--json");
         await ExpectAsync(0, "agent join", "agent", "invite", "--uses", "7");
         await Wait.UntilAsync(
-            async () => (await CommandLineTests.Run("agent", "tokens", "--json", "--domain", It.Home)).Output
+            async () => (await InProcess.RunAsync("agent", "tokens", "--json", "--domain", It.Home)).Output
                 .Contains("\"uses\":7", StringComparison.Ordinal), () => "the token is not listed");
         await ExpectAsync(0, "There are no agents", "agent", "ls");
         await ExpectAsync(2, "No agent is known as web-1", "agent", "retire", "web-1");
@@ -47,7 +44,7 @@ public sealed class FleetCommandTests : IAsyncLifetime
 
     private async Task ExpectAsync(int expected, string pattern, params string[] arguments)
     {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", It.Home]);
+        var (code, output, error) = await It.TryAsync(arguments);
         Assert.True(code == expected, output + error);
         Assert.Matches($"(?s){pattern}", output + error);
     }

@@ -3,13 +3,11 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using Xunit.Abstractions;
 
 namespace Massif.Integration.Tests.Following;
 
 /// <summary>All cores get new keys and empty disks, and nobody updates any other directory.</summary>
-[Collection(BadDaysCollection.Name)]
 public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
 {
     private LiveDomain It { get; } =
@@ -65,15 +63,14 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.System)]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Everything_continues_after_a_round()
     {
         string[] running = [.. It.Cores, "edge1", "edge2", "gateway1"];
         await It.StartHereAsync(running);
         await It.ReadyAsync(It.Cores);
         await RunAsync("domain", "add", "operator", "bank", "--role", "holder", "--yes");
-        It.ReadDescription();
-        await It.InEpochAsync();
+        await It.NextEpochAsync();
         var output = new NumberedOutput(It.At("out/events.jsonl"), "round");
         await RunAsync("output", "add", "all", "--to", "file", $"path={output.Path}");
         await Senders.SendAsync(It.Listener("syslog-tcp"), Senders.BruteForce("203.0.113.7").Take(5));
@@ -98,8 +95,8 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
         await Wait.UntilAsync(
             async () => await SucceedsAsync("search", "spooled", "--count", "--domain", user) == "50\n", () => "the spool is missing");
         Assert.Equal(keys.Current.Epoch, DomainDescription.Load(Path.Combine(user, "domain.yaml")).Domain!.Epoch);
-        Assert.Contains("203.0.113.99", (await CommandedDomain.AskAsync(It, "edge2")).Text, StringComparison.Ordinal);
-        var early = await CommandLineTests.Run("tail", "--from", "beginning", "--count", "1", "--domain", user);
+        Assert.Contains("203.0.113.99", (await EdgeCommands.AskAsync(It, "edge2")).Text, StringComparison.Ordinal);
+        var early = await InProcess.RunAsync("tail", "--from", "beginning", "--count", "1", "--domain", user);
         Assert.Contains("which renewals empty", early.Error, StringComparison.Ordinal);
 
         using var stale = new DomainFollower(It.Description, It.Options.Certificate).Connect();
@@ -130,10 +127,10 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
         await RunAsync("ledger", "prove", id, "--out", It.At("new"));
         await SucceedsAsync("verify", It.At("old"), "--policy", It.At("policy"));
         await SucceedsAsync(["verify", It.At("new"), "--policy", It.At("policy"), .. chain]);
-        var unchained = await CommandLineTests.Run("verify", It.At("new"), "--policy", It.At("policy"));
+        var unchained = await InProcess.RunAsync("verify", It.At("new"), "--policy", It.At("policy"));
         Assert.Contains("add --chain", unchained.Error, StringComparison.Ordinal);
         string[] strict = ["verify", It.At("new"), "--policy", It.At("strict"), .. chain];
-        Assert.Contains("cosignatures of Holders", (await CommandLineTests.Run(strict)).Error, StringComparison.Ordinal);
+        Assert.Contains("cosignatures of Holders", (await InProcess.RunAsync(strict)).Error, StringComparison.Ordinal);
         await SucceedsAsync("ledger", "keep", It.At("copy"), "--once", "--domain", holder);
         await RunAsync("ledger", "prove", id, "--out", It.At("new"));
         await SucceedsAsync(strict);
@@ -188,7 +185,7 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
 
     private static async Task<string> SucceedsAsync(params string[] arguments)
     {
-        var (code, output, error) = await CommandLineTests.Run(arguments);
+        var (code, output, error) = await InProcess.RunAsync(arguments);
         Assert.True(code == 0, $"{string.Join(' ', arguments)}: {output}{error}");
         return output;
     }

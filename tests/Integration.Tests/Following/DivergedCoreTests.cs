@@ -1,11 +1,8 @@
 using Massif.Client;
 using Massif.Contracts;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Following;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class DivergedCoreTests
 {
@@ -37,7 +34,7 @@ public sealed class DivergedCoreTests
             // Then the checkpoints contain the rules.
             File.Copy(Path.Combine(Checkout.Root, "configs", "rules", "ssh-bruteforce.yaml"), rules, overwrite: true);
             File.WriteAllText(rules, File.ReadAllText(rules).Replace("version: 2", "version: 3", StringComparison.Ordinal));
-            var (code, output, error) = await CommandLineTests.Run("rules", "apply", rules, "--yes", "--domain", domain.Home);
+            var (code, output, error) = await InProcess.RunAsync("rules", "apply", rules, "--yes", "--domain", domain.Home);
             Assert.True(code == 0, output + error);
         }
 

@@ -1,9 +1,5 @@
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
-
 namespace Massif.Integration.Tests.Intel;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class IntelDomainTests
 {
@@ -13,10 +9,9 @@ public sealed class IntelDomainTests
     public async Task A_list_of_several_decisions_finds_past_events_raises_alarms_and_is_updated_by_its_difference()
     {
         await using var it = new LiveDomain();
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        await it.StartAllHereAsync();
         await LogInAsync("198.18.0.1", "203.0.113.9");
-        await Wait.UntilAsync(async () => (await RunAsync("search", "user.name:ann", "--count")).Trim() == "2", () => "two logins");
+        await it.ArchivedAsync("user.name:ann", 2);
         Assert.Contains("no indicator list 'bad'", await RunAsync("search", Search), StringComparison.Ordinal);
 
         string[] addresses = [.. Enumerable.Range(0, 65_536).Select(i => $"198.18.{i >> 8}.{i & 255}")];
@@ -46,7 +41,7 @@ public sealed class IntelDomainTests
 
         async Task<string> RunAsync(params string[] arguments)
         {
-            var (code, output, error) = await Task.Run(() => CommandLineTests.Run([.. arguments, "--domain", it.Home]));
+            var (code, output, error) = await it.TryAsync(arguments);
             return code == 0 ? output : error;
         }
     }

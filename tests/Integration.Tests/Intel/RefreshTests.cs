@@ -1,12 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Massif.Integration.Tests.BadDays;
 using Massif.Mis.Edge.GeoIp;
 
 namespace Massif.Integration.Tests.Intel;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class RefreshTests : IDisposable
 {
@@ -20,8 +18,7 @@ public sealed class RefreshTests : IDisposable
     {
         _server.Start();
         _directory.Write("curl.conf", $"url = \"http://{_server.LocalEndpoint}/?key={Secret}\"\nnoproxy = \"*\"\n");
-        var program = _directory.Write("massif", $"#!/bin/sh\nexec dotnet '{AppContext.BaseDirectory}massif.dll' \"$@\"\n");
-        File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        Scripts.Write(_directory["massif"], $"#!/bin/sh\nexec dotnet '{PublishedProgram.Assembly}' \"$@\"\n");
     }
 
     public void Dispose()
@@ -35,8 +32,7 @@ public sealed class RefreshTests : IDisposable
     public async Task Only_a_good_download_changes_a_list()
     {
         await using var it = new LiveDomain();
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        await it.StartAllHereAsync();
         _domain = it.Home;
         var feed = "192.0.2.1\n192.0.2.2\n192.0.2.33\n"u8.ToArray();
         await ExpectAsync("bad", Ok, feed, 0, "added: 3");

@@ -1,10 +1,8 @@
 using Massif.Cli;
-using Massif.Integration.Tests.BadDays;
 
 namespace Massif.Integration.Tests.Ossim;
 
 /// <summary>The timing vulnerabilities that MASSIF D5.1.1, appendix A, found in OSSIM. libfaketime sets one process's clock.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class OssimClockTests
 {
@@ -19,8 +17,8 @@ public sealed class OssimClockTests
         await Senders.SendAsync(domain.Listener("syslog-tcp"), [.. lines[10..], .. Senders.BruteForce("203.0.113.6")]);
 
         Assert.All(await domain.DeliveredAsync("ordered", 20, domain.Cores), delivered => Assert.Equal(lines, delivered));
-        await PrintsAsync(domain, "clock-changed", "alarm", "ls", "--json");
-        await PrintsAsync(domain, "203.0.113.6", "alarm", "ls");
+        await domain.PrintsAsync("clock-changed", "alarm", "ls", "--json");
+        await domain.PrintsAsync("203.0.113.6", "alarm", "ls");
     }
 
     [ToolFact("faketime")]
@@ -35,16 +33,16 @@ public sealed class OssimClockTests
             await domain.DeliveredAsync("Failed password", ++sent, domain.Cores);
         }
 
-        await PrintsAsync(domain, "203.0.113.7", "alarm", "ls");
+        await domain.PrintsAsync("203.0.113.7", "alarm", "ls");
         await domain.AgreeAsync(alarms: 1);
-        await PrintsAsync(domain, "the clock of core1 is 3.0 hours ahead", "check");
+        await domain.PrintsAsync("the clock of core1 is 3.0 hours ahead", "check");
     }
 
     [ToolFact("faketime")]
     public async Task SVu08_A_false_time_source_is_reported_although_the_time_daemon_trusts_it()
     {
         await using var domain = await StartAsync("edge1", "-50");
-        await PrintsAsync(domain, "behind the cores", "search", "event.action == clock_skewed and host.name == edge1", "--json");
+        await domain.PrintsAsync("behind the cores", "search", "event.action == clock_skewed and host.name == edge1", "--json");
         await domain.MetricAsync("edge1", metrics => metrics.Sum("massif_edge_clock_skewed") == 1, "it trusts its clock");
     }
 
@@ -70,12 +68,5 @@ public sealed class OssimClockTests
     {
         File.WriteAllText(domain.At("clock.new"), offset);
         File.Move(domain.At("clock.new"), domain.At("clock"), overwrite: true);
-    }
-
-    private static Task PrintsAsync(LiveDomain domain, string text, params string[] command)
-    {
-        (int, string Output, string) last = default;
-        return Wait.UntilAsync(
-            async () => (last = await domain.CommandAsync(command)).Output.Contains(text, StringComparison.Ordinal), () => $"{last}");
     }
 }

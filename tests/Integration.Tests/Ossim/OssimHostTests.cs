@@ -1,11 +1,8 @@
 using Massif.Cli;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Ossim;
 
 /// <summary>The vulnerabilities of a node's machine that MASSIF D5.1.1, appendix A, found in OSSIM.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class OssimHostTests : IAsyncLifetime
 {
@@ -48,7 +45,7 @@ public sealed class OssimHostTests : IAsyncLifetime
             systemd-creds setup
             ! systemd-creds decrypt --name=key.pem copy/key.pem.cred -
             """);
-        var (code, _, error) = await CommandLineTests.Run("edge", "-c", Live.At("copy/node.yaml"));
+        var (code, _, error) = await InProcess.RunAsync("edge", "-c", Live.At("copy/node.yaml"));
         Assert.Equal(2, code);
         Assert.Contains("key.pem: is encrypted", error, StringComparison.Ordinal);
         await SucceedsAsync("check-config", Live.NodeFile("edge1"));
@@ -61,7 +58,7 @@ public sealed class OssimHostTests : IAsyncLifetime
         string[] withHook = ["env", "DOTNET_STARTUP_HOOKS=/missing/hook.dll", .. SelfCommand.Line]; // It would end any process that obeyed.
         using (var warden = new TestProcess(Live.At("warden.log"), WardenArguments, program: withHook))
         {
-            await RecordedAsync("edge1: started");
+            await Live.PrintsAsync("edge1: started", "ledger", "ls", "--kind", "attest");
             await DeliverAsync("verified");
             await ShellAsync("echo '# edited' >>domain/nodes/edge1/parsers/own.yaml");
             await Wait.UntilAsync(
@@ -73,7 +70,7 @@ public sealed class OssimHostTests : IAsyncLifetime
             await SucceedsAsync("release", "allow", "--min-serial", "7", "--yes", "--domain", Live.Home);
             await DeliverAsync("pinned");
             Live.Edit("edge1", "role: none", "role: edge");
-            var stricter = await CommandLineTests.Run("release", "allow", "--min-serial", "8", "--yes", "--domain", Live.Home);
+            var stricter = await InProcess.RunAsync("release", "allow", "--min-serial", "8", "--yes", "--domain", Live.Home);
             Assert.Equal(1, stricter.Code);
             Assert.Contains("edge1 might not start again: its serial 7", stricter.Error, StringComparison.Ordinal);
             Assert.Equal(0, await warden.TerminateAsync());
@@ -93,7 +90,7 @@ public sealed class OssimHostTests : IAsyncLifetime
 
     private static async Task SucceedsAsync(params string[] arguments)
     {
-        var result = await CommandLineTests.Run(arguments);
+        var result = await InProcess.RunAsync(arguments);
         Assert.True(result.Code == 0, $"{result}");
     }
 
@@ -120,16 +117,7 @@ public sealed class OssimHostTests : IAsyncLifetime
         Assert.Equal(2, result.Code);
         Assert.Contains(reason, result.Output + result.Error, StringComparison.Ordinal);
         Assert.DoesNotContain("runs as process", result.Output + result.Error, StringComparison.Ordinal);
-        await RecordedAsync(reason);
-    }
-
-    private Task RecordedAsync(string text)
-    {
-        (int, string Output, string) last = default;
-        return Wait.UntilAsync(
-            async () => (last = await CommandLineTests.Run("ledger", "ls", "--kind", "attest", "--domain", Live.Home)).Output
-                .Contains(text, StringComparison.Ordinal),
-            () => $"{last}\n{File.ReadAllText(Live.At("warden.log"))}");
+        await Live.PrintsAsync(reason, "ledger", "ls", "--kind", "attest");
     }
 
     private async Task DeliverAsync(string marker)

@@ -6,13 +6,10 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Massif.Domain;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Ossim;
 
 /// <summary>The network vulnerabilities that MASSIF D5.1.1, appendix A, found in OSSIM. The edge has one path, through a proxy.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class OssimNetworkTests
 {
@@ -43,10 +40,10 @@ public sealed class OssimNetworkTests
         await using var api = Intercept(domain, "clients/operator", IPEndPoint.Parse($"{domain.Description.Replicas[0].ApiAddress}"));
         await domain.StartHereAsync(["core1", "edge1"]);
         await Senders.SendAsync(syslog.Address, [$"<13>db-1 app: password {secret}"]);
-        string[] search = ["search", secret, "--domain", Path.Combine(domain.Home, "clients/operator"), .. CommandLineTests.Patient];
+        string[] search = ["search", secret, "--domain", Path.Combine(domain.Home, "clients/operator"), .. InProcess.Patient];
         (int, string Output, string) last = default;
         await Wait.UntilAsync(
-            async () => (last = await CommandLineTests.Run(search)).Output.Contains($"password {secret}", StringComparison.Ordinal),
+            async () => (last = await InProcess.RunAsync(search)).Output.Contains($"password {secret}", StringComparison.Ordinal),
             () => $"{last}");
 
         Assert.True(syslog.Saw(secret)); // Plain syslog in front of the edge is readable.

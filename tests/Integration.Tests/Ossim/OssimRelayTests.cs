@@ -1,5 +1,4 @@
 using Massif.Domain;
-using Massif.Integration.Tests.BadDays;
 using Massif.Reb.Overlay;
 
 namespace Massif.Integration.Tests.Ossim;
@@ -7,7 +6,6 @@ namespace Massif.Integration.Tests.Ossim;
 /// <summary>
 /// A relay under the control of an attacker: with copies over 2t + 1 paths nothing is lost, and its faults are counted.
 /// </summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class OssimRelayTests
 {

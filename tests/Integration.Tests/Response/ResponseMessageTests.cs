@@ -2,21 +2,17 @@ using Massif.Admin;
 using Massif.Analysis.Policies;
 using Massif.Cep;
 using Massif.Client;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Response;
 
-[Collection(BadDaysCollection.Name)]
+[Collection(CommonDomain.Collection)]
 [Trait(Tier.Name, Tier.System)]
-public sealed class ResponseMessageTests
+public sealed class ResponseMessageTests(CommonDomain common)
 {
     [Fact]
     public async Task The_commands_say_in_advance_what_would_not_take_effect()
     {
-        await using var it = new LiveDomain();
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        var it = common.Domain;
         var api = it.Description.Find("core1")!.ApiAddress;
         var (file, host, port) = (it.At("policy.yaml"), $"{api?.Address}", api?.Port);
         await File.WriteAllTextAsync(file, Policy(host));
@@ -53,7 +49,7 @@ public sealed class ResponseMessageTests
             """;
 
         async Task<(int Code, string Output, string Error)> RunAsync(params string[] arguments) =>
-            await CommandLineTests.Run([.. arguments, "--domain", it.Home]);
+            await it.TryAsync(arguments);
 
         async Task ExpectAsync(int exitCode, string text, params string[] arguments)
         {

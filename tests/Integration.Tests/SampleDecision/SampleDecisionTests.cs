@@ -1,12 +1,11 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Massif.Cli;
-using Massif.Integration.Tests.BadDays;
 
 namespace Massif.Integration.Tests.SampleDecision;
 
 /// <summary>A new decision with its route, command and page needs the files below src/, and one line in each of five others.</summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Heavy)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class SampleDecisionTests
 {

@@ -1,9 +1,5 @@
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
-
 namespace Massif.Integration.Tests.Scans;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class ScanDomainTests
 {
@@ -16,7 +12,7 @@ public sealed class ScanDomainTests
         var (nmap, greenbone) = (Sample("nmap-internet.xml"), Sample("greenbone-dmz.xml"));
         await ExpectAsync(0, "Scans added: 3", "scan", "import", nmap, "--from", "anywhere", "--dry-run");
         await ExpectAsync(0, "There are no scans", "scan", "list");
-        var (_, plan, notes) = await Task.Run(() => CommandLineTests.Run(["exposure", "fixes", "--domain", it.Home]));
+        var (_, plan, notes) = await Task.Run(() => InProcess.RunAsync(["exposure", "fixes", "--domain", it.Home]));
         Assert.DoesNotContain("No set of fixes", plan + notes, StringComparison.Ordinal);
 
         // Enough for several decisions and pages.
@@ -48,7 +44,7 @@ public sealed class ScanDomainTests
 
         async Task ExpectAsync(int expected, string text, params string[] arguments)
         {
-            var (code, output, error) = await Task.Run(() => CommandLineTests.Run([.. arguments, "--domain", it.Home]));
+            var (code, output, error) = await it.TryAsync(arguments);
             Assert.True(code == expected && (output + error).Contains(text, StringComparison.Ordinal), $"{code}: {output}{error}");
         }
     }

@@ -2,15 +2,12 @@ using System.Buffers;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Threading.Channels;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using MQTTnet;
 using MQTTnet.Protocol;
 
 namespace Massif.Integration.Tests.Topics;
 
 /// <summary>What stays connected when an epoch ends.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class EpochContinuityTests : IAsyncLifetime
 {
@@ -35,11 +32,11 @@ public sealed class EpochContinuityTests : IAsyncLifetime
         await LinkedAsync(except: null);
         var before = await ConnectsAsync(except: "relay1");
 
-        await RunAsync("domain", "rotate", "--yes");
+        await It.RunAsync("domain", "rotate", "--yes");
         await EchoAsync(client, "after a rotation");
         await LinkedAsync(except: null);
 
-        await RunAsync("domain", "replace", "relay1", "--yes"); // The old instance keeps running.
+        await It.RunAsync("domain", "replace", "relay1", "--yes"); // The old instance keeps running.
         await EchoAsync(client, "after a replacement");
         foreach (var id in It.Cores.Append("edge1"))
             await It.MetricAsync(id, metrics => metrics.Sum("massif_link_up", ("peer", "relay1")) == 0, "has a link to the old key");
@@ -55,7 +52,7 @@ public sealed class EpochContinuityTests : IAsyncLifetime
         var (all, others) = (await ConnectsAsync(except: null), await ConnectsAsync("edge1", exceptPeer: "edge1"));
         await File.AppendAllTextAsync(It.NodeFile("edge1"), "\nuplinks:\n  - {name: fiber, address: 127.0.0.1}\n");
 
-        await RunAsync("domain", "rotate", "--yes");
+        await It.RunAsync("domain", "rotate", "--yes");
         await EchoAsync(client, "after a rotation");
         await LinkedAsync(except: null);
         Assert.Equal(all, await ConnectsAsync(except: null));
@@ -70,8 +67,8 @@ public sealed class EpochContinuityTests : IAsyncLifetime
 
     private async Task<IMqttClient> SubscribeAsync()
     {
-        var password = (string)JsonNode.Parse(await RunAsync("topic", "client", "add", "app", "--json"))!["password"]!;
-        await RunAsync("topic", "add", "plant", "--publish", "app", "--subscribe", "app");
+        var password = (string)JsonNode.Parse(await It.RunAsync("topic", "client", "add", "app", "--json"))!["password"]!;
+        await It.RunAsync("topic", "add", "plant", "--publish", "app", "--subscribe", "app");
         await It.MetricAsync("gateway1", metrics => metrics.Sum("massif_mqtt_table_version") >= 2, "lacks the table");
         var (client, broker) = (new MqttClientFactory().CreateMqttClient(), It["gateway1"].Mqtt!.Listen!);
         client.ApplicationMessageReceivedAsync += message =>
@@ -86,8 +83,7 @@ public sealed class EpochContinuityTests : IAsyncLifetime
     /// <summary>The client does not reconnect, so this fails if it was disconnected.</summary>
     private async Task EchoAsync(IMqttClient client, string text)
     {
-        It.ReadDescription();
-        await It.InEpochAsync();
+        await It.NextEpochAsync();
         await client.PublishStringAsync("plant", text, MqttQualityOfServiceLevel.AtLeastOnce);
         Assert.Equal(text, await _received.Reader.ReadAsync().AsTask().WaitAsync(Wait.Hang));
     }
@@ -99,11 +95,4 @@ public sealed class EpochContinuityTests : IAsyncLifetime
     private async Task<string> ConnectsAsync(string? except, string? exceptPeer = null) => string.Join("; ", await Task.WhenAll(
         Nodes.Where(id => id != except).Select(async id => $"{id}: " + string.Join(
             ", ", (await It.MetricsAsync(id)).By("massif_link_connects_total", "peer").Where(link => link.Label != exceptPeer)))));
-
-    private async Task<string> RunAsync(params string[] arguments)
-    {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", It.Home]);
-        Assert.True(code == 0, error);
-        return output;
-    }
 }

@@ -1,12 +1,10 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Massif.Integration.Tests.BadDays;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Topics;
 
 /// <summary>Unchanged MQTT clients against a domain of processes with two gateways.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class MqttClientTests : IAsyncLifetime
 {
@@ -27,11 +25,11 @@ public sealed class MqttClientTests : IAsyncLifetime
         It.Edit("gateway1", "# tls:", $"tls: {{listen: \"{_tls}\", certificate: {It.At("server.crt")}, key: {It.At("server.key")}}} #");
         foreach (var node in It.Description.Nodes) It.StartProcess(node.Id);
         await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
-        _password = (string)JsonNode.Parse(await MassifAsync("topic", "client", "add", "app", "--json"))!["password"]!;
-        await MassifAsync("topic", "client", "add", "plc", "--certificate", It.At("plc.crt"));
-        await MassifAsync("topic", "add", "plant/+", "--publish", "app", "--publish", "plc", "--subscribe", "app", "--subscribe", "plc");
-        await MassifAsync("topic", "add", "siren", "--tolerate", "crash", "--publish", "app", "--subscribe", "app");
-        await MassifAsync("topic", "grant", "$massif/alarms", "--subscribe", "app");
+        _password = (string)JsonNode.Parse(await It.RunAsync("topic", "client", "add", "app", "--json"))!["password"]!;
+        await It.RunAsync("topic", "client", "add", "plc", "--certificate", It.At("plc.crt"));
+        await It.RunAsync("topic", "add", "plant/+", "--publish", "app", "--publish", "plc", "--subscribe", "app", "--subscribe", "plc");
+        await It.RunAsync("topic", "add", "siren", "--tolerate", "crash", "--publish", "app", "--subscribe", "app");
+        await It.RunAsync("topic", "grant", "$massif/alarms", "--subscribe", "app");
         foreach (var gateway in It.Description.Gateways)
             await It.MetricAsync(gateway.Id, metrics => metrics.Sum("massif_mqtt_table_version") >= 5, "lacks the table");
     }
@@ -79,7 +77,7 @@ public sealed class MqttClientTests : IAsyncLifetime
         var id = (string)message["properties"]!["user-properties"]!["massif-id"]!;
         await Wait.UntilAsync(
             async () => (await It.CommandAsync("search", "labels.level == 12", "--json")).Output.Contains(id), () => "not searchable");
-        await MassifAsync("ledger", "prove", id, "--out", It.At("proof"));
+        await It.RunAsync("ledger", "prove", id, "--out", It.At("proof"));
     }
 
     private async Task SubscribersAgreeWhileACoreIsKilledAsync()
@@ -111,9 +109,7 @@ public sealed class MqttClientTests : IAsyncLifetime
         Assert.Equal(["1", "2", "3"], await ShellAsync($"{Sub(1, "moves")} -t plant/m -C 3"));
 
         Directory.Delete(It.DataOf("gateway2"), recursive: true);
-        await MassifAsync("domain", "replace", "gateway2", "--yes");
-        It.ReadDescription();
-        await It.InEpochAsync();
+        await It.ChangeAsync("domain", "replace", "gateway2");
         It.StartProcess("gateway2");
         await LinkedAsync();
         await ShellAsync($"{Pub(1)} -t plant/m -m 4");
@@ -152,12 +148,5 @@ public sealed class MqttClientTests : IAsyncLifetime
         var result = await Shell.RunAsync("bash", ["-ec", script], It.At(""));
         Assert.True(result.Code == 0, $"{script}\n{result.Error}\n{It.LastWords("gateway1")}\n{It.LastWords("gateway2")}");
         return result.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-    }
-
-    private async Task<string> MassifAsync(params string[] arguments)
-    {
-        var (code, output, error) = await Cli.CommandLineTests.Run([.. arguments, "--domain", It.Home]);
-        Assert.True(code == 0, error);
-        return output;
     }
 }

@@ -1,37 +1,26 @@
 using System.Text.Json.Nodes;
 using Massif.Cli;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Topics;
 
-[Collection(BadDaysCollection.Name)]
+[Collection(CommonDomain.Collection)]
 [Trait(Tier.Name, Tier.System)]
-public sealed class PubSubTests : IAsyncLifetime
+public sealed class PubSubTests(CommonDomain common)
 {
     private static readonly string[] Protections = ["identity", "hash", "signature", "encryption"];
 
-    private LiveDomain It { get; } = new(options => options with { Relays = 0, PathFaults = 0, Gateways = 1, MqttPort = 0 });
-
-    public async Task InitializeAsync()
-    {
-        var nodes = It.Description.Members.Select(node => node.Id).ToList();
-        await It.StartHereAsync(nodes);
-        await It.ReadyAsync(nodes);
-    }
-
-    public async Task DisposeAsync() => await It.DisposeAsync();
+    private LiveDomain It => common.Domain;
 
     [Fact]
     public async Task Messages_arrive_with_each_protection_and_a_session_resumes_where_it_stopped()
     {
-        foreach (var client in Objects(await RunAsync("topic", "client", "add", "dam", "hmi", "--new-keys", It.At("keys"), "--json")))
+        foreach (var client in Objects(await It.RunAsync("topic", "client", "add", "dam", "hmi", "--new-keys", It.At("keys"), "--json")))
             await File.WriteAllTextAsync(It.At($"{client["name"]}.password"), $"{client["password"]}\n");
         Assert.Equal("600\n", (await Shell.RunAsync("stat", ["-c", "%a", It.At("keys/dam.pem")])).Output);
         foreach (var protect in Protections)
-            await RunAsync("topic", "add", $"plant/{protect}", "--publish", "dam", "--subscribe", "hmi", "--protect", protect);
-        await RunAsync("topic", "add", "ready", "--publish", "dam");
-        await File.WriteAllTextAsync(It.At("topics.yaml"), await RunAsync("topic", "show"));
+            await It.RunAsync("topic", "add", $"plant/{protect}", "--publish", "dam", "--subscribe", "hmi", "--protect", protect);
+        await It.RunAsync("topic", "add", "ready", "--publish", "dam");
+        await File.WriteAllTextAsync(It.At("topics.yaml"), await It.RunAsync("topic", "show"));
         await Wait.UntilAsync(async () => (await It.CommandAsync(["pub", "ready", "x", .. As("dam")])).Code == 0, () => "no table yet");
 
         string[] sub = ["sub", "plant/#", "--session", "panel", .. As("hmi")];
@@ -42,7 +31,7 @@ public sealed class PubSubTests : IAsyncLifetime
             Assert.Equal(0, await first.TerminateAsync());
         }
 
-        foreach (var protect in Protections) await RunAsync(["pub", $"plant/{protect}", $"by {protect}", .. As("dam")]);
+        foreach (var protect in Protections) await It.RunAsync(["pub", $"plant/{protect}", $"by {protect}", .. As("dam")]);
         var unsigned = await SensorAsync("echo x", "plant/signature", "--user", "dam", "--password-file", It.At("dam.password"));
         Assert.Equal(1, unsigned.Code);
         Assert.Contains("Message 1 was rejected", unsigned.Error, StringComparison.Ordinal);
@@ -51,10 +40,11 @@ public sealed class PubSubTests : IAsyncLifetime
 
         Assert.Equal(
             Protections.Select(protect => $"dam {protect} by {protect}"),
-            Objects(await RunAsync([.. sub, "--count", "4", "--json", "--timeout", "2m"]))
+            Objects(await It.RunAsync([.. sub, "--count", "4", "--json", "--timeout", "2m"]))
                 .Select(message => $"{message["publisher"]} {message["protection"]} {message["payload"]}"));
         Assert.Equal(
-            string.Join('\n', Enumerable.Range(1, 600)) + "\n\\u001b[2J\n", await RunAsync([.. sub, "--count", "601", "--timeout", "2m"]));
+            string.Join('\n', Enumerable.Range(1, 600)) + "\n\\u001b[2J\n",
+            await It.RunAsync([.. sub, "--count", "601", "--timeout", "2m"]));
     }
 
     private static IEnumerable<JsonNode> Objects(string lines) => lines.TrimEnd().Split('\n').Select(line => JsonNode.Parse(line)!);
@@ -64,11 +54,4 @@ public sealed class PubSubTests : IAsyncLifetime
     /// <summary>Publishes the output of a script, without access to the domain directory.</summary>
     private Task<ShellResult> SensorAsync(string script, params string[] arguments) => Shell.RunAsync(
         "sh", ["-c", $"({script}) | \"$@\"", "sh", .. SelfCommand.Line, "pub", .. arguments, "--broker", $"{It["gateway1"].Mqtt!.Listen}"]);
-
-    private async Task<string> RunAsync(params string[] arguments)
-    {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", It.Home]);
-        Assert.True(code == 0, error);
-        return output;
-    }
 }

@@ -3,7 +3,6 @@ using Massif.Integration.Tests.BadDays;
 
 namespace Massif.Integration.Tests.Topics;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class RetainedSurvivalTests
 {
@@ -14,10 +13,10 @@ public sealed class RetainedSurvivalTests
         var it = rig.It;
         await it.StartHereAsync(rig.Nodes.Except(["gateway2"]));
         await it.ReadyAsync(rig.Nodes.Except(["gateway2"]));
-        var password = (string)JsonNode.Parse(await rig.RunAsync("topic", "client", "add", "app", "--json"))!["password"]!;
-        await rig.RunAsync("topic", "client", "set", "app", "--retained-kib", "2");
-        await rig.RunAsync("topic", "add", "a/#", "--keep", "1s", "--publish", "app", "--subscribe", "app");
-        await rig.RunAsync("topic", "add", "z", "--keep", "1s", "--tolerate", "crash", "--publish", "app", "--subscribe", "app");
+        var password = (string)JsonNode.Parse(await it.RunAsync("topic", "client", "add", "app", "--json"))!["password"]!;
+        await it.RunAsync("topic", "client", "set", "app", "--retained-kib", "2");
+        await it.RunAsync("topic", "add", "a/#", "--keep", "1s", "--publish", "app", "--subscribe", "app");
+        await it.RunAsync("topic", "add", "z", "--keep", "1s", "--tolerate", "crash", "--publish", "app", "--subscribe", "app");
         await it.MetricAsync("gateway1", metrics => metrics.Sum("massif_mqtt_table_version") >= 4, "lacks the table");
         foreach (var (name, payload) in new[] { ("a/1", "old"), ("a/2", "deleted"), ("a/1", "new"), ("a/2", ""), ("z", "relayed") })
             Assert.Equal("", await PublishAsync(name, payload));
@@ -26,18 +25,16 @@ public sealed class RetainedSurvivalTests
         await it.StartHereAsync("gateway2");
         await ExpectAsync("new");
         await rig.StopAsync(rig.Nodes);
-        await rig.StartAsync();
+        await it.StartAllHereAsync();
         await ExpectAsync("new");
-        await rig.RunAsync("domain", "rotate", "--yes");
-        it.ReadDescription();
-        await it.InEpochAsync();
-        await rig.RunAsync("domain", "backup", rig.Backup);
+        await it.ChangeAsync("domain", "rotate");
+        await it.RunAsync("domain", "backup", rig.Backup);
         await rig.BackUpNodesAsync();
         await PublishAsync("a/1", "unsaved");
         await ExpectAsync("unsaved");
 
         await rig.LoseAsync(rig.Nodes.Except(["gateway1"]));
-        await rig.RunAsync("domain", "restore", rig.Backup, "--yes");
+        await it.RunAsync("domain", "restore", rig.Backup, "--yes");
         await ExpectAsync("new");
 
         Task<ShellResult> RunAsync(string tool, string gateway, params string[] more)

@@ -1,11 +1,8 @@
 using System.Text.RegularExpressions;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Up;
 
 /// <summary>The first commands in a new domain.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class FirstDayTests
 {
@@ -42,7 +39,7 @@ public sealed class FirstDayTests
         await File.WriteAllTextAsync(list, "198.51.100.3\n");
 
         var (history, files) = (await ExpectAsync(0, "pump", "history --since 1h"), Files());
-        var host = it.Description.Replicas[0].Addresses[0].Host;
+        var host = it.Address;
         (string Line, string Shown)[] changes =
         [
             ($"intel add bad {list}", "added: 1, removed: 2"), ("intel rm bad", "bad"), ("output rm night", "night"),
@@ -66,8 +63,8 @@ public sealed class FirstDayTests
 
         async Task<string> ExpectAsync(int expected, string pattern, string line)
         {
-            var (code, output, error) = await Task.Run(() => CommandLineTests.Run([.. line.Split(' '), "--domain", it.Home]));
-            var text = output + CommandLineTests.WithoutSlowNotes(error);
+            var (code, output, error) = await Task.Run(() => InProcess.RunAsync([.. line.Split(' '), "--domain", it.Home]));
+            var text = output + InProcess.WithoutSlowNotes(error);
             Assert.True(code == expected && Regex.IsMatch(text, pattern, RegexOptions.Singleline), $"{line}: {code}: {text}");
             return text;
         }

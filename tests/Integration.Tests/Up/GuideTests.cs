@@ -2,7 +2,6 @@ using System.CommandLine.Parsing;
 using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Massif.Cli;
-using Massif.Integration.Tests.BadDays;
 
 namespace Massif.Integration.Tests.Up;
 
@@ -10,7 +9,7 @@ namespace Massif.Integration.Tests.Up;
 /// Follows docs/guide in one shell. A bash block runs once and must succeed. In a console block, each command is repeated until it
 /// succeeds and prints the lines below it, in any order, where "..." is any text. A block after a "not run" comment is only parsed.
 /// </summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Heavy)]
 public sealed partial class GuideTests
 {
     // The namespaces give the guide its default ports and a /var/log, and end all its processes with the shell.
@@ -28,8 +27,7 @@ public sealed partial class GuideTests
     public async Task The_commands_print_what_the_guide_shows()
     {
         using var home = new TemporaryDirectory();
-        var program = home.Write("bin/massif", $"#!/bin/sh\nexec dotnet '{PublishedProgram.Assembly}' \"$@\"\n");
-        File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        Scripts.Write(home["bin/massif"], $"#!/bin/sh\nexec dotnet '{PublishedProgram.Assembly}' \"$@\"\n");
         using var shell = Shell.Start(
             "unshare", ["--mount", "--net", "--pid", "--fork", "--mount-proc", "--kill-child", "sh", "-ec", Machine], home.Path);
         try

@@ -3,13 +3,10 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.Up;
 
 /// <summary><c>massif up</c> with real nodes.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class UpTests
 {
@@ -22,7 +19,7 @@ public sealed class UpTests
         await SaysAsync(up, $"massif status --domain {domain.Home}/clients/operator");
         await domain.AgreeAsync();
 
-        var (code, output, _) = await CommandLineTests.Run("up", domain.Home); // Its ports answer, and they are not its own.
+        var (code, output, _) = await InProcess.RunAsync("up", domain.Home); // Its ports answer, and they are not its own.
         Assert.Equal(4, code);
         Assert.DoesNotContain("ready", output, StringComparison.Ordinal);
         Assert.Matches(@"\nup +\| cannot start \w+: .* in use", output);
@@ -54,7 +51,7 @@ public sealed class UpTests
         var page = await http.GetStringAsync(new Uri(Regex.Match(log, @"console: (\S+)").Groups[1].Value));
         Assert.Contains("<html", page, StringComparison.Ordinal);
 
-        var host = domain.Description.Replicas[0].Addresses[0].Host;
+        var host = domain.Address;
         await AddAsync("console", "console1", "--console-port", "21700");
         await AddAsync("console", "console2");
         Assert.Contains(":21701", Read("clients/console2/console.yaml"), StringComparison.Ordinal);
@@ -66,7 +63,7 @@ public sealed class UpTests
 
         async Task AddAsync(params string[] arguments)
         {
-            var (code, output, error) = await CommandLineTests.Run(["domain", "add", .. arguments, "--domain", domain.Home, "--yes"]);
+            var (code, output, error) = await InProcess.RunAsync(["domain", "add", .. arguments, "--domain", domain.Home, "--yes"]);
             Assert.True(code == 0, output + error);
         }
     }
@@ -95,7 +92,7 @@ public sealed class UpTests
     {
         await using var domain = new LiveDomain();
         var (made, machine) = (Path.Combine(domain.Home, "members"), domain.At("machine"));
-        var address = domain.Description.Replicas[0].Addresses[0].Host;
+        var address = domain.Address;
         await AddAsync("m1");
         using var up = new TestProcess(domain.At("up.log"), ["up", machine, "--verbose"]);
         await SaysAsync(up, "all nodes are ready: 1");
@@ -113,7 +110,7 @@ public sealed class UpTests
         async Task AddAsync(string id)
         {
             string[] command = ["domain", "add", "member", "core1", id, "--address", address, "--domain", domain.Home, "--yes"];
-            var (code, output, error) = await CommandLineTests.Run(command);
+            var (code, output, error) = await InProcess.RunAsync(command);
             Assert.True(code == 0, output + error);
             Directory.CreateDirectory(Path.Combine(machine, "members"));
             Directory.Move(Path.Combine(made, id), Path.Combine(machine, "members", id));
@@ -124,17 +121,17 @@ public sealed class UpTests
     public async Task What_cannot_be_run_is_told_before_anything_starts()
     {
         await using var domain = new LiveDomain();
-        var (code, _, error) = await CommandLineTests.Run("up", Path.Combine(domain.Home, "clients"));
+        var (code, _, error) = await InProcess.RunAsync("up", Path.Combine(domain.Home, "clients"));
         Assert.Equal(2, code);
         Assert.Contains("has no nodes/ID/node.yaml. Create a new domain with: massif init", error, StringComparison.Ordinal);
 
-        (code, _, error) = await CommandLineTests.Run("up", domain.Home, "--only", "core9");
+        (code, _, error) = await InProcess.RunAsync("up", domain.Home, "--only", "core9");
         Assert.Equal(2, code);
         Assert.Contains("--only core9: not in ", error, StringComparison.Ordinal);
 
         domain.Edit("core2", "durability: process", "durability: perhaps");
         domain.Edit("edge1", "batch_delay_ms: 5 ", "batch_delay_ms: 5000");
-        (code, var output, error) = await CommandLineTests.Run("up", domain.Home);
+        (code, var output, error) = await InProcess.RunAsync("up", domain.Home);
         Assert.Equal((2, ""), (code, output));
         Assert.Matches(@"core2/node\.yaml:\d+: durability: ", error);
         Assert.Matches(@"edge1/node\.yaml:\d+: edge\.batch_delay_ms: ", error);

@@ -3,19 +3,18 @@ using System.Security.Cryptography;
 using Massif.Client;
 using Massif.Domain;
 using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using Massif.Mis.Edge;
 using Xunit.Abstractions;
 
 namespace Massif.Integration.Tests.Upgrade;
 
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Heavy)]
 public sealed class RollingUpgradeFrom010Tests(ITestOutputHelper log) : RollingUpgradeTests("0.1.0", "c4d7cc44", 1, log);
 
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Heavy)]
 public sealed class RollingUpgradeFrom020Tests(ITestOutputHelper log) : RollingUpgradeTests("0.2.0", "f642116a", 2, log);
 
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Heavy)]
 public sealed class RollingUpgradeFrom030Tests(ITestOutputHelper log) : RollingUpgradeTests("0.3.0", "0591b407", 3, log);
 
 /// <summary>A domain that a release created at its feature level and ran is upgraded one process at a time, under load.</summary>
@@ -38,7 +37,7 @@ public abstract class RollingUpgradeTests(string version, string commit, int lev
         Old = await OldRelease.GetAsync(version, commit, _scratch.Path);
         Domain = await LiveDomain.CreateAsync(async home =>
         {
-            var init = await Old.RunAsync("init", home, "--edges", "2", "--gateways", "1", "--address", OwnAddress.Value.ToString());
+            var init = await Old.RunAsync("init", home, "--edges", "2", "--gateways", "1", "--address", $"{OwnAddress.Another()}");
             Assert.True(init.Code == 0, init.Error);
             // Both versions then write checkpoints during the test: one per 256 batches.
             foreach (var file in Directory.GetFiles(home, "domain.yaml", SearchOption.AllDirectories))
@@ -176,7 +175,7 @@ public abstract class RollingUpgradeTests(string version, string commit, int lev
 
     private async Task ExpectRefusalAsync(params string[] outdated)
     {
-        var (code, _, error) = await CommandLineTests.Run("domain", "upgrade", "--yes", "--domain", Domain.Home);
+        var (code, _, error) = await InProcess.RunAsync("domain", "upgrade", "--yes", "--domain", Domain.Home);
         Assert.Equal(1, code);
         Assert.Equal(
             outdated.Select(id => $"  {id} runs a version that supports only feature level {level}"),
@@ -236,7 +235,7 @@ public abstract class RollingUpgradeTests(string version, string commit, int lev
 
     private async Task<string> NewClientAsync(params string[] arguments)
     {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", Domain.Home]);
+        var (code, output, error) = await Domain.TryAsync(arguments);
         Assert.True(code == 0, $"{arguments[0]}: {output}{error}");
         return output;
     }

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using Massif.Client;
-using Massif.Integration.Tests.BadDays;
 
 namespace Massif.Integration.Tests.Upgrade;
 
@@ -77,7 +76,7 @@ internal sealed class SteadyLoad(VotingClient client) : IAsyncDisposable
             var number = Interlocked.Increment(ref _sent);
             // Each burst fills the sender's 16 KiB buffer, so that the buffer adds no pause.
             yield return $"<13>Nov 21 11:15:51 web-1 load: {new string('x', 800)} {Marker} {number}";
-            if (number % LinesPerBurst == 0) Thread.Sleep(BurstInterval);
+            if (number % LinesPerBurst == 0) RealTime.PassAsync(BurstInterval, because: "the pace of the load").Wait();
         }
     }
 

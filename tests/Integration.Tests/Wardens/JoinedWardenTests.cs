@@ -1,11 +1,8 @@
 using System.Text.RegularExpressions;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Wardens;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class JoinedWardenTests
 {
@@ -17,29 +14,28 @@ public sealed class JoinedWardenTests
         await domain.StartHereAsync([.. domain.Cores, "edge1"]);
         await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.Numbered("earlier", 100));
         await domain.DeliveredAsync("earlier", 100, domain.Cores);
-        await wardens.RunAsync("domain", "add", "operator", "bob", "--role", "admin", "--yes");
+        await domain.RunAsync("domain", "add", "operator", "bob", "--role", "admin", "--yes");
         var (node, home) = (domain.At("machine/nodes/core1"), domain.At("machine/wardens/core1"));
         await JoinAsync(domain, home);
-        domain.ReadDescription();
-        await domain.InEpochAsync();
+        await domain.NextEpochAsync();
         await domain.StopHereAsync("core1");
         Directory.CreateDirectory(domain.At("machine/nodes"));
         Directory.Move(Path.Combine(domain.Home, "nodes", "core1"), node);
         wardens.Start("core1", home);
         await domain.ReadyAsync("core1");
 
-        var described = await wardens.RunAsync("domain", "show", "--yaml");
+        var described = await domain.RunAsync("domain", "show", "--yaml");
         await File.WriteAllTextAsync(domain.At("new.yaml"), described + "approvals:\n  domain: {admins: 2}\n");
-        await wardens.RunAsync("domain", "apply", domain.At("new.yaml"), "--yes");
+        await domain.RunAsync("domain", "apply", domain.At("new.yaml"), "--yes");
         var bob = Directory.CreateDirectory(domain.At("bob")).FullName;
         foreach (var file in Directory.GetFiles(Path.Combine(domain.Home, "clients", "bob")))
             File.Copy(file, Path.Combine(bob, Path.GetFileName(file)));
-        var proposed = await CommandLineTests.Run(
+        var proposed = await InProcess.RunAsync(
             "domain", "add", "operator", "eve", "--role", "analyst", "--yes", "--domain", domain.Home);
         Assert.True(proposed.Code == 6, proposed.Output + proposed.Error);
 
         File.CreateSymbolicLink(Path.Combine(node, "data/archive/0.events"), Path.Combine(home, "key.pem"));
-        await wardens.RunAsync("warden", "renew", "core1");
+        await domain.RunAsync("warden", "renew", "core1");
         await wardens.UntilAsync("core1", core => core.Renewals == 1);
         var metrics = "";
         await Wait.UntilAsync(
@@ -50,14 +46,13 @@ public sealed class JoinedWardenTests
         await Wait.UntilAsync(() => Directory.GetDirectories(node, "previous-*").Length == 0);
 
         var proposal = Regex.Match(proposed.Output, "Proposal: (.*)").Groups[1].Value;
-        var signed = await CommandLineTests.Run("proposal", "sign", proposal, "--yes", "--domain", bob);
+        var signed = await InProcess.RunAsync("proposal", "sign", proposal, "--yes", "--domain", bob);
         Assert.True(signed.Code == 0, signed.Output + signed.Error);
         Assert.Matches("Changes:\n.*eve", signed.Output);
-        await wardens.RunAsync("proposal", "submit", proposal);
-        Assert.Contains("applied earlier", await wardens.RunAsync("proposal", "submit", proposal), StringComparison.Ordinal);
-        domain.ReadDescription();
-        await domain.InEpochAsync();
-        Assert.Equal(0, (await CommandLineTests.Run("history", "--domain", Path.Combine(domain.Home, "clients", "eve"))).Code);
+        await domain.RunAsync("proposal", "submit", proposal);
+        Assert.Contains("applied earlier", await domain.RunAsync("proposal", "submit", proposal), StringComparison.Ordinal);
+        await domain.NextEpochAsync();
+        Assert.Equal(0, (await InProcess.RunAsync("history", "--domain", Path.Combine(domain.Home, "clients", "eve"))).Code);
     }
 
     private static async Task JoinAsync(LiveDomain domain, string home)
@@ -68,7 +63,7 @@ public sealed class JoinedWardenTests
         await Wait.UntilAsync(
             () => inviter.HasEnded || (File.Exists(log) && File.ReadAllText(log).Contains("Waiting on", StringComparison.Ordinal)));
         var token = Regex.Match(await File.ReadAllTextAsync(log), @"massif join (\S+) /etc/massif/wardens/core1").Groups[1].Value;
-        var joined = await CommandLineTests.Run("join", token, home);
+        var joined = await InProcess.RunAsync("join", token, home);
         Assert.True(joined.Code == 0, joined.Error + inviter.LastWords());
         await Wait.UntilAsync(() => inviter.HasEnded);
 

@@ -2,12 +2,10 @@ using System.Runtime.Versioning;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Client;
 using Massif.Contracts;
-using Massif.Integration.Tests.BadDays;
 using Massif.Warden;
 
 namespace Massif.Integration.Tests.Wardens;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.Deep)]
 [SupportedOSPlatform("linux")]
 public sealed class KilledWardenTests
@@ -33,13 +31,10 @@ public sealed class KilledWardenTests
         await domain.StartHereAsync([.. domain.Cores, "edge1"]);
         await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.Numbered("earlier", 100));
         await domain.DeliveredAsync("earlier", 100, domain.Cores);
-        await wardens.RunAsync("domain", "add", "warden", "core1", "--yes");
-        domain.ReadDescription();
-        await domain.InEpochAsync();
+        await domain.ChangeAsync("domain", "add", "warden", "core1");
         await domain.StopHereAsync("core1");
 
-        await File.WriteAllTextAsync(Own("driver"), Driver);
-        File.SetUnixFileMode(Own("driver"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        Scripts.Write(Own("driver"), Driver);
         await File.AppendAllTextAsync(Own("warden.yaml"), "driver: program\nprogram: driver\n");
         wardens.Start("core1");
         await domain.ReadyAsync("core1");
@@ -48,7 +43,7 @@ public sealed class KilledWardenTests
         // A file in the place of the workspace holds the warden in the step that calls no driver.
         var workspace = Path.Combine(domain.Home, "nodes", ".core1");
         await File.WriteAllTextAsync(workspace, "");
-        await wardens.RunAsync("warden", "renew", "core1");
+        await domain.RunAsync("warden", "renew", "core1");
         await Wait.UntilAsync(() => Step("ordering"));
         wardens["core1"].Kill();
         await Wait.UntilAsync(() => wardens["core1"].HasEnded);
@@ -85,11 +80,11 @@ public sealed class KilledWardenTests
             },
             () => errors);
 
-        await wardens.RunAsync("domain", "replace", "core1", "--yes", "--force");
+        await domain.RunAsync("domain", "replace", "core1", "--yes", "--force");
         var before = domain.Description.Find("core1")!.Warden;
         domain.ReadDescription();
         Assert.NotEqual(before, domain.Description.Find("core1")!.Warden ?? before);
-        await wardens.RunAsync("domain", "remove", "core1", "--warden", "--yes");
+        await domain.RunAsync("domain", "remove", "core1", "--warden", "--yes");
         Assert.False(Directory.Exists(Own("")));
 
         string Own(string name) => wardens.PathOf("core1", name);

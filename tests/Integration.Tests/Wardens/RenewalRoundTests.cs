@@ -10,7 +10,7 @@ using Xunit.Abstractions;
 namespace Massif.Integration.Tests.Wardens;
 
 /// <summary>Renews six cores under load, and prints the pauses and renewal times. MASSIF_TEST_ROUNDS sets 1 to 3 rounds.</summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Heavy)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class RenewalRoundTests(ITestOutputHelper output)
 {
@@ -27,12 +27,12 @@ public sealed class RenewalRoundTests(ITestOutputHelper output)
         await domain.StartHereAsync(["edge1", "gateway1"]);
         await domain.ReadyAsync(domain.Cores);
         var file = new NumberedOutput(domain.At("out/events.jsonl"), SteadyLoad.Marker);
-        await wardens.RunAsync("output", "add", "all", "--to", "file", $"path={file.Path}");
+        await domain.RunAsync("output", "add", "all", "--to", "file", $"path={file.Path}");
         var attacks = 0;
         await AttackAsync();
         await domain.AgreeAsync(alarms: 1);
-        await wardens.RunAsync("incident", "keep", (await wardens.Client.GetAlarmsAsync(default)).Alarms[0].Id);
-        var record = JsonElement.Parse(await wardens.RunAsync("evidence", "ls", "--json")).GetProperty("id").GetString()!;
+        await domain.RunAsync("incident", "keep", (await wardens.Client.GetAlarmsAsync(default)).Alarms[0].Id);
+        var record = JsonElement.Parse(await domain.RunAsync("evidence", "ls", "--json")).GetProperty("id").GetString()!;
 
         await using var load = new SteadyLoad(wardens.Client);
         await load.SendToAsync(domain.Listener("syslog-tcp"));
@@ -45,7 +45,7 @@ public sealed class RenewalRoundTests(ITestOutputHelper output)
             var before = await wardens.UntilAsync(core, state => state.Grant is null);
             var renewal = wardens.UntilAsync(core, state => state.Renewals > before.Renewals && state.Requested is null);
             var pause = LongestPauseAsync(file.Path, renewal);
-            await wardens.RunAsync("warden", "renew", core);
+            await domain.RunAsync("warden", "renew", core);
             var grant = (await renewal).Last!;
             results.Add((await pause, grant.Finished!.Value - grant.Granted));
             output.WriteLine(
@@ -61,15 +61,14 @@ public sealed class RenewalRoundTests(ITestOutputHelper output)
         Assert.Equal(Enumerable.Range(1, load.Sent), file.All());
         Assert.Equal(Enumerable.Range(1, load.Sent), load.Received);
 
-        await wardens.RunAsync("domain", "show");
+        await domain.RunAsync("domain", "show");
         domain.ReadDescription();
         await domain.AgreeAsync(attacks);
         Assert.Equal(attacks, (await domain.Client.GetAlarmsAsync(default)).Alarms.Count(alarm => alarm.Rule == "ssh-bruteforce"));
-        foreach (var core in domain.Options.Replicas)
-            await HasEventsAsync(domain.Options with { Faults = 0, Replicas = [core] }, load.Sent);
+        await domain.ArchivedAsync("process.name == load", load.Sent);
         using var intruder = new VotingClient(domain.ClientOf(oldKey) with { LongestTimeout = TimeSpan.FromSeconds(10) });
         Assert.All((await intruder.GetStatusAsync(default)).Replicas, core => Assert.Null(core.Report));
-        await wardens.RunAsync("evidence", "export", record, "--out", domain.At("export"));
+        await domain.RunAsync("evidence", "export", record, "--out", domain.At("export"));
         Assert.True(File.Exists(domain.At("export/manifest.sig")));
 
         Task AttackAsync() => Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.BruteForce($"192.0.2.{++attacks}"));
@@ -98,7 +97,7 @@ public sealed class RenewalRoundTests(ITestOutputHelper output)
         await load.StopSendingAsync();
         await load.CatchUpAsync();
         Assert.Equal(Enumerable.Range(1, load.Sent), load.Received);
-        await wardens.RunAsync("domain", "show");
+        await domain.RunAsync("domain", "show");
         domain.ReadDescription();
         await domain.AgreeAsync(alarms: 1);
     }
@@ -122,9 +121,9 @@ public sealed class RenewalRoundTests(ITestOutputHelper output)
     private static async Task<TimeSpan> LongestPauseAsync(string file, Task until)
     {
         var (longest, length, idle) = (TimeSpan.Zero, 0L, Stopwatch.StartNew());
-        using var samples = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
-        while (!until.IsCompleted && await samples.WaitForNextTickAsync())
+        while (!until.IsCompleted)
         {
+            await RealTime.PassAsync(TimeSpan.FromMilliseconds(20), because: "the resolution of the measurement");
             if (idle.Elapsed > longest) longest = idle.Elapsed;
             var before = length;
             length = new FileInfo(file).Length;
@@ -132,15 +131,5 @@ public sealed class RenewalRoundTests(ITestOutputHelper output)
         }
 
         return longest;
-    }
-
-    private static async Task HasEventsAsync(ClientOptions core, int count)
-    {
-        using var client = new VotingClient(core);
-        var request = new SearchRequest { Where = "process.name == load", Kind = SearchKind.Count };
-        SearchAnswer? answer = null;
-        await Wait.UntilAsync(
-            async () => (answer = await client.SearchAsync(request, default)).Json?.GetProperty("count").GetInt32() == count,
-            () => $"{core.Replicas[0].Id} does not find {count} events: {answer}");
     }
 }

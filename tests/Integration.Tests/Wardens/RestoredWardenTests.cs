@@ -1,9 +1,7 @@
 using Massif.Client;
-using Massif.Integration.Tests.BadDays;
 
 namespace Massif.Integration.Tests.Wardens;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class RestoredWardenTests
 {
@@ -15,21 +13,19 @@ public sealed class RestoredWardenTests
         await domain.StartHereAsync([.. domain.Cores, "edge1"]);
         await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.Numbered("earlier", 100));
         await domain.DeliveredAsync("earlier", 100, domain.Cores);
-        await wardens.RunAsync("domain", "add", "warden", "core1", "--yes");
-        domain.ReadDescription();
-        await domain.InEpochAsync();
+        await domain.ChangeAsync("domain", "add", "warden", "core1");
         await domain.StopHereAsync("core1");
         wardens.Start("core1");
         await domain.ReadyAsync("core1");
         await ShellAsync("tar -cz --exclude='key-share.json*' --exclude='renewal.json*' --exclude=next-key.pem wardens/core1 >warden.tgz");
-        await wardens.RunAsync("warden", "renew", "core1");
+        await domain.RunAsync("warden", "renew", "core1");
         await wardens.UntilAsync("core1", core => core.Renewals == 1);
         await wardens["core1"].TerminateAsync();
 
         await ShellAsync("rm -r wardens/core1 nodes/core1 nodes/.core1 && tar -xzf warden.tgz");
         wardens.Start("core1");
         await AttestedAsync(isStarted: false);
-        await wardens.RunAsync("warden", "renew", "core1");
+        await domain.RunAsync("warden", "renew", "core1");
         await wardens.UntilAsync("core1", core => core.Renewals == 2);
         await AttestedAsync(isStarted: true);
 

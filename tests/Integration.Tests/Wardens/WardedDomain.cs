@@ -1,8 +1,6 @@
 using System.Globalization;
 using Massif.Client;
 using Massif.Contracts;
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Wardens;
@@ -24,13 +22,6 @@ internal sealed class WardedDomain(LiveDomain domain) : IAsyncDisposable
     {
         if (_wardens.Remove(id, out var old)) old.Dispose();
         _wardens[id] = new(domain.At($"warden-{id}.log"), ["warden", "-c", Path.Combine(home ?? PathOf(id, ""), NewWarden.FileName)]);
-    }
-
-    public async Task<string> RunAsync(params string[] arguments)
-    {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", domain.Home]);
-        Assert.True(code == 0, $"massif {string.Join(' ', arguments)}: {output}{error}");
-        return output;
     }
 
     public async Task<CoreRenewal> UntilAsync(string id, Func<CoreRenewal, bool> holds)

@@ -1,11 +1,8 @@
-using Massif.Integration.Tests.BadDays;
-using Massif.Integration.Tests.Cli;
 using YamlDotNet.RepresentationModel;
 
 namespace Massif.Integration.Tests.Windows;
 
 /// <summary>Follows docs/collect/windows.md, except for what runs only on Windows.</summary>
-[Collection(BadDaysCollection.Name)]
 public sealed class WindowsGuideTests
 {
     // Sends one event of Winlogbeat 8 in a compressed window, and waits for its acknowledgment.
@@ -38,9 +35,10 @@ public sealed class WindowsGuideTests
     public async Task The_guide_leads_to_a_Sigma_alarm_and_replays_a_file()
     {
         using var directory = new TemporaryDirectory();
+        var address = OwnAddress.Another();
         var page = (await File.ReadAllTextAsync(Path.Combine(Checkout.Root, "docs", "collect", "windows.md")))
-            .Replace("127.0.0.1", $"{OwnAddress.Value}", StringComparison.Ordinal)
-            .Replace("0.0.0.0", $"{OwnAddress.Value}", StringComparison.Ordinal);
+            .Replace("127.0.0.1", $"{address}", StringComparison.Ordinal)
+            .Replace("0.0.0.0", $"{address}", StringComparison.Ordinal);
         var (shell, yaml, shipper) = (Blocks("bash"), Blocks("yaml"), new YamlStream());
         shipper.Load(new StringReader(yaml[1]));
         var (output, logs) = (shipper.Documents[0].RootNode["output.logstash"], shipper.Documents[0].RootNode["winlogbeat.event_logs"]);
@@ -54,16 +52,16 @@ public sealed class WindowsGuideTests
             massif() { dotnet '{{PublishedProgram.Assembly}}' "$@"; }
             trap 'kill -9 $(jobs -p) || true; wait' EXIT
             export MASSIF_DOMAIN=$PWD/dom
-            massif init dom --replicas 1 --relays 0 --address {{OwnAddress.Value}} --host server
+            massif init dom --replicas 1 --relays 0 --address {{address}} --host server
             {{shell[0]}}
             cp beats.pem beats.key windows-ca.pem dom/nodes/edge1
-            sed -i -e 's/"127.0.0.1:/"{{OwnAddress.Value}}:/' -e '/^edge:/{r input.yaml' -e 'd}' dom/nodes/*/node.yaml
+            sed -i -e 's/"127.0.0.1:/"{{address}}:/' -e '/^edge:/{r input.yaml' -e 'd}' dom/nodes/*/node.yaml
             for role in core edge; do dotnet '{{PublishedProgram.Assembly}}' $role -c dom/nodes/${role}1/node.yaml >&2 & done
-            until massif alarm ls && : >/dev/tcp/{{OwnAddress.Value}}/5044; do kill -0 %1; kill -0 %2; sleep 0.2; done
+            until massif alarm ls && : >/dev/tcp/{{address}}/5044; do kill -0 %1; kill -0 %2; {{Wait.ShellPause}}; done
             {{shell[1]}}
-            /usr/bin/python3 winlogbeat.py {{OwnAddress.Value}} {{string.Join(' ', settings.Select(one => $"{one}".Split('\\')[^1]))}}
+            /usr/bin/python3 winlogbeat.py {{address}} {{string.Join(' ', settings.Select(one => $"{one}".Split('\\')[^1]))}}
             {{shell[3]}}
-            until massif alarm ls | grep 203.0.113.7; do sleep 0.2; done
+            until massif alarm ls | grep 203.0.113.7; do {{Wait.ShellPause}}; done
             echo LISTED
             {{shell[2]}}
             """;
@@ -72,17 +70,5 @@ public sealed class WindowsGuideTests
         Assert.Matches("(?s)wrong password.*30 events.*LISTED.*pc-7.example", result.Output);
 
         string[] Blocks(string kind) => [.. page.Split($"```{kind}\n").Skip(1).Select(rest => rest.Split("```")[0])];
-    }
-
-    [Fact]
-    public async Task A_backtest_reports_the_alarms_and_the_damage_of_a_wrapped_and_truncated_log()
-    {
-        using var directory = new TemporaryDirectory();
-        var file = EvtxWriter.FileOf([EvtxWriter.Logons(90_000, 1), EvtxWriter.Logons(1, 30), new byte[9]], oldest: 1);
-        await File.WriteAllBytesAsync(directory["log"], file);
-        var (code, output, error) = await CommandLineTests.Run("rules", "backtest", "--input", directory["log"]);
-        Assert.Equal(1, code);
-        Assert.Matches("(?s)31 events.*203.0.113.7", output);
-        Assert.Contains("Records read: 31; bytes skipped because the file is truncated: 9", error, StringComparison.Ordinal);
     }
 }

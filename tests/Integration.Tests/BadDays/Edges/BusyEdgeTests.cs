@@ -1,7 +1,6 @@
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>Senders are faster than the edge, so that its access points work and its buffers are reused.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class BusyEdgeTests
 {

@@ -8,25 +8,19 @@ using Massif.Contracts;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary><c>massif command</c>, from the command line to the list that firewalls ask for. Each test has addresses of its own.</summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(CommonDomain.Collection)]
 [Trait(Tier.Name, Tier.System)]
-public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<CommandedDomain>, IAsyncLifetime
+public sealed class EdgeCommandTests(CommonDomain common) : IDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10); // For so long the command line waits for the edges.
 
-    private readonly LiveDomain _domain = shared.Domain;
+    private readonly LiveDomain _domain = common.Domain;
+    private readonly EdgeCommands _commands = new(common.Domain);
 
     private string StopFile => Path.Combine(_domain.DataOf("edge1"), "commands.stop");
 
-    /// <summary>Repairs the domain, so that a failed test does not affect the next one.</summary>
-    public async Task InitializeAsync()
-    {
-        File.Delete(StopFile);
-        foreach (var edge in CommandedDomain.Edges.Where(edge => _domain.Process(edge).HasEnded)) _domain.StartProcess(edge);
-        await _domain.ReadyAsync(CommandedDomain.Edges);
-    }
-
-    public Task DisposeAsync() => Task.CompletedTask;
+    /// <summary>So that a failed test does not affect the next one.</summary>
+    public void Dispose() => File.Delete(StopFile);
 
     [Fact]
     public async Task Deny_prints_what_scripts_read_and_every_edge_tells_the_block_to_firewalls()
@@ -34,38 +28,38 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
         const string address = "198.51.100.7";
         string[] deny = ["command", "deny", address, "--for", "10m", "--yes", "--json", "--domain", _domain.Home];
         var began = Stopwatch.StartNew();
-        var result = await Shell.RunAsync(SelfCommand.Line[0], [.. SelfCommand.Line.Skip(1), .. deny]);
+        var result = await InProcess.RunAsync(deny);
         Assert.True(result.Code == 0, result.Output + result.Error);
         var printed = JsonElement.Parse(result.Output);
         var (id, edges) = (Text(printed, "id"), printed.GetProperty("edges").EnumerateArray().ToList());
         Assert.Matches("^[0-9a-f]{16}$", id);
-        Assert.Equal(CommandedDomain.Edges, edges.Select(edge => Text(edge, "id")));
+        Assert.Equal(EdgeCommands.Edges, edges.Select(edge => Text(edge, "id")));
         string[] states = began.Elapsed < Timeout ? ["active"] : ["active", "sent"];
         Assert.All(edges.Append(printed), one => Assert.Contains(Text(one, "state"), states));
 
-        await shared.UntilAsync(id, CommandStage.Active);
-        var listed = Assert.Single(await shared.ListAsync(), one => one.Id == id);
+        await _commands.UntilAsync(id, CommandStage.Active);
+        var listed = Assert.Single(await _commands.ListAsync(), one => one.Id == id);
         Assert.Equal((CommandVerb.Deny, address, CommandStage.Active, "operator"), (listed.Action, listed.Target, listed.State, listed.By));
         Assert.Equal(TimeSpan.FromMinutes(10), listed.Until - listed.From);
-        Assert.Matches($@"\n{id} +deny +{address} +active +not enforced ", await shared.ReadAsync("command", "ls"));
-        var shown = await shared.ReadAsync("command", "show", id[..8]);
+        Assert.Matches($@"\n{id} +deny +{address} +active +not enforced ", await _commands.ReadAsync("command", "ls"));
+        var shown = await _commands.ReadAsync("command", "show", id[..8]);
         Assert.StartsWith($"{id}  deny {address}\nstate   active, not enforced\nby      operator\n", shown, StringComparison.Ordinal);
         Assert.Contains("ordered by operator", shown, StringComparison.Ordinal);
-        Assert.Contains($"{address} denied at all edges for 10 min", await shared.ReadAsync("history"), StringComparison.Ordinal);
+        Assert.Contains($"{address} denied at all edges for 10 min", await _commands.ReadAsync("history"), StringComparison.Ordinal);
 
-        foreach (var edge in CommandedDomain.Edges)
+        foreach (var edge in EdgeCommands.Edges)
         {
             Assert.Contains($"active by {edge}", shown, StringComparison.Ordinal);
-            var block = (await shared.BlocksAsync(edge, _ => true))[address]; // The edge said "active", so nothing is waited for.
+            var block = (await _commands.BlocksAsync(edge, _ => true))[address]; // The edge said "active", so nothing is waited for.
             Assert.Equal(("massif", "ban", "Ip"), (Text(block, "origin"), Text(block, "type"), Text(block, "scope")));
             Assert.Contains(id, Text(block, "scenario"), StringComparison.Ordinal);
         }
 
         await Wait.UntilAsync(
-            async () => (shown = await shared.ReadAsync("command", "show", id)).Contains("active, enforced\n", StringComparison.Ordinal),
+            async () => (shown = await _commands.ReadAsync("command", "show", id)).Contains("active, enforced\n", StringComparison.Ordinal),
             () => shown);
         Assert.Contains("edge2   enforced: fetched by bouncer 'first' at ", shown, StringComparison.Ordinal);
-        Assert.Equal(HttpStatusCode.Forbidden, (await shared.AskAsync("edge1", key: "guessed")).Status);
+        Assert.Equal(HttpStatusCode.Forbidden, (await _commands.AskAsync("edge1", key: "guessed")).Status);
     }
 
     [Fact]
@@ -78,20 +72,20 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
         await Wait.UntilAsync(
             async () =>
             {
-                (code, output, error) = await shared.RunAsync("deny", address, "--dry-run", "--yes");
+                (code, output, error) = await _commands.RunAsync("deny", address, "--dry-run", "--yes");
                 return output.Contains($"{address}: 3 events in the last day\n", StringComparison.Ordinal)
                     && output.Contains("user.name: ann (2), bob (1)\n", StringComparison.Ordinal);
             },
             () => output + error);
         Assert.Equal(0, code);
         Assert.Contains($"Would be: {address} denied at all edges for 1 h", output, StringComparison.Ordinal);
-        var forPrograms = JsonElement.Parse((await shared.RunAsync("allow", address, "--dry-run", "--json")).Output);
+        var forPrograms = JsonElement.Parse((await _commands.RunAsync("allow", address, "--dry-run", "--json")).Output);
         Assert.Equal((address, 3), (Text(forPrograms, "target"), forPrograms.GetProperty("events_last_day").GetInt32()));
 
-        await shared.DenyAsync("198.51.100.22"); // An earlier order would be in force by now.
-        Assert.DoesNotContain(await shared.ListAsync("--all"), one => one.Target == address);
-        Assert.DoesNotContain(address, await shared.ReadAsync("history"), StringComparison.Ordinal);
-        Assert.DoesNotContain(address, (await shared.BlocksAsync("edge1", _ => true)).Keys);
+        await _commands.DenyAsync("198.51.100.22"); // An earlier order would be in force by now.
+        Assert.DoesNotContain(await _commands.ListAsync("--all"), one => one.Target == address);
+        Assert.DoesNotContain(address, await _commands.ReadAsync("history"), StringComparison.Ordinal);
+        Assert.DoesNotContain(address, (await _commands.BlocksAsync("edge1", _ => true)).Keys);
 
         static string Login(string user, string from) => $"sshd[7]: Accepted password for {user} from {from} port 40000 ssh2";
     }
@@ -100,46 +94,46 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
     public async Task An_allow_wins_over_an_earlier_and_a_later_block_until_it_is_undone()
     {
         const string customer = "198.51.100.31", other = "198.51.100.30", network = "198.51.100.30/31";
-        await shared.DenyAsync(network);
-        await shared.BlocksAsync("edge1", blocks => blocks.Contains(network));
-        var allow = await shared.OrderAsync("allow", customer);
-        var left = await shared.BlocksAsync("edge1", blocks => blocks.Contains(other));
+        await _commands.DenyAsync(network);
+        await _commands.BlocksAsync("edge1", blocks => blocks.Contains(network));
+        var allow = await _commands.OrderAsync("allow", customer);
+        var left = await _commands.BlocksAsync("edge1", blocks => blocks.Contains(other));
         Assert.Empty(left.Keys.Intersect([customer, network]));
 
-        var (code, output, _) = await shared.RunAsync("deny", customer, "--yes");
+        var (code, output, _) = await _commands.RunAsync("deny", customer, "--yes");
         Assert.Equal(1, code);
         Assert.Contains($"massif command undo {allow}", output, StringComparison.Ordinal);
 
-        await shared.OrderAsync("undo", allow);
-        await shared.BlocksAsync("edge1", blocks => blocks.Contains(network));
+        await _commands.OrderAsync("undo", allow);
+        await _commands.BlocksAsync("edge1", blocks => blocks.Contains(network));
     }
 
     [Fact]
     public async Task Undo_lifts_one_block_at_all_edges_and_it_is_not_forgotten()
     {
         const string lifted = "198.51.100.40", kept = "198.51.100.41";
-        var id = await shared.DenyAsync(lifted);
-        await shared.DenyAsync(kept);
-        Assert.Equal(id, await shared.OrderAsync("undo", lifted, "--reason", "a customer"));
-        foreach (var edge in CommandedDomain.Edges)
-            Assert.Contains(kept, (await shared.BlocksAsync(edge, blocks => !blocks.Contains(lifted))).Keys);
+        var id = await _commands.DenyAsync(lifted);
+        await _commands.DenyAsync(kept);
+        Assert.Equal(id, await _commands.OrderAsync("undo", lifted, "--reason", "a customer"));
+        foreach (var edge in EdgeCommands.Edges)
+            Assert.Contains(kept, (await _commands.BlocksAsync(edge, blocks => !blocks.Contains(lifted))).Keys);
 
-        var undone = await shared.UntilAsync(id, CommandStage.Undone);
+        var undone = await _commands.UntilAsync(id, CommandStage.Undone);
         Assert.Contains(undone.Steps, step => step is { Did: "undone", By: "operator", Text: "a customer" });
-        await Wait.UntilAsync(async () => (await shared.ListAsync()).TrueForAll(one => one.Id != id), () => "ls still shows it");
-        Assert.Contains(await shared.ListAsync("--all"), one => one.Id == id);
+        await Wait.UntilAsync(async () => (await _commands.ListAsync()).TrueForAll(one => one.Id != id), () => "ls still shows it");
+        Assert.Contains(await _commands.ListAsync("--all"), one => one.Id == id);
     }
 
     [Fact]
     public async Task A_filter_drops_events_until_it_is_undone()
     {
-        var id = await shared.OrderAsync("set", "filter", "process.name == chatter", "--edge", "edge1", "--for", "30m");
-        Assert.Equal("edge1", Assert.Single((await shared.UntilAsync(id, CommandStage.Active)).Edges).Id);
+        var id = await _commands.OrderAsync("set", "filter", "process.name == chatter", "--edge", "edge1", "--for", "30m");
+        Assert.Equal("edge1", Assert.Single((await _commands.UntilAsync(id, CommandStage.Active)).Edges).Id);
         await SendAsync("chatter: while-filtered", "app: while-filtered");
         var first = (await _domain.DeliveredAsync("while-filtered", 1, "core1"))[0];
         Assert.EndsWith("app: while-filtered", Assert.Single(first), StringComparison.Ordinal);
 
-        await shared.OrderAsync("undo", id);
+        await _commands.OrderAsync("undo", id);
         await Wait.UntilAsync(
             async () =>
             {
@@ -153,8 +147,8 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
     public async Task Each_edge_answers_a_question_with_its_own_blocks()
     {
         const string address = "198.51.100.5"; // An answer has room for the lowest addresses only.
-        await shared.UntilAsync(await shared.OrderAsync("deny", address, "--edge", "edge2", "--yes"), CommandStage.Active);
-        var answers = (await shared.UntilAsync(await shared.OrderAsync("query", "blocks"), CommandStage.Answered)).Edges;
+        await _commands.UntilAsync(await _commands.OrderAsync("deny", address, "--edge", "edge2", "--yes"), CommandStage.Active);
+        var answers = (await _commands.UntilAsync(await _commands.OrderAsync("query", "blocks"), CommandStage.Answered)).Edges;
         Assert.Equal(
             [("edge1", false), ("edge2", true)],
             answers.Select(place => (place.Id, place.Detail!.Contains($"{address} until ", StringComparison.Ordinal))));
@@ -164,42 +158,18 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
     public async Task The_stop_file_ends_all_blocks_of_its_edge_and_they_return_when_it_is_removed()
     {
         const string address = "198.51.100.50";
-        var id = await shared.DenyAsync(address);
+        var id = await _commands.DenyAsync(address);
         await File.WriteAllTextAsync(StopFile, "");
-        await shared.BlocksAsync("edge1", blocks => blocks.Count == 0);
-        Assert.Contains(address, (await shared.BlocksAsync("edge2", _ => true)).Keys);
+        await _commands.BlocksAsync("edge1", blocks => blocks.Count == 0);
+        Assert.Contains(address, (await _commands.BlocksAsync("edge2", _ => true)).Keys);
         var status = "";
         await Wait.UntilAsync(
             async () => (status = (await _domain.CommandAsync("status")).Output).Contains(StopFile, StringComparison.Ordinal),
             () => $"status does not name the file: {status}");
 
         File.Delete(StopFile);
-        await shared.BlocksAsync("edge1", blocks => blocks.Contains(address));
-        await shared.UntilAsync(id, CommandStage.Active);
-    }
-
-    [Fact]
-    [Trait(Tier.Name, Tier.Deep)]
-    public async Task An_edge_that_was_away_returns_to_what_was_decided_meanwhile()
-    {
-        const string kept = "198.51.100.60", undone = "198.51.100.61", added = "198.51.100.62";
-        await shared.DenyAsync(kept);
-        var id = await shared.DenyAsync(undone);
-        Assert.Equal(0, await _domain.Process("edge2").TerminateAsync());
-
-        // Both commands wait some time for the edge that is away, so the second one begins before the first one has ended.
-        var undo = shared.RunAsync("undo", id);
-        await shared.BlocksAsync("edge1", blocks => !blocks.Contains(undone));
-        var deny = shared.OrderAsync("deny", added, "--yes");
-        await shared.BlocksAsync("edge1", blocks => blocks.Contains(added));
-        Assert.Equal(1, (await undo).Code);
-        Assert.Matches($@"\n{id} +deny +{undone} +lifting ", await shared.ReadAsync("command", "ls"));
-
-        _domain.StartProcess("edge2");
-        var blocked = (await shared.BlocksAsync("edge2", blocks => blocks.Contains(added))).Keys;
-        Assert.Equal([kept], blocked.Intersect([kept, undone]));
-        await Wait.UntilAsync(async () => (await shared.ListAsync()).TrueForAll(one => one.Id != id), () => "ls still shows it");
-        await shared.UntilAsync(await deny, CommandStage.Active);
+        await _commands.BlocksAsync("edge1", blocks => blocks.Contains(address));
+        await _commands.UntilAsync(id, CommandStage.Active);
     }
 
     [Theory]
@@ -218,12 +188,12 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
         const string beside = "198.51.100.71";
         foreach (var option in new[] { "--dry-run", "--yes" })
         {
-            var (code, output, error) = await shared.RunAsync("deny", beside, target, option);
+            var (code, output, error) = await _commands.RunAsync("deny", beside, target, option);
             Assert.Equal((expected, ""), (code, output));
             Assert.Contains(why, error, StringComparison.Ordinal);
         }
 
-        Assert.DoesNotContain(await shared.ListAsync("--all"), one => one.Target == beside);
+        Assert.DoesNotContain(await _commands.ListAsync("--all"), one => one.Target == beside);
     }
 
     [Fact]
@@ -244,9 +214,9 @@ public sealed class EdgeCommandTests(CommandedDomain shared) : IClassFixture<Com
             $"::ffff:{address}", address, $"{address}/32", $"::ffff:{address}/128", $"0:0:0:0:0:ffff:{address}", "::ffff:c633:6450",
             "::FFFF:C633:6450", "0::ffff:c633:6450/128", "0000:0000:0000:0000:0000:ffff:c633:6450",
         ];
-        var id = await shared.OrderAsync(["deny", .. spellings, "--yes"]);
-        Assert.Equal(address, (await shared.UntilAsync(id, CommandStage.Active)).Target);
-        Assert.Contains(address, (await shared.BlocksAsync("edge1", _ => true)).Keys);
+        var id = await _commands.OrderAsync(["deny", .. spellings, "--yes"]);
+        Assert.Equal(address, (await _commands.UntilAsync(id, CommandStage.Active)).Target);
+        Assert.Contains(address, (await _commands.BlocksAsync("edge1", _ => true)).Keys);
     }
 
     private static string Text(JsonElement json, string name) => json.GetProperty(name).GetString()!;

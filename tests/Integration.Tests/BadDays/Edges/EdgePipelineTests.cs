@@ -3,7 +3,6 @@ using System.Text.Json;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>The pipeline of a running edge that reads a file.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class EdgePipelineTests
 {
@@ -103,11 +102,11 @@ public sealed class EdgePipelineTests
     private static async Task SourcesShowAsync(LiveDomain domain, int events, int dropped)
     {
         string[] command = ["get", "sources", "-c", domain.NodeFile("edge1")];
-        var source = JsonSerializer.Deserialize<JsonElement>((await Cli.CommandLineTests.Run([.. command, "--json"])).Output);
+        var source = JsonSerializer.Deserialize<JsonElement>((await InProcess.RunAsync([.. command, "--json"])).Output);
         Assert.Equal(
             (domain.At("shop.log"), events, dropped),
             (source.GetProperty("origin").GetString(), source.GetProperty("events").GetInt32(), source.GetProperty("dropped").GetInt32()));
-        var table = await Cli.CommandLineTests.Run(command);
+        var table = await InProcess.RunAsync(command);
         Assert.Matches($@"(?m)^logs .* shop .* ago +{(dropped > 0 ? dropped : "")} +(learning|ok)", table.Output);
     }
 }

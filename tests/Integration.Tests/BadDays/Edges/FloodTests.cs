@@ -1,9 +1,7 @@
 using System.Text.Json.Nodes;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class FloodTests
 {
@@ -11,12 +9,10 @@ public sealed class FloodTests
     public async Task A_flood_is_reported_and_only_its_own_ID_closes_all_its_sources()
     {
         await using var it = new LiveDomain();
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        await it.StartAllHereAsync();
         await Senders.SendAsync(it.Listener("syslog-tcp"), Enumerable.Range(0, 22 * 5).Select(i =>
             $"<38>1 - web-1 sshd {i} - - Failed password for u{i / 5} from 203.0.113.{i / 5} port {40_000 + i} ssh2"));
-        await Wait.UntilAsync(
-            async () => (await RunAsync("incident", "ls")).Contains("22 sources against web-1", StringComparison.Ordinal), () => "a flood");
+        await it.PrintsAsync("22 sources against web-1", "incident", "ls");
 
         var flood = JsonNode.Parse((await RunAsync("incident", "ls", "--json")).Split('\n')
             .Single(line => line.Contains("22 sources", StringComparison.Ordinal)))!;
@@ -24,13 +20,13 @@ public sealed class FloodTests
         Assert.Equal(1, closed.AsSpan().Count("ours"));
         Assert.Matches("2[12] alarms closed", await RunAsync("incident", "close", (string)flood["id"]!, "--verdict", "true-positive"));
 
-        await Wait.UntilAsync(async () => (await RunAsync("search", "event.dataset:sshd", "--count")).Trim() == "110", () => "all events");
+        await it.ArchivedAsync("event.dataset:sshd", 110);
         await RunAsync("report", "--since", "1d", "--dashboard", "authentication", "--out", it.At("report.html"));
         Assert.Matches(@"(?s)Failed logins.*>110<.*203\.0\.113\.", await File.ReadAllTextAsync(it.At("report.html")));
 
         async Task<string> RunAsync(params string[] arguments)
         {
-            var (code, output, error) = await Task.Run(() => CommandLineTests.Run([.. arguments, "--domain", it.Home]));
+            var (code, output, error) = await it.TryAsync(arguments);
             return code == 0 ? output : error;
         }
     }

@@ -1,10 +1,8 @@
 using System.Text.Json;
-using Massif.Integration.Tests.Cli;
 
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>Events that wait in the spool while the cores are down are all delivered, and marked as late.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class LateMarkTests : IAsyncLifetime
 {
@@ -19,9 +17,8 @@ public sealed class LateMarkTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        await It.StartHereAsync(It.Description.Nodes.Select(node => node.Id));
-        await It.ReadyAsync(It.Description.Nodes.Select(node => node.Id));
-        var (code, _, error) = await CommandLineTests.Run(["output", "add", "all", "--to", "file", $"path={Output}", "--domain", It.Home]);
+        await It.StartAllHereAsync();
+        var (code, _, error) = await InProcess.RunAsync(["output", "add", "all", "--to", "file", $"path={Output}", "--domain", It.Home]);
         Assert.True(code == 0, error);
     }
 
@@ -37,7 +34,7 @@ public sealed class LateMarkTests : IAsyncLifetime
         await SendAsync("spooled", Spooled - 1);
         await SendAsync("spooled hurry", 1);
         var clockError = (await It.MetricsAsync("edge1")).Sum("massif_clock_error_seconds");
-        await Task.Delay(TimeSpan.FromSeconds(2.5 + clockError)); // The outage lasts beyond both deadlines.
+        await RealTime.PassAsync(TimeSpan.FromSeconds(2.5 + clockError), because: "the outage must last beyond both deadlines");
         await It.StartHereAsync(It.Cores);
 
         var written = await WrittenAsync("spooled", Spooled);

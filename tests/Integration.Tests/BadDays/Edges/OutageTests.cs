@@ -3,13 +3,11 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json;
 using Massif.Client;
-using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>Stopped processes raise alarms and notifications with the default settings, in an otherwise idle domain.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class OutageTests : IAsyncLifetime
@@ -60,13 +58,13 @@ public sealed class OutageTests : IAsyncLifetime
         Assert.Equal(names.Order(), alarms.Select(KeyOf).Order());
 
         var edge = alarms.Single(alarm => KeyOf(alarm) == "edge2").Id;
-        Assert.Contains("Run massif check", await CommandAsync("alarm", "show", edge), StringComparison.Ordinal);
-        Assert.Contains("host.name=edge2", await CommandAsync("incident", "show", edge), StringComparison.Ordinal);
-        await CommandAsync("alarm", "ack", edge);
-        await CommandAsync("alarm", "except", edge, "--for", "1d", "--reason", "maintenance");
-        Assert.Contains("massif-node-down", await CommandAsync("alarm", "exceptions"), StringComparison.Ordinal);
+        Assert.Contains("Run massif check", await It.RunAsync("alarm", "show", edge), StringComparison.Ordinal);
+        Assert.Contains("host.name=edge2", await It.RunAsync("incident", "show", edge), StringComparison.Ordinal);
+        await It.RunAsync("alarm", "ack", edge);
+        await It.RunAsync("alarm", "except", edge, "--for", "1d", "--reason", "maintenance");
+        Assert.Contains("massif-node-down", await It.RunAsync("alarm", "exceptions"), StringComparison.Ordinal);
         var agent = alarms.Single(alarm => alarm.Rule == "massif-agent-down").Id;
-        Assert.Contains("no heartbeat", await CommandAsync("alarm", "show", agent), StringComparison.Ordinal);
+        Assert.Contains("no heartbeat", await It.RunAsync("alarm", "show", agent), StringComparison.Ordinal);
     }
 
     private static string KeyOf(AlarmInfo alarm) => alarm.Key.Single().Value;
@@ -74,10 +72,9 @@ public sealed class OutageTests : IAsyncLifetime
     private async Task AddPagerAsync()
     {
         var pager = It.At("pager");
-        await File.WriteAllTextAsync(pager, $"#!/bin/sh\nf=$(mktemp {It.At("new.XXXXXX")}) && cat >\"$f\" && mv \"$f\" \"$f.page\"\n");
-        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(pager, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        Scripts.Write(pager, $"#!/bin/sh\nf=$(mktemp {It.At("new.XXXXXX")}) && cat >\"$f\" && mv \"$f\" \"$f.page\"\n");
         var hash = Convert.ToHexStringLower(SHA256.HashData(await File.ReadAllBytesAsync(pager)));
-        await CommandAsync("output", "add", "pager", "--to", "program", $"path={pager}", $"sha256={hash}");
+        await It.RunAsync("output", "add", "pager", "--to", "program", $"path={pager}", $"sha256={hash}");
     }
 
     /// <summary>Returns the hosts that the notifications so far are about.</summary>
@@ -87,11 +84,4 @@ public sealed class OutageTests : IAsyncLifetime
             .SelectMany(message => message.GetProperty("incidents").EnumerateArray())
             .Select(incident => incident.GetProperty("title").GetString()!.Split(':')[0]),
     ];
-
-    private async Task<string> CommandAsync(params string[] arguments)
-    {
-        var (code, output, error) = await CommandLineTests.Run([.. arguments, "--domain", It.Home]);
-        Assert.True(code == 0, $"{code}: {output}{error}");
-        return output;
-    }
 }

@@ -4,7 +4,7 @@ using Massif.Client;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>Archives stall while senders write twice as much as the journals hold.</summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Heavy)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class OverloadTests
 {

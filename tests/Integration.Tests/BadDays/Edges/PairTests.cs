@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Massif.Domain;
-using Massif.Integration.Tests.Cli;
 using Massif.Mis.Edge;
 using Massif.Provisioning;
 using Massif.Telemetry;
@@ -9,7 +8,6 @@ using Massif.Telemetry;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>An edge with two machines, as separate processes, that read a shared file in turns.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed partial class PairTests
 {
@@ -51,8 +49,8 @@ public sealed partial class PairTests
     private static async Task<string> AddPartnerAsync(LiveDomain domain)
     {
         using var ports = new FreePorts();
-        var host = OwnAddress.Value;
-        var (code, output, error) = await CommandLineTests.Run(
+        var host = domain.Address;
+        var (code, output, error) = await InProcess.RunAsync(
             "domain", "add", "partner", "edge1", "--address", $"1={host}:{ports.Next()}", "--address", $"2={host}:{ports.Next()}",
             "--domain", domain.Home);
         Assert.True(code == 0, output + error);

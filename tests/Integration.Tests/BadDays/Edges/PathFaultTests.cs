@@ -6,7 +6,7 @@ using Massif.Domain;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>Relays as processes of their own: on bad networks, and with their memory read by whoever owns the machine.</summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Network)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class PathFaultTests
 {

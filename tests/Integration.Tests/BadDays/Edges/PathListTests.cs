@@ -6,7 +6,6 @@ using Massif.Domain;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary><c>massif path ls</c>, and the vote behind it.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class PathListTests
 {

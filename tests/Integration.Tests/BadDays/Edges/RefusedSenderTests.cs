@@ -1,6 +1,5 @@
 namespace Massif.Integration.Tests.BadDays;
 
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class RefusedSenderTests
 {

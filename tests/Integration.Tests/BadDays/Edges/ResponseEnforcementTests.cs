@@ -3,13 +3,12 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using Massif.Client;
 using Massif.Contracts;
-using Massif.Integration.Tests.Cli;
 using Xunit.Abstractions;
 
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>A web host and a database host in network namespaces. The edge runs on the database host, with the real nft.</summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Network)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class ResponseEnforcementTests(ITestOutputHelper output)
 {
@@ -58,7 +57,7 @@ public sealed class ResponseEnforcementTests(ITestOutputHelper output)
 
         async Task<string> RunAsync(params string[] arguments)
         {
-            var (code, text, error) = await CommandLineTests.Run([.. arguments, "--domain", domain.Home]);
+            var (code, text, error) = await domain.TryAsync(arguments);
             output.WriteLine($"$ massif {string.Join(' ', arguments)}\n{text}{error}");
             Assert.Equal(0, code);
             return text;

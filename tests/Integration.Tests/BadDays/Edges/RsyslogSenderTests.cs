@@ -8,7 +8,6 @@ using Massif.Telemetry;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>A real rsyslog sends to an edge that crashes or is stopped, and to the next run of this edge.</summary>
-[Collection(BadDaysCollection.Name)]
 [Trait(Tier.Name, Tier.System)]
 public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
 {

@@ -6,16 +6,14 @@ using Massif.Cli;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>Real senders with the configuration in the README, up to the output of <c>massif tail events --json</c>.</summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(CommonDomain.Collection)]
 [Trait(Tier.Name, Tier.System)]
-public sealed class SyslogProgramTests
+public sealed class SyslogProgramTests(CommonDomain common)
 {
     [ToolFact("rsyslogd")]
     public async Task What_logger_and_rsyslog_send_comes_out_of_tail()
     {
-        await using var domain = new LiveDomain(options => options with { Relays = 0 });
-        await domain.StartHereAsync([.. domain.Cores, "edge1"]);
-        await domain.ReadyAsync([.. domain.Cores, "edge1"]);
+        var domain = common.Domain;
         using var tail = Shell.Start(
             SelfCommand.Line[0],
             [.. SelfCommand.Line.Skip(1), "tail", "events", "--json", "--domain", domain.Home]);

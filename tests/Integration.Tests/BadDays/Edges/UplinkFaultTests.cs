@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>edge1 runs in a network namespace with two interfaces, routed as in docs/operate/network.md.</summary>
-[Collection(BadDaysCollection.Name)]
+[Collection(Collections.Network)]
 [Trait(Tier.Name, Tier.System)]
 [Trait(Tier.Name, Tier.Deep)]
 public sealed class UplinkFaultTests(ITestOutputHelper output)

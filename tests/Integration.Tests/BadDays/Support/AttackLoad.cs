@@ -73,7 +73,7 @@ internal sealed class AttackLoad : IAsyncDisposable
             var number = _attacks++;
             var attack = Senders.BruteForce($"198.51.{100 + (number / 250)}.{number % 250}");
             await Senders.SendAsync(listener, attack.Concat(numbered.Current)).WaitAsync(Wait.Hang);
-            await Task.Delay(Pause);
+            await RealTime.PassAsync(Pause, because: "the pace of the load");
         }
     }
 

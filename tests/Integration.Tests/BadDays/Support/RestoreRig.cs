@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Massif.Backup;
 using Massif.Client;
-using Massif.Integration.Tests.Cli;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.BadDays;
@@ -19,31 +18,15 @@ internal sealed class RestoreRig(Func<DomainMakerOptions, DomainMakerOptions> ch
 
     public Manifest Manifest => SignedManifest.Read(Path.Combine(Backup, "manifest"))!.Content;
 
-    public async Task StartAsync()
-    {
-        await It.StartHereAsync(Nodes);
-        await It.ReadyAsync(Nodes);
-    }
-
     public async Task<string> CreateRecipientAsync()
     {
         Assert.Equal(0, (await Shell.RunAsync("age-keygen", ["-o", Identity])).Code);
         return (await Shell.RunAsync("age-keygen", ["-y", Identity])).LastLine;
     }
 
-    public Task<(int Code, string Output, string Error)> TryAsync(params string[] arguments) =>
-        CommandLineTests.Run([.. arguments, "--domain", It.Home]);
-
-    public async Task<string> RunAsync(params string[] arguments)
-    {
-        var (code, output, error) = await TryAsync(arguments);
-        Assert.True(code == 0, output + error);
-        return output;
-    }
-
     public async Task FailsAsync(string reason, params string[] arguments)
     {
-        var (code, output, error) = await TryAsync(arguments);
+        var (code, output, error) = await It.TryAsync(arguments);
         Assert.True(code == 1 && error.Contains(reason, StringComparison.Ordinal), $"{code}: {output}{error}");
     }
 
@@ -66,7 +49,7 @@ internal sealed class RestoreRig(Func<DomainMakerOptions, DomainMakerOptions> ch
         var alarm = "";
         await Wait.UntilAsync(
             async () => (alarm = (await It.Client.GetAlarmsAsync(default)).Alarms is [var one, ..] ? one.Id : "") != "", () => "no alarm");
-        await RunAsync("incident", "keep", alarm);
+        await It.RunAsync("incident", "keep", alarm);
         return (alarm, (await new Client.EvidenceClient(It.Client).ListAsync(null, default)).Single().Id);
     }
 
@@ -75,7 +58,7 @@ internal sealed class RestoreRig(Func<DomainMakerOptions, DomainMakerOptions> ch
         foreach (var node in Nodes)
         {
             string[] spool = node == "edge1" ? ["--spool"] : [];
-            Assert.Equal(0, (await CommandLineTests.Run(["backup", "-c", It.NodeFile(node), It.At($"{node}.tgz"), .. spool])).Code);
+            Assert.Equal(0, (await InProcess.RunAsync(["backup", "-c", It.NodeFile(node), It.At($"{node}.tgz"), .. spool])).Code);
         }
     }
 
@@ -98,7 +81,7 @@ internal sealed class RestoreRig(Func<DomainMakerOptions, DomainMakerOptions> ch
         {
             var home = Path.GetDirectoryName(It.NodeFile(node))!;
             Directory.Delete(home, recursive: true);
-            Assert.Equal(0, (await CommandLineTests.Run("restore", It.At($"{node}.tgz"), home)).Code);
+            Assert.Equal(0, (await InProcess.RunAsync("restore", It.At($"{node}.tgz"), home)).Code);
         }
 
         await It.StartHereAsync(nodes);

@@ -6,7 +6,7 @@ using Massif.Cli.Bench;
 namespace Massif.Integration.Tests.Cli;
 
 [Trait(Tier.Name, Tier.Deep)]
-[Collection(BadDays.BadDaysCollection.Name)]
+[Collection(Collections.Heavy)]
 public sealed class BenchCommandTests
 {
     [Fact]

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Massif.Integration.Tests.BadDays;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;
@@ -15,27 +14,12 @@ public sealed class FoundingCommandTests : IDisposable
         _root.Delete(recursive: true);
     }
 
-    [Theory]
-    [InlineData("init DIR --tokens --address core1=192.0.2.1", "Add --address ID=HOST for core2")]
-    [InlineData("init DIR --tokens --address 192.0.2.1", "--listen must be")]
-    [InlineData("init DIR --tokens --path-faults 3", "--path-faults")]
-    [InlineData("init DIR --valid 1h", "need --tokens")]
-    [InlineData("join massif1_abcd DIR", "mistyped")]
-    [InlineData("join massif1_abcd", "either DIR or --install")]
-    [InlineData("join massif1_abcd DIR --replace", "needs --install")]
-    public async Task Bad_arguments_are_named_before_anything_is_written(string line, string message)
-    {
-        var (code, _, error) = await CommandLineTests.Run([.. line.Split(' ').Select(word => word == "DIR" ? At("dom") : word)]);
-        Assert.Contains(message, error, StringComparison.Ordinal);
-        Assert.Equal(2, code);
-        Assert.Empty(_root.GetFileSystemInfos());
-    }
-
     [Fact]
     [Trait(Tier.Name, Tier.Deep)]
     public async Task An_interrupted_founding_ends_with_a_test_event_and_a_console_and_later_edges_get_the_same_ports()
     {
-        var (host, other) = ($"{OwnAddress.Value}", Regex.Replace($"{OwnAddress.Value}", @"^127\.\d+", "127.200"));
+        var host = $"{OwnAddress.Another()}";
+        var other = $"{OwnAddress.Another()}";
         string[] init = ["init", At("dom"), "--tokens", "--replicas", "1", "--relays", "0", "--address", host, "--listen", $"{host}:0"];
         var first = Start(init);
         var tokens = await TokensAsync(first);
@@ -82,7 +66,7 @@ public sealed class FoundingCommandTests : IDisposable
 
     private async Task JoinAsync(JoinToken token)
     {
-        var (code, _, error) = await CommandLineTests.Run("join", $"{token}", At(token.Id)).WaitAsync(Wait.Hang);
+        var (code, _, error) = await InProcess.RunAsync("join", $"{token}", At(token.Id)).WaitAsync(Wait.Hang);
         Assert.True(code == 0, error);
     }
 

@@ -1,22 +1,18 @@
-using Massif.Integration.Tests.BadDays;
-
 namespace Massif.Integration.Tests.Cli;
 
-[Collection(BadDaysCollection.Name)]
+[Collection(CommonDomain.Collection)]
 [Trait(Tier.Name, Tier.System)]
-public sealed class StageDomainTests
+public sealed class StageDomainTests(CommonDomain common)
 {
     private const int Events = 12_000;
 
     [Fact]
     public async Task Application_logs_can_be_questioned_without_a_parser()
     {
-        await using var it = new LiveDomain();
-        await it.StartHereAsync(it.Description.Nodes.Select(node => node.Id));
-        await it.ReadyAsync(it.Description.Nodes.Select(node => node.Id));
+        var it = common.Domain;
         await Senders.SendAsync(it.Listener("syslog-tcp"), Enumerable.Range(0, Events).Select(i =>
             $$"""<14>1 - web-1 api 7 - - {"n":{{i}},"route":"=r{{i % 2}}","took_ms":{{i % 1_000}}.25,"peer":"203.0.113.{{i % 4}}"}"""));
-        await Wait.UntilAsync(async () => (await SearchAsync("", "--count")).Output == $"{Events}\n", () => "all events");
+        await it.ArchivedAsync("process.name:api", Events);
 
         Assert.Equal(("1212\n", ""), await SearchAsync("labels.took_ms > 899", "--count"));
         Assert.Equal(
@@ -54,7 +50,7 @@ public sealed class StageDomainTests
         // A core that is merely slower or behind may be named.
         async Task<(string Output, string Error)> RunAsync(params string[] arguments)
         {
-            var (_, output, error) = await Task.Run(() => CommandLineTests.Run([.. arguments, "--domain", it.Home]));
+            var (_, output, error) = await it.TryAsync(arguments);
             return (output, string.Join('\n', error.Split('\n').Where(line => !line.Contains("silent", StringComparison.Ordinal)
                 && !line.Contains("does not cover", StringComparison.Ordinal) && !line.EndsWith("status", StringComparison.Ordinal))));
         }

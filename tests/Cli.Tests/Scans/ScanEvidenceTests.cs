@@ -1,0 +1,97 @@
+using Massif.Admin;
+using Massif.Analysis.Inventory;
+
+namespace Massif.Cli.Tests;
+
+public sealed class ScanEvidenceTests : IDisposable
+{
+    private const string Finished = "<runstats><finished/></runstats>", Failed = "<script id='a' output='ERROR: failed'/>";
+    private const string Vulners = "<script id='vulners' output='CVE-2024-0001 9.8'/>";
+
+    private readonly TemporaryDirectory _directory = new();
+    private ScanTable _table = ScanTable.Empty;
+
+    public void Dispose() => _directory.Dispose();
+
+    [Fact]
+    public void An_nmap_finding_stays_until_its_check_answers_or_its_port_closes()
+    {
+        Import(Nmap(Vulners + Verdict("a"), Verdict("host")));
+        Assert.Equal("kept 3, removed ", Import(Nmap(Failed + Verdict("b"))));
+        Assert.Equal("kept 3, removed nmap:a", Import(Nmap(Verdict("a", "NOT VULNERABLE"))));
+        Assert.Equal("kept 2, removed CVE-2024-0001", Import(Nmap(Vulners.Replace("0001", "0002", StringComparison.Ordinal))));
+        Assert.Equal("kept 0, removed CVE-2024-0002 nmap:b nmap:host", Import(Nmap("", Verdict("host", "NOT VULNERABLE"), "closed")));
+        Assert.Empty(_table.ReadScans().Single().Findings);
+    }
+
+    [Fact]
+    public void A_host_with_a_failed_script_is_not_clean() =>
+        Assert.False(Read(Nmap(Failed + Verdict("b", "NOT VULNERABLE"))).Scans[0].IsAssessed);
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("<runstats/>")]
+    public void Nmap_without_totals_is_accepted_with_a_warning(string totals) =>
+        Assert.Single(Read(Nmap(Vulners).Replace(Finished, totals, StringComparison.Ordinal)).Warnings);
+
+    [Fact]
+    public void A_weak_key_exchange_only_discloses_data() =>
+        Assert.EndsWith("C:P/I:N/A:N", FlawOf(Nmap(Verdict("Weak Diffie-Hellman group"))).Vector, StringComparison.Ordinal);
+
+    [Fact]
+    public void The_severity_replaces_a_missing_score() =>
+        Assert.Equal((9, 7), (FlawOf(Trivy("shop", "container_image")).Cvss, FlawOf(Nessus(3)).Cvss));
+
+    [Fact]
+    public void A_file_name_is_no_host() => Rejects("--host", Trivy("sbom.json", "cyclonedx"));
+
+    [Fact]
+    public void Trivy_without_results_names_the_remedy() => Rejects("--list-all-pkgs", """{"SchemaVersion": 2, "ArtifactName": "a"}""");
+
+    [Theory]
+    [InlineData("/", "filesystem", null, "")]
+    [InlineData("", "", null, "unnamed")]
+    [InlineData("postgres:12", "container_image", "old", "old")]
+    public void Only_a_root_file_system_is_the_whole_host(string name, string type, string? target, string expected) =>
+        Assert.Equal(expected, ScanFile.Read(_directory.Write("trivy", Trivy(name, type)), "dmz", "db-1", target).Scans[0].Target);
+
+    [Theory]
+    [InlineData("Weekly inventory", "--ports-only")]
+    [InlineData("Vulnerability discovery", "'discovery'")]
+    public void A_possible_discovery_scan_gets_a_warning(string policy, string text) =>
+        Assert.Contains(Read(Nessus(0, policy)).Warnings, warning => warning.Mentions(text));
+
+    private static string Verdict(string name, string state = "VULNERABLE") =>
+        $"<script id='{name}'><table><elem key='title'>{name}</elem><elem key='state'>{state}</elem></table></script>";
+
+    private static string Nmap(string scripts, string hostScripts = "", string state = "open") => $"""
+        <nmaprun args="nmap --script vuln" start="1748851200"><host><address addr="10.0.0.1"/>
+        <ports><port protocol="tcp" portid="443"><state state="{state}"/>{scripts}</port></ports>
+        <hostscript>{hostScripts}</hostscript></host>{Finished}</nmaprun>
+        """;
+
+    private static string Nessus(int severity, string policy = "") => $"""
+        <NessusClientData_v2><Report><ReportHost name="a"><HostProperties><tag name="policy-used">{policy}</tag></HostProperties>
+        <ReportItem severity="{severity}"/></ReportHost></Report></NessusClientData_v2>
+        """;
+
+    private static string Trivy(string name, string type) => $$"""
+        {"SchemaVersion": 2, "ArtifactName": "{{name}}", "ArtifactType": "{{type}}",
+         "Results": [{"Class": "os-pkgs", "Vulnerabilities": [{"VulnerabilityID": "TEMP-1", "Severity": "CRITICAL"}]}]}
+        """;
+
+    private ScanReport Read(string text) => ScanFile.Read(_directory.Write("report", text), "dmz");
+
+    private Vulnerability FlawOf(string text) => Read(text).Scans[0].Findings[0].Vulnerability;
+
+    private void Rejects(string cause, string text) =>
+        Assert.Contains(cause, Assert.Throws<FormatException>(() => Read(text)).Message, StringComparison.Ordinal);
+
+    private string Import(string text)
+    {
+        var (report, plan) = (Read(text), new ScanPlan(_table));
+        plan.Add(report.Scans.Single(), report.Covers, report.Rechecks);
+        _table = _table.With(ScanRecord.ReadAll(plan.ToEdits().Single().Records), keepsUnused: false)!;
+        return $"kept {plan.Kept}, removed {string.Join(' ', plan.Removed.Select(one => one.Id).Order(StringComparer.Ordinal))}";
+    }
+}

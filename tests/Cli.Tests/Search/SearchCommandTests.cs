@@ -1,0 +1,166 @@
+using System.Text.Json;
+using Massif.RuleFiles;
+
+namespace Massif.Cli.Tests;
+
+/// <summary><c>massif search</c>.</summary>
+[Trait(Tier.Name, Tier.System)]
+public sealed class SearchCommandTests : OperatorCommands
+{
+    [Fact]
+    public async Task A_backtest_says_whether_there_are_no_events_or_none_that_match()
+    {
+        Deliver(1, FakeReplica.Logins(0, 3));
+        await ArchiveAsync(last: 2);
+        var rules = Path.Combine(DirectoryPath, "rules.yaml");
+        const string Rule = "{id: one, version: 1, title: One, where: event.action == host_started, key: [source.ip]}";
+        await File.WriteAllTextAsync(rules, $"rules:\n  - {Rule}\n");
+        var (_, output, _) = await DoAsync("rules", "backtest", "--rules", rules, "--from", "1970-01-01T00:00:00Z");
+        Assert.StartsWith("There are events, but none of them matches the rule.", output, StringComparison.Ordinal);
+        (_, output, _) = await DoAsync("rules", "backtest", "--rules", rules, "--from", "1d");
+        Assert.Equal("There are no events.\n", output);
+    }
+
+    [Fact]
+    public async Task A_search_prints_events_numbers_and_tables()
+    {
+        Deliver(1, FakeReplica.Logins(0, 3, message: "a, \"b\" \u001b[31m"));
+        Deliver(2, FakeReplica.Logins(10, 2, "192.0.2.2"));
+        await ArchiveAsync(last: 3); // An alarm has a position too.
+
+        var (code, output, error) = await RunAsync("search", "source.ip == 192.0.2.1", "--limit", "2");
+        Assert.Equal(0, code);
+        Assert.StartsWith("Result truncated to the newest 2 of the matching events.", error, StringComparison.Ordinal);
+        const string Second = "1970-01-01T00:00:01.000000000Z edge1 - -: a, \"b\" \\u001b[31m\n";
+        Assert.StartsWith(Second + "1970-01-01T00:00:02", output, StringComparison.Ordinal);
+
+        Assert.Equal((0, "5\n", ""), await RunAsync("search", "--count"));
+        Assert.Equal((0, "0\n", ""), await RunAsync("search", "--count", "--since", "1d"));
+        Assert.Equal((0, "", "No matching events.\n"), await RunAsync("search", "source.ip == 10.0.0.1"));
+        Assert.Equal((0, "", ""), await RunAsync("search", "source.ip == 10.0.0.1", "--json"));
+        Assert.Equal(["edge1/7/1/0", "edge1/7/1/1", "edge1/7/1/2", "edge1/7/2/0", "edge1/7/2/1"], (await RunAsync("search", "--json"))
+            .Output.TrimEnd().Split('\n').Select(line => JsonDocument.Parse(line).RootElement.GetProperty("event.id").GetString()));
+        Assert.Equal((0, "VALUE      COUNT\n192.0.2.1  3\n192.0.2.2  2\n", ""), await RunAsync("search", "--count-by", "source.ip"));
+        const string Sql = "SELECT source_ip, count(*) AS n FROM events GROUP BY ALL ORDER BY n";
+        Assert.Equal((0, "SOURCE_IP  N\n192.0.2.2  2\n192.0.2.1  3\n", ""), await RunAsync("search", "--sql", Sql));
+        Assert.Equal((0, "source_ip,n\n192.0.2.2,2\n192.0.2.1,3\n", ""), await RunAsync("search", "--sql", Sql, "--csv"));
+        Assert.Contains(",\"a, \"\"b\"\" \\u001b[31m\"", (await RunAsync("search", "--csv")).Output, StringComparison.Ordinal);
+
+        var file = Path.Combine(DirectoryPath, "it's.parquet");
+        Assert.Equal((0, "", ""), await RunAsync("search", "--parquet", file));
+        Assert.Equal("PAR1"u8, File.ReadAllBytes(file).AsSpan(0, 4));
+        (code, _, error) = await RunAsync("search", "--parquet", "/nowhere/x.parquet");
+        Assert.Equal(1, code);
+        Assert.StartsWith("massif search: /nowhere/x.parquet cannot be written", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_search_takes_what_people_type_first()
+    {
+        Deliver(1, FakeReplica.Logins(0, 3));
+        Deliver(2, FakeReplica.Logins(10, 2, "192.0.2.19", "a word in the message"));
+        await ArchiveAsync(last: 3);
+
+        Assert.Equal((0, "3\n", ""), await RunAsync("search", "192.0.2.1", "--count")); // Not those of 192.0.2.19.
+        Assert.Equal((0, "5\n", ""), await RunAsync("search", "192.0.2.0/24", "--count"));
+        Assert.Equal((0, "3\n", ""), await RunAsync("search", "source.ip:192.0.2.1 AND event.outcome=failure", "--count"));
+        const string Hint = "Field comparisons are case-sensitive. This query has matches: message like \"*Message*\"\n";
+        Assert.Equal((0, "0\n", Hint), await RunAsync("search", "message contains Message", "--count"));
+        Assert.Equal((0, "", "No matching events.\n" + Hint), await RunAsync("search", "message contains Message"));
+        Assert.Equal((0, "2\n", ""), await RunAsync("search", "message like \"*Message*\"", "--count"));
+        const string Missing = "Warning: No event in the time range has the field"; // Case is not the cause.
+        Assert.Equal((0, "", $"No matching events.\n{Missing} host.name.\n"), await RunAsync("search", "host.name:nosuchhost"));
+        Assert.Equal(
+            (0, "", $"No matching events have the field user.name.\n{Missing} user.name.\n"),
+            await RunAsync("search", "message contains word", "--count-by", "user.name"));
+    }
+
+    [Fact]
+    public async Task A_mistyped_field_is_reported_on_standard_error_even_if_the_text_is_found()
+    {
+        Deliver(1, FakeReplica.Logins(0, 1, message: "user=root"));
+        await ArchiveAsync(last: 1);
+        const string Warning = "Warning: There is no field 'user', so 'user=root' is searched as text. Did you mean user.name:root?\n";
+        Assert.Equal((0, "1\n", Warning), await RunAsync("search", "user=root", "--count"));
+        var (code, _, error) = await RunAsync("tail", "--from", "beginning", "--count", "1", "--where", "user=root");
+        Assert.Equal(0, code);
+        Assert.StartsWith(Warning, error, StringComparison.Ordinal);
+        Assert.EndsWith(" --where 'user=root'\n", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Several_arguments_form_one_query()
+    {
+        Deliver(1, FakeReplica.Logins(0, 1, message: "failed for root"));
+        Deliver(2, FakeReplica.Logins(10, 2, "192.0.2.2", message: "failed for http"));
+        await ArchiveAsync(last: 2);
+        Assert.Equal((0, "2\n", ""), await RunAsync("search", "failed", "--count", "for", "-root"));
+        Assert.Equal((0, "1\n", ""), await RunAsync("search", "http OR root", "-http", "--count"));
+        Assert.Equal((0, "2\n", ""), await RunAsync("search", "/FOR ht+p/", "source.ip:[192.0.2.1 TO 192.0.2.9]", "*:*", "--count"));
+        Assert.Equal((0, "1\n", ""), await RunAsync("search", "source.ip:/.*1|2/", "--count"));
+        Assert.StartsWith("Hint: There is no field 'n'", (await RunAsync("search", "n:5", "--count")).Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Every_output_format_reports_truncation()
+    {
+        Deliver(1, FakeReplica.Logins(0, 1));
+        Deliver(2, FakeReplica.Logins(10, 1, "192.0.2.2"));
+        await ArchiveAsync(last: 2);
+        string[][] kinds = [[], ["--count-by", "source.ip"], ["--sql", "SELECT source_ip FROM events ORDER BY 1"]];
+        string[][] formats = [[], ["--json"], ["--csv"]];
+        foreach (var options in kinds.SelectMany(kind => formats.Select(format => (string[])["search", .. kind, .. format, "--limit"])))
+        {
+            var (code, _, error) = await RunAsync([.. options, "1"]);
+            Assert.Equal(0, code);
+            Assert.StartsWith("Result truncated", error, StringComparison.Ordinal);
+            Assert.Equal("", (await RunAsync([.. options, "2"])).Error);
+        }
+    }
+
+    [Fact]
+    public async Task Listing_rules_warns_if_the_cores_run_others_than_the_local_copy()
+    {
+        const string Rules = "rules:\n  - {id: one, version: 1, title: One, where: exists source.ip, key: [source.ip]}\n";
+        foreach (var node in Directory.GetDirectories(Path.Combine(DomainDirectory, "nodes")))
+            await File.WriteAllTextAsync(Path.Combine(node, "rules.yaml"), Rules);
+        var local = Convert.ToHexStringLower(RuleFile.Parse("rules", Rules, new())!.Digest.AsSpan());
+        for (var liars = 1; liars <= 2; liars++)
+        {
+            for (var i = 0; i < 4; i++)
+            {
+                var digest = i < liars ? new string('0', local.Length) : local;
+                Replicas[i].Lie = status => status with { RulesDigest = digest };
+            }
+
+            var (code, _, error) = await DoAsync("rules", "ls");
+            Assert.Equal((0, liars == 2), (code, error.Contains("the cores run different rules", StringComparison.Ordinal)));
+        }
+    }
+
+    [Theory]
+    [InlineData("CONDITION: column 1: there is no field 'x'.", "x == 1")]
+    [InlineData("--count and --sql cannot be used together.", "--count", "--sql", "SELECT 1")]
+    [InlineData("--since is recently;", "--since", "recently")]
+    [InlineData("--count-by: there is no field 'x'", "--count-by", "x")]
+    [InlineData("--count-by: there is no field 'source.ipp'. Did you mean source.ip?", "--count-by", "source.ipp")]
+    [InlineData("CONDITION: column 1: a query cannot compare times. Select the time range with --since 'now-1h'.", "@timestamp>now-1h")]
+    [InlineData("Unrecognized option '-count'. Did you mean --count?", "failed", "-count")]
+    [InlineData("--count-by: tags are not supported.", "--count-by", "tags")]
+    [InlineData("--limit must be between", "--limit", "0")]
+    public async Task A_search_with_an_error_says_which(string failure, params string[] arguments)
+    {
+        var (code, _, error) = await RunAsync(["search", .. arguments]);
+        Assert.Equal(2, code);
+        Assert.StartsWith(failure, error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_search_without_archives_says_so()
+    {
+        var (code, output, error) = await RunAsync("search", "--count");
+        Assert.Equal((1, ""), (code, output));
+        Assert.Contains("core1: silent: HTTP 503: the archive of this replica is not open", error, StringComparison.Ordinal);
+        Assert.EndsWith("massif search: fewer than 2 cores have an archive available\n", error, StringComparison.Ordinal);
+    }
+}
