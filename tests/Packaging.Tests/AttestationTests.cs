@@ -37,6 +37,7 @@ public sealed class AttestationTests(Packages packages)
     }
 
     [ToolFact("systemd-nspawn", asRoot: true, also: "debootstrap")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Services_run_with_encrypted_keys_and_an_unsigned_upgrade_stops_nothing()
     {
         await using var machine = await BootAsync();
@@ -73,8 +74,9 @@ public sealed class AttestationTests(Packages packages)
             systemd-creds encrypt --name=key.pem nodes/edge1/key.pem{,.cred} && rm nodes/edge1/key.pem
             massif check-config agent.yaml nodes/*/node.yaml
             systemctl start massif-agent massif-console@console1 massif-holder@auditor
-            systemd-run --unit probe --description probe sh -c 'while sleep 1; do echo from-the-agent; done'
             """);
+        await machine.RunAsync(
+            $"systemd-run --unit probe --description probe sh -c 'while {Wait.ShellPause}; do echo from-the-agent; done'");
         await new Guide("operate/attestation.md", machine).FollowAsync("Change the configuration", "Releases");
         await machine.UntilAsync("journalctl -u massif-console@console1 | grep :7700/");
         await machine.UntilAsync("massif ledger status | grep 'auditor.* ago'");

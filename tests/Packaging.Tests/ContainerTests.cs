@@ -50,7 +50,7 @@ public sealed class ContainerTests(Packages packages) : IDisposable
             podman system service --time 0 "unix://$work/engine.sock" &
             export DOCKER_HOST=unix://$work/engine.sock
             docker() { docker-compose "${@:2}"; }
-            again() { until eval "$1"; do (( SECONDS < 400 )) || { docker-compose logs; exit 1; }; sleep 0.5; done; }
+            again() { until eval "$1"; do (( SECONDS < 400 )) || { docker-compose logs; exit 1; }; {{Wait.ShellPause}}; done; }
             again 'test -S "$work/engine.sock"'
             docker compose config --quiet
             {{string.Join('\n', steps.Select(Awaited))}}

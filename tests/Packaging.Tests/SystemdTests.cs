@@ -143,6 +143,7 @@ public sealed class SystemdTests(Packages packages)
     }
 
     [ToolFact("systemd-nspawn", asRoot: true, also: "debootstrap")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_agent_package_delivers_the_journal_and_the_rpm_runs_a_domain()
     {
         await using var machine = await DebianMachine.BootAsync(await packages.DirectoryAsync());
