@@ -5,7 +5,7 @@ internal sealed class FakeCheckout : IDisposable
 {
     // build: creates the program, or fails on request; if there is a file "hold", it waits for a line in a pipe. X.dll: prints its
     // arguments. test X.dll: prints the prepared text for the project, adds a line to the record of passes, and leaves a process behind
-    // on request.
+    // on request. tool: writes the prepared coverage report. The mutation runner prints its prepared text.
     private const string Dotnet = """
         #!/usr/bin/env bash
         echo "$*" >> "$FAKE/calls"
@@ -20,10 +20,16 @@ internal sealed class FakeCheckout : IDisposable
             echo "  Cli -> $PWD/src/Cli/bin/Release/net10.0/massif.dll" ;;
           test)
             name=$(basename "$2" .dll) && name=${name#Massif.}
+            nice > "$FAKE/$name.niceness"
             if [[ -n $MASSIF_TEST_PASSED ]]; then echo "$name" >> "$MASSIF_TEST_PASSED"; cp "$MASSIF_TEST_PASSED" "$FAKE/record"; fi
             if [[ -f $FAKE/$name.leaks ]]; then setsid sleep 1000 >/dev/null 2>&1 & echo $! > "$FAKE/leaked"; fi
             if [[ ! -f $FAKE/only || $* == *"$(< "$FAKE/only")"* ]]; then cat "$FAKE/$name.out"; fi
             [[ ! -f $FAKE/$name.fails ]] ;;
+          tool)
+            [[ $2 == run ]] || exit 0
+            while [[ $1 != --output ]]; do shift; done
+            cp "$FAKE/cobertura" "$2" ;;
+          */Massif.Mutation.dll) cat "$FAKE/mutants" ;;
           *) [[ ! -f $FAKE/show-streams ]] || for stream in 0 1 2; do readlink /proc/$$/fd/$stream; done > "$FAKE/streams"
              cat "$1" > "$FAKE/program"
              echo "ran ${1##*/} with [${*:2}] in $PWD" ;;
@@ -42,10 +48,13 @@ internal sealed class FakeCheckout : IDisposable
         string[] inputs =
         [
             "benchmarks/B.cs", "configs/c.yaml", "samples/s", "build/b.txt", "Directory.Build.props", "Directory.Build.targets",
-            "Directory.Packages.props", "global.json", ".editorconfig", "Massif.sln", "tests/t", "packaging/Publish.props",
+            "Directory.Packages.props", "global.json", ".editorconfig", "Massif.sln", "tests/t", "tools/t", "packaging/Publish.props",
         ];
         foreach (var file in inputs) _root.Write(file, "");
         Scripts.Write(_fake["bin/dotnet"], Dotnet);
+        Tell("mutants", "0 passed, 0 failed\n");
+        _root.Write("tests/coverage.tsv", "Cep\t50.0\n");
+        SetCoveredBranches(500);
     }
 
     public string Launcher => _root["massif"];
@@ -85,6 +94,33 @@ internal sealed class FakeCheckout : IDisposable
         _root.Write("src/Cli/obj/crossgen.path", _fake["crossgen"] + "\n");
     }
 
+    /// <summary>Prepares a coverage report in which the project Cep has 1,000 branches.</summary>
+    public void SetCoveredBranches(int covered) => Tell("cobertura", $"""
+        <class name="Massif.Cep.A" filename="/_/src/Cep/A.cs">
+          <methods>
+            <line number="1" condition-coverage="0% (0/7)">
+          </methods>
+          <line number="1" condition-coverage="50% ({covered}/1000)">
+        </class>
+        """);
+
+    /// <summary>Adds a project below src, which references others there.</summary>
+    public void AddProject(string project, params string[] references)
+    {
+        _root.Write($"src/{project}/{project}.csproj", string.Concat(references.Select(ReferenceTo)));
+        _root.Write($"src/{project}/Code.cs", "");
+    }
+
+    /// <summary>Makes a test project reference a project below src.</summary>
+    public void AddReference(string tests, string project) => _root.Write($"tests/{tests}/{tests}.csproj", ReferenceTo(project));
+
+    /// <summary>Runs a shell command in the checkout. It must succeed.</summary>
+    public async Task ChangeAsync(string command)
+    {
+        var result = await Shell.RunAsync("sh", ["-ec", command], _root.Path);
+        Assert.True(result.Code == 0, result.Error);
+    }
+
     public void RemoveDotnet() => File.Delete(_fake["bin/dotnet"]);
 
     /// <summary>Adds a test project with the output of dotnet for it.</summary>
@@ -105,4 +141,6 @@ internal sealed class FakeCheckout : IDisposable
         _root.Dispose();
         _fake.Dispose();
     }
+
+    private static string ReferenceTo(string project) => $"<ProjectReference Include=\"../../src/{project}/{project}.csproj\" />\n";
 }

@@ -6,29 +6,37 @@ public sealed class ResumingTests : IDisposable
 {
     private readonly FakeCheckout _checkout = new();
 
-    public ResumingTests() => _checkout.AddTests("A.Tests", passed: 2, failed: 0, tiers: "Tier.Deep) Tier.System)");
+    public ResumingTests()
+    {
+        _checkout.AddTests("A.Tests", passed: 2, failed: 0, tiers: "Tier.Deep) Tier.System) \"operate/install.md\"");
+        _checkout.AddProject("Low");
+        _checkout.AddProject("High", "Low");
+        _checkout.AddProject("Other");
+        _checkout.AddReference("A.Tests", "High");
+    }
 
     public void Dispose() => _checkout.Dispose();
 
     [Fact]
-    public async Task The_record_lasts_while_the_files_have_the_same_content()
+    public async Task The_record_lasts_while_the_inputs_have_the_same_content()
     {
         Assert.Equal(1, await RunsOnRecordAsync());
-        File.WriteAllText(_checkout["src/A.cs"], File.ReadAllText(_checkout["src/A.cs"]));
-        File.WriteAllText(_checkout["src/Cli/obj/generated"], "");
+        await _checkout.ChangeAsync("mkdir docs src/Low/obj; touch src/Low/Code.cs src/Low/obj/generated README.md docs/faq.md");
+        await _checkout.ChangeAsync("echo >> src/Other/Code.cs");
         Assert.Equal(2, await RunsOnRecordAsync());
         Assert.Equal(1, await RunsOnRecordAsync("--restart"));
     }
 
     [Theory]
-    [InlineData("echo >> src/A.cs")]
-    [InlineData("touch README.md")]
-    [InlineData("mv src/A.cs src/B.cs")]
+    [InlineData("echo >> src/Low/Code.cs")]
+    [InlineData("mv src/High/Code.cs src/High/Renamed.cs")]
+    [InlineData("mkdir -p docs/operate; touch docs/operate/install.md")]
+    [InlineData("touch a-file-of-unknown-use")]
     [InlineData("chmod +x samples/s")]
-    public async Task Any_change_begins_a_new_record(string change)
+    public async Task A_changed_input_begins_a_new_record(string change)
     {
         await RunsOnRecordAsync();
-        Assert.Equal(0, (await Shell.RunAsync("sh", ["-c", change], _checkout["."])).Code);
+        await _checkout.ChangeAsync(change);
         Assert.Equal(1, await RunsOnRecordAsync());
     }
 
@@ -53,7 +61,7 @@ public sealed class ResumingTests : IDisposable
     private async Task<int> RunsOnRecordAsync(params string[] more)
     {
         _checkout.Forget("record");
-        await _checkout.RunAsync(["test", "--deep", .. more]);
+        await _checkout.RunAsync(["test", "--deep", "A.Tests", .. more]);
         return File.ReadAllLines(_checkout.FakePath("record")).Length;
     }
 }

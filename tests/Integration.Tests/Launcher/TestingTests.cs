@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace Massif.Integration.Tests.Launcher;
 
 [Trait(Tier.Name, Tier.System)]
@@ -58,7 +60,7 @@ public sealed class TestingTests : IDisposable
 
     [Theory]
     [InlineData("--system", "2 passed, 0 failed", "--filter Tier=System&Tier!=Deep ")]
-    [InlineData("--deep", "4 passed, 0 failed", "--filter (Tier=Deep|Tier=FastAndDeep)&")]
+    [InlineData("--deep", "5 passed, 0 failed", "--filter (Tier=Deep|Tier=FastAndDeep)&")] // With the check of the coverage.
     public async Task An_option_selects_a_tier(string option, string counts, string filter)
     {
         _checkout.AddTests("A.Tests", passed: 1, failed: 0);
@@ -78,11 +80,23 @@ public sealed class TestingTests : IDisposable
     }
 
     [Fact]
-    public async Task CPU_bound_tests_end_before_tests_with_timeouts_begin()
+    public async Task CPU_bound_tests_run_at_a_lower_priority_than_tests_with_timeouts()
     {
-        _checkout.AddTests("A.Tests", passed: 1, failed: 0, tiers: $"TestLoad.{TestLoad.Cpu})");
+        _checkout.AddTests("A.Tests", passed: 1, failed: 0);
         _checkout.AddTests("Simulation.Tests", passed: 1, failed: 0);
         await _checkout.RunAsync("test");
+        Assert.Equal(Math.Min(Niceness("A.Tests") + 10, 19), Niceness("Simulation.Tests"));
+
+        int Niceness(string project) =>
+            int.Parse(File.ReadAllText(_checkout.FakePath($"{project}.niceness")), CultureInfo.InvariantCulture);
+    }
+
+    [Fact]
+    public async Task In_the_deep_tier_CPU_bound_tests_end_before_tests_with_timeouts_begin()
+    {
+        _checkout.AddTests("A.Tests", passed: 1, failed: 0, tiers: $"Tier.Deep) TestLoad.{TestLoad.Cpu})");
+        _checkout.AddTests("Simulation.Tests", passed: 1, failed: 0, tiers: "Tier.Deep)");
+        await _checkout.RunAsync("test", "--deep");
         var runs = _checkout.Calls.Where(call => call.StartsWith("test ", StringComparison.Ordinal)).ToList();
         Assert.Equal(3, runs.Count);
         Assert.Single(runs[..2], run => run.Contains("&Load=Cpu ", StringComparison.Ordinal));
@@ -98,13 +112,35 @@ public sealed class TestingTests : IDisposable
         Scripts.Write(_checkout["packaging/build"], "#!/bin/sh\ntest -d \"$PUBLISHED\" && echo packed >>\"$FAKE/calls\"\n");
         Assert.Equal("3 passed, 0 failed", (await _checkout.RunAsync("test", "--system")).LastLine);
         Assert.Contains("packed", _checkout.Calls);
-        Assert.Contains("Integration.Tests.dll", _checkout.Calls[^1], StringComparison.Ordinal);
+        var afterPacking = _checkout.Calls.SkipWhile(call => call != "packed");
+        Assert.Contains(afterPacking, call => call.Contains("Integration.Tests.dll", StringComparison.Ordinal));
 
         Scripts.Write(_checkout["packaging/publish"], "#!/bin/sh\nexit 1\n");
         Assert.Equal("2 passed, 1 failed", (await _checkout.RunAsync("test", "--system")).LastLine);
 
         Directory.CreateDirectory(_checkout[".build/published"]);
         Assert.Equal("3 passed, 0 failed", (await _checkout.RunAsync("test", "--system", "--published")).LastLine);
+    }
+
+    [Fact]
+    public async Task The_deep_tier_counts_the_mutants_and_fails_if_one_survives()
+    {
+        _checkout.Tell("mutants", "A mistake survived\n7 passed, 1 failed\n");
+        var result = await _checkout.RunAsync("test", "--deep");
+        Assert.Equal(("8 passed, 1 failed", 1), (result.LastLine, result.Code));
+        Assert.Contains("A mistake survived", result.Output, StringComparison.Ordinal);
+
+        await _checkout.RunAsync("test", "--deep", "--restart", "Mutants/Cold");
+        Assert.EndsWith("Massif.Mutation.dll --restart Cold", _checkout.Calls[^1], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Only_the_build_of_the_tests_runs_the_analyzers()
+    {
+        await _checkout.RunAsync("status");
+        await _checkout.RunAsync("test", "--build-only");
+        var builds = _checkout.Calls.Where(call => call.StartsWith("build", StringComparison.Ordinal));
+        Assert.Equal([true, false], builds.Select(call => call.Contains("RunAnalyzers=false", StringComparison.Ordinal)));
     }
 
     [Fact]
