@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Reflection;
 
 namespace Massif.Cli;
 
@@ -15,13 +16,13 @@ internal static class SimulateCommand
     /// <summary>Gets the values of <c>--world</c>, the default first.</summary>
     public static IReadOnlyList<string> Worlds { get; } = ["protocol", "domain"];
 
-    /// <summary>Gets the values of <c>--scenario</c>.</summary>
+    /// <summary>Gets the values of <c>--scenario</c>. Cli.csproj takes them from the names of the simulator's files.</summary>
     public static IReadOnlyList<string> Scenarios { get; } =
     [
-        "Broker", "Chains", "ColdStore", "Commands", "CommandsInEpochs", "Custody", "Decade", "Divergence", "Epochs", "Evidence",
-        "Fleet", "GivenUpRestart", "Handover", "Lines", "Mixed", "OldDecisions", "Outages", "Outputs", "Overload", "Pair",
-        "Paths", "Processes", "Random", "Recovery", "Retention", "Split", "Starve", "StolenEdge", "Storm", "Timely", "Upgrade",
-        "WrongTime",
+        .. typeof(SimulateCommand).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
+            .Where(metadata => metadata.Value == "scenario")
+            .Select(metadata => metadata.Key[..^"Scenario".Length])
+            .Order(StringComparer.Ordinal),
     ];
 
     /// <summary>Creates the command as massif has it: it validates the options and starts massif-simulate.</summary>
