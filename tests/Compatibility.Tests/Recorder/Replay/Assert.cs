@@ -1,4 +1,4 @@
-namespace Massif.Storage.Tests;
+namespace Massif.Tests.Support;
 
 /// <summary>Lets the recorder compile the tests' <see cref="MemoryDisk"/> without xUnit.</summary>
 internal static class Assert

@@ -10,7 +10,7 @@ namespace Massif.Compatibility.Recorder;
 /// <summary>The domain of the replay logs. Its keys are derived from names, so that a recording is reproducible.</summary>
 internal static class Fixture
 {
-    public const int Level = FeatureLevels.Level3;
+    public const int Level = FeatureLevels.Newest;
 
     public const string Users = """
         people:

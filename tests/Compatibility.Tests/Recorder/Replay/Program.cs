@@ -28,6 +28,7 @@ var (checkout, output) = (args[0], args[1]);
     ("topics", TopicScenario.Run),
     ("tuning", TuningScenario.Run),
     ("upgrade", UpgradeScenario.Run),
+    ("write-offs", WriteOffScenario.Run),
 ];
 var (surprises, only) = (0, Environment.GetEnvironmentVariable("SCENARIOS")?.Split(','));
 foreach (var (name, run) in scenarios.Where(one => only?.Contains(one.Name) != false))

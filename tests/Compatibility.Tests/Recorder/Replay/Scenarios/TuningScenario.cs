@@ -26,11 +26,13 @@ internal static class TuningScenario
         s.Apply("guest", "tuning", new TuningEdit(Unexcept, ["guess"], Exception: 1).ToString());
         s.Cut("an exception expires", 120);
         s.Attack("192.0.2.2");
+
+        // The budget of steps bounds this pattern, so it is accepted.
+        s.Apply("guest", "tuning", new TuningEdit(Except, ["guess"], "costly", 60, "message matches \"(.*a.{30}){30}[cd]\"").ToString());
         TuningEdit[] invalid =
         [
             new(Disable, ["unknown"]), new(Disable, []), new(Except, ["guess"], "no duration", Where: "root"), new("delete", ["guess"]),
             new(Except, ["guess"], "invalid", 60, "message matches \"(\""), new(Unexcept, ["guess"], Exception: 99),
-            new(Except, ["guess"], "costly", 60, "message matches \"(.*a.{30}){30}[cd]\""),
         ];
         foreach (var edit in invalid) s.Reject("guest", "tuning", edit.ToString());
     }

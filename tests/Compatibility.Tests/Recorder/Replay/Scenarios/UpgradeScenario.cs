@@ -2,7 +2,7 @@ using Massif.Domain;
 
 namespace Massif.Compatibility.Recorder;
 
-/// <summary>A domain that starts at feature level 1 and is upgraded twice, with open alarms and commands.</summary>
+/// <summary>A domain that starts at feature level 1 and is upgraded level by level, with open alarms and commands.</summary>
 internal static class UpgradeScenario
 {
     public static void Run(Scenario s)
@@ -31,6 +31,9 @@ internal static class UpgradeScenario
         s.Change(DomainEdit.Upgrade(s.Domain, FeatureLevels.Level3));
         foreach (var (kind, text) in Samples.OfLevel3(s, 1)) s.Apply("ann", kind, text);
         s.Attack("203.0.113.3");
+
+        s.Change(DomainEdit.Upgrade(s.Domain, FeatureLevels.Level4));
+        s.Attack("203.0.113.4");
         s.Cut("the commands expire", 7200);
     }
 }
