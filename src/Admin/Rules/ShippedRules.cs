@@ -8,6 +8,7 @@ namespace Massif.Admin;
 internal static partial class ShippedRules
 {
     private const string Prefix = "rules/";
+    private const string ReleasedPrefix = "rules-";
     private const string Head = "rules:\n";
 
     // Without this comment in a domain's rules, an upgrade could not tell a rule that the user removed from one that is new.
@@ -19,9 +20,14 @@ internal static partial class ShippedRules
     /// <summary>Gets the rules of release 0.1.0 as one file.</summary>
     public static string FirstRelease { get; } = ReadResource("rules-0.1.0.yaml");
 
-    /// <summary>Gets the rules of each earlier release as one file, newest first.</summary>
+    /// <summary>Gets the rules of each release as one file, newest first. The release script adds <c>rules-VERSION.yaml</c>.</summary>
     public static IReadOnlyList<string> Released { get; } =
-        [ReadResource("rules-0.3.0.yaml"), ReadResource("rules-0.2.0.yaml"), FirstRelease];
+    [
+        .. typeof(ShippedRules).Assembly.GetManifestResourceNames()
+            .Where(name => name.StartsWith(ReleasedPrefix, StringComparison.Ordinal))
+            .OrderByDescending(name => Version.Parse(Path.GetFileNameWithoutExtension(name)[ReleasedPrefix.Length..]))
+            .Select(ReadResource),
+    ];
 
     /// <summary>Gets all rules as one file.</summary>
     public static string Text { get; } = Join(Files);
