@@ -53,6 +53,27 @@ public sealed class PackageTests(Packages packages)
             elsewhere.Path);
     }
 
+    [ToolFact("syft", also: "jq")]
+    public async Task The_SBOM_lists_the_runtime_and_the_native_libraries()
+    {
+        using var program = new TemporaryDirectory();
+        var components = await Bash.RunAsync(
+            """
+            tar -xf "$1" -C "$2" --strip-components 1
+            packaging/sbom "$2" | jq -r '.components[] | .purl // "\(.name) \(.hashes[0].alg)"'
+            """,
+            await packages.FileAsync($"massif-{Packages.Version}-linux-*.tar.gz"),
+            program.Path);
+        string[] wanted =
+        [
+            "pkg:nuget/Microsoft.NETCore.App.Runtime.linux-", "pkg:nuget/Microsoft.AspNetCore.App.Runtime.linux-", "pkg:nuget/Akka@",
+            "pkg:nuget/libsodium@", "pkg:nuget/librdkafka.redist@", "pkg:nuget/DuckDB.NET.Bindings.Full@", "pkg:nuget/Vizor.ECharts@",
+            "libcoreclr.so SHA-256", "libduckdb.so SHA-256", "massif-simulate SHA-256",
+        ];
+        Assert.All(wanted, component => Assert.Contains($"\n{component}", $"\n{components}", StringComparison.Ordinal));
+        Assert.DoesNotContain("pkg:nuget/Massif", components, StringComparison.Ordinal);
+    }
+
     [ToolFact("rpm")]
     public async Task The_rpm_has_license_files_and_names_a_license_of_every_library() => await Bash.RunAsync(
         """
