@@ -11,13 +11,13 @@ public static class Budget
     public static TimeSpan Simulation => Scaled(TimeSpan.FromMinutes(17));
 
     /// <summary>Gets the time for one row of a test that sweeps the world of a single protocol.</summary>
-    public static TimeSpan ProtocolWorld => Scaled(TimeSpan.FromSeconds(5));
+    public static TimeSpan ProtocolWorld => Scaled(TimeSpan.FromSeconds(10));
 
     /// <summary>Gets the time for fuzzing all decoders together.</summary>
     public static TimeSpan Decoders => Scaled(TimeSpan.FromMinutes(7));
 
-    /// <summary>Gets the time for fuzzing the patterns of rules.</summary>
-    public static TimeSpan Patterns => Scaled(TimeSpan.FromMinutes(1));
+    /// <summary>Gets the time for one of the two tests that fuzz the patterns of rules.</summary>
+    public static TimeSpan Patterns => Scaled(TimeSpan.FromSeconds(30));
 
     private static TimeSpan Scaled(TimeSpan usual)
     {

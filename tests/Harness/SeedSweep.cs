@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Runtime.ExceptionServices;
 
 namespace Massif.Tests.Support;
@@ -18,6 +19,26 @@ public sealed class SeedSweep(string name, string file)
     public SeedSweep(string name)
         : this(name, Path.Combine(Checkout.Root, "tests", "failing-seeds.txt"))
     {
+    }
+
+    /// <summary>Gets the command that repeats a kept seed; null if the message of a failure names one.</summary>
+    public string? Replay { get; init; }
+
+    /// <summary>Sweeps the world of a protocol in the deep tier. Elsewhere it runs the first seeds, which is repeatable.</summary>
+    /// <param name="size">The number of replicas, which distinguishes the rows of the test.</param>
+    /// <param name="fixedSeeds">How many seeds run outside the deep tier.</param>
+    /// <param name="run">Runs one seed, and throws if it fails.</param>
+    /// <param name="test">The name of the test.</param>
+    public static void OfProtocol(int size, int fixedSeeds, Action<int> run, [CallerMemberName] string test = "")
+    {
+        if (Tier.IsDeep)
+        {
+            new SeedSweep($"{test} {size}") { Replay = $"./massif test --deep {test}" }.Run(Budget.ProtocolWorld, run);
+            return;
+        }
+
+        for (var seed = 0; seed < fixedSeeds; seed++)
+            if (Record.Exception(() => run(seed)) is { } error) Assert.Fail($"Seed {seed} of {size} replicas: {error}");
     }
 
     /// <summary>Runs seeds on all processors, and at least one fresh seed on each. Returns how many have run.</summary>
@@ -79,8 +100,8 @@ public sealed class SeedSweep(string name, string file)
             lock (Files)
             {
                 if (!KeptSeeds().Contains(seed)) File.AppendAllLines(file, [FormattableString.Invariant($"{name} {seed}")]);
-                _failure ??= new Xunit.Sdk.XunitException(
-                    $"Seed {seed} of '{name}' fails. It is kept in {file}, and runs first from now on.\n{error.Message}", error);
+                var message = $"Seed {seed} of '{name}' fails. It is kept in {file}, and runs first from now on.\n{error.Message}";
+                _failure ??= new Xunit.Sdk.XunitException(Replay is null ? message : $"{message}\nReplay: {Replay}", error);
             }
         }
     }

@@ -14,6 +14,9 @@ public static class Tier
     /// <summary>Runs in the fast tier and again in the deep tier, with the numbers of <see cref="Cases"/>.</summary>
     public const string FastAndDeep = "FastAndDeep";
 
+    /// <summary>Gets whether the deep tier is running.</summary>
+    public static bool IsDeep => Environment.GetEnvironmentVariable("MASSIF_TEST_TIER") == Deep;
+
     /// <summary>Returns how many cases a randomized test tries: a tenth in the fast tier, otherwise all.</summary>
     public static int Cases(int all) => Environment.GetEnvironmentVariable("MASSIF_TEST_TIER") == "Fast" ? all / 10 : all;
 }

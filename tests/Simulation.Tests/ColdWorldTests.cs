@@ -2,7 +2,7 @@ namespace Massif.Simulation.Tests;
 
 public sealed class ColdWorldTests
 {
-    /// <summary>A fault that never takes effect would pass every check. The seeds are fixed, so the result does not depend on time.</summary>
+    /// <summary>A fault that never takes effect would pass every check. The seeds are fixed, so no budget affects the result.</summary>
     [Theory]
     [InlineData(4)]
     [InlineData(7)]
@@ -10,7 +10,7 @@ public sealed class ColdWorldTests
     public void History_is_kept_under_every_kind_of_fault(int replicas)
     {
         var missing = Enum.GetNames<ColdOccurrence>().ToHashSet();
-        for (var seed = 10_000UL; missing.Count > 0 && seed < 10_060; seed++)
+        for (var seed = 10_000UL; missing.Count > 0 && seed < 10_200; seed++)
             missing.ExceptWith(Runs.Passing(ColdStoreScenario.Definition, replicas, seed).Marks);
         Assert.Empty(missing);
     }

@@ -4,13 +4,22 @@ public sealed class DomainWorldTests
 {
     public static TheoryData<string> Scenarios => [.. Scenario.All.Select(scenario => scenario.Name)];
 
-    /// <summary>The fast tier's sample of the sweep.</summary>
+    /// <summary>The fast tier's sample of the sweep: a seed with a short plan, because the longest take many times as long.</summary>
     [Theory]
     [MemberData(nameof(Scenarios))]
     public void A_seed_of_each_scenario_passes(string name)
     {
         var scenario = Scenario.Find(name)!;
-        Runs.Passing(scenario, scenario.SweepSizes[0], seed: 10_000);
+        var replicas = scenario.SweepSizes[0];
+        var shortest = Enumerable.Range(10_000, 32).Select(seed => new RunSettings((ulong)seed, replicas)).MinBy(LengthOf)!;
+        Runs.Passing(scenario, replicas, shortest.Seed);
+
+        long LengthOf(RunSettings settings)
+        {
+            if (scenario.Draw is not { } draw) return 0;
+            var plan = DomainWorld.PlanOf(settings, draw);
+            return plan.FaultyPeriod * plan.LinesPerEdge * Math.Max(1, plan.CorrectEdges) * (1 + plan.EpochChanges);
+        }
     }
 
     [Fact]
@@ -90,7 +99,7 @@ public sealed class DomainWorldTests
     [Fact]
     public void Other_seeds_give_other_traces()
     {
-        var hashes = Enumerable.Range(0, 20).Select(seed => Scenario.Default.Run(new((ulong)seed, 4)).Hash).ToHashSet();
+        var hashes = Enumerable.Range(0, 20).Select(seed => Runs.Passing(RandomScenario.Definition, 4, (ulong)seed).Hash).ToHashSet();
         Assert.Equal(20, hashes.Count);
     }
 

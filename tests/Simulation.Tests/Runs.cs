@@ -6,7 +6,8 @@ internal static class Runs
     public static SeedOutcome Passing(Scenario scenario, int replicas, ulong seed, Action<string>? lines = null)
     {
         var outcome = scenario.Run(new(seed, replicas), lines);
-        Assert.True(outcome.Passed, $"{outcome.Property}: {outcome.Detail}\nReplay: {Worlds.ReplayLine("domain", replicas, seed, scenario)}");
+        var replay = Worlds.ReplayLine("domain", replicas, seed, scenario);
+        Assert.True(outcome.Passed, $"{outcome.Property}: {outcome.Detail}\nReplay: {replay}");
         return outcome;
     }
 }

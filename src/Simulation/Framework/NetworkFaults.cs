@@ -47,6 +47,9 @@ public sealed class NetworkFaults<TFrame>
         if (_kinds.Length > 0) PlanNext();
     }
 
+    /// <summary>Gets whether a delayed frame has held up a link until the link was reset, long after the healing.</summary>
+    public bool HasResetStalledLink { get; private set; }
+
     /// <summary>Begins or ends an episode.</summary>
     public void Handle(int episode)
     {
@@ -164,7 +167,11 @@ public sealed class NetworkFaults<TFrame>
         for (var from = 0; from < _network.Nodes; from++)
         {
             for (var to = 0; to < _network.Nodes; to++)
-                if (_network.IsStalled(from, to)) _network.Reset(from, to, downFor: 0);
+            {
+                if (!_network.IsStalled(from, to)) continue;
+                HasResetStalledLink = true;
+                _network.Reset(from, to, downFor: 0);
+            }
         }
     }
 

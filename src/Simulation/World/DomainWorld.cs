@@ -36,9 +36,9 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
     private DomainWorld(RunSettings settings, Func<RunSettings, Prng, RunPlan> draw, Action<string>? lines)
     {
         _settings = settings;
-        _prng = new((settings.Seed << 8) + (ulong)settings.Replicas);
+        _prng = RootOf(settings);
         Trace = new(_scheduler, lines);
-        Plan = draw(settings, Fork("plan"));
+        Plan = PlanOf(settings, draw);
         var gateways = Plan.Workload == Workload.Messages ? 2 : Plan.HasOutputs ? 1 : 0;
         Kit = DomainKit.For(settings.Replicas, Plan.Relays, Plan.HasLines, gateways);
         Places = Kit.Nodes.Count + (Plan.EpochChanges > 0 ? 1 : 0) + Plan.StolenEdges;
@@ -121,6 +121,10 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         if (found is null) throw new ArgumentException($"There is no scenario '{scenario}'.", nameof(scenario));
         return found.Run(new(seed, replicas)).Property;
     }
+
+    /// <summary>Returns the plan that a run would have.</summary>
+    internal static RunPlan PlanOf(RunSettings settings, Func<RunSettings, Prng, RunPlan> draw) =>
+        draw(settings, RootOf(settings).Fork("plan"));
 
     /// <summary>Draws the plan of one seed, and runs it to its end.</summary>
     internal static SeedOutcome Run(RunSettings settings, Func<RunSettings, Prng, RunPlan> draw, Action<string>? lines)
@@ -286,6 +290,8 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
         return slow * prng.Delay(100_000, VirtualTime.Millisecond, 20);
     }
 
+    private static Prng RootOf(RunSettings settings) => new((settings.Seed << 8) + (ulong)settings.Replicas);
+
     private void Populate(int node)
     {
         var made = NewNode(node);
@@ -332,6 +338,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
             RunUntil(Time.Now + PollEvery);
         }
 
+        if (_networkFaults.HasResetStalledLink) Trace.Mark(Marks.StalledLink);
         Checker.CheckEnd();
         Outputs.CheckEnd();
         Checker.Forks.CheckEnd();

@@ -15,9 +15,8 @@ public sealed record Scenario
 
     /// <summary>Declares a scenario of a whole domain.</summary>
     internal Scenario(string name, string description, Func<RunSettings, Prng, RunPlan> draw)
-        : this(name, description, (RunSettings settings, Action<string>? lines) => DomainWorld.Run(settings, draw, lines))
-    {
-    }
+        : this(name, description, (RunSettings settings, Action<string>? lines) => DomainWorld.Run(settings, draw, lines)) =>
+        Draw = draw;
 
     /// <summary>Declares a scenario that has another world.</summary>
     internal Scenario(string name, string description, Func<RunSettings, Action<string>?, SeedOutcome> run)
@@ -44,6 +43,9 @@ public sealed record Scenario
 
     /// <summary>Gets how many shares of the sweep's time each size has: more if runs are long and differ much.</summary>
     public int SweepWeight { get; internal init; } = 1;
+
+    /// <summary>Gets what draws the plan of a run; null if the scenario has another world.</summary>
+    internal Func<RunSettings, Prng, RunPlan>? Draw { get; }
 
     /// <summary>Gets the number of cores that it has even if fewer are requested.</summary>
     internal int MinReplicas { get; init; }

@@ -118,9 +118,10 @@ internal sealed class OverloadScenario : Driver
     }
 
     /// <summary>Returns which archive is still behind; null if none is.</summary>
-    public override string? Missing() => _world.CorrectCores.FirstOrDefault(core => ArchiveOf(core).Next <= core.Host?.Feed.Head) is { } behind
-        ? $"the archive of {behind.Name} is behind"
-        : null;
+    public override string? Missing() =>
+        _world.CorrectCores.FirstOrDefault(core => ArchiveOf(core).Next <= core.Host?.Feed.Head) is { } behind
+            ? $"the archive of {behind.Name} is behind"
+            : null;
 
     private void PlanNext() => _world.ScheduleTurn(Tick, this);
 

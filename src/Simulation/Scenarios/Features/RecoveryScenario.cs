@@ -13,7 +13,7 @@ internal sealed class RecoveryScenario : Driver
 {
     private readonly DomainWorld _world;
     private readonly Prng _prng;
-    private readonly RecoveryCase _attack;
+    private readonly RecoveryAttack _attack;
     private readonly SimulatedWarden[] _wardens;
     private readonly ByzantineReplica _victim;
     private readonly Dictionary<long, (string Core, RenewalGrant Grant)> _grants = [];
@@ -23,7 +23,7 @@ internal sealed class RecoveryScenario : Driver
     private long _nextIntrusion = VirtualTime.Second;
     private bool _isAccused;
 
-    private RecoveryScenario(DomainWorld world, Prng prng, RecoveryCase attack)
+    private RecoveryScenario(DomainWorld world, Prng prng, RecoveryAttack attack)
     {
         _world = world;
         _prng = prng;
@@ -32,17 +32,17 @@ internal sealed class RecoveryScenario : Driver
         _wardens =
         [
             .. world.ByzantineCores.Select(core =>
-                new SimulatedWarden(world, core, prng.Fork(core.Name)) { IsUnstable = attack == RecoveryCase.CrashingWardens }),
+                new SimulatedWarden(world, core, prng.Fork(core.Name)) { IsUnstable = attack == RecoveryAttack.CrashingWardens }),
         ];
-        _victim = _attack == RecoveryCase.FaultyWarden ? prng.Pick([.. world.ByzantineCores]) : LastInSchedule().First();
-        if (_attack == RecoveryCase.FaultyWarden)
+        _victim = _attack == RecoveryAttack.FaultyWarden ? prng.Pick([.. world.ByzantineCores]) : LastInSchedule().First();
+        if (_attack == RecoveryAttack.FaultyWarden)
             _wardens[_victim.Index].Omits = prng.Pick([WardenStep.Ask, WardenStep.Submit, WardenStep.Report]);
     }
 
     public static Scenario Definition { get; } = new(
         "Recovery",
         "Wardens renew at least six cores with k = 1, against one of eight attacks.",
-        (settings, prng) => Draw(settings, prng, (RecoveryCase)(settings.Seed % (ulong)RecoveryCase.NoRenewal)))
+        (settings, prng) => Draw(settings, prng, (RecoveryAttack)(settings.Seed % (ulong)RecoveryAttack.NoRenewal)))
     {
         MinReplicas = 6,
         SweepSizes = [6],
@@ -53,31 +53,31 @@ internal sealed class RecoveryScenario : Driver
 
     private string? ExpectedCause => _attack switch
     {
-        RecoveryCase.FailingLeader => "failed_leader",
-        RecoveryCase.DifferentState => "different_state",
-        RecoveryCase.SilentCore => "silence",
+        RecoveryAttack.FailingLeader => "failed_leader",
+        RecoveryAttack.DifferentState => "different_state",
+        RecoveryAttack.SilentCore => "silence",
         _ => null,
     };
 
-    public static RunPlan Draw(RunSettings settings, Prng prng, RecoveryCase attack)
+    public static RunPlan Draw(RunSettings settings, Prng prng, RecoveryAttack attack)
     {
         var schedule = new RecoverySchedule(TimeSpan.FromSeconds(6 * settings.Replicas), TimeSpan.FromSeconds(4));
         var faults = (settings.Replicas - 3) / 3; // n = 3f + 2k + 1
-        var byzantine = attack is RecoveryCase.Accusers or RecoveryCase.Liar ? faults : 0;
+        var byzantine = attack is RecoveryAttack.Accusers or RecoveryAttack.Liar ? faults : 0;
         var plan = Workloads.DrawBatches(settings with { Byzantine = byzantine }, prng).WithDescribableConstants();
         return plan.WithMinutes().WithDriver("recovery", (world, choices) => new RecoveryScenario(world, choices, attack)) with
         {
             Wardens = settings.Replicas,
             Renewals = schedule,
             HasOutputs = true,
-            Faults = attack is RecoveryCase.Liar or RecoveryCase.CrashingWardens ? plan.Faults & FaultKinds.Reset : FaultKinds.None,
+            Faults = attack is RecoveryAttack.Liar or RecoveryAttack.CrashingWardens ? plan.Faults & FaultKinds.Reset : FaultKinds.None,
             More = plan.More & NodeFaults.SlowNodes,
             // The intruder leaves no evidence at other cores, so only the schedule removes it.
-            Tactics = attack == RecoveryCase.Liar ? (plan.Tactics & ~Tactics.Split) | Tactics.ForgeItems | Tactics.ChangeVotes
+            Tactics = attack == RecoveryAttack.Liar ? (plan.Tactics & ~Tactics.Split) | Tactics.ForgeItems | Tactics.ChangeVotes
                 : HasIntruder(attack) ? Tactics.ForgeItems : Tactics.None,
             CorrectEdges = 1,
             ByzantineEdges = 0,
-            LinesPerEdge = attack == RecoveryCase.FailingLeader ? 100 : 40 * Rounds(attack),
+            LinesPerEdge = attack == RecoveryAttack.FailingLeader ? 100 : 40 * Rounds(attack),
             PaddingBytes = 64,
             FaultyPeriod = Rounds(attack) * schedule.Every.Ticks * 100,
             MeanPause = VirtualTime.Second,
@@ -88,9 +88,9 @@ internal sealed class RecoveryScenario : Driver
     public override Lie CreateLie(ByzantineLinks links, Prng liar) => (to, frame) =>
     {
         var type = (FrameType)Frames.TypeOf(frame.Span);
-        if (_attack == RecoveryCase.Liar && type == FrameType.Votes) links.Inner.TrySend(to, frame); // Changed votes follow.
-        if (_attack == RecoveryCase.FailingLeader && type == FrameType.OrderProposal) return true;
-        if (_attack != RecoveryCase.DifferentState || type != FrameType.StateDigests || frame.Length <= Frames.HeaderLength) return null;
+        if (_attack == RecoveryAttack.Liar && type == FrameType.Votes) links.Inner.TrySend(to, frame); // Changed votes follow.
+        if (_attack == RecoveryAttack.FailingLeader && type == FrameType.OrderProposal) return true;
+        if (_attack != RecoveryAttack.DifferentState || type != FrameType.StateDigests || frame.Length <= Frames.HeaderLength) return null;
         return links.Inner.TrySend(to, (byte[])[.. frame.Span[..^1], (byte)~frame.Span[^1]]);
     };
 
@@ -106,9 +106,9 @@ internal sealed class RecoveryScenario : Driver
         if (voted is null || voted.Version < _state?.Version) return;
         Check(_state = voted);
         Attack(voted);
-        if (_attack == RecoveryCase.CrashingWardens && !PoolDecisions.TryApply(_world)) return;
+        if (_attack == RecoveryAttack.CrashingWardens && !PoolDecisions.TryApply(_world)) return;
         // Observations end with the epoch, and these epochs are very short. So the wardens begin once the suspicion is agreed.
-        if (_attack == RecoveryCase.NoRenewal || (ExpectedCause is not null && !_isAccused)) return;
+        if (_attack == RecoveryAttack.NoRenewal || (ExpectedCause is not null && !_isAccused)) return;
         var isBusy = !_world.HasHealed || _world.Edges.Any(edge => !edge.IsDrained);
         foreach (var (warden, core) in _wardens.Zip(voted.Cores)) warden.Next(voted, Now, isBusy || IsBehind(core));
     }
@@ -116,29 +116,30 @@ internal sealed class RecoveryScenario : Driver
     /// <summary>Returns what has not happened yet; null when the run may end.</summary>
     public override string? Missing()
     {
-        if (_attack == RecoveryCase.NoRenewal) return null;
+        if (_attack == RecoveryAttack.NoRenewal) return null;
         if (_state is null) return "the cores have no state of renewals";
         if (ExpectedCause is { } cause && !_isAccused) return $"{_victim.Name} is not suspected of {cause}";
-        var leavesEvidence = _attack == RecoveryCase.Liar && !_world.Plan.Uses(Tactics.Silent | Tactics.Withhold);
+        var leavesEvidence = _attack == RecoveryAttack.Liar && !_world.Plan.Uses(Tactics.Silent | Tactics.Withhold);
         if (leavesEvidence && _grants.Values.All(one => one.Grant.Reason != RenewalReason.Detected)) return "the liar is not detected";
         if (_state.Cores.FirstOrDefault(IsBehind) is { } behind) return $"a renewal is missing: {behind}";
         if (_world.Cores.FirstOrDefault(core => !core.Alive || !core.IsMember) is { } down) return $"{down.Name} is down";
-        if (_attack == RecoveryCase.CrashingWardens && PoolDecisions.Missing(_world) is { } undrawn) return undrawn;
+        if (_attack == RecoveryAttack.CrashingWardens && PoolDecisions.Missing(_world) is { } undrawn) return undrawn;
         var overdue = _world.CorrectCores.First().Host!.Correlation.Store.After(0, 1_000).Alarms
             .Count(stored => stored.Read().RuleId == BuiltInRule.RenewalOverdue.Id);
-        return (_attack, overdue) is (RecoveryCase.FaultyWarden, not 1) or (RecoveryCase.Accusers or RecoveryCase.MobileIntruder, not 0)
+        return (_attack, overdue)
+            is (RecoveryAttack.FaultyWarden, not 1) or (RecoveryAttack.Accusers or RecoveryAttack.MobileIntruder, not 0)
             ? $"there are {overdue} alarms for overdue renewals"
             : null;
     }
 
     private void PlanNext() => _world.ScheduleTurn(_prng.Between(50, 250) * VirtualTime.Millisecond, this);
 
-    private static bool HasIntruder(RecoveryCase attack) => attack is RecoveryCase.MobileIntruder or >= RecoveryCase.NoRenewal;
+    private static bool HasIntruder(RecoveryAttack attack) => attack is RecoveryAttack.MobileIntruder or >= RecoveryAttack.NoRenewal;
 
-    private static int Rounds(RecoveryCase attack) => attack == RecoveryCase.Liar || HasIntruder(attack) ? 3 : 1;
+    private static int Rounds(RecoveryAttack attack) => attack == RecoveryAttack.Liar || HasIntruder(attack) ? 3 : 1;
 
-    private bool IsBehind(CoreRenewal core) => (_attack != RecoveryCase.FaultyWarden || core.Core != _victim.Name)
-        && _world.NodeOf(core.Core) is CoreProcess process && !(_attack == RecoveryCase.Liar && process.IsByzantine)
+    private bool IsBehind(CoreRenewal core) => (_attack != RecoveryAttack.FaultyWarden || core.Core != _victim.Name)
+        && _world.NodeOf(core.Core) is CoreProcess process && !(_attack == RecoveryAttack.Liar && process.IsByzantine)
         && (core.Grant is not null || core.Renewals < Rounds(_attack));
 
     private IEnumerable<ByzantineReplica> LastInSchedule() =>
@@ -159,7 +160,7 @@ internal sealed class RecoveryScenario : Driver
                 one.Core == core.Core && one.Grant.NewEpoch == core.KeysSince && core.FreshAt <= one.Grant.Deadline);
             Demand.That(isGranted, "OnlyGranted", $"{core.Core} got keys in epoch {core.KeysSince} without a valid grant");
             Demand.That(
-                _attack != RecoveryCase.Accusers || core is { Detected: null, Suspected: null },
+                _attack != RecoveryAttack.Accusers || core is { Detected: null, Suspected: null },
                 "NoFalseAccusation",
                 $"f cores caused {core}");
         }
@@ -178,12 +179,12 @@ internal sealed class RecoveryScenario : Driver
     {
         if (_world.HasHealed) return;
         var domain = _world.Domain;
-        if (_attack == RecoveryCase.Accusers)
+        if (_attack == RecoveryAttack.Accusers)
         {
             foreach (var liar in _world.Cores.Where(core => core.IsByzantine))
                 liar.Ask(host => Accuse(host.Replica.Order.Core, liar, state));
         }
-        else if (_attack == RecoveryCase.CrashingWardens && state.Cores.Any(core => core.Grant is not null) && _prng.OneIn(20))
+        else if (_attack == RecoveryAttack.CrashingWardens && state.Cores.Any(core => core.Grant is not null) && _prng.OneIn(20))
         {
             var change = _world.Kit.Sign(domain, DomainEdit.Next(domain, domain.Nodes)).ToBytes();
             foreach (var core in _world.Cores) core.Submit(change);
@@ -191,16 +192,16 @@ internal sealed class RecoveryScenario : Driver
         else if (_world.Time.Now >= _nextIntrusion && ExpectedCause is not null)
         {
             _nextIntrusion = long.MaxValue;
-            if (_attack == RecoveryCase.SilentCore) _victim.Kill(power: false);
+            if (_attack == RecoveryAttack.SilentCore) _victim.Kill(power: false);
             else Take(_victim);
         }
         else if (_world.Time.Now >= _nextIntrusion && HasIntruder(_attack))
         {
             var window = (domain.Recovery!.Every + domain.Recovery.Slot).Ticks * 100;
-            _nextIntrusion += _attack == RecoveryCase.FastIntruder ? window / 4 : window;
+            _nextIntrusion += _attack == RecoveryAttack.FastIntruder ? window / 4 : window;
             foreach (var core in LastInSchedule().Where(core => !_stolen.ContainsKey(core.Index)).Take(domain.Quorums.Faults)) Take(core);
         }
-        else if (_attack == RecoveryCase.MobileIntruder && _stolen.Count > domain.Quorums.Faults && _prng.OneIn(20)) UseStolenKeys();
+        else if (_attack == RecoveryAttack.MobileIntruder && _stolen.Count > domain.Quorums.Faults && _prng.OneIn(20)) UseStolenKeys();
     }
 
     private static void Accuse(TotalOrder order, CoreProcess liar, RenewalState state)

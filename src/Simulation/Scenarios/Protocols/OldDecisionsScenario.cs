@@ -30,7 +30,7 @@ internal sealed class OldDecisionsScenario(DomainWorld world, Prng prng, bool ha
         return AddTo(prng.Chance(50) ? plan.WithOutputs() : plan, hasWorkspace);
     }
 
-    /// <summary>Adds the decisions to a plan that has epoch changes. With a workspace, analysts also edit searches, lists and more.</summary>
+    /// <summary>Adds the decisions to a plan that has epoch changes. With a workspace, analysts also edit searches and lists.</summary>
     public static RunPlan AddTo(RunPlan plan, bool hasWorkspace) =>
         plan.WithDriver("decisions", (world, prng) => new OldDecisionsScenario(world, prng, hasWorkspace)) with
         {

@@ -67,7 +67,7 @@ internal sealed class DomainChecker(DomainWorld world)
 
     /// <summary>A stolen machine sends an INITIAL. Its spool can have lines of the correct edge that this one never sent.</summary>
     public void PublishedByThief(in InitialMessage message) =>
-        _published.TryAdd(message.Header.Instance, new(message.HeaderBytes.ToArray(), message.Payload.ToArray()));
+        _published.TryAdd(message.Header.Instance, new(message.HeaderBytes.ToArray(), message.Payload.ToArray(), IsOfThief: true));
 
     /// <summary>A correct edge is back with what its spool kept.</summary>
     public void EdgeRestarted(EdgeProcess edge, ulong survived, ulong durable)
@@ -435,6 +435,7 @@ internal sealed class DomainChecker(DomainWorld world)
             return;
         }
 
+        if (batch.IsOfThief) world.Trace.Mark(Marks.KnownOnlyFromThief);
         if (_ordered.TryAdd((incarnation, seq), batch))
         {
             if (world.IsCorrectEdge(incarnation.Stream.Source) && !Theft.IsOfThief(batch.Payload))
@@ -464,7 +465,7 @@ internal sealed class DomainChecker(DomainWorld world)
         return progress;
     }
 
-    private sealed record Batch(byte[] Header, byte[] Payload);
+    private sealed record Batch(byte[] Header, byte[] Payload, bool IsOfThief = false);
 
     private sealed class Progress
     {

@@ -152,6 +152,11 @@ internal sealed class OutputChecker(DomainWorld world)
     /// <summary>Returns whether the entry at a position is a batch with messages for subscribers.</summary>
     public bool HasMessages(ulong position) => _feed.GetValueOrDefault(position) is { Head.Kind: OutputItemKind.Batch, Data.Length: > 0 };
 
+    /// <summary>Returns whether an output has a condition that no event of a batch meets.</summary>
+    public bool SelectsNothing(uint number, in OutputItemHead head) =>
+        _outputs.GetValueOrDefault(number)?.Definition?.Where is not null && IsSelection(head, default, isWhole: false)
+        && world.Checker.PayloadOf(head.Source, head.Seq) is not null;
+
     /// <summary>Every record stands at its destination once.</summary>
     public void CheckEnd()
     {

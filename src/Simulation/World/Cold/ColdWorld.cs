@@ -25,20 +25,20 @@ public sealed class ColdWorld : IDisposable
     private readonly ColdDisasters _disasters;
     private readonly CatalogChecker _catalogs;
 
-    private ColdWorld(RunSettings settings, Action<string>? lines)
+    private ColdWorld(RunSettings settings, Prng prng, Func<string, Prng> fork, Action<string>? lines)
     {
-        _prng = new(settings.Seed);
+        _prng = prng;
         _kit = DomainKit.For(settings.Replicas, relays: 0, hasLines: false, gateways: 0);
         _nodes = [.. _kit.Nodes];
-        Plan = new(_prng.Fork("plan"));
+        Plan = new(fork("plan"));
         Faults = (settings.Replicas - 1) / 3;
         Context = new(lines);
-        History = new(Context, _prng.Fork("history"));
+        History = new(Context, fork("history"));
         BeginEpoch(archive: null);
-        Injector = new(this, _prng.Fork("faults"));
-        Adversary = new(this, _prng.Fork("adversary"));
-        Operator = new(this, _prng.Fork("operator"));
-        _disasters = new(this, _prng.Fork("disasters"));
+        Injector = new(this, fork("faults"));
+        Adversary = new(this, fork("adversary"));
+        Operator = new(this, fork("operator"));
+        _disasters = new(this, fork("disasters"));
         Uploads = new(this);
         Checker = new(this);
         _catalogs = new(this);
@@ -46,7 +46,7 @@ public sealed class ColdWorld : IDisposable
 
         // The faulty cores come first, so that their forgeries exist when the others upload.
         var faulty = settings.Byzantine ?? (Plan.HasFaultyCores ? Faults : 0);
-        Cores = [.. Domain.Replicas.Select((core, index) => new ColdCore(this, core.Id, isCorrect: index >= faulty, _prng.Fork(core.Id)))];
+        Cores = [.. Domain.Replicas.Select((core, index) => new ColdCore(this, core.Id, isCorrect: index >= faulty, fork(core.Id)))];
         CorrectCores = [.. Cores.Where(core => core.IsCorrect)];
     }
 
@@ -99,7 +99,14 @@ public sealed class ColdWorld : IDisposable
     public static SeedOutcome Run(RunSettings settings, Action<string>? lines = null)
     {
         ArgumentNullException.ThrowIfNull(settings);
-        using var world = new ColdWorld(settings, lines);
+        var prng = new Prng(settings.Seed);
+        return Run(settings, prng, prng.Fork, lines);
+    }
+
+    /// <summary>Runs with the given random streams: that of the world itself, and those of its parts by name.</summary>
+    internal static SeedOutcome Run(RunSettings settings, Prng prng, Func<string, Prng> fork, Action<string>? lines)
+    {
+        using var world = new ColdWorld(settings, prng, fork, lines);
         var trace = world.Context.Trace;
         var (property, detail) = SeedOutcome.Judge(world.RunToTheEnd);
         if (property is not null) trace.Write($"BROKEN {property}: {detail}");

@@ -16,6 +16,9 @@ internal sealed class OutputDecisions(DomainWorld world, Prng prng)
     private int _changes = world.Domain.Recovery is null ? prng.Below(6) : 0;
     private int _added;
 
+    /// <summary>Gets or sets whether the first output has a condition, which needs lines.</summary>
+    public bool BeginsFiltered { get; set; }
+
     /// <summary>Returns the text that was signed at a time.</summary>
     public string TextOf(DateTimeOffset signed) => _texts[signed];
 
@@ -55,7 +58,7 @@ internal sealed class OutputDecisions(DomainWorld world, Prng prng)
     {
         if (_outputs.Count == 0)
         {
-            Add("", "events", prng.Chance(50));
+            Add(BeginsFiltered ? OutputChecker.Condition : "", "events", prng.Chance(50));
             Add("", world.Plan.HasLines ? "alarms" : "changes", prng.Chance(50));
             return true;
         }

@@ -7,14 +7,14 @@ namespace Massif.Simulation;
 /// <summary>Sends something instead of a frame of a Byzantine core. Returns the result of sending, or null to let the frame pass.</summary>
 internal delegate bool? Lie(NodeIndex to, ReadOnlyMemory<byte> frame);
 
-/// <summary>The faults, operations and checks that a plan adds to a run. The world calls each method, which does nothing by default.</summary>
+/// <summary>The faults, operations and checks that a plan adds to a run. Each method does nothing by default.</summary>
 /// <remarks>A driver is created after the nodes and before they start. The world disposes of it if it is disposable.</remarks>
 internal abstract class Driver
 {
     /// <summary>Gets whether operators may sign a change of members and keys at present.</summary>
     public virtual bool AllowsEpochChange => true;
 
-    /// <summary>Gets whether it is time for such a change. The last driver with a value decides; without one, it is while faults last.</summary>
+    /// <summary>Gets whether it is time for such a change. The last driver with a value decides; by default, while faults last.</summary>
     public virtual bool? IsEpochChangeDue => null;
 
     /// <summary>The nodes have started.</summary>
@@ -102,7 +102,7 @@ internal abstract class Driver
     /// <summary>Returns whether a relay discards a frame that it has received.</summary>
     public virtual bool Drops(RelayProcess relay, int frameBytes) => false;
 
-    /// <summary>Returns how a Byzantine core lies until its process ends, besides the tactics of the plan; null for no other lies.</summary>
+    /// <summary>Returns how a Byzantine core lies until its process ends, besides the tactics of the plan; null for not at all.</summary>
     public virtual Lie? CreateLie(ByzantineLinks links, Prng liar) => null;
 
     /// <summary>A Byzantine core has a turn, in which it may act on its own.</summary>

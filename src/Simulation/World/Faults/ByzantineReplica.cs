@@ -67,7 +67,9 @@ internal sealed class ByzantineReplica : CoreProcess
     }
 
     protected override ILinks NewLinks(NodeLinks links) =>
-        IsDormant ? base.NewLinks(links) : _links = new(World, this, links, _prng.Fork(FormattableString.Invariant($"start {Incarnation}")));
+        IsDormant
+            ? base.NewLinks(links)
+            : _links = new(World, this, links, _prng.Fork(FormattableString.Invariant($"start {Incarnation}")));
 
     protected override void Observe()
     {

@@ -58,6 +58,9 @@ internal class CoreProcess : SimulatedNode
     /// <summary>Gets or sets whether it waits for the state with which its epoch began.</summary>
     public bool AwaitsStart { get; set; }
 
+    /// <summary>Gets whether it runs, and has the cut that ends its epoch.</summary>
+    public bool HasEndOfEpoch => Host?.Replica.Order.Core.Agreed.HasEnded == true;
+
     protected StatementSigner Signer => Epoch.Keys.SignerOf(Index);
 
     protected NodeLinks? Links { get; private set; }
@@ -118,6 +121,9 @@ internal class CoreProcess : SimulatedNode
         _returnedMarks.GetValueOrDefault(core.Node) is { Length: > 0 } returned && core._marks.GetValueOrDefault(Node) is { } sent
         && CounterIn(returned) > CounterIn(sent);
 
+    /// <summary>Makes the journal begin a new file in the next turn.</summary>
+    public void RequestSnapshot() => Ask(host => host.Replica.Kernel.Journal.RequestSnapshot());
+
     /// <summary>Runs a request in a turn of the host.</summary>
     public void Ask(Action<CoreHost> what)
     {
@@ -138,8 +144,12 @@ internal class CoreProcess : SimulatedNode
         // A segment can be full while a cut waits for its batches. Where there are only batches, the applications have little to forget.
         var isInCut = (World.Plan.HasLines || World.Plan.HasOutputs) && Host!.Replica.Order.Core.Applied is null;
         // These snapshots hold every waiting cut. In a long partition they alone would break BoundedWriting, so they get half of it.
-        if (isInCut && Prng.OneIn(4) && Disk.AppendedBytes < DomainWorld.AppendedMax / 2)
-            Host!.Replica.Kernel.Journal.RequestSnapshot();
+        if (isInCut && Prng.OneIn(4))
+        {
+            if (Disk.AppendedBytes < DomainWorld.AppendedMax / 2) Host!.Replica.Kernel.Journal.RequestSnapshot();
+            else World.Trace.Mark(Marks.SnapshotWithheld);
+        }
+
         if (Host!.Replica.IsSettled) SettledStart = Math.Max(SettledStart, Host.Replica.StartCounter);
         World.Checker.Observe(this);
     }

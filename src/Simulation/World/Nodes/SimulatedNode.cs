@@ -81,6 +81,9 @@ internal abstract class SimulatedNode
 
     public SimulatedDisk Disk { get; }
 
+    /// <summary>Gets or sets by how many nanoseconds each sync that is requested from now on takes longer.</summary>
+    public long SyncStall { get; set; }
+
     protected DomainWorld World { get; }
 
     protected Queue<EdgeInput> Collectors => _inboxes[^1];
@@ -280,7 +283,7 @@ internal abstract class SimulatedNode
     }
 
     protected virtual void SyncAsked(long ticket) =>
-        World.Schedule(World.SyncDelay(this, _syncDelays), new(WorldEventKind.Synced, Index, Incarnation, ticket, default));
+        World.Schedule(SyncStall + World.SyncDelay(this, _syncDelays), new(WorldEventKind.Synced, Index, Incarnation, ticket, default));
 
     protected void PostCollected(in EdgeInput input) => Post(_inboxes.Length - 1, input);
 

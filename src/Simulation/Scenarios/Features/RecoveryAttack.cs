@@ -1,7 +1,7 @@
 namespace Massif.Simulation;
 
 /// <summary>The attacks on a domain with wardens. The last two exceed the fault model, and must succeed.</summary>
-public enum RecoveryCase
+public enum RecoveryAttack
 {
     /// <summary>f cores accuse all others all the time.</summary>
     Accusers,

@@ -1,0 +1,89 @@
+using Massif.Reb.Links;
+using Massif.Reb.Wire;
+
+namespace Massif.Simulation.Tests;
+
+/// <summary>Runs that reach a defect that was once found. The others are the seeds in <c>tests/Mutants/Regressions.yaml</c>.</summary>
+[Trait(Tier.Name, Tier.Deep)]
+public sealed class RegressionTests
+{
+    /// <summary>How many of the following seeds are tried to find a replacement: several times what any of these needs.</summary>
+    private const ulong SeedsToSearch = 200;
+
+    private const string OnlyHere = "(none: this test has its own)";
+
+    [Fact]
+    public void An_output_leaves_out_nothing_that_a_core_has_behind_a_batch_without_selected_events() =>
+        AssertReaches(Marks.AskedAtUnselectedBatch, GapsScenario.Definition, replicas: 4, seed: 3);
+
+    [Fact]
+    public void An_output_leaves_out_nothing_that_only_a_fetching_core_has() =>
+        AssertReaches(Marks.AskedWhileFetching, GapsScenario.Definition, replicas: 4, seed: 5);
+
+    [Fact]
+    public void The_checker_knows_the_batches_that_only_a_stolen_machine_has_sent() =>
+        AssertReaches(Marks.KnownOnlyFromThief, StolenEdgeScenario.Definition, replicas: 4, seed: 25);
+
+    [Fact]
+    public void No_delayed_frame_holds_up_a_link_for_minutes_after_the_faults_have_healed() =>
+        AssertReaches(Marks.StalledLink, CalmLinesWith(world => new LongestDelays(world), seconds: 1), replicas: 4, seed: 0);
+
+    [Fact]
+    public void The_snapshots_that_the_simulation_requests_do_not_break_its_limit_of_written_bytes() =>
+        AssertReaches(Marks.SnapshotWithheld, CalmLinesWith(world => new LostBatches(world), seconds: 60), replicas: 4, seed: 0);
+
+    /// <summary>The run that found it, whose streams were forked in order. It must kill a mutant that restores the defect.</summary>
+    [Fact]
+    public void A_lost_object_of_the_shared_files_hides_nothing_of_a_channel_with_its_own()
+    {
+        var prng = new Prng(10_009);
+        Assert.Null(ColdWorld.Run(new(10_009, 4), prng, fork: _ => new(prng.Next()), lines: null).Detail);
+    }
+
+    private static void AssertReaches(string mark, Scenario scenario, int replicas, ulong seed)
+    {
+        if (Runs.Passing(scenario, replicas, seed).Marks.Contains(mark)) return;
+        var problem = $"Seed {seed} no longer reaches its defect: {mark}.";
+        for (var other = seed + 1; other <= seed + SeedsToSearch; other++)
+        {
+            if (Runs.Passing(scenario, replicas, other).Marks.Contains(mark))
+                Assert.Fail($"{problem} Seed {other} does; put that into this test.");
+        }
+
+        Assert.Fail($"{problem} Nor do the next {SeedsToSearch}. Change the scenario so that it gets there, and run this test again.");
+    }
+
+    private static Scenario CalmLinesWith(Func<DomainWorld, Driver> createDriver, int seconds)
+    {
+        return new(OnlyHere, "Lines with one fault.", Draw);
+
+        RunPlan Draw(RunSettings settings, Prng prng) =>
+            TimelyScenario.DrawWithoutFaults(settings, prng).WithMinutes().WithDriver("fault", (world, _) => createDriver(world)) with
+            {
+                FaultyPeriod = seconds * VirtualTime.Second,
+            };
+    }
+
+    /// <summary>Each frame to the first core has the longest tail, which is two minutes.</summary>
+    private sealed class LongestDelays(DomainWorld world) : Driver
+    {
+        public override void Begin()
+        {
+            const long Delay = 30 * VirtualTime.Millisecond;
+            for (var from = 1; from < world.Places; from++)
+                world.Network.Behaviour(from, 0) = new() { DelayLow = Delay, DelayHigh = Delay, Tail = 1 };
+        }
+    }
+
+    /// <summary>The first core learns the cuts but gets no batch, so it stays within a cut, where snapshots are requested.</summary>
+    private sealed class LostBatches(DomainWorld world) : Driver
+    {
+        public override ReadOnlyMemory<byte>? Intercept(SimulatedNode from, SimulatedNode to, ReadOnlyMemory<byte> frame)
+        {
+            if (to.Index != 0 || world.HasHealed) return frame;
+            var type = (FrameType)Frames.TypeOf(frame.Span);
+            if (type is FrameType.Envelope or FrameType.Payload or FrameType.CheckpointOffer or FrameType.OrderCheckpointOffer) return null;
+            return frame;
+        }
+    }
+}
