@@ -23,7 +23,8 @@ public sealed class Packages : IDisposable
     {
         if (Environment.GetEnvironmentVariable("MASSIF_TEST_PACKAGES") is { Length: > 0 } existing) return existing;
         var directory = _directory["the packages"];
-        await Bash.RunAsync("""packaging/build "$1" """, directory);
+        // Publishing takes minutes. Without MASSIF_TEST_PROGRAM, the script publishes the program itself.
+        await Bash.RunAsync("""PUBLISHED=${MASSIF_TEST_PROGRAM:-} packaging/build "$1" """, directory);
         return directory;
     }
 }

@@ -19,9 +19,8 @@ public sealed class RollingUpgradeFrom030Tests(ITestOutputHelper log) : RollingU
 
 /// <summary>A domain that a release created at its feature level and ran is upgraded one process at a time, under load.</summary>
 [Trait(Tier.Name, Tier.Deep)]
-public abstract class RollingUpgradeTests(string version, string commit, int level, ITestOutputHelper log) : IAsyncLifetime, IDisposable
+public abstract class RollingUpgradeTests(string version, string commit, int level, ITestOutputHelper log) : IAsyncLifetime
 {
-    private readonly TemporaryDirectory _scratch = new();
     private int _attacks;
 
     private OldRelease Old { get; set; } = null!;
@@ -34,7 +33,7 @@ public abstract class RollingUpgradeTests(string version, string commit, int lev
 
     public async Task InitializeAsync()
     {
-        Old = await OldRelease.GetAsync(version, commit, _scratch.Path);
+        Old = await OldRelease.GetAsync(version, commit);
         Domain = await LiveDomain.CreateAsync(async home =>
         {
             var init = await Old.RunAsync("init", home, "--edges", "2", "--gateways", "1", "--address", $"{OwnAddress.Another()}");
@@ -53,12 +52,6 @@ public abstract class RollingUpgradeTests(string version, string commit, int lev
     {
         await Load.DisposeAsync();
         await Domain.DisposeAsync();
-    }
-
-    public void Dispose()
-    {
-        _scratch.Dispose();
-        GC.SuppressFinalize(this);
     }
 
     [ToolFact("git")]
