@@ -3,9 +3,12 @@ namespace Massif.Tests.Support;
 /// <summary>Runs commands of a domain's operator inside the test.</summary>
 internal static class DomainCommands
 {
-    /// <summary>Runs a command that may fail.</summary>
-    public static Task<(int Code, string Output, string Error)> TryAsync(this LiveDomain domain, params string[] arguments) =>
-        InProcess.RunAsync([.. arguments, "--domain", domain.Home]);
+    /// <summary>Runs a command that may fail. Its error output is the same on a busy machine.</summary>
+    public static async Task<(int Code, string Output, string Error)> TryAsync(this LiveDomain domain, params string[] arguments)
+    {
+        var (code, output, error) = await InProcess.RunAsync([.. arguments, "--domain", domain.Home]);
+        return (code, output, InProcess.WithoutSlowNotes(error));
+    }
 
     /// <summary>Runs a command that queries the replicas, with a long time limit.</summary>
     public static Task<(int Code, string Output, string Error)> CommandAsync(this LiveDomain domain, params string[] arguments) =>

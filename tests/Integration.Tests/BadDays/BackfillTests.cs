@@ -91,7 +91,7 @@ public sealed class BackfillTests
         async Task SendAsync(int total)
         {
             await Senders.SendAsync(domain.Listener("syslog-tcp"), Senders.Numbered("history", Lines));
-            await domain.ArchivedAsync("history", total);
+            await domain.ArchivedAsync("message contains history", total); // Level 1 has no search syntax.
         }
     }
 
