@@ -2,7 +2,7 @@ using Massif.Client;
 
 namespace Massif.Integration.Tests.AssetLists;
 
-[Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.Deep)]
 public sealed class AssetDomainTests
 {
     [Fact]

@@ -4,7 +4,7 @@ using Massif.Integration.Tests.BadDays;
 namespace Massif.Integration.Tests.Backup;
 
 /// <summary>The backup of a domain whose cold store is a directory, which nothing protects from deletion.</summary>
-[Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.Deep)]
 public sealed class ColdBackupTests
 {
     [ToolFact("age-keygen")]

@@ -12,6 +12,7 @@ namespace Massif.Integration.Tests.BadDays;
 public sealed class DomainRestoreTests
 {
     [ToolFact("age-keygen")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Four_cores_come_back_with_events_alarms_proofs_and_evidence_and_reuse_no_event_id()
     {
         await using var rig = new RestoreRig(options => options);

@@ -28,6 +28,7 @@ public sealed class MembershipTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task Two_lost_disks_one_after_the_other_are_replaced_under_load()
     {
         foreach (var id in new[] { "core4", "core3" })

@@ -2,7 +2,7 @@ namespace Massif.Integration.Tests.BadDays;
 
 /// <summary>People change the rules of a running domain, and lose none that they did not mean.</summary>
 [Collection(CommonDomain.Collection)]
-[Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.Deep)]
 public sealed class RuleChangeTests(CommonDomain common)
 {
     private const string Own =

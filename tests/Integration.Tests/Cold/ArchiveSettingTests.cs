@@ -11,6 +11,7 @@ namespace Massif.Integration.Tests.Cold;
 public sealed class ArchiveSettingTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task The_history_outlasts_a_new_key_and_the_replacement_of_every_core()
     {
         await using var rig = new RestoreRig(options => options);

@@ -21,6 +21,7 @@ public sealed class CustodianTests : IAsyncLifetime
     public async Task DisposeAsync() => await It.DisposeAsync();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_change_waits_until_a_stopped_custodian_has_its_share()
     {
         await It.StopHereAsync("core4");

@@ -20,6 +20,7 @@ public sealed class WholeEvidenceTests
     private static readonly DateTime Logged = DateTime.UtcNow.AddHours(-1);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_record_has_all_events_of_an_attack_of_any_size()
     {
         await using var it = await StartAsync(hasArchive: true);

@@ -76,6 +76,7 @@ public sealed class RsyslogSenderTests : IAsyncLifetime, IAsyncDisposable
     }
 
     [RsyslogFact("rsyslog-gnutls", "rsyslog-openssl", "rsyslog-relp")]
+    [Trait(Tier.Name, Tier.Deep)]
     public async Task A_clean_stop_of_the_edge_loses_nothing_that_rsyslog_has_written()
     {
         var edge = _domain.StartProcess("edge1");
