@@ -3,9 +3,7 @@ using System.Globalization;
 using System.Net;
 using Massif.Domain;
 using Massif.Hosting;
-using Massif.Mis.Edge;
-using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Inputs.SyslogTcp;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 using Massif.Telemetry;
 

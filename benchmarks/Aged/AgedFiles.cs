@@ -5,7 +5,7 @@ using Massif.Domain;
 using Massif.Hosting;
 using Massif.Ledger;
 using Massif.Mis.Core;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;

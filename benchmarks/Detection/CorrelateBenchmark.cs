@@ -5,7 +5,7 @@ using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 using Massif.RuleFiles;
 
 namespace Massif.Benchmarks;

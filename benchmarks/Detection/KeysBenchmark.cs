@@ -3,7 +3,7 @@ using System.Diagnostics;
 using Massif.Cep;
 using Massif.Events;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Benchmarks;
 

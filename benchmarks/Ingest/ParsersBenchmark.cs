@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Massif.Get.Recognition;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Benchmarks;
 

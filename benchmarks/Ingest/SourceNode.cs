@@ -1,6 +1,6 @@
 using Massif.Domain;
 using Massif.Hosting;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;

@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Diagnostics;
 using Massif.Events;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Benchmarks;
 

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 

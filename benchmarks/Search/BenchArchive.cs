@@ -7,7 +7,7 @@ using Massif.Archive.Search;
 using Massif.Cep;
 using Massif.Events;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Benchmarks;
 

@@ -1,5 +1,6 @@
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Pairs;
-using Massif.Mis.Edge.Pipeline;
+using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Reb.Kernel;
 
 namespace Massif.Mis.Edge;

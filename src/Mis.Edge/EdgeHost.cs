@@ -6,15 +6,16 @@ using Massif.Get.Evtx;
 using Massif.Get.Framing.Relp;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
-using Massif.Mis.Edge.Central;
-using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Fleet;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Central;
 using Massif.Mis.Edge.Inputs.Relp;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Pairs;
-using Massif.Mis.Edge.Parsers;
-using Massif.Mis.Edge.Pipeline;
+using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Mis.Edge.Processing.Pipeline;
+using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
@@ -191,7 +192,8 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         var largest = _options.Inputs.Max(input => input.Messages.BytesMax);
         var partial = _options.PartialFrameBytesMax + (4L * (largest + TcpConnection.ChunkBytes));
         bound.Add("incomplete messages (partial_frames_mib)", partial);
-        foreach (var input in _options.Inputs) bound.Add($"connections, buffers and known senders of {input.Name}", input.MemoryBytes);
+        foreach (var input in _options.Inputs)
+            bound.Add($"connections, buffers and known senders of {input.Name}", input.MemoryBytes());
         _path.AddTo(bound);
         foreach (var stream in _streams.All) stream.AddTo(bound);
     }

@@ -1,8 +1,9 @@
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Hosting;
-using Massif.Mis.Edge.Parsers;
-using Massif.Mis.Edge.Probes;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Mis.Edge.Processing.Probes;
 using Massif.Reb.Kernel;
 using Microsoft.Extensions.Logging;
 

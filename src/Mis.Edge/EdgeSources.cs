@@ -1,8 +1,10 @@
 using System.Text.Json;
 using Massif.Get.Sources;
 using Massif.Hosting;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Positions;
-using Massif.Mis.Edge.Pipeline;
+using Massif.Mis.Edge.Processing.Pipeline;
+using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Kernel;
 using Massif.Telemetry;

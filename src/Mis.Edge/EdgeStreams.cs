@@ -1,6 +1,8 @@
 using Massif.Domain;
 using Massif.Events;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Quiet;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;

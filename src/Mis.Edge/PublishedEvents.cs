@@ -1,6 +1,7 @@
 using Massif.Events;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Probes;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Processing.Probes;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Kernel;
 

@@ -73,6 +73,22 @@ public sealed class ProjectTests
     public void Operations_and_the_console_do_not_depend_on_the_replicated_state() =>
         Assert.DoesNotContain("Replicated", DependenciesOf("Admin").Concat(DependenciesOf("WebConsole")));
 
+    /// <summary>They need only an edge's settings and formats, so they compile beside its implementation.</summary>
+    [Theory]
+    [InlineData("Admin")]
+    [InlineData("Backup")]
+    [InlineData("WebConsole")]
+    public void Operations_depend_on_no_running_part_of_the_edge(string project) => Assert.Equal(
+        ["Mis.Edge.Processing", "Mis.Edge.Settings"],
+        DependenciesOf(project).Where(name => name.StartsWith("Mis.Edge", StringComparison.Ordinal)).Order(StringComparer.Ordinal));
+
+    [Fact]
+    public void The_edge_and_the_agent_do_not_depend_on_each_other()
+    {
+        Assert.DoesNotContain("Mis.Edge.Agent", DependenciesOf("Mis.Edge"));
+        Assert.DoesNotContain("Mis.Edge", DependenciesOf("Mis.Edge.Agent"));
+    }
+
     [Fact]
     public void Deterministic_projects_have_the_ban_list_switched_on()
     {
@@ -111,6 +127,11 @@ public sealed class ProjectTests
     [InlineData("Get")]
     [InlineData("Mis.Core")]
     [InlineData("Mis.Edge")]
+    [InlineData("Mis.Edge.Agent")]
+    [InlineData("Mis.Edge.Enforcement")]
+    [InlineData("Mis.Edge.Inputs")]
+    [InlineData("Mis.Edge.Processing")]
+    [InlineData("Mis.Edge.Settings")]
     [InlineData("Reb")]
     [InlineData("Reb.Protocol")]
     [InlineData("Replicated")]

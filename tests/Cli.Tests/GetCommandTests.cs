@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Massif.Events;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Cli.Tests;
 

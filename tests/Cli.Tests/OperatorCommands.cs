@@ -1,7 +1,7 @@
 using Massif.Archive;
 using Massif.Domain;
 using Massif.Mis.Core;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 
 namespace Massif.Cli.Tests;

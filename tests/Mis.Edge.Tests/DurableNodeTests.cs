@@ -3,6 +3,7 @@ using System.Text;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -54,7 +55,7 @@ public sealed class DurableNodeTests : IDisposable
         return Encoding.Latin1.GetString(bytes);
     }
 
-    private sealed record AskerOptions(string Name) : InputOptions(Name)
+    private sealed record AskerOptions(string Name) : InputOptions(Name), IInputFactory
     {
         public string Text { get; } = Convert.ToBase64String(RandomNumberGenerator.GetBytes(15));
 
@@ -62,7 +63,7 @@ public sealed class DurableNodeTests : IDisposable
 
         public IInputSink? Sink { get; private set; }
 
-        public override IInput Create(InputContext context)
+        public IInput Create(InputContext context)
         {
             Sink = context.Sink;
             return new Asker(this, context);

@@ -2,9 +2,7 @@ using System.Net;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Inputs.Sockets;
-using Massif.Mis.Edge.Inputs.SyslogTcp;
-using Massif.Mis.Edge.Inputs.SyslogUdp;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests;
 
@@ -98,7 +96,7 @@ public sealed class EdgeOptionsTests
         Assert.Equal((null, EventTransport.Tcp), (inputs["plain"].Tls, inputs["plain"].Transport));
         Assert.True(inputs["plain"].AllowedProxies!.Contains(IPAddress.Parse("192.0.2.1")));
         Assert.False(inputs["plain"].AllowedProxies!.Contains(IPAddress.Parse("192.0.2.2")));
-        Assert.True(inputs["secure"].MemoryBytes > inputs["plain"].MemoryBytes);
+        Assert.True(inputs["secure"].MemoryBytes() > inputs["plain"].MemoryBytes());
 
         string At(string file) => made.At("nodes", "edge1", file);
     }

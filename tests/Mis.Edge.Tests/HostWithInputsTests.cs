@@ -1,4 +1,5 @@
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -18,9 +19,9 @@ public sealed class HostWithInputsTests
         Assert.Equal(["closed 7", "answers"], steps);
     }
 
-    private sealed record ClosingOptions(List<string> Steps) : InputOptions("relp")
+    private sealed record ClosingOptions(List<string> Steps) : InputOptions("relp"), IInputFactory
     {
-        public override IInput Create(InputContext context) => new ClosingInput(Steps);
+        public IInput Create(InputContext context) => new ClosingInput(Steps);
     }
 
     private sealed class ClosingInput(List<string> steps) : IInput

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Massif.Configuration;
 using Massif.Get.Parsers;
 using Massif.Get.Records;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Tests.Agent;
 using Massif.Mis.Edge.Tests.Pipeline;
 

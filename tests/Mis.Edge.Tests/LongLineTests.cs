@@ -6,6 +6,7 @@ using Massif.Configuration;
 using Massif.Domain;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Tests.Inputs;
 using Massif.Provisioning;
 using Massif.Reb.Kernel;

@@ -5,6 +5,7 @@ using Massif.Configuration;
 using Massif.Domain;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
 using Massif.Telemetry;
 
@@ -63,11 +64,11 @@ public sealed class NewInputTests : IDisposable
     private static EdgeOptions Read(YamlMap section) => EdgeOptions.Read(section, Kinds);
 
     /// <summary>The code for a new input: its settings, and the class that runs.</summary>
-    private sealed record CountdownOptions(string Name, int From) : InputOptions(Name)
+    private sealed record CountdownOptions(string Name, int From) : InputOptions(Name), IInputFactory
     {
         public static CountdownOptions Read(string name, YamlMap entry) => new(name, (int)entry.Integer("from", 1, 10));
 
-        public override IInput Create(InputContext context) => new Countdown(this, context);
+        public IInput Create(InputContext context) => new Countdown(this, context);
     }
 
     private sealed class Countdown(CountdownOptions options, InputContext context) : IInput

@@ -1,3 +1,4 @@
+using Massif.Mis.Edge.Inputs;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Tests;

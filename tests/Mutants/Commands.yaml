@@ -23,7 +23,7 @@
 
 - name: An edge blocks larger networks than its operator allows (K7)
   patches:
-    - file: src/Mis.Edge/Commands/CommandHost.cs
+    - file: src/Mis.Edge.Enforcement/CommandHost.cs
       find: 'if (_options.IsLarge(range))'
       replace: 'if (range.Prefix == 0)'
   scenario: Commands
@@ -241,7 +241,7 @@
 
 - name: An agent executes the commands of other agents (K10)
   patches:
-    - file: src/Mis.Edge/Agent/AgentCommandOptions.cs
+    - file: src/Mis.Edge.Agent/AgentCommandOptions.cs
       find: 'Names.Contains(command.Value)'
       replace: 'Names.Count > 0'
   test: SignedCommandTests.K10_a_detail_is_on_only_at_the_agents_that_it_names_and_until_it_expires
@@ -249,7 +249,7 @@
 
 - name: A name is accepted that the configuration lacks (K10)
   patches:
-    - file: src/Mis.Edge/Commands/OnDemandCommands.cs
+    - file: src/Mis.Edge.Enforcement/OnDemandCommands.cs
       find: 'if (names.Contains(name)) return null;'
       replace: 'if (names.Count > 0) return null;'
   test: SignedCommandTests.K10_a_name_that_the_configuration_lacks_is_refused
@@ -264,14 +264,14 @@
 
 - name: A running collection is started again (K11)
   patches:
-    - file: src/Mis.Edge/Commands/OnDemandCommands.cs
+    - file: src/Mis.Edge.Enforcement/OnDemandCommands.cs
       find: 'if (_running.Add(name)) '
       replace: ''
   test: SignedCommandTests.K11_each_command_runs_a_collection_once_and_runs_do_not_overlap
 
 - name: An agent trusts the signatures that its edge relays (K12)
   patches:
-    - file: src/Mis.Edge/Commands/CommandHost.cs
+    - file: src/Mis.Edge.Enforcement/CommandHost.cs
       find: 'else if (Verify(core, certificate.Offer, signature))'
       replace: 'else'
   test: SignedCommandTests.K12_the_edge_cannot_order_anything
@@ -279,7 +279,7 @@
 
 - name: An agent follows a description that the cores never ordered (K13)
   patches:
-    - file: src/Mis.Edge/Agent/AgentDomain.cs
+    - file: src/Mis.Edge.Agent/AgentDomain.cs
       find: 'if (!new DescriptionVotes(_current).HasEnded(decision))'
       replace: 'if (decision.Ends.Count == 0)'
   test: SignedCommandTests.K13_a_description_needs_an_administrator_and_2f_plus_1_cores
@@ -287,14 +287,14 @@
 
 - name: An agent returns to an earlier epoch after a restart (K13)
   patches:
-    - file: src/Mis.Edge/Agent/AgentDomain.cs
+    - file: src/Mis.Edge.Agent/AgentDomain.cs
       find: "        _files.Store(decision);\n"
       replace: ''
   test: SignedCommandTests.K13_only_signatures_of_the_newest_epoch_count_also_after_a_restart
 
 - name: A block stays although it has cut off the agent (K6)
   patches:
-    - file: src/Mis.Edge/Agent/AgentCommands.cs
+    - file: src/Mis.Edge.Agent/AgentCommands.cs
       find: "        _host.Post(new FetchedBlocks(applied));\n"
       replace: ''
   test: SignedCommandTests.K6_a_new_block_stays_only_if_the_edge_still_responds
@@ -330,21 +330,21 @@
 
 - name: An edge suspends root (K16)
   patches:
-    - file: src/Mis.Edge/Commands/RestrictionPlan.cs
+    - file: src/Mis.Edge.Enforcement/RestrictionPlan.cs
       find: '!options.SuspendsRoot'
       replace: 'options.SuspendsRoot'
   test: RestrictionTests.Local_limits_reject_flows_and_accounts
 
 - name: A restriction cuts the connections of Massif (K16)
   patches:
-    - file: src/Mis.Edge/Commands/RestrictionPlan.cs
+    - file: src/Mis.Edge.Enforcement/RestrictionPlan.cs
       find: '.. surroundings.Needed, '
       replace: ''
   test: RestrictionTests.Enforcers_receive_all_exemptions
 
 - name: A flow is active without an enforcer (K16)
   patches:
-    - file: src/Mis.Edge/Commands/RestrictionPlan.cs
+    - file: src/Mis.Edge.Enforcement/RestrictionPlan.cs
       find: 'EnforcersOf(CommandKind.Restrict)'
       replace: 'EnforcersOf(CommandKind.Deny)'
   test: RestrictionTests.An_edge_without_a_capable_enforcer_says_so

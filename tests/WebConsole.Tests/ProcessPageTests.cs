@@ -2,7 +2,7 @@ using System.Text;
 using Massif.Admin;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;

@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Edge.Agent;
 
 namespace Massif.Admin;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Storage;
 
 namespace Massif.Admin;

@@ -1,7 +1,6 @@
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge;
-using Massif.Mis.Edge.Enforcers.Decisions;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Admin;
 

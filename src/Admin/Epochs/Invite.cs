@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 using NSec.Cryptography;
 using static System.FormattableString;

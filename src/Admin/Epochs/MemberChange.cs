@@ -2,7 +2,7 @@ using System.Net;
 using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 
 namespace Massif.Admin;

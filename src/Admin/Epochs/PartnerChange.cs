@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 
 namespace Massif.Admin;

@@ -1,5 +1,5 @@
 using Massif.Contracts;
-using Massif.Mis.Edge.Central;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Admin;
 

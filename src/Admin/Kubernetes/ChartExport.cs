@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Storage;
 
 namespace Massif.Admin;

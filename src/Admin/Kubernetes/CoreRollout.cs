@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
+using Massif.Domain;
 using Massif.Hosting;
-using Massif.Mis.Edge.Inputs.Kubernetes;
 
 namespace Massif.Admin;
 

@@ -1,6 +1,6 @@
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using YamlDotNet.RepresentationModel;
 using static System.FormattableString;
 using Node = YamlDotNet.RepresentationModel.YamlNode;

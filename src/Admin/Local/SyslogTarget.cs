@@ -1,8 +1,6 @@
 using System.Net;
 using Massif.Domain;
-using Massif.Mis.Edge;
-using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Inputs.SyslogTcp;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 
 namespace Massif.Admin;

@@ -1,9 +1,7 @@
 using System.Net;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge;
-using Massif.Mis.Edge.Enforcers.Decisions;
-using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 
 namespace Massif.Admin;

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Xml;
-using Massif.Mis.Edge.Inputs.Files;
+using Massif.Mis.Edge.Processing.LogFiles;
 
 namespace Massif.Admin;
 

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using Massif.Cep.Lint;
 using Massif.Configuration;
 using Massif.Events;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Admin;
 

@@ -3,7 +3,7 @@ using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
-using Massif.Mis.Edge.Inputs.Files;
+using Massif.Mis.Edge.Processing.LogFiles;
 
 namespace Massif.Admin;
 

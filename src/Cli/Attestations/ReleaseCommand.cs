@@ -127,7 +127,7 @@ internal static class ReleaseCommand
         command.SetAction(parse =>
         {
             var files = new WardenFiles(parse.GetValue(warden)!);
-            if (Report.Errors(NodeOptions.Load(files.NodeFile, Mis.Edge.EdgeOptions.Read).Errors, parse) is { } code) return code;
+            if (Report.Errors(NodeOptions.Load(files.NodeFile, Mis.Edge.Settings.EdgeOptions.Read).Errors, parse) is { } code) return code;
             var pins = new ConfigurationPins(files.NodeFile);
             var changes = pins.Changes(files.Home) ?? [];
             pins.Accept(files.Home);

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Storage;
 using Massif.Vault;
 using NSec.Cryptography;

@@ -1,4 +1,4 @@
-using Massif.Mis.Edge.Inputs.Files;
+using Massif.Mis.Edge.Processing.LogFiles;
 
 namespace Massif.Cli;
 

@@ -4,7 +4,7 @@ using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Events;
-using Massif.Mis.Edge.Inputs.Files;
+using Massif.Mis.Edge.Processing.LogFiles;
 using static System.FormattableString;
 
 namespace Massif.Cli;

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Massif.Configuration;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Cli;
 

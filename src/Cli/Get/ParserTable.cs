@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using Massif.Get.Ossim;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Cli;
 

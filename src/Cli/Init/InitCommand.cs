@@ -2,7 +2,7 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 
 namespace Massif.Cli;

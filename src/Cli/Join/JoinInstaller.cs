@@ -1,6 +1,6 @@
 using Massif.Admin;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 using Massif.Storage;
 using Massif.WebConsole.SignIn;

@@ -4,6 +4,7 @@ using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Core;
 using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Overlay;
 using Massif.RuleFiles;

@@ -5,7 +5,7 @@ using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Protocol;
 
 namespace Massif.Cli;

@@ -4,7 +4,7 @@ using Massif.Cep;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 using Massif.RuleFiles;
 
 namespace Massif.Cli;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Events;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Cli;
 

@@ -1,7 +1,6 @@
 using System.Net;
 using Massif.Admin;
-using Massif.Mis.Edge;
-using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Cli;
 

@@ -9,7 +9,7 @@ using Massif.Admin;
 using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using MQTTnet;
 using MQTTnet.Formatter;
 

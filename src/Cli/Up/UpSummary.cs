@@ -1,8 +1,6 @@
 using Massif.Admin;
 using Massif.Domain;
-using Massif.Mis.Edge;
-using Massif.Mis.Edge.Enforcers.Decisions;
-using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Cli;
 

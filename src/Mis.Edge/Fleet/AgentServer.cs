@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Mis.Edge.Inputs;
 
 namespace Massif.Mis.Edge.Fleet;
 
@@ -11,6 +12,7 @@ namespace Massif.Mis.Edge.Fleet;
 /// <param name="edge">The edge's ID.</param>
 /// <param name="descriptionOf">Returns the file of an epoch's description; null if the edge does not have it.</param>
 internal sealed class AgentServer(FleetLink link, AgentInventory inventory, string edge, Func<uint, ReadOnlyMemory<byte>?> descriptionOf)
+    : IAgentServer
 {
     private const string Stale = "the edge has not received the current list of agents and tokens; the cores may be unreachable";
 
@@ -31,7 +33,6 @@ internal sealed class AgentServer(FleetLink link, AgentInventory inventory, stri
     /// <summary>Lets the requests that are still open be sent to the cores again.</summary>
     public void AllowRepeats() => _forwarded.Clear();
 
-    /// <summary>Explains why a key is not admitted.</summary>
     public AgentResponse Reject(string key) => link.View is not { } view ? new(Stale, IsPending: true)
         : view.Roster.Retired.Any(one => one.Key == key)
             ? new("this agent was retired. Its queue is kept; to send it, join with a new token", IsRetired: true)

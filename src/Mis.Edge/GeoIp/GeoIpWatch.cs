@@ -1,4 +1,5 @@
 using Massif.Hosting;
+using Massif.Mis.Edge.Processing.GeoIp;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 

@@ -4,6 +4,7 @@ using Massif.Events;
 using Massif.Get.Recognition;
 using Massif.Hosting;
 using Massif.Hosting.Members;
+using Massif.Mis.Edge.Processing.Parsers;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Edge.Members;
@@ -12,7 +13,8 @@ namespace Massif.Mis.Edge.Members;
 public static class EdgeMember
 {
     /// <summary>Gets the build of the code on which events depend. An edge and its members must have the same one.</summary>
-    internal static string Build { get; } = MemberBuild.Of(typeof(EdgeMember), typeof(EventTranslator), typeof(EventDraft));
+    internal static string Build { get; } =
+        MemberBuild.Of(typeof(EdgeMember), typeof(ParserSet), typeof(EventTranslator), typeof(EventDraft));
 
     /// <summary>Starts a member.</summary>
     /// <exception cref="IOException">Its address cannot be used.</exception>

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 using Massif.Configuration;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Mis.Edge.Members;
 

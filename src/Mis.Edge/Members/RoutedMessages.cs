@@ -1,7 +1,7 @@
 using Massif.Events;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
 

@@ -1,15 +1,16 @@
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Sources;
-using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Enforcement;
+using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Edge.Sources;
 
 /// <summary>Who sends events to an edge, and whether the parsers can read them. Deterministic: time is an argument.</summary>
-public sealed class SourceWatch
+public sealed class SourceWatch : IParserHost
 {
     /// <summary>Most memory of all sources and of one answer with them, in bytes.</summary>
     public const long MemoryBytes =

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using Massif.Domain;
 using Massif.Events;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Inputs;
 using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;

@@ -3,9 +3,7 @@ using System.Net;
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge;
-using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Inputs.SyslogTcp;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Protocol;
 
 namespace Massif.Simulation;

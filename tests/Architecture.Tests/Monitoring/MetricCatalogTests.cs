@@ -11,7 +11,10 @@ public sealed partial class MetricCatalogTests
 
     // Only projects that run in a node export metrics. The others read them.
     private static readonly string[] Exporters =
-        ["Telemetry", "Reb", "Hosting", "Ledger", "Mis.Edge", "Mis.Core", "Replicated", "Outputs", "Broker"];
+    [
+        "Telemetry", "Reb", "Hosting", "Ledger", "Mis.Core", "Replicated", "Outputs", "Broker",
+        "Mis.Edge", "Mis.Edge.Agent", "Mis.Edge.Enforcement", "Mis.Edge.Inputs", "Mis.Edge.Processing", "Mis.Edge.Settings",
+    ];
 
     private static readonly string Code = string.Concat(Repository.Sources()
         .Where(source => Exporters.Contains(source.Project.Name) && Path.GetFileName(source.Path) != "MetricHelp.cs")

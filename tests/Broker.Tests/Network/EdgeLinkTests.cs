@@ -7,6 +7,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Hosting;
 using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -6,7 +6,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Core;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 
 namespace Massif.Cli.Tests;

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Massif.Cep;
 using Massif.Client;
-using Massif.Mis.Edge.Probes;
+using Massif.Mis.Edge.Processing.Probes;
 
 namespace Massif.Cli.Tests;
 

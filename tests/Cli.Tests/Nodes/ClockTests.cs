@@ -1,6 +1,8 @@
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;

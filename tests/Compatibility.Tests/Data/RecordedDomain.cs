@@ -15,6 +15,7 @@ using Massif.Mis.Core;
 using Massif.Mis.Core.Members;
 using Massif.Mis.Edge;
 using Massif.Mis.Edge.Agent;
+using Massif.Mis.Edge.Settings;
 using Massif.Outputs.Gateway;
 using Microsoft.Extensions.Logging;
 

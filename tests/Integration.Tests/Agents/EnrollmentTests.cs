@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Mis.Edge.Agent;
 
 namespace Massif.Integration.Tests.Agents;
@@ -105,7 +106,7 @@ public sealed class EnrollmentTests : IAsyncLifetime
         Configure("old", "plain", "name: Old-1");
         using (Start("old")) await It.InventoryAsync(agents => agents is [{ Name: "old-1", Version: not null, Backlog: not null }]);
         await It.StopHereAsync("edge1");
-        var options = Massif.Domain.NodeOptions.Load(It.NodeFile("edge1"), Mis.Edge.EdgeOptions.Read).Options!;
+        var options = Massif.Domain.NodeOptions.Load(It.NodeFile("edge1"), Mis.Edge.Settings.EdgeOptions.Read).Options!;
         Assert.Contains("inventory.json", new Massif.Admin.NodeFiles(It.NodeFile("edge1"), options).Kept.Select(Path.GetFileName));
         await It.RunAsync("domain", "rotate", "--yes"); // The cores forget the report.
         It.ReadDescription();

@@ -1,6 +1,7 @@
 using System.Diagnostics;
+using Massif.Contracts;
 using Massif.Mis.Edge.Agent;
-using Massif.Mis.Edge.Central;
+using Massif.Mis.Edge.Inputs.Central;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 

@@ -94,8 +94,8 @@ public sealed class OrganizationTests : IAsyncLifetime
 
     private async Task CarriesAsync(string nodeFile, string marker)
     {
-        var options = NodeOptions.Load(nodeFile, Mis.Edge.EdgeOptions.Read).Options!;
-        var listener = Mis.Edge.EdgeOptions.Of(options).Inputs.Single(input => input.Name == "syslog-tcp").Listens!.Address;
+        var options = NodeOptions.Load(nodeFile, Mis.Edge.Settings.EdgeOptions.Read).Options!;
+        var listener = Mis.Edge.Settings.EdgeOptions.Of(options).Inputs.Single(input => input.Name == "syslog-tcp").Listens!.Address;
         await Wait.UntilAsync(
             async () => await Record.ExceptionAsync(() => Senders.SendAsync(listener, Senders.Numbered(marker, 20))) is null,
             () => $"edge2 does not listen: {File.ReadAllText(It.At("edge2.log"))}");

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 
 namespace Massif.Integration.Tests.Cli;

@@ -64,7 +64,7 @@ public sealed class ArchiveSettingTests
 
         // Without the description's consent, a core gives its key only to an administrator.
         Assert.All(await new ColdKeyClient(it.Client).GetAsync(default), core => Assert.Single(core.Keys));
-        using (var peer = NodeConfig.Load(it.NodeFile("core1"), Mis.Edge.EdgeOptions.Read).Config!)
+        using (var peer = NodeConfig.Load(it.NodeFile("core1"), Mis.Edge.Settings.EdgeOptions.Read).Config!)
         using (var asCore = new VotingClient(it.ClientOf(peer.Identity.Certificate)))
         {
             var response = await new ColdKeyClient(asCore).GetAsync("core2", default);

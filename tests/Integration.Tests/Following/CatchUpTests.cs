@@ -139,7 +139,7 @@ public sealed class CatchUpTests(ITestOutputHelper log) : IAsyncLifetime
     private async Task SpoolAndStopAsync()
     {
         foreach (var core in It.Cores) await It.StopHereAsync(core);
-        var listener = Mis.Edge.EdgeOptions.Of(It["edge2"]).Inputs.Single(input => input.Name == "syslog-tcp").Listens!.Address;
+        var listener = Mis.Edge.Settings.EdgeOptions.Of(It["edge2"]).Inputs.Single(input => input.Name == "syslog-tcp").Listens!.Address;
         await Senders.SendAsync(listener, Senders.Numbered("spooled", 50));
         await It.StopHereAsync("edge2");
         await It.StartHereAsync(It.Cores);

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Massif.Mis.Edge.GeoIp;
+using Massif.Mis.Edge.Processing.GeoIp;
 
 namespace Massif.Integration.Tests.Intel;
 

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using Massif.Client;
 using Massif.Domain;
 using Massif.Integration.Tests.BadDays;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Settings;
 using Xunit.Abstractions;
 
 namespace Massif.Integration.Tests.Upgrade;

@@ -2,7 +2,8 @@ using Massif.Get.Ossim;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Mis.Edge.AccessPoints;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Telemetry;
 using static Massif.Mis.Edge.Tests.AccessPoints.FedEdge;
 

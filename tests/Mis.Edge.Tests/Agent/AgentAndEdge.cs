@@ -7,6 +7,8 @@ using Massif.Domain;
 using Massif.Get.Framing.Relp;
 using Massif.Get.Parsers;
 using Massif.Mis.Edge.Agent;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
 using Massif.Reb.Source;
 

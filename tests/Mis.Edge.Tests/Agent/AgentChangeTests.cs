@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Massif.Get.Parsers;
+using Massif.Mis.Edge.Inputs;
 
 namespace Massif.Mis.Edge.Tests.Agent;
 

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using Massif.Domain;
 using Massif.Get.Framing.Relp;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Pairs;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Protocol;

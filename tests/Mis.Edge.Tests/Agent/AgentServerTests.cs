@@ -1,6 +1,5 @@
 using System.Text;
 using Massif.Contracts;
-using Massif.Mis.Edge.Agent;
 using Massif.Mis.Edge.Fleet;
 
 namespace Massif.Mis.Edge.Tests.Agent;

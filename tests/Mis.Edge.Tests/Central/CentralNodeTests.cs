@@ -5,7 +5,8 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting;
 using Massif.Mis.Edge.Agent;
-using Massif.Mis.Edge.Central;
+using Massif.Mis.Edge.Inputs.Central;
+using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Tests.Parsers;
 using Massif.Provisioning;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -269,7 +270,7 @@ public sealed class CentralNodeTests : IDisposable
     [InlineData("other", 0)]
     public void The_central_key_must_differ_from_local_ones(string key, int count)
     {
-        foreach (var name in new[] { "own", "other" }) Edge.Pipeline.Pseudonyms.CreateKey(_made.At(name));
+        foreach (var name in new[] { "own", "other" }) Processing.Pipeline.Pseudonyms.CreateKey(_made.At(name));
         File.Copy(_made.At("own"), _made.At("copy"));
         const string Local = "pipeline: [{anonymise: {fields: [user.name], how: pseudonym, key_file: own}}]";
         File.WriteAllText(_made.At("agent.yaml"), $"send_to: {OwnAddress.Value}:{_port}\n{Local}\nfleet: {{key_file: {key}}}");

@@ -1,6 +1,6 @@
 using Massif.Configuration;
-using Massif.Mis.Edge.Central;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Tests.Parsers;
 
 namespace Massif.Mis.Edge.Tests.Central;

@@ -1,5 +1,5 @@
 using Massif.Contracts;
-using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Enforcement;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Tests.Commands;
@@ -68,6 +68,6 @@ public sealed class BlockChangeTests
     private static IEnumerable<ulong> Grown(EdgeCommand[] before, EdgeCommand[] after) =>
         BlockPlan.Grown(BlockPlan.Of(before, []), BlockPlan.Of(after, []));
 
-    private static IEnumerable<(string Range, int Seconds)> Ends(IEnumerable<Edge.Enforcers.Block> blocks) =>
+    private static IEnumerable<(string Range, int Seconds)> Ends(IEnumerable<Enforcement.Enforcers.Block> blocks) =>
         blocks.Select(block => (block.Range.ToString(), (int)(block.Until.ToUnixTimeSeconds() - Now)));
 }

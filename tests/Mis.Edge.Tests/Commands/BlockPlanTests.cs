@@ -1,6 +1,6 @@
 using System.Net;
 using Massif.Contracts;
-using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Enforcement;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Tests.Commands;

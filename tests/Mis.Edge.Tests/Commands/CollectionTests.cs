@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Massif.Mis.Edge.Collections;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Inputs.Collections;
+using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Tests.Inputs;
 
 namespace Massif.Mis.Edge.Tests.Commands;

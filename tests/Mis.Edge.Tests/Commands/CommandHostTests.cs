@@ -1,9 +1,10 @@
 using System.Net;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Edge.Commands;
-using Massif.Mis.Edge.Enforcers;
-using Massif.Mis.Edge.Inputs.SyslogTcp;
+using Massif.Mis.Edge.Enforcement;
+using Massif.Mis.Edge.Enforcement.Enforcers;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;

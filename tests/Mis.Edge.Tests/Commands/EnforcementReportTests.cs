@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Massif.Contracts;
-using Massif.Mis.Edge.Commands;
-using Massif.Mis.Edge.Enforcers;
+using Massif.Mis.Edge.Enforcement;
+using Massif.Mis.Edge.Enforcement.Enforcers;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Tests.Commands;

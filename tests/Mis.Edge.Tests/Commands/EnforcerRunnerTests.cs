@@ -2,9 +2,10 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using Massif.Contracts;
-using Massif.Mis.Edge.Commands;
-using Massif.Mis.Edge.Enforcers;
-using Massif.Mis.Edge.Enforcers.Decisions;
+using Massif.Mis.Edge.Enforcement;
+using Massif.Mis.Edge.Enforcement.Enforcers;
+using Massif.Mis.Edge.Enforcement.Enforcers.Decisions;
+using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Tests.Enforcers.Decisions;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -175,13 +176,13 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
     }
 
     /// <summary>The real list for components, which tells the test its port.</summary>
-    private sealed record WatchedOptions(DecisionsOptions Real) : EnforcerOptions(Real.Name)
+    private sealed record WatchedOptions(DecisionsOptions Real) : EnforcerOptions(Real.Name), IEnforcerFactory
     {
         public IPEndPoint? EndPoint { get; private set; }
 
         public override bool IsPolled => Real.IsPolled;
 
-        public override async Task<IEnforcer> OpenAsync(EnforcerContext context)
+        public async Task<IEnforcer> OpenAsync(EnforcerContext context)
         {
             var enforcer = await DecisionsEnforcer.OpenAsync(Real, context, TimeProvider.System);
             EndPoint = enforcer.EndPoint;
@@ -190,7 +191,7 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
     }
 
     /// <summary>An enforcer that waits until the test lets it work.</summary>
-    private sealed record TestEnforcer(string Name) : EnforcerOptions(Name), IEnforcer
+    private sealed record TestEnforcer(string Name) : EnforcerOptions(Name), IEnforcerFactory, IEnforcer
     {
         private readonly TaskCompletionSource _open = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private volatile IReadOnlyCollection<string> _unfinished = [];
@@ -210,7 +211,7 @@ public sealed class EnforcerRunnerTests : IAsyncLifetime, IDisposable
 
         public void Open() => _open.TrySetResult();
 
-        public override Task<IEnforcer> OpenAsync(EnforcerContext context) => Task.FromResult<IEnforcer>(this);
+        public Task<IEnforcer> OpenAsync(EnforcerContext context) => Task.FromResult<IEnforcer>(this);
 
         public async Task<IReadOnlyList<EnforcerFailure>> ApplyAsync(IReadOnlyList<Block> blocks, CancellationToken cancel)
         {

@@ -1,6 +1,6 @@
 using Massif.Contracts;
 using Massif.Events;
-using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Enforcement;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Tests.Commands;

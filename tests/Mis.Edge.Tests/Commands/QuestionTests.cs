@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Massif.Contracts;
-using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Enforcement;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Tests.Commands;

@@ -1,9 +1,8 @@
 using System.Net;
 using Massif.Contracts;
-using Massif.Mis.Edge.Commands;
-using Massif.Mis.Edge.Enforcers;
-using Massif.Mis.Edge.Enforcers.Nftables;
-using Massif.Mis.Edge.Enforcers.Programs;
+using Massif.Mis.Edge.Enforcement;
+using Massif.Mis.Edge.Enforcement.Enforcers;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Tests.Commands;

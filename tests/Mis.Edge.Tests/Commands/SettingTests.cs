@@ -1,5 +1,6 @@
 using Massif.Contracts;
 using Massif.Events;
+using Massif.Mis.Edge.Inputs;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Tests.Commands;

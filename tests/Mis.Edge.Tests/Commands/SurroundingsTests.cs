@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Enforcement;
 
 namespace Massif.Mis.Edge.Tests.Commands;
 

@@ -1,5 +1,5 @@
 using Massif.Configuration;
-using Massif.Mis.Edge.Enforcers;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Enforcers;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Massif.Configuration;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.GeoIp;
+using Massif.Mis.Edge.Processing.GeoIp;
 using Massif.Mis.Edge.Tests.Pipeline;
 
 namespace Massif.Mis.Edge.Tests.GeoIp;

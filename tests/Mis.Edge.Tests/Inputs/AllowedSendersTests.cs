@@ -1,5 +1,5 @@
 using System.Net;
-using Massif.Mis.Edge.Inputs.Sockets;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs;
 

@@ -1,6 +1,7 @@
 using System.Net;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs;
 

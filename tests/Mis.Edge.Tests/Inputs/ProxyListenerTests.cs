@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net.Sockets;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Sockets;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs;
 

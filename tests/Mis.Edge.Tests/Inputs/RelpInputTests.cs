@@ -3,7 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Inputs.Relp;
+using Massif.Mis.Edge.Settings;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Inputs;

@@ -1,4 +1,5 @@
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs;
 

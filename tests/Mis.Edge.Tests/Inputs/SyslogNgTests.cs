@@ -1,8 +1,7 @@
 using System.Net;
 using System.Text;
 using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Inputs.Gelf;
-using Massif.Mis.Edge.Inputs.Http;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 
 namespace Massif.Mis.Edge.Tests.Inputs;

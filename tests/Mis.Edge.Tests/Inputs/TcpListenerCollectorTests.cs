@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Sockets;
+using Massif.Mis.Edge.Settings;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Inputs;

@@ -6,7 +6,7 @@ using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Get.Records;
 using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Inputs.StandardInput;
+using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Tests.Agent;
 
 namespace Massif.Mis.Edge.Tests.Inputs;

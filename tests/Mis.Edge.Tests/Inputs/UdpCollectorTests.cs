@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Sockets;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs;
 

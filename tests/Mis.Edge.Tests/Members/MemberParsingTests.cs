@@ -2,8 +2,9 @@ using Massif.Configuration;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Mis.Edge.AccessPoints;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Members;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Tests.AccessPoints;
 using static Massif.Mis.Edge.Tests.AccessPoints.FedEdge;
 

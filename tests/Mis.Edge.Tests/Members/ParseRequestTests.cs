@@ -3,7 +3,7 @@ using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Members;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Mis.Edge.Tests.Members;
 

@@ -1,5 +1,6 @@
 using Massif.Domain;
 using Massif.Hosting;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 using Microsoft.Extensions.Logging.Abstractions;
 

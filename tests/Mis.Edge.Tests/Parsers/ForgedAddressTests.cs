@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using Massif.Events;
 using Massif.Get.Definitions;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Mis.Edge.Tests.Parsers;
 

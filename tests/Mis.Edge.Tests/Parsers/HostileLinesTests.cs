@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text;
 using Massif.Events;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Mis.Edge.Tests.Parsers;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Massif.Configuration;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Mis.Edge.Tests.Parsers;
 

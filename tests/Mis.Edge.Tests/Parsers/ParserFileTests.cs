@@ -1,5 +1,5 @@
 using Massif.Configuration;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Mis.Edge.Tests.Parsers;
 

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Events;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Provisioning;
 
 namespace Massif.Mis.Edge.Tests.Parsers;

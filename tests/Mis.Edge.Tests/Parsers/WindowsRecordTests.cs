@@ -1,7 +1,7 @@
 using System.Text;
 using Massif.Events;
 using Massif.Get.Records;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Mis.Edge.Tests.Parsers;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Massif.Mis.Edge.Pipeline;
+using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.Tests.Pipeline;

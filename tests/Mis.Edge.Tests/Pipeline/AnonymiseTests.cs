@@ -3,7 +3,7 @@ using System.Text.Json;
 using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Pipeline;
+using Massif.Mis.Edge.Processing.Pipeline;
 
 namespace Massif.Mis.Edge.Tests.Pipeline;
 

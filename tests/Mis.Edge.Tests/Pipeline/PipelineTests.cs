@@ -1,5 +1,5 @@
 using Massif.Configuration;
-using Massif.Mis.Edge.Pipeline;
+using Massif.Mis.Edge.Processing.Pipeline;
 
 namespace Massif.Mis.Edge.Tests.Pipeline;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Massif.Configuration;
 using Massif.Events;
-using Massif.Mis.Edge.Pipeline;
+using Massif.Mis.Edge.Processing.Pipeline;
 
 namespace Massif.Mis.Edge.Tests.Pipeline;
 

@@ -4,9 +4,9 @@ using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.GeoIp;
-using Massif.Mis.Edge.Parsers;
-using Massif.Mis.Edge.Pipeline;
+using Massif.Mis.Edge.Processing.GeoIp;
+using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
 

@@ -1,6 +1,6 @@
 using Massif.Configuration;
-using Massif.Mis.Edge.Parsers;
-using Massif.Mis.Edge.Probes;
+using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Mis.Edge.Processing.Probes;
 
 namespace Massif.Mis.Edge.Tests.Probes;
 

@@ -3,6 +3,8 @@ using System.Text;
 using System.Text.Json;
 using Massif.Configuration;
 using Massif.Domain;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
 using Massif.Reb.Source;
 

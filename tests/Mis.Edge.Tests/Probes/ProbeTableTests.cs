@@ -3,8 +3,8 @@ using Massif.Cep.Probes;
 using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Parsers;
-using Massif.Mis.Edge.Probes;
+using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Mis.Edge.Processing.Probes;
 
 namespace Massif.Mis.Edge.Tests.Probes;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using Massif.Contracts;
-using Massif.Mis.Edge.Commands;
+using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Inputs;
 using Massif.Reb.Wire;
 using static Massif.Mis.Edge.Tests.Signed.CommandedAgent;

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Text;
 using Massif.Domain;
 using Massif.Hosting;
+using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Sources;
 using Massif.Provisioning;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -2,7 +2,7 @@ using System.Text;
 using Massif.Cep;
 using Massif.Events;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 using Massif.RuleLanguages.Sigma;
 using Massif.RuleLanguages.Sigma.Pipelines;
 

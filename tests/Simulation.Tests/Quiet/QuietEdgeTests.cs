@@ -1,5 +1,5 @@
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Inputs;
 
 namespace Massif.Simulation.Tests.Quiet;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.WebConsole.Tests;
 

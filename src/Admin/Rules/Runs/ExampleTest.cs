@@ -6,7 +6,7 @@ using Massif.Configuration;
 using Massif.Events;
 using Massif.Get.Definitions;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Admin;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using Massif.Cep;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Admin;
 

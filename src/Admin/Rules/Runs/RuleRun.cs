@@ -1,6 +1,6 @@
 using Massif.Cep;
 using Massif.Events;
-using Massif.Mis.Edge.Probes;
+using Massif.Mis.Edge.Processing.Probes;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
 

@@ -2,9 +2,7 @@ using System.Collections.Concurrent;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge;
-using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Inputs.SyslogTcp;
+using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
 
 namespace Massif.Admin;

@@ -1,8 +1,8 @@
 using Massif.Admin;
 using Massif.Events;
-using Massif.Mis.Edge;
-using Massif.Mis.Edge.Pipeline;
-using Massif.Mis.Edge.Probes;
+using Massif.Mis.Edge.Processing.Pipeline;
+using Massif.Mis.Edge.Processing.Probes;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Protocol;
 using Massif.Telemetry;
 

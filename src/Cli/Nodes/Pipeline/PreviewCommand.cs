@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Massif.Admin;
 using Massif.Domain;
-using Massif.Mis.Edge;
-using Massif.Mis.Edge.GeoIp;
+using Massif.Mis.Edge.Processing.GeoIp;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Cli;
 

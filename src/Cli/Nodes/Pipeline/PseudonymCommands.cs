@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
-using Massif.Mis.Edge.Pipeline;
+using Massif.Mis.Edge.Processing.Pipeline;
 
 namespace Massif.Cli;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Net;
 using Massif.Configuration;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 using Massif.RuleLanguages.Ossim;
 using Massif.RuleLanguages.Ossim.Plugins;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Massif.Configuration;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 using Massif.RuleLanguages;
 using Massif.RuleLanguages.Sigma;
 using Massif.RuleLanguages.Sigma.Pipelines;

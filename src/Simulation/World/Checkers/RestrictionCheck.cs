@@ -1,5 +1,5 @@
 using Massif.Contracts;
-using Massif.Mis.Edge.Enforcers;
+using Massif.Mis.Edge.Enforcement.Enforcers;
 using Massif.Reb.Protocol;
 
 namespace Massif.Simulation;

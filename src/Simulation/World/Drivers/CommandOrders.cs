@@ -1,9 +1,7 @@
 using System.Globalization;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Mis.Edge.Commands;
-using Massif.Mis.Edge.Enforcers.Nftables;
-using Massif.Mis.Edge.Enforcers.Programs;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Overlay;
 using Massif.Replicated.Commands;
 

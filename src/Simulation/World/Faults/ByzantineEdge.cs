@@ -55,7 +55,7 @@ internal sealed class ByzantineEdge : SimulatedNode
 
     protected override void Drop() => _links = null;
 
-    protected override void Step(in Mis.Edge.EdgeInput input, in ClockReading now)
+    protected override void Step(in Mis.Edge.Inputs.EdgeInput input, in ClockReading now)
     {
     }
 

@@ -1,6 +1,7 @@
 using System.Net;
 using Massif.Mis.Edge;
-using Massif.Mis.Edge.Inputs.Gateways;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;

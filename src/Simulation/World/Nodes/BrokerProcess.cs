@@ -1,6 +1,6 @@
 using Massif.Broker;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Inputs;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;

@@ -1,6 +1,6 @@
 using Massif.Domain;
 using Massif.Mis.Core;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Inputs;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;

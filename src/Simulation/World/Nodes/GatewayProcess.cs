@@ -1,4 +1,4 @@
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Inputs;
 using Massif.Outputs.Gateway;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Inputs;
 
 namespace Massif.Simulation;
 

@@ -1,5 +1,5 @@
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Inputs;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Overlay;

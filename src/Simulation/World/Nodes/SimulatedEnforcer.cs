@@ -1,6 +1,6 @@
 using Massif.Mis.Edge;
-using Massif.Mis.Edge.Commands;
-using Massif.Mis.Edge.Enforcers;
+using Massif.Mis.Edge.Enforcement;
+using Massif.Mis.Edge.Enforcement.Enforcers;
 using Massif.Reb.Kernel;
 
 namespace Massif.Simulation;

@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
 using Massif.Domain;
-using Massif.Mis.Edge;
+using Massif.Mis.Edge.Inputs;
 using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;

@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Text.RegularExpressions;
 using Massif.Cli;
 using Massif.Compatibility.Tests.Interface;
-using Massif.Mis.Edge.Pipeline;
+using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Outputs;
 
 // Usage: recorder CHECKOUT OUTPUT. Writes commands.txt and configuration-keys.tsv.

@@ -2,8 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Massif.Contracts;
 using Massif.Hosting;
-using Massif.Mis.Edge;
-using Massif.Mis.Edge.Enforcers.Decisions;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Integration.Tests.BadDays;
 

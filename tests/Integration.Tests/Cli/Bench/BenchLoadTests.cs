@@ -4,7 +4,7 @@ using System.Text.Json;
 using Massif.Benchmarks;
 using Massif.Events;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 
 namespace Massif.Integration.Tests.Cli;
 

@@ -1,6 +1,6 @@
 using Massif.Contracts;
-using Massif.Mis.Edge.Enforcers;
-using Massif.Mis.Edge.Enforcers.Decisions;
+using Massif.Mis.Edge.Enforcement.Enforcers;
+using Massif.Mis.Edge.Enforcement.Enforcers.Decisions;
 
 namespace Massif.Mis.Edge.Tests.Enforcers.Decisions;
 

@@ -238,6 +238,6 @@ public sealed class DecisionsApiTests
 
     private Task<RunningDecisions> StartAsync() => RunningDecisions.StartAsync(_time);
 
-    private Massif.Mis.Edge.Enforcers.Block Block(string range, TimeSpan length, string reason = "") =>
+    private Massif.Mis.Edge.Enforcement.Enforcers.Block Block(string range, TimeSpan length, string reason = "") =>
         RunningDecisions.Block(range, Now, length, reason);
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using Massif.Configuration;
-using Massif.Mis.Edge.Enforcers.Decisions;
+using Massif.Mis.Edge.Enforcement.Enforcers.Decisions;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Enforcers.Decisions;
 

@@ -76,7 +76,7 @@ public sealed class FirewallComponentTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    private static Massif.Mis.Edge.Enforcers.Block Block(string range, TimeSpan length) =>
+    private static Massif.Mis.Edge.Enforcement.Enforcers.Block Block(string range, TimeSpan length) =>
         RunningDecisions.Block(range, DateTimeOffset.UtcNow, length);
 
     private async Task<RunningDecisions> StartAsync(GuardedMachine machine, string mode)

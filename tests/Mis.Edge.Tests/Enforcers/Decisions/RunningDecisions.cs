@@ -1,8 +1,9 @@
 using System.Net;
 using System.Text.Json;
 using Massif.Contracts;
-using Massif.Mis.Edge.Enforcers;
-using Massif.Mis.Edge.Enforcers.Decisions;
+using Massif.Mis.Edge.Enforcement.Enforcers;
+using Massif.Mis.Edge.Enforcement.Enforcers.Decisions;
+using Massif.Mis.Edge.Settings;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging.Abstractions;
 

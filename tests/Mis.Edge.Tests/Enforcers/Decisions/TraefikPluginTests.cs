@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Massif.Mis.Edge.Enforcers;
+using Massif.Mis.Edge.Enforcement.Enforcers;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Enforcers.Decisions;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using Massif.Contracts;
-using Massif.Mis.Edge.Enforcers;
-using Massif.Mis.Edge.Enforcers.Nftables;
+using Massif.Mis.Edge.Enforcement.Enforcers;
+using Massif.Mis.Edge.Enforcement.Enforcers.Nftables;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Massif.Mis.Edge.Tests.Enforcers.Nftables;

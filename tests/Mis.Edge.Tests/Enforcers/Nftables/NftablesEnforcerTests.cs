@@ -4,8 +4,9 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.RegularExpressions;
 using Massif.Contracts;
-using Massif.Mis.Edge.Enforcers;
-using Massif.Mis.Edge.Enforcers.Nftables;
+using Massif.Mis.Edge.Enforcement.Enforcers;
+using Massif.Mis.Edge.Enforcement.Enforcers.Nftables;
+using Massif.Mis.Edge.Settings;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging.Abstractions;
 

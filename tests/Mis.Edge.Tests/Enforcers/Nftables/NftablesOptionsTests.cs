@@ -1,4 +1,4 @@
-using Massif.Mis.Edge.Enforcers.Nftables;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Enforcers.Nftables;
 

@@ -1,7 +1,9 @@
 using System.Security.Cryptography;
 using Massif.Contracts;
-using Massif.Mis.Edge.Enforcers;
-using Massif.Mis.Edge.Enforcers.Programs;
+using Massif.Mis.Edge.Enforcement.Enforcers;
+using Massif.Mis.Edge.Enforcement.Enforcers.Programs;
+using Massif.Mis.Edge.Inputs.Programs;
+using Massif.Mis.Edge.Settings;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;

@@ -1,4 +1,4 @@
-using Massif.Mis.Edge.Enforcers.Programs;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Enforcers.Programs;
 

@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
 using Massif.Contracts;
-using Massif.Mis.Edge.Commands;
-using Massif.Mis.Edge.Enforcers;
+using Massif.Mis.Edge.Enforcement;
+using Massif.Mis.Edge.Enforcement.Enforcers;
+using Massif.Mis.Edge.Settings;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Massif.Mis.Edge.Tests.Enforcers.Programs;

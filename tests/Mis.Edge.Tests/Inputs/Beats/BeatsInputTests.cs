@@ -9,7 +9,8 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Beats;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Mis.Edge.Settings;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Beats;

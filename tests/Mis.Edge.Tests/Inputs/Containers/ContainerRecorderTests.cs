@@ -1,6 +1,6 @@
 using System.Text;
 using Massif.Domain;
-using Massif.Mis.Edge.Inputs.Containers;
+using Massif.Mis.Edge.Settings;
 using NSec.Cryptography;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Containers;

@@ -1,8 +1,10 @@
 using System.Text;
 using Massif.Events;
 using Massif.Get.Parsers;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Containers;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Mis.Edge.Settings;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Containers;

@@ -1,5 +1,5 @@
 using System.Text;
-using Massif.Mis.Edge.Inputs.Containers;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Containers;
 

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
-using Massif.Mis.Edge.Inputs.Files;
+using Massif.Mis.Edge.Processing.LogFiles;
+using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Tests.Parsers;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Files;

@@ -1,5 +1,5 @@
 using System.IO.MemoryMappedFiles;
-using Massif.Mis.Edge.Inputs.Files;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Files;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Xml.Linq;
-using Massif.Mis.Edge.Inputs.Files;
+using Massif.Mis.Edge.Processing.LogFiles;
 using static Massif.Tests.Support.EvtxWriter;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Files;

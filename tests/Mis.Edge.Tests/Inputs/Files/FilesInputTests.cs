@@ -3,9 +3,10 @@ using System.Globalization;
 using System.Text;
 using Massif.Events;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Files;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.LogFiles;
+using Massif.Mis.Edge.Processing.Parsers;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Files;
 

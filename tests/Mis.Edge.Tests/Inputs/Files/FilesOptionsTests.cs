@@ -1,6 +1,6 @@
 using Massif.Domain;
-using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Inputs.Files;
+using Massif.Mis.Edge.Processing.LogFiles;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Files;
 

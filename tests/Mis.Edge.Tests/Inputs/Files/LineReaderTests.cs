@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Massif.Mis.Edge.Inputs.Files;
+using Massif.Mis.Edge.Processing.LogFiles;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Files;
 

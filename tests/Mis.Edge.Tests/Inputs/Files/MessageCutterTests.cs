@@ -1,5 +1,6 @@
 using System.Text;
 using Massif.Mis.Edge.Inputs.Files;
+using Massif.Mis.Edge.Processing.LogFiles;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Files;
 

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
 using Massif.Mis.Edge.Inputs.Files;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Files;
 

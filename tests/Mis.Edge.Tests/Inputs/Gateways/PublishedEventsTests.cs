@@ -2,6 +2,8 @@ using System.Buffers;
 using System.Text;
 using Massif.Domain;
 using Massif.Events;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Tests.AccessPoints;
 using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;

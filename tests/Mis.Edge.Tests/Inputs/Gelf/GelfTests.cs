@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Text;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Gelf;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Gelf;
 

@@ -3,8 +3,9 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 using Massif.Hosting;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Http;
-using Massif.Mis.Edge.Inputs.Sockets;
+using Massif.Mis.Edge.Settings;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Http;

@@ -1,5 +1,7 @@
 using System.Text;
+using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Http;
+using Massif.Mis.Edge.Settings;
 using Microsoft.Extensions.Logging;
 using OpenTelemetry;
 using OpenTelemetry.Exporter;

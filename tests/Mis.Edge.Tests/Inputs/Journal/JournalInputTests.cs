@@ -3,7 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Inputs.Journal;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Journal;
 

@@ -1,5 +1,5 @@
 using Massif.Configuration;
-using Massif.Mis.Edge.Inputs.Journal;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Journal;
 

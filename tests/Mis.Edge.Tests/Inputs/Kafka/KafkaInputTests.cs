@@ -2,7 +2,7 @@ using System.Text;
 using Confluent.Kafka;
 using Massif.Configuration;
 using Massif.Mis.Edge.Inputs;
-using Massif.Mis.Edge.Inputs.Kafka;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Kafka;
 

@@ -4,7 +4,7 @@ using System.Text;
 using System.Threading.Channels;
 using Massif.Configuration;
 using Massif.Domain;
-using Massif.Mis.Edge.Inputs.Kubernetes;
+using Massif.Mis.Edge.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;

@@ -5,7 +5,8 @@ using Massif.Events;
 using Massif.Get.Definitions;
 using Massif.Get.Parsers;
 using Massif.Get.Records;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Inputs.Kubernetes;
+using Massif.Mis.Edge.Processing.Parsers;
 using static Massif.Mis.Edge.Tests.Inputs.Kubernetes.PodFixture;
 
 namespace Massif.Mis.Edge.Tests.Inputs.Kubernetes;

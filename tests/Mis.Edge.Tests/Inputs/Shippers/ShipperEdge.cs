@@ -3,8 +3,8 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Massif.Hosting;
-using Massif.Mis.Edge.Inputs.Forward;
 using Massif.Mis.Edge.Inputs.Http;
+using Massif.Mis.Edge.Settings;
 using Microsoft.Extensions.Time.Testing;
 using static Massif.Benchmarks.ShipperBodies;
 

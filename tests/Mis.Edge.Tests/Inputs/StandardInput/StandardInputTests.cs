@@ -1,6 +1,7 @@
 using System.IO.Pipes;
 using Massif.Domain;
 using Massif.Mis.Edge.Inputs.StandardInput;
+using Massif.Mis.Edge.Settings;
 
 namespace Massif.Mis.Edge.Tests.Inputs.StandardInput;
 

@@ -2,7 +2,7 @@ using System.Text;
 using Massif.Events;
 using Massif.Get.Definitions;
 using Massif.Get.Parsers;
-using Massif.Mis.Edge.Parsers;
+using Massif.Mis.Edge.Processing.Parsers;
 using Massif.RuleFiles;
 
 namespace Massif.Compatibility.Recorder;

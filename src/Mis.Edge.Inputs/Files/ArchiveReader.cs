@@ -1,0 +1,105 @@
+using Massif.Mis.Edge.Processing.LogFiles;
+using Massif.Mis.Edge.Settings;
+using Microsoft.Win32.SafeHandles;
+
+namespace Massif.Mis.Edge.Inputs.Files;
+
+/// <summary>Reads the compressed files of an input, one at a time, because a decoder can need 128 MiB.</summary>
+/// <remarks>
+/// Compressed data cannot be entered in the middle. So the offset stays at its start until it is read completely, and the position
+/// counts the messages. After a restart they are decompressed again and skipped. So are those of an EVTX file after each change.
+/// </remarks>
+/// <param name="options">The settings of the input.</param>
+/// <param name="context">The input.</param>
+internal sealed class ArchiveReader(FilesOptions options, InputContext context) : IDisposable
+{
+    private FollowedFile? _file;
+    private FileRange? _range;
+    private LineReader? _lines;
+    private long _taken;
+
+    /// <summary>Returns whether a file has to wait for another one.</summary>
+    public bool IsBusyFor(FollowedFile file) => _file != file && _file is { Missing: null } && _range is { Handle.IsClosed: false };
+
+    /// <summary>Passes on the messages of one buffer of text.</summary>
+    /// <exception cref="IOException">The file cannot be read. The position is after the last message that was passed on.</exception>
+    public async Task<ReadResult> ReadAsync(FollowedFile file, CancellationToken cancel)
+    {
+        var result = ReadResult.AtEnd;
+        try
+        {
+            var fits = file.Form.IsEvtx || file.Position.Fits(file.Handle!);
+            return result = fits ? await TakeAsync(file, cancel) : ReadResult.OtherContents;
+        }
+        finally
+        {
+            if (result != ReadResult.More) Dispose();
+        }
+    }
+
+    /// <summary>Releases the decoder. The next read creates a new one.</summary>
+    public void Dispose()
+    {
+        _lines?.Dispose();
+        _range?.Dispose();
+        (_file, _range, _lines, _taken) = (null, null, null, 0);
+    }
+
+    private async Task<ReadResult> TakeAsync(FollowedFile file, CancellationToken cancel)
+    {
+        if (_file != file || _range?.Handle != file.Handle)
+        {
+            Dispose();
+            var isReread = file.Form.IsEvtx && (file.Position.Unpacked is not null || file.Position.Offset != file.Length);
+            (_file, _range) = (file, new(file.Handle!, isReread ? 0 : file.Position.Offset));
+            _lines = new(_range, options.Messages.BytesMax, file.Path, options.Lines);
+        }
+
+        var (lines, saved, last) = (_lines!, file.Position.Unpacked, default(byte[]));
+        var count = saved?.Messages ?? 0;
+        try
+        {
+            while (!cancel.IsCancellationRequested && lines.TryTake(out var line))
+            {
+                if (++_taken == saved?.Messages && FilePosition.MarkOf(line.Span) != saved.Mark) return ReadResult.OtherContents;
+                if (_taken <= count) continue;
+                var message = line.ToArray();
+                await context.Sink.Message(context.Number, message, peer: null, file.Facts);
+                (count, last) = (_taken, message);
+            }
+        }
+        finally
+        {
+            if (last is not null) file.Position = file.Position with { Unpacked = new(count, FilePosition.MarkOf(last)) };
+        }
+
+        if (cancel.IsCancellationRequested) return ReadResult.More;
+        if (!lines.HasEnded)
+        {
+            lines.Fill();
+            return ReadResult.More;
+        }
+
+        if (_taken < count) return ReadResult.OtherContents;
+        var isEvtx = file.Form.IsEvtx && lines.IsEvtx;
+        var end = FilePosition.At(file.Handle!, _range!.Position); // Appended members begin here.
+        file.Position = end with { Skips = false, Unpacked = isEvtx ? file.Position.Unpacked ?? new(0, "") : null };
+        return ReadResult.AtEnd;
+    }
+
+    private sealed class FileRange(SafeFileHandle handle, long offset) : ReadOnlyStream
+    {
+        public SafeFileHandle Handle => handle;
+
+        public override bool CanSeek => true;
+
+        public override long Position { get; set; } = offset;
+
+        public override int Read(Span<byte> buffer)
+        {
+            var read = RandomAccess.Read(handle, buffer, Position);
+            Position += read;
+            return read;
+        }
+    }
+}

@@ -1,0 +1,124 @@
+using Massif.Get.Evtx;
+using Massif.Mis.Edge.Processing.LogFiles;
+using Massif.Mis.Edge.Settings;
+
+namespace Massif.Mis.Edge.Inputs.Files;
+
+/// <summary>What a turn of reading found.</summary>
+internal enum ReadResult : byte
+{
+    /// <summary>There is more to read.</summary>
+    More,
+
+    /// <summary>Everything was read.</summary>
+    AtEnd,
+
+    /// <summary>The file has other contents than before, because it was emptied or written anew.</summary>
+    OtherContents,
+}
+
+/// <summary>Reads the messages after the position of a file, and passes them on.</summary>
+/// <param name="options">The settings of the input.</param>
+/// <param name="context">The input.</param>
+internal sealed class FileReader(FilesOptions options, InputContext context)
+{
+    /// <inheritdoc cref="MessageCutter.WindowBytes" />
+    public const int WindowBytes = MessageCutter.WindowBytes;
+
+    /// <summary>The bytes that one turn reads; twice as many for UTF-16.</summary>
+    public const int BufferBytes = FilePosition.MarkedBytesMax + (2 * MessageOptions.BytesLimitMax);
+
+    /// <summary>The memory for reading, in bytes. All files share it.</summary>
+    public const int MemoryBytes = 6 * BufferBytes;
+
+    private const int FirstSampleBytes = 4096;
+
+    private readonly byte[] _buffer = new byte[2 * BufferBytes];
+    private readonly ConvertedText _converted = new(BufferBytes);
+    private readonly LogSplitter _splitter = new(options.Messages.BytesMax, options.Lines, WindowBytes);
+    private long _skipped;
+
+    /// <summary>Gets how many bytes of messages were skipped, because the messages were too long.</summary>
+    public long Skipped => Interlocked.Read(ref _skipped);
+
+    /// <summary>Reads one buffer, so that every file has its turn.</summary>
+    /// <param name="file">An open file. Its position is always behind the last message that the sink has accepted.</param>
+    /// <param name="end">What is known about its end.</param>
+    /// <param name="cancel">Ends the turn after the present message.</param>
+    /// <exception cref="IOException">It cannot be read.</exception>
+    public async Task<ReadResult> ReadAsync(FollowedFile file, FileEnd end, CancellationToken cancel)
+    {
+        // The marked bytes are read together with the new ones. So the new ones surely follow them, even if the file changes now.
+        var position = file.Position;
+        var start = position.MarkedBytes;
+        var capacity = file.Form.Utf16 is null ? BufferBytes : _buffer.Length;
+        var length = Fill(file, position.Offset - start, capacity);
+        if (length < start || FilePosition.MarkOf(_buffer.AsSpan(0, start)) != position.Mark) return ReadResult.OtherContents;
+
+        var (isConverted, isWhole) = (file.Form.Utf16 is not null || file.Form.IsCrOnly, true);
+        var text = isConverted
+            ? _converted.Convert(_buffer.AsSpan(0, length), start, position.Offset % 2 == 1, file.Form, out isWhole)
+            : _buffer.AsMemory(0, length);
+        var hasMore = length == capacity || !isWhole;
+        if (hasMore) end = FileEnd.Open; // The end of the buffer is not that of the file.
+        var place = new LogPlace(isConverted ? ConvertedText.Start : start, position.Skips, position.Joined);
+        try
+        {
+            while (!cancel.IsCancellationRequested && _splitter.TryTake(text, place, end, out var part))
+            {
+                if (!part.Message.IsEmpty) await context.Sink.Message(context.Number, part.Message.ToArray(), peer: null, file.Facts);
+                if (part.Skipped > 0) Interlocked.Add(ref _skipped, part.Skipped);
+                (place, file.AwaitsRestSince) = (part.Next, null);
+                if (end is FileEnd.Overdue or FileEnd.StreamQuiet) end = FileEnd.Open; // A later message gets its own time.
+            }
+        }
+        finally
+        {
+            var at = isConverted ? _converted.RawOffsetOf(place.At) : place.At;
+            var offset = position.Offset + at - start;
+            var marked = FilePosition.MarkedAt(offset);
+            if (at >= marked) // Not if the conversion has only stepped back to the start of a character.
+                file.Position = new(offset, FilePosition.MarkOf(_buffer.AsSpan(at - marked, marked)), place.Skips)
+                {
+                    Joined = place.Joined,
+                };
+        }
+
+        if (file.Continuations != _splitter.Continuations) (file.Continuations, file.AwaitsRestSince) = (_splitter.Continuations, null);
+        file.AwaitsRestSince = _splitter.AwaitsRest ? file.AwaitsRestSince ?? context.Time.GetTimestamp() : null;
+        return hasMore || cancel.IsCancellationRequested ? ReadResult.More : ReadResult.AtEnd;
+    }
+
+    /// <summary>Determines how an open file stores its text, unless that is already certain.</summary>
+    /// <exception cref="IOException">It cannot be read.</exception>
+    public void Examine(FollowedFile file)
+    {
+        if (file.Form.IsCertain && file.Position != FilePosition.Start) return;
+        var head = _buffer.AsSpan(0, Fill(file, 0, FirstSampleBytes));
+        var isEvtx = head.StartsWith(EvtxHeader.Magic);
+        if (isEvtx || Compression.Of(head) is not null)
+        {
+            file.Form = new(IsArchive: true, Utf16: null, IsCrOnly: false, head.Length >= Compression.MagicBytes) { IsEvtx = isEvtx };
+            return;
+        }
+
+        file.Form = TextForm.Of(head);
+        if (file.Form.IsCertain || head.Length < FirstSampleBytes) return;
+        // After copytruncate a file can begin with a hole of any size. Then the text near the position decides.
+        var from = head.ContainsAnyExcept((byte)0) ? 0 : Math.Max(0, file.Position.Offset - FirstSampleBytes) & ~1L;
+        file.Form = TextForm.Of(_buffer.AsSpan(0, Fill(file, from, _buffer.Length)));
+    }
+
+    private int Fill(FollowedFile file, long offset, int capacity)
+    {
+        var length = 0;
+        while (length < capacity)
+        {
+            var read = RandomAccess.Read(file.Handle!, _buffer.AsSpan(length..capacity), offset + length);
+            if (read == 0) break;
+            length += read;
+        }
+
+        return length;
+    }
+}

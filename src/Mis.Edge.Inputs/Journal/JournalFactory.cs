@@ -1,0 +1,11 @@
+using Massif.Mis.Edge.Settings;
+
+namespace Massif.Mis.Edge.Inputs.Journal;
+
+/// <summary>Creates an input for the journal of systemd.</summary>
+internal sealed class JournalFactory(JournalOptions options) : IInputFactory
+{
+    public long MemoryBytes => JournalInput.BufferBytes + (2 * options.Messages.BytesMax);
+
+    public IInput Create(InputContext context) => new JournalInput(options, context);
+}

@@ -1,0 +1,109 @@
+using Massif.Cep;
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Mis.Edge.Processing.GeoIp;
+
+namespace Massif.Mis.Edge.Processing.Pipeline;
+
+/// <summary>The kinds of step that a pipeline can have. To add one, add a file here and a line below.</summary>
+public static class PipelineSteps
+{
+    /// <summary>The kind of the step that replaces values.</summary>
+    public const string Anonymise = AnonymiseStep.Kind;
+
+    internal const int StepsMax = 64;
+
+    /// <summary>Gets the kinds that drop events and change none.</summary>
+    public static IReadOnlyList<string> Filters { get; } = ["drop", "keep", "sample", "limit"];
+
+    /// <summary>Gets the kinds that an agent can apply.</summary>
+    public static IReadOnlyList<string> OfAgents { get; } = [.. Filters, "aggregate", Anonymise];
+
+    /// <summary>Gets all kinds.</summary>
+    public static IReadOnlyList<StepKind> All { get; } =
+    [
+        new("drop", DropStep.Read),
+        new("keep", KeepStep.Read),
+        new(TagStep.Key, TagStep.Read),
+        new(LabelStep.Key, LabelStep.Read),
+        new(GeoIpStep.Key, GeoIpStep.Read),
+        new(ChannelStep.Key, ChannelStep.Read),
+        new("sample", SampleStep.Read),
+        new("limit", LimitStep.Read),
+        new("aggregate", AggregateStep.Read),
+        new(AnonymiseStep.Kind, AnonymiseStep.Read),
+    ];
+
+    /// <summary>Reads the list <c>pipeline</c> of a section; empty if there is none.</summary>
+    public static IReadOnlyList<StepOptions> Read(YamlMap section) => Read(section, [], AnonymiseStep.ReadKey);
+
+    /// <summary>Reads steps that follow the local ones, and share the room for labels and tags with them.</summary>
+    internal static IReadOnlyList<StepOptions> Read(YamlMap section, IReadOnlyList<StepOptions> local, Func<YamlMap, Pseudonyms?> key)
+    {
+        ArgumentNullException.ThrowIfNull(section);
+        var (steps, tags) = (new List<StepOptions>(), new HashSet<string>(StringComparer.Ordinal));
+        var before = local.Select(step => step.Create()).ToList();
+        var hasGeoIp = before.Exists(step => step is GeoIpStep);
+        var budget = new PatternBudget(PatternCost.OfQuery);
+        foreach (var entry in section.Maps("pipeline", 0, StepsMax))
+        {
+            if (ReadStep(entry, key, budget) is not { } step) continue;
+            if (step.Kind == LabelStep.Key && before.OfType<LabelStep>().Any(((LabelStep)step.Create()).Overwrites))
+                entry.Error(step.Kind, "cannot change a label that a local step sets");
+            // Only steps add words. With a misspelt one, "keep" would drop every event.
+            foreach (var word in step.If?.Tags.Except(tags) ?? []) entry.Error("if", $"no earlier step adds the tag '{word}'");
+            if (step.Kind == TagStep.Key) tags.UnionWith(((TagStep)step.Create()).Words);
+            if (step.Kind == GeoIpStep.Key && hasGeoIp) entry.Error(step.Kind, "occurs twice; list all files in one step");
+            if (step.Kind == GeoIpStep.Key && steps.Exists(earlier => earlier.Kind == Anonymise))
+                entry.Error(step.Kind, "must come before anonymise, because it needs the real addresses");
+            hasGeoIp |= step.Kind == GeoIpStep.Key;
+            // Otherwise a sender could erase its country by choosing the country code as its user name.
+            var keepsLabels = hasGeoIp && step.Kind == Anonymise;
+            steps.Add(keepsLabels ? step with { Create = () => ((AnonymiseStep)step.Create()).Except(GeoIpStep.Labels) } : step);
+        }
+
+        tags.UnionWith(before.OfType<TagStep>().SelectMany(step => step.Words));
+        var bytes = LabelStep.BytesOf(local.Concat(steps).Where(step => step.Kind == LabelStep.Key).Select(one => (LabelStep)one.Create()));
+        if (hasGeoIp) bytes += GeoIpStep.LabelBytes;
+        if (bytes > EventDraft.PipelineLabelBytesMax)
+            section.Error("pipeline", $"its labels take up {bytes} bytes per event", $"at most {EventDraft.PipelineLabelBytesMax}");
+        if (tags.Count > EventTags.WordsMax) section.Error("pipeline", $"has {tags.Count} different tags", $"at most {EventTags.WordsMax}");
+        return steps;
+    }
+
+    /// <summary>Returns the files of the <c>geoip</c> step; empty if there is none.</summary>
+    public static IReadOnlyList<GeoIpFile> GeoIpFilesOf(IEnumerable<StepOptions> steps) =>
+        steps.FirstOrDefault(step => step.Kind == GeoIpStep.Key)?.Create() is GeoIpStep found ? found.Files : [];
+
+    private static StepOptions? ReadStep(YamlMap entry, Func<YamlMap, Pseudonyms?> key, PatternBudget budget)
+    {
+        var kinds = All.Where(kind => entry.Has(kind.Key)).ToList();
+        if (kinds is not [var kind])
+        {
+            var error = kinds.Count == 0 ? "has no step" : $"has several steps: {string.Join(", ", kinds.Select(one => one.Key))}";
+            entry.Error(entry, error, $"one of {string.Join(", ", All.Select(one => one.Key))}");
+            return null;
+        }
+
+        var condition = entry.Has("if") ? ReadCondition(entry, budget) : null;
+        var create = kind.Key == Anonymise ? AnonymiseStep.Read(entry, key) : kind.Read(entry);
+        entry.Know(map => map.Text("if", ""));
+        var detail = entry.Has("on_demand") ? entry.Name("on_demand") : null;
+        // No command may switch off what protects data, such as anonymise and channel.
+        if (detail is not null && kind.Key != "aggregate" && !Filters.Contains(kind.Key))
+            entry.Error("on_demand", $"cannot suspend the step {kind.Key}", $"on the steps {string.Join(", ", Filters)}, aggregate");
+        entry.End();
+        var channel = kind.Key == ChannelStep.Key && entry.Name(kind.Key) is { Length: > 0 } name ? new NamedChannel(name, entry) : null;
+        return new(kind.Key, condition, create) { Channel = channel, OnDemand = detail };
+    }
+
+    private static EventFilter? ReadCondition(YamlMap entry, PatternBudget budget)
+    {
+        var text = entry.Text("if");
+        if (text.Length == 0) return null;
+        if (EventFilter.TryParse(text, out var condition, out var error, budget: budget)) return condition;
+        entry.Error("if", error);
+        return null;
+    }
+}
