@@ -5,9 +5,7 @@ using Massif.Mis.Edge.Enforcement.Enforcers;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
-using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
-using Massif.Reb.Source;
 using Massif.Reb.Wire;
 using Massif.Telemetry;
 
@@ -105,26 +103,6 @@ internal sealed class CommandHost : ICommandEffects
         ? $"all commands are stopped, so nothing is blocked; delete {_surroundings.StopFile} to resume them"
         : _result?.Error;
 
-    /// <summary>Opens the commands of an edge, which receives them from the cores.</summary>
-    /// <exception cref="Storage.StorageFormatException">They have another format version.</exception>
-    public static CommandHost OfEdge(
-        CommandOptions options, OnDemandCommands demands, SourceParts parts, SourceHost source, IParserHost senders,
-        IEnforcement? enforcement, in ClockReading now)
-    {
-        var own = new CommandParts(parts.Domain, parts.Self, parts.Disk, parts.Counters, parts.NextNonce())
-        {
-            RequestSync = source.RequestSync,
-            Ask = question => source.SendToReplicas(EnvelopeContent.CommandQuestion, question.ToBytes()),
-            IsOwn = command => !OnDemand.IsForAgents(command),
-            OnDemand = demands,
-            Sources = senders,
-            AddressesMax = source.Machine is null ? EdgeAddress.Max : EdgeAddress.Max / 2,
-        };
-        var host = new CommandHost(options, own, enforcement, now);
-        source.OnCommands = host.Take;
-        return host;
-    }
-
     /// <summary>Takes <see cref="Error"/> if it must be reported, empty if there is none any more; null if there is no news.</summary>
     public string? TakeError()
     {
@@ -175,6 +153,24 @@ internal sealed class CommandHost : ICommandEffects
         // A domain that was restarted with an earlier state may not know them.
         (_parts, _verifier, _mustName) = (_parts with { Domain = domain }, new(domain), true);
         _follower = _follower.ContinueIn(domain.Quorums, domain.Epoch, now, this);
+    }
+
+    /// <summary>Takes a message that a core has sent to this edge.</summary>
+    public void OnMessage(ReplicaId from, ReadOnlySpan<byte> body, in ClockReading now)
+    {
+        if (CommandMessage.Read(body) is not { } message)
+        {
+            _refused.Add();
+            return;
+        }
+
+        var offer = message.Offer;
+        if (!Verify(from, offer, message.Signature)) return;
+        _follower.OnAnswer(from, message.Question, message.Time, now.Now);
+        Clock.Compare(_follower.ClockSample, now);
+        _time = _follower.TimeAt(now.Now);
+        _onOffer.Count(_follower.OnOffer(from, offer, now.Now, now.WallNanoseconds, this));
+        Relay?.Add(from, offer, message.Signature, _follower.State, _parts.Domain.Quorums);
     }
 
     /// <summary>Takes a state that the edge has relayed. The edge is not trusted, so each signature is verified here (K12).</summary>
@@ -304,23 +300,6 @@ internal sealed class CommandHost : ICommandEffects
 
     private static Dictionary<ulong, string> ById(IReadOnlyDictionary<string, string> texts) =>
         texts.ToDictionary(one => NumberOf(one.Key), one => one.Value);
-
-    private void Take(ReplicaId from, ReadOnlySpan<byte> body, in ClockReading now)
-    {
-        if (CommandMessage.Read(body) is not { } message)
-        {
-            _refused.Add();
-            return;
-        }
-
-        var offer = message.Offer;
-        if (!Verify(from, offer, message.Signature)) return;
-        _follower.OnAnswer(from, message.Question, message.Time, now.Now);
-        Clock.Compare(_follower.ClockSample, now);
-        _time = _follower.TimeAt(now.Now);
-        _onOffer.Count(_follower.OnOffer(from, offer, now.Now, now.WallNanoseconds, this));
-        Relay?.Add(from, offer, message.Signature, _follower.State, _parts.Domain.Quorums);
-    }
 
     private bool Verify(ReplicaId from, CommandOffer offer, ReadOnlyMemory<byte> signature)
     {

@@ -7,18 +7,17 @@ using Massif.Get.Framing.Relp;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Enforcement;
-using Massif.Mis.Edge.Fleet;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Central;
 using Massif.Mis.Edge.Inputs.Relp;
 using Massif.Mis.Edge.Inputs.Sockets;
+using Massif.Mis.Edge.Modules;
 using Massif.Mis.Edge.Pairs;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Kernel;
-using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
 using Massif.Storage;
@@ -39,7 +38,6 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     private readonly EdgeOptions _options;
     private readonly EdgeStreams _streams;
     private readonly PairHost? _pair; // Null if the edge has one machine.
-    private readonly CommandHost _commands;
     private readonly SourceWatch _sources;
     private readonly EventPath _path;
     private readonly EdgeReports _reports;
@@ -49,7 +47,6 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     private volatile ParserSet _localParsers;
     private IReadOnlyList<ParserOfFile> _centralParsers = [];
     private Instant? _lookForRoom;
-    private FleetFollower? _fleet;
 
     /// <summary>Opens the spool and continues where the last run ended.</summary>
     /// <exception cref="StorageFormatException">The spool has another format version.</exception>
@@ -83,20 +80,18 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _streams = new(options, parts, now);
         if (pair is not null) _pair = new(pair, parts, () => _streams.All.Select(stream => stream.Source), now);
         _sources = new(options.Inputs, options.Parsers, parts.Counters);
-        Inventory = new(Fleet, parts.Domain[parts.Self].Id);
-        Agents = new(parts.Counters) { IsExcused = Inventory.IsExcused };
-        _commands = CommandHost.OfEdge(options.Commands, new(options.Inputs, options.Pipeline), parts, Source, _sources, enforcement, now);
-        _path = new(options, parts, _streams, _sources, _commands, accessPoints, members);
+        Modules = new(options, parts, _streams, _sources, enforcement, now);
+        Agents = new(parts.Counters) { IsExcused = Modules.Fleet.Inventory.IsExcused };
+        _path = new(options, parts, _streams, _sources, Modules.Commands.Host, accessPoints, members);
         _connections = new(options.PartialFrameBytesMax, parts.Counters, _path.ReadMessages) { Ended = ReportDamage };
-        _reports = new(_path, _streams, _sources, _commands, _pair);
+        _reports = new(_path, _streams, _sources, _pair);
         _durability = new(_path, _streams, _connections, _pair);
         _holding = parts.Counters.Of("massif_edge_holding_back");
-        FollowFleet(parts);
         _path.Read(now);
         _reports.Report(EventActions.Started, "edge started", now);
         foreach (var damage in _streams.All.Select(stream => stream.Source.SpoolDamage).OfType<string>().ToList())
             _reports.Report(EventActions.Loss, $"the spool is corrupt ({damage}): events not yet delivered to the cores were lost", now);
-        if (_commands.Damage is { } damaged)
+        if (Modules.Commands.Host.Damage is { } damaged)
             _reports.Report(EventActions.Loss, $"the stored commands are corrupt ({damaged}): the cores will resend them", now);
         EndTurn(now);
     }
@@ -106,6 +101,9 @@ public sealed class EdgeHost : IInputHost, ICentralHost
 
     /// <summary>Gets the source for events of urgent channels; null while there is none.</summary>
     public SourceHost? UrgentSource => _streams.Urgent?.Source;
+
+    /// <summary>Gets the features that exchange envelopes with the cores.</summary>
+    public EdgeModules Modules { get; }
 
     /// <summary>Gets who sends events to this edge, which may be read between turns.</summary>
     public SourceWatch Sources => _sources;
@@ -132,12 +130,6 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <inheritdoc />
     public bool Overflowed => _path.Overflowed;
 
-    /// <summary>Gets the commands of the cores that this edge accepted last.</summary>
-    public CommandState AcceptedCommands => _commands.State;
-
-    /// <summary>Gets whether the cores have told this edge their time since it started.</summary>
-    public bool HasAgreedTime => _commands.HasAgreedTime;
-
     /// <summary>Gets whether this machine runs the inputs that must run once.</summary>
     public bool HoldsTurn => _pair?.HoldsTurn != false;
 
@@ -147,31 +139,17 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <summary>Gets why only this machine of a pair has what it acknowledges; null if both have it, or if there is one.</summary>
     public string? PairWarning => _pair?.Warning;
 
-    /// <summary>Gets why this edge does not block what the cores order; null if it does.</summary>
-    public string? BlockingError => _commands.Error;
-
-    /// <summary>Gets how the clock of this edge differs from the time of the cores; null unless it is skewed.</summary>
-    public string? ClockWarning => _commands.Clock.Warning;
-
     /// <summary>Gets why the members cannot be given the parsers; null if they can.</summary>
     public string? MemberWarning => _path.Routed?.Warning;
 
     /// <summary>Gets the agents that this edge expects to hear from, which may be read between turns.</summary>
     public AgentWatch Agents { get; }
 
-    /// <summary>Gets the link to the fleet's state at the cores, which other threads may use.</summary>
-    public FleetLink Fleet { get; } = new();
-
     /// <summary>Gets or sets the source of the members' states, which the edge reports to the cores; null if it has no members.</summary>
     public Func<IReadOnlyList<MemberReport>>? MemberReports { get; set; }
 
     /// <summary>Gets or sets the source of the current GeoIP error, which the edge reports along with its members.</summary>
     public Func<string?> GeoIpError { get; set; } = () => null;
-
-    /// <summary>Gets the commands, whose link to the inputs and whose relay other threads may use.</summary>
-    internal CommandHost CommandHost => _commands;
-
-    internal AgentInventory Inventory { get; }
 
     /// <summary>Gets the memory for incomplete frames of all connections, in bytes.</summary>
     public long PartialFrameBytes => _connections.Bytes;
@@ -180,10 +158,8 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     public Instant? NextDeadline => Instant.Earlier(
         Instant.Earlier(Instant.Earlier(_lookForRoom, _sources.NextCheck), _path.NextDeadline),
         Instant.Earlier(
-            Instant.Earlier(_streams.NextDeadline, _fleet?.NextDeadline),
-            Instant.Earlier(
-                Instant.Earlier(_pair?.NextDeadline, _commands.NextDeadline),
-                Instant.Earlier(Agents.NextCheck, _reports.Status.NextCheck))));
+            Instant.Earlier(_streams.NextDeadline, Modules.NextDeadline),
+            Instant.Earlier(_pair?.NextDeadline, Instant.Earlier(Agents.NextCheck, _reports.Status.NextCheck))));
 
     /// <summary>Adds the memory that senders and the bus can make the edge use.</summary>
     public void AddTo(MemoryBound bound)
@@ -246,9 +222,6 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         foreach (var source in Copies) source.OnDeadline(now);
     }
 
-    /// <summary>Takes the result of an enforcement or new surroundings, which the turn processes at its end.</summary>
-    public void Post(object message) => _commands.Post(message);
-
     /// <summary>Ends a turn: everything published in it is synced once.</summary>
     public void EndTurn(in ClockReading now)
     {
@@ -256,10 +229,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _durability.AskDeferred(now);
         _path.Release(now);
         _durability.PassPositions();
-        _commands.EndTurn(now);
-        _reports.ReportCommands(now);
-        _reports.ReportClock(now);
-        if (_fleet?.EndTurn(now.Now) is [_, ..] requests) _reports.PassOn(requests, now);
+        Modules.EndTurn(_reports, now);
         _path.Accepts = true;
         foreach (var stream in _streams.All)
         {
@@ -290,9 +260,8 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         parts = parts with { Machine = Source.Machine };
         _streams.ChangeDomain(parts, now);
         _path.Parts = parts;
-        _commands.ChangeDomain(parts.Domain, now.Now);
+        Modules.ChangeDomain(parts, now.Now);
         _pair?.ChangeDomain(parts);
-        FollowFleet(parts);
     }
 
     /// <summary>Reads the next messages with other parsers, and reports it as an event.</summary>
@@ -355,14 +324,6 @@ public sealed class EdgeHost : IInputHost, ICentralHost
 
     private IEnumerable<SourceHost> Copies => _pair?.Publishers ?? [];
 
-    private void FollowFleet(SourceParts parts)
-    {
-        if (!parts.Domain.Has(Feature.Fleet)) return;
-        _fleet = new(parts.Domain, parts.Self, parts.Machine ?? 0, Fleet, parts.Counters, request =>
-            Source.SendToReplicas(EnvelopeContent.FleetRequest, Encoding.UTF8.GetBytes(ApiJson.Write(request))));
-        Source.OnFleet = (from, body, in _) => _fleet.OnResponse(from, body);
-    }
-
     private void OnBus(in HostInput input, in ClockReading now)
     {
         if (input.Kind == HostInputKind.Request)
@@ -374,10 +335,10 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         if (input.Kind == HostInputKind.DiskSynced)
         {
             _pair?.OnSynced(input.Ticket);
-            _commands.OnSynced(input.Ticket, now.Now);
+            Modules.OnSynced(input.Ticket, now.Now);
         }
 
-        if (input.Kind == HostInputKind.LinkUp) _commands.OnLinkChange(now.Now);
+        if (input.Kind == HostInputKind.LinkUp) Modules.OnLinkUp(now.Now);
         if (input.Kind == HostInputKind.LinkUp) _reports.Status.OnLinkUp();
         foreach (var source in _streams.All.Select(stream => stream.Source).Concat(Copies))
         {
@@ -413,15 +374,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         var session = _path.Parts.Domain.Has(Feature.Outages) ? _connections.FramingOf(chunk.Connection) as RelpFraming : null;
         var heartbeats = session?.Heartbeats;
         _connections.Take(chunk.Connection, chunk.Bytes.Span, now);
-        if (session?.AgentName is not { } agent) return;
-        if (_fleet is not null && session.EnrolledAs is null) // An enrolled agent has more to report, and does so in its polls.
-        {
-            var status = session.AgentStatus?.Split(' ') is [var version, var digits] && long.TryParse(digits, out var backlog)
-                ? new AgentStatus(agent, null, version, backlog)
-                : new(agent, null);
-            if (!Inventory.Record(status, isEnrolled: false, now.WallNanoseconds / 1_000_000_000)) return;
-        }
-
+        if (session?.AgentName is not { } agent || !Modules.Fleet.RecordContact(agent, session, now)) return;
         Agents.OnHeard(agent, now.Now);
         if (session.Heartbeats != heartbeats) _pair?.OnAgent(agent, isDown: false);
     }

@@ -80,22 +80,23 @@ public sealed partial class EdgeNode : INode
         _commands = new(
             options.Commands, config.Options.DataDirectory, _runtime.Counters, () => _runtime.Config.Domain, PostAsync, logger, reader);
         _host = new(options, PartsOf(config, _runtime.Links), parts, _runtime.Clock.Read(), _commands.Enforcement, accessPoints, _members);
-        _fleetFile = FleetFile.Open(_host.Fleet, config.Options.DataDirectory);
+        _fleetFile = FleetFile.Open(_host.Modules.Fleet.Link, config.Options.DataDirectory);
         _host.MemberReports = () => _members.Reports;
         _sources = new(_runtime, config.Options.DataDirectory, logger) { CentralSteps = () => _applier?.Current.Steps ?? [] };
         var hold = new HoldLog(logger);
         _inputs = new(_host, _runtime.Host, _runtime.Clock, new(logger, () => Error() ?? ""))
         {
             AfterTurn = () => hold.Take(_host.Source.IsHoldingBack),
-            Commands = _host.CommandHost.Demands.Inputs,
+            Commands = _host.Modules.Commands.Host.Demands.Inputs,
             Config = () => _runtime.Config,
             Sign = record => SignedRecord.Sign(record, config.Domain.Name, config.Options.Id, config.Keys.Signature),
         };
-        _agents = new(_host.Fleet, _host.Inventory, config);
+        _agents = new(_host.Modules.Fleet.Link, _host.Modules.Fleet.Inventory, config);
         _runtime.Memory.Add("inventory of agents", AgentInventory.MemoryBytes);
         _inputs.Commands.Agents = _agents.Server;
         _inputs.Commands.Collected = _commands.Post;
-        if (_host.CommandHost.Relay is { } relay) _inputs.Commands.Relay = poll => relay.Respond(poll.Span, config.Options.Descriptions);
+        if (_host.Modules.Commands.Host.Relay is { } relay)
+            _inputs.Commands.Relay = poll => relay.Respond(poll.Span, config.Options.Descriptions);
         if (options.Fleet is { } limits)
         {
             _applier = new(_central, limits, _host, _inputs, config.Options.DataDirectory, config.Options.KeyFile, logger)
@@ -176,7 +177,7 @@ public sealed partial class EdgeNode : INode
 
     private void Offer()
     {
-        if (_host.Fleet.View is not { } view) return;
+        if (_host.Modules.Fleet.Link.View is not { } view) return;
         var entry = view.Certificate.Manifest.Find(FleetApi.EdgePrefix + _runtime.Config.Options.Id);
         _central.Offer(entry?.Revision ?? 0, entry is null ? "" : view.Texts[entry.Sha256]);
     }
@@ -257,8 +258,13 @@ public sealed partial class EdgeNode : INode
     private string? Warning()
     {
         var holding = _host.Source.IsHoldingBack ? HoldLog.Reason : null;
-        string?[] all = [holding, _host.PairWarning, _host.BlockingError, _parsers.Warning, _members.Warning, _host.MemberWarning];
-        var warnings = string.Join("; ", all.Append(_host.ClockWarning).Append(_geoIp.Error).Append(_inputs.Warning()).OfType<string>());
+        var commands = _host.Modules.Commands;
+        string?[] all =
+        [
+            holding, _host.PairWarning, commands.BlockingError, _parsers.Warning, _members.Warning, _host.MemberWarning,
+            commands.ClockWarning, _geoIp.Error, _inputs.Warning(),
+        ];
+        var warnings = string.Join("; ", all.OfType<string>());
         return warnings.Length > 0 ? warnings : null;
     }
 
@@ -271,6 +277,6 @@ public sealed partial class EdgeNode : INode
 
     private sealed class ForCommands(object message) : IHostRequest
     {
-        public void Answer(object host) => ((EdgeHost)host).Post(message);
+        public void Answer(object host) => ((EdgeHost)host).Modules.Commands.Post(message);
     }
 }

@@ -82,7 +82,7 @@
 
 - name: An event is acknowledged when it is on one machine (P5)
   patches:
-    - file: src/Mis.Edge/DurabilityRequests.cs
+    - file: src/Mis.Edge/Streams/DurabilityRequests.cs
       find: 'pair?.Has(oldest.Bulk, oldest.Urgent) != false'
       replace: 'oldest.Bulk > 0'
   scenario: Pair

@@ -44,7 +44,7 @@
 
 - name: 'H3: held events make a stream busy'
   patches:
-    - file: src/Mis.Edge/EdgeStream.cs
+    - file: src/Mis.Edge/Streams/EdgeStream.cs
       find: '_held) timer.OnClosed(_batch.Count - _held,'
       replace: '_held) timer.OnClosed(_batch.Count,'
   test: QuietEdgeTests.A_matching_line_leaves_exactly_when_it_would_without_holding

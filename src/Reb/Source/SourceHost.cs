@@ -68,6 +68,7 @@ public sealed partial class SourceHost
     {
         ArgumentNullException.ThrowIfNull(parts);
         (_syncs, _incarnationBeside) = (parts.Beside?._syncs ?? new(), parts.Beside?.Incarnation.Number ?? 0);
+        Handlers = parts.Beside?.Handlers ?? new();
         (_isCopy, _waitsForPartner) = (copy is not null, parts.Machine is not null);
         Join(parts, now);
         _spool = copy?.Spool ?? OpenSpool(above: 0, moved: 0, now);
@@ -162,9 +163,6 @@ public sealed partial class SourceHost
         Instant.Earlier(Instant.Earlier(_query?.Check.Due, _backlogDue), Instant.Earlier(_core.NextDeadline, _agreement.NextDeadline)),
         _sender.NextDeadline);
 
-    /// <summary>Gets or sets who takes the replicas' notices for quiet edges; null for nobody.</summary>
-    public Action<ReplicaId, QuietNotice, Instant>? OnQuietNotice { get; set; }
-
     /// <summary>Gets the syncs of the disk, which all spools on it share.</summary>
     internal SyncTickets Syncs => _syncs;
 
@@ -247,6 +245,12 @@ public sealed partial class SourceHost
             return;
         }
 
+        if (Handlers.Find(envelope.Content, FeatureLevel) is { } handler)
+        {
+            if (IsFirstStream) handler(replica, envelope.Body, now);
+            return;
+        }
+
         if (envelope.Content == EnvelopeContent.Receipt)
         {
             _sender.OnReceipt(replica, envelope, now.Now);
@@ -264,19 +268,6 @@ public sealed partial class SourceHost
         {
             // It shows a replica without a direct link that this edge is running (T16). All streams see it, and the first one responds.
             if (IsFirstStream) _sender.SendOverAll(EnvelopeContent.ProbeResponse, envelope.Body, replica);
-            return;
-        }
-
-        if (envelope.Content is EnvelopeContent.Commands or EnvelopeContent.FleetResponse)
-        {
-            (envelope.Content == EnvelopeContent.Commands ? OnCommands : OnFleet)?.Invoke(replica, envelope.Body, now);
-            return;
-        }
-
-        if (envelope.Content == EnvelopeContent.QuietNotice)
-        {
-            if (QuietNotice.Read(envelope.Body) is { } notice) OnQuietNotice?.Invoke(replica, notice, now.Now);
-            else _malformed.Add();
             return;
         }
 
@@ -351,17 +342,19 @@ public sealed partial class SourceHost
         CarryOut();
     }
 
+    /// <summary>Returns whether a source processes a type of envelope itself.</summary>
+    internal static bool Handles(EnvelopeContent content) => content is EnvelopeContent.Status or EnvelopeContent.DeliveredAnswer
+        or EnvelopeContent.FeedMark or EnvelopeContent.Probe or EnvelopeContent.Receipt;
+
     private bool IsFirstStream => !_isCopy && _parts.Beside is null;
 
     private bool IsExpected(in Envelope envelope) => envelope.Content switch
     {
-        EnvelopeContent.Status or EnvelopeContent.Commands or EnvelopeContent.DeliveredAnswer => true,
+        EnvelopeContent.Status or EnvelopeContent.DeliveredAnswer => true,
         EnvelopeContent.FeedMark => Feature.JournalMarks.IsAt(FeatureLevel) && envelope.Body.Length == FeedMark.SignedLength,
         EnvelopeContent.Probe => Feature.AdaptivePaths.IsAt(FeatureLevel) && envelope.Body.Length == sizeof(ulong),
         EnvelopeContent.Receipt => Feature.AdaptivePaths.IsAt(FeatureLevel),
-        EnvelopeContent.QuietNotice => Feature.QuietEdges.IsAt(FeatureLevel),
-        EnvelopeContent.FleetResponse => Feature.Fleet.IsAt(FeatureLevel),
-        _ => false,
+        _ => Handlers.Find(envelope.Content, FeatureLevel) is not null,
     };
 
     private Spool OpenSpool(ulong above, ulong moved, in ClockReading now) => new(

@@ -97,15 +97,16 @@ public sealed class AgentDownTests : IDisposable
         _it.Dispose();
         _it = new(featureLevel: FeatureLevels.Level3);
         Heartbeat("Web-1");
-        var now = DateTimeOffset.FromUnixTimeSeconds(Assert.Single(_it.Edge.Inventory.Contacts).Time);
-        _it.Edge.Fleet.View = new(new(new(1, 1, [], []), []), new Dictionary<string, string>(), new([], [], [new("web-1", now)]));
+        var now = DateTimeOffset.FromUnixTimeSeconds(Assert.Single(_it.Edge.Modules.Fleet.Inventory.Contacts).Time);
+        _it.Edge.Modules.Fleet.Link.View =
+            new(new(new(1, 1, [], []), []), new Dictionary<string, string>(), new([], [], [new("web-1", now)]));
         Heartbeat("Web-1");
         Assert.Empty(Pass(70));
-        Assert.Empty(_it.Edge.Inventory.Report(null, 0).Agents);
+        Assert.Empty(_it.Edge.Modules.Fleet.Inventory.Report(null, 0).Agents);
         _it.Pass(3_600_000);
         Heartbeat("Web-1");
         Assert.Equal(["Web-1"], Pass(70));
-        Assert.Single(_it.Edge.Inventory.Report(null, 0).Agents);
+        Assert.Single(_it.Edge.Modules.Fleet.Inventory.Report(null, 0).Agents);
     }
 
     [Fact]

@@ -343,7 +343,8 @@ public sealed class CentralNodeTests : IDisposable
     private async Task<ConfigurationStatus> SetAsync(long revision, string text)
     {
         var manifest = new FleetManifest(1, revision, revision == 0 ? [] : [new("edge/edge1", revision, "digest")], []);
-        HostOf(_edge).Fleet.View = new(new(manifest, []), new Dictionary<string, string> { ["digest"] = text }, new([], [], []));
+        HostOf(_edge).Modules.Fleet.Link.View =
+            new(new(manifest, []), new Dictionary<string, string> { ["digest"] = text }, new([], [], []));
         await Wait.UntilAsync(() => SlotOf(_edge).Status is { } status && (status.Rejected ?? status.Revision) == revision);
         return SlotOf(_edge).Status!;
     }

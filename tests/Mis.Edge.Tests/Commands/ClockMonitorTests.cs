@@ -19,13 +19,13 @@ public sealed class ClockMonitorTests : IDisposable
         Assert.Equal(("clock_skewed", TimeQuality.Unsync), (skewed.Action, skewed.Quality));
         Assert.Matches(@"^the system clock claims to be synchronized, but is 1\.0\d\d s ahead of the cores$", skewed.Message);
         Assert.Equal(TimeQuality.Unsync, QualityOfALine());
-        Assert.Contains("ahead of the cores", _edge.Host.ClockWarning, StringComparison.Ordinal);
+        Assert.Contains("ahead of the cores", _edge.Host.Modules.Commands.ClockWarning, StringComparison.Ordinal);
         Assert.Equal(1, _edge.Counters.Of("massif_edge_clock_skewed").Value);
 
         var recovered = Assert.Single(RunFor(60, _ => 3));
         Assert.Equal(("clock_recovered", TimeQuality.Sync), (recovered.Action, recovered.Quality));
         Assert.Equal(TimeQuality.Sync, QualityOfALine());
-        Assert.Null(_edge.Host.ClockWarning);
+        Assert.Null(_edge.Host.Modules.Commands.ClockWarning);
         Assert.Equal(0, _edge.Counters.Of("massif_edge_clock_skewed").Value);
     }
 

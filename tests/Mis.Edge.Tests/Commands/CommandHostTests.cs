@@ -46,10 +46,10 @@ public sealed class CommandHostTests : IDisposable, IEnforcement
         host.EndTurn(_now);
         Assert.Equal("", _blocked);
         AnswerDisk(host);
-        host.Post(Done()); // Of the list before, in the same turn: the block is not in force yet (K6).
+        host.Modules.Commands.Post(Done()); // Of the list before, in the same turn: the block is not in force yet (K6).
         host.EndTurn(_now);
         Assert.Equal(("192.0.2.7", 0), (_blocked, Reports));
-        host.Post(Done());
+        host.Modules.Commands.Post(Done());
         host.EndTurn(_now);
         Assert.Equal(1, Reports);
     }
@@ -67,15 +67,17 @@ public sealed class CommandHostTests : IDisposable, IEnforcement
     public void The_limits_of_the_edge_hold_whatever_the_cores_sign()
     {
         var host = Open(new() { Most = 2, Never = [Range("192.0.2.8")], PrefixMinIPv4 = 28 });
-        host.Post(new EdgeSurroundings(new Dictionary<AddressRange, string> { [Range("192.0.2.9")] = "its gateway" }, false));
+        host.Modules.Commands.Post(
+            new EdgeSurroundings(new Dictionary<AddressRange, string> { [Range("192.0.2.9")] = "its gateway" }, false));
         host.EndTurn(_now);
         Offer(host, 1, "127.0.0.1 192.0.2.0/24 192.0.2.0/28 192.0.2.16/28 192.0.2.32 192.0.2.33 192.0.2.34 192.0.2.8 192.0.2.9");
         Sync(host);
         Assert.Equal("192.0.2.16/28 192.0.2.32", _blocked);
-        host.Post(new EdgeSurroundings(new Dictionary<AddressRange, string> { [Range("192.0.2.32")] = "its new gateway" }, false));
+        host.Modules.Commands.Post(
+            new EdgeSurroundings(new Dictionary<AddressRange, string> { [Range("192.0.2.32")] = "its new gateway" }, false));
         host.EndTurn(_now);
         Assert.Equal("192.0.2.16/28", _blocked);
-        host.Post(new EdgeSurroundings(new Dictionary<AddressRange, string>(), IsStopped: true));
+        host.Modules.Commands.Post(new EdgeSurroundings(new Dictionary<AddressRange, string>(), IsStopped: true));
         host.EndTurn(_now);
         Assert.Equal("", _blocked);
     }

@@ -65,7 +65,7 @@ public sealed class EnforcementReportTests : IEnforcement, IDisposable
     public void A_fetch_does_not_reactivate_a_block_that_has_failed()
     {
         var id = Deny("198.51.100.7");
-        _edge.Host.Post(new EnforcementResult(_number, new Dictionary<string, string> { [id] = "disk full" }));
+        _edge.Host.Modules.Commands.Post(new EnforcementResult(_number, new Dictionary<string, string> { [id] = "disk full" }));
         Fetch(_blocks);
         Assert.Equal([Listed, ("failed", "disk full")], _edge.ReportsOn(id));
     }
@@ -84,13 +84,13 @@ public sealed class EnforcementReportTests : IEnforcement, IDisposable
 
     private void Complete(string? appliedBy)
     {
-        _edge.Host.Post(new EnforcementResult(_number, new Dictionary<string, string>()) { AppliedBy = appliedBy });
+        _edge.Host.Modules.Commands.Post(new EnforcementResult(_number, new Dictionary<string, string>()) { AppliedBy = appliedBy });
         _edge.Pass(0);
     }
 
     private void Fetch(IEnumerable<Block> blocks)
     {
-        _edge.Host.Post(new DeliveredBlocks(blocks.ToImmutableDictionary(block => block, _ => "fw")));
+        _edge.Host.Modules.Commands.Post(new DeliveredBlocks(blocks.ToImmutableDictionary(block => block, _ => "fw")));
         _edge.Pass(0);
     }
 }

@@ -68,7 +68,7 @@ internal sealed class OrderedEdge : IDisposable
     /// <summary>The operator of the edge stops all commands, or lets them take effect again.</summary>
     public void Stop(bool isStopped)
     {
-        Host.Post(new EdgeSurroundings(new Dictionary<AddressRange, string>(), isStopped));
+        Host.Modules.Commands.Post(new EdgeSurroundings(new Dictionary<AddressRange, string>(), isStopped));
         Pass(0);
     }
 
@@ -76,7 +76,8 @@ internal sealed class OrderedEdge : IDisposable
     public void Move(params string[] addresses)
     {
         var own = addresses.Select(text => AddressRange.Parse(text, out _)!.Value).ToList();
-        Host.Post(new EdgeSurroundings(own.ToDictionary(one => one, _ => "an address of this machine"), false) { Own = own });
+        Host.Modules.Commands.Post(
+            new EdgeSurroundings(own.ToDictionary(one => one, _ => "an address of this machine"), false) { Own = own });
         Pass(0);
     }
 

@@ -55,14 +55,15 @@ public sealed partial class QuestionTests
         var stopped = Assert.Single(edge.Events());
         Assert.Equal("blocking_changed", stopped.Action);
         Assert.StartsWith("all commands are stopped, so nothing is blocked; delete ", stopped.Message, StringComparison.Ordinal);
-        Assert.Equal(stopped.Message, edge.Host.BlockingError);
+        Assert.Equal(stopped.Message, edge.Host.Modules.Commands.BlockingError);
         edge.Stop(false);
-        edge.Host.Post(new EnforcementResult(1, new Dictionary<string, string>()) { Error = "nftables: cannot start nft" });
+        edge.Host.Modules.Commands.Post(
+            new EnforcementResult(1, new Dictionary<string, string>()) { Error = "nftables: cannot start nft" });
         edge.Pass(0);
-        edge.Host.Post(new EnforcementResult(1, new Dictionary<string, string>()));
+        edge.Host.Modules.Commands.Post(new EnforcementResult(1, new Dictionary<string, string>()));
         edge.Pass(0);
         Assert.Equal(["blocking has resumed", "nftables: cannot start nft", "blocking has resumed"], edge.Messages());
-        Assert.Null(edge.Host.BlockingError);
+        Assert.Null(edge.Host.Modules.Commands.BlockingError);
     }
 
     [Fact]

@@ -68,7 +68,7 @@ public sealed class RestrictionTests : IEnforcement
         edge.Order(CommandKind.Restrict, "#1", "10.0.1.5 to any any");
         edge.Order(CommandKind.Allow, "10.0.3.3");
         var core = Flow.ToService(Range("10.0.0.1"), PortRange.Tcp, 7400);
-        edge.Host.Post(new EdgeSurroundings(new Dictionary<AddressRange, string>(), false) { Needed = [core] });
+        edge.Host.Modules.Commands.Post(new EdgeSurroundings(new Dictionary<AddressRange, string>(), false) { Needed = [core] });
         edge.Pass(0);
         Assert.Equal([core, Limits.NeverFlows[0]], _list.ExemptFlows);
         Assert.Equal([.. CommandLimits.SpecialRanges, Limits.Never[0], Range("10.0.3.3")], _list.ExemptAddresses);

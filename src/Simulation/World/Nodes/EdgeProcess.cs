@@ -182,12 +182,12 @@ internal sealed class LineEdge : EdgeProcess
     public SimulatedEnforcer? Enforcer { get; set; }
 
     /// <summary>Gets the commands that the edge accepted last; null while it is down.</summary>
-    public CommandState? Commands => _host?.AcceptedCommands;
+    public CommandState? Commands => _host?.Modules.Commands.Accepted;
 
     /// <summary>Gets whether the edge is running and has the time of the cores.</summary>
-    public bool HasAgreedTime => _host?.HasAgreedTime == true;
+    public bool HasAgreedTime => _host?.Modules.Commands.HasAgreedTime == true;
 
-    public FleetLink? Fleet => _host?.Fleet;
+    public FleetLink? Fleet => _host?.Modules.Fleet.Link;
 
     public override SourceHost? Source => _host?.Source;
 
@@ -235,7 +235,7 @@ internal sealed class LineEdge : EdgeProcess
         if (Enforcer is not null)
         {
             var own = CommandOrders.AddressOf(this);
-            _host.Post(new EdgeSurroundings(new Dictionary<AddressRange, string>(), IsStopped: false) { Own = [own] });
+            _host.Modules.Commands.Post(new EdgeSurroundings(new Dictionary<AddressRange, string>(), IsStopped: false) { Own = [own] });
         }
 
         Started();

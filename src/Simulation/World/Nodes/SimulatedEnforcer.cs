@@ -53,6 +53,6 @@ internal sealed class SimulatedEnforcer(DomainWorld world, LineEdge edge, Comman
     /// <summary>The result, as an input of the host.</summary>
     internal sealed class Answer(EnforcementResult result) : IHostRequest
     {
-        void IHostRequest.Answer(object host) => ((EdgeHost)host).Post(result);
+        void IHostRequest.Answer(object host) => ((EdgeHost)host).Modules.Commands.Post(result);
     }
 }

@@ -4,7 +4,6 @@ using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Quiet;
 using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
-using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
 
@@ -30,7 +29,6 @@ internal sealed class EdgeStreams
         _bulkHold = new(options.QuietBatchDelayMilliseconds);
         Bulk = new(parts, new(options.BatchDelayMilliseconds, options.BusyBatchDelayMilliseconds), _bulkHold, now);
         Bulk.Recover(now);
-        FollowCores();
         All = [Bulk];
         OpenUrgent(parts, now);
     }
@@ -52,6 +50,13 @@ internal sealed class EdgeStreams
 
     /// <summary>Gets when a stream has something to do.</summary>
     public Instant? NextDeadline => Instant.Earlier(Instant.Earlier(Bulk.NextDeadline, Urgent?.NextDeadline), PausedUntil);
+
+    /// <summary>Lets all streams hold small batches, as far as the cores allow it.</summary>
+    public void HoldBatches(QuietFollower cores)
+    {
+        _bulkHold.Cores = cores;
+        _urgentHold.Cores = cores;
+    }
 
     /// <summary>Pauses or resumes the bulk stream.</summary>
     public void UpdatePause(in ClockReading now)
@@ -93,20 +98,8 @@ internal sealed class EdgeStreams
     {
         _parts = parts = parts with { EmptyPayload = Empty };
         Bulk.Source.ChangeDomain(parts, now);
-        FollowCores();
         Urgent?.Source.ChangeDomain(parts with { Channel = UrgentChannelOf(parts.Domain)!.Value, Beside = Bulk.Source }, now);
         OpenUrgent(parts, now);
-    }
-
-    private void FollowCores()
-    {
-        if (!_parts.Domain.Has(Feature.QuietEdges)) return;
-        var cores = new QuietFollower(
-            _parts.Domain.Quorums,
-            isAlone: _parts.Domain.Edges.Count == 1 && _parts.Machine is null,
-            request => Bulk.Source.SendToReplicas(EnvelopeContent.QuietRequest, request.ToBytes()));
-        _bulkHold.Cores = _urgentHold.Cores = cores;
-        Bulk.Source.OnQuietNotice = cores.OnNotice;
     }
 
     /// <summary>Opens the stream of urgent events if a pipeline needs it, or did before.</summary>

@@ -1,25 +1,27 @@
 using System.Globalization;
 using System.Text;
-using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.Get.Sources;
-using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Pairs;
 using Massif.Mis.Edge.Sources;
 using Massif.Reb.Kernel;
-using Massif.Reb.Protocol;
 using Massif.Reb.Source;
 
 namespace Massif.Mis.Edge;
 
-/// <summary>Events that the edge makes itself: about its state, its sources and agents, its clock and commands.</summary>
-internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWatch sources, CommandHost commands, PairHost? pair)
+/// <summary>Events that the edge makes itself: about its state, its sources and agents, and what its modules report.</summary>
+internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWatch sources, PairHost? pair)
 {
     public StatusSchedule Status { get; } = new();
 
     private int Machine => streams.Bulk.Source.Machine ?? 0;
+
+    /// <summary>Begins an event, which <see cref="Send"/> or <see cref="SendSigned"/> must end before the next one begins.</summary>
+    public EventDraft Begin(EventWord action, string message, in ClockReading now) => path.BeginInternal(action, message, now);
+
+    public void Send(in ClockReading now) => path.AddInternal(now);
 
     public void ReportStatus(Func<IReadOnlyList<MemberReport>>? members, Func<string?> geoIpError, in ClockReading now)
     {
@@ -71,32 +73,8 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
         path.AddInternal(now);
     }
 
-    public void ReportCommands(in ClockReading now)
-    {
-        if (commands.TakeAddresses() is { } own) ReportAddresses(string.Join(' ', own), now);
-        while (commands.Settings.TakeNews() is { } change) Report(EventActions.ConfigurationChanged, change, now);
-        while (commands.TakeNews() is { } news)
-        {
-            var isQuestion = news is { Command.Kind: CommandKind.Query, Outcome: CommandOutcome.Active };
-            Report(isQuestion ? news with { Detail = Answer(news.Command.Target) } : news, now);
-        }
-
-        if (commands.TakeError() is not { } error) return;
-        var draft = path.BeginInternal(EventActions.BlockingChanged, error.Length == 0 ? "blocking has resumed" : error, now);
-        BlockingReport.AddTo(draft, error);
-        path.AddInternal(now); // After the start, which the cores take for the end of all troubles.
-    }
-
-    private string Answer(string question)
-    {
-        if (question == EdgeQuestion.Blocks) return commands.DescribeBlocks();
-        if (question == EdgeQuestion.Limits) return commands.DescribeLimits();
-        var all = sources.All.OrderByDescending(source => source.Events).ToList();
-        return CommandAnswers.OfSources(all.Select(NameOf), all.Count);
-    }
-
     /// <summary>Returns who a source is, as anonymous as in its events.</summary>
-    private string NameOf(Source source)
+    public string NameOf(Source source)
     {
         var draft = path.BeginInternal(EventActions.Command, SourceReport.NameOf(source), path.Trusted);
         SourceReport.AddName(draft, source);
@@ -105,35 +83,8 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
         return $"{EventText.Decode(draft.Text(EventField.Message))}: {events}";
     }
 
-    /// <summary>Says what became of a command, where the cores see it first.</summary>
-    private void Report(CommandNews news, in ClockReading now)
-    {
-        var (id, state) = (news.Command.Id.ToString("x16", CultureInfo.InvariantCulture), YamlMap.Word(news.Outcome));
-        var why = news.Detail.Length == 0 ? "" : $": {news.Detail}";
-        var what = OnDemand.Describe(news.Command);
-        var draft = path.BeginInternal(EventActions.Command, $"command {id} ({what}) {state}{why}", now);
-        SendReport(draft, id, state, news.Detail, now);
-    }
-
-    /// <summary>Tells the cores what no edge may block.</summary>
-    private void ReportAddresses(string addresses, in ClockReading now)
-    {
-        var draft = path.BeginInternal(EventActions.Command, $"addresses of this edge, which no command blocks: {addresses}", now);
-        SendReport(draft, Machine.ToString(CultureInfo.InvariantCulture), CommandReport.Addresses, addresses, now);
-    }
-
-    /// <summary>Gives the cores the requests of agents to enroll. Agents repeat them, so a full spool takes none.</summary>
-    public void PassOn(IReadOnlyList<Enrollment> requests, in ClockReading now)
-    {
-        if ((streams.Urgent ?? streams.Bulk).Source.IsFull) return;
-        foreach (var request in requests)
-        {
-            var draft = path.BeginInternal(EventActions.Command, $"the agent {request.Name} asks to enroll", now);
-            SendReport(draft, "0", Enrollment.ReportState, request.ToString(), now);
-        }
-    }
-
-    private void SendReport(EventDraft draft, string command, string state, string detail, in ClockReading now)
+    /// <summary>Sends a draft as a signed report, which the cores see before ordinary events.</summary>
+    public void SendSigned(EventDraft draft, string command, string state, string detail, in ClockReading now)
     {
         detail = CommandReport.DetailOf(detail);
         var signature = path.Parts.Signer?.Sign(CommandReport.Statement(command, state, detail)) ?? [];
@@ -177,14 +128,6 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
         }
     }
 
-    public void ReportClock(in ClockReading now)
-    {
-        if (commands.Clock.TakeReport() is not { } report) return;
-        var draft = path.BeginInternal(report.Action, report.Message, now);
-        draft.AddAttribute("offset_ms"u8, report.OffsetMilliseconds);
-        path.AddInternal(now);
-    }
-
     /// <summary>The cores raise an alarm for each of these events.</summary>
     public void ReportSilentAgents(AgentWatch agents, in ClockReading now)
     {
@@ -197,5 +140,4 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
             path.AddInternal(now);
         }
     }
-
 }

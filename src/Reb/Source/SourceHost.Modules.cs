@@ -1,0 +1,23 @@
+using Massif.Reb.Overlay;
+
+namespace Massif.Reb.Source;
+
+/// <content>What the modules of an edge need.</content>
+public sealed partial class SourceHost
+{
+    /// <summary>Gets the handlers for other types of envelope, which all streams of the edge share.</summary>
+    public EnvelopeHandlers Handlers { get; }
+
+    /// <summary>Sends a body to all replicas over one path, if any of them can be reached. Each call takes another path.</summary>
+    public void SendToReplicas(EnvelopeContent content, ReadOnlySpan<byte> body)
+    {
+        if (_reachable.Contains(true)) _sender.SendToAll(content, body);
+    }
+
+    /// <summary>Asks for a sync of everything that is appended to the disk, and returns its ticket.</summary>
+    public long RequestSync()
+    {
+        _parts.Disk.Sync(++_syncs.Last);
+        return _syncs.Last;
+    }
+}
