@@ -69,6 +69,8 @@ internal sealed class SampleRepository : IDisposable
         Build(Source);
     }
 
+    public string Root => _root.Path;
+
     /// <summary>Returns an entry of the file of mutants.</summary>
     public static string Entry(string name, string find, string replace, string killedBy = "test: SampleTests.Clamps") => $"""
         - name: {name}
@@ -88,8 +90,8 @@ internal sealed class SampleRepository : IDisposable
     public void Build(string source)
     {
         Write(SourceFile, source);
-        var tests = new Project(_root.Path, "tests/Simulation.Tests");
-        var product = Compile(new(_root.Path, "src/Simulation"), tests, "Sample.cs");
+        var tests = new Project(Root, "tests/Simulation.Tests");
+        var product = Compile(new(Root, "src/Simulation"), tests, "Sample.cs");
         string[] xunit = [typeof(Assert).Assembly.Location, typeof(FactAttribute).Assembly.Location];
         Compile(tests, tests, "SampleTests.cs", [product, .. xunit]);
         File.Copy(
@@ -101,7 +103,7 @@ internal sealed class SampleRepository : IDisposable
     public async Task<(int ExitCode, string Output)> RunAsync(params string[] arguments)
     {
         using var output = new StringWriter();
-        var exitCode = await Runner.RunAsync(_root.Path, ["--workers", "1", .. arguments], output);
+        var exitCode = await Runner.RunAsync(Root, ["--workers", "1", .. arguments], output);
         return (exitCode, output.ToString());
     }
 

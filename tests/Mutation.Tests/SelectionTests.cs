@@ -1,3 +1,4 @@
+using Massif.Mutation.Inputs;
 using static Massif.Mutation.Tests.SampleRepository;
 
 namespace Massif.Mutation.Tests;
@@ -38,20 +39,31 @@ public sealed class SelectionTests
     }
 
     [Theory]
-    [InlineData("docs/images/figure.svg", 0)]
-    [InlineData("README.md", 0)]
-    [InlineData("src/Other/Other.cs", 0)]
-    [InlineData("tests/Mutants/Other.yaml", 0)]
-    [InlineData(MutantsFile, 1)]
-    [InlineData("src/Simulation/Deleted/File.cs", 1)]
-    [InlineData("tests/Simulation.Tests/SampleTests.cs", 1)]
-    [InlineData("tests/Harness/Wait.cs", 1)]
-    [InlineData("Directory.Build.props", 1)]
-    public async Task A_changed_file_selects_the_mutants_that_it_can_affect(string path, int selected)
+    [InlineData("docs/images/figure.svg", false)]
+    [InlineData("README.md", false)]
+    [InlineData("src/Other/Other.cs", false)]
+    [InlineData("tests/Mutants/Other.yaml", false)]
+    [InlineData(MutantsFile, true)]
+    [InlineData("src/Simulation/Deleted/File.cs", true)]
+    [InlineData("tests/Simulation.Tests/SampleTests.cs", true)]
+    [InlineData("tests/Harness/Wait.cs", true)]
+    [InlineData("Directory.Build.props", true)]
+    public void A_changed_file_affects_the_mutants_that_depend_on_it(string path, bool affects)
     {
         using var sample = new SampleRepository(Killed);
         sample.Write("src/Other/Other.csproj", "<Project />");
         sample.Write("tests/Harness/Harness.csproj", "<Project />");
+        var trial = Trial.Resolve(sample.Root, MutantFiles.Read(sample.Root).Single(), new(sample.Root));
+
+        Assert.Equal(affects, new Changes(sample.Root, [path]).CanAffect(trial));
+    }
+
+    [Theory]
+    [InlineData("README.md", 0)]
+    [InlineData(SourceFile, 1)]
+    public async Task Only_affected_mutants_run(string path, int selected)
+    {
+        using var sample = new SampleRepository(Killed);
         sample.Write("changed.txt", $"{path}\n");
 
         var (exitCode, output) = await sample.RunAsync("--changed-files", sample.PathOf("changed.txt"));

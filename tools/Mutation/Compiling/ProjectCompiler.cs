@@ -30,7 +30,8 @@ internal sealed class ProjectCompiler
         var options = _arguments.CompilationOptions
             .WithGeneralDiagnosticOption(ReportDiagnostic.Suppress)
             .WithSpecificDiagnosticOptions([])
-            .WithWarningLevel(0);
+            .WithWarningLevel(0)
+            .WithConcurrentBuild(false); // The other processors belong to the workers.
         _unpatched = CSharpCompilation.Create(
             _arguments.CompilationName,
             _arguments.SourceFiles.Select(file => CSharpSyntaxTree.ParseText(File.ReadAllText(file.Path), _parsing, file.Path)),

@@ -29,6 +29,9 @@ internal enum Outcome
     /// <summary>Any other exception.</summary>
     Threw,
 
+    /// <summary>xUnit does not find the test, or skips it.</summary>
+    NotRun,
+
     Crashed,
     Hung,
 }
@@ -54,6 +57,7 @@ internal sealed record Reply(Outcome Outcome, string Detail = "")
         Outcome.Passed => "passes",
         Outcome.CheckFailed => $"fails the check {Detail}",
         Outcome.Threw => $"ends with an exception instead of a failed check: {Detail}",
+        Outcome.NotRun => $"does not run: {Detail}",
         Outcome.Crashed => $"crashes its process: {Detail}",
         _ => $"hangs: {Detail}",
     };

@@ -23,7 +23,7 @@ internal static class XunitRun
             .Where(found => found.TestMethod.Method.Name == test.Method && HasArguments(found, test.Arguments))
             .ToList();
         if (cases.Count == 0)
-            return new(Outcome.Threw, $"xUnit finds no case {test.Method}({string.Join(", ", test.Arguments)})");
+            return new(Outcome.NotRun, $"xUnit finds no case {test.Method}({string.Join(", ", test.Arguments)})");
 
         using var executor = framework.GetExecutor(assembly.GetName());
         var execution = new Recorder<ITestAssemblyFinished>();
@@ -38,7 +38,7 @@ internal static class XunitRun
             return new(Outcome.CheckFailed, Describe(assertion));
         if (messages.OfType<IFailureInformation>().FirstOrDefault() is { } failure) return new(Outcome.Threw, Describe(failure));
         if (messages.OfType<ITestSkipped>().FirstOrDefault() is { } skipped)
-            return new(Outcome.Threw, $"skipped: {skipped.Reason}");
+            return new(Outcome.NotRun, $"skipped: {skipped.Reason}");
         return new(Outcome.Passed);
     }
 
