@@ -154,7 +154,7 @@ public sealed class AlarmChainTests
         for (var i = 0; i < 1_200; i++) // More alarms than the stream table has numbers.
         {
             TestEvent[] events = [new(3 * i, $"192.0.2.{i % 5}"), new(3 * i, $"192.0.2.{i % 5}")];
-            steady.Take(events);
+            Assert.Null(Record.Exception(() => steady.Take(events))); // A number that is reused must be free of old evidence.
             restarted.Take(events);
             if (i % 7 == 0) restarted.Engine.Restore(TestBatches.SnapshotOf(restarted.Engine));
         }

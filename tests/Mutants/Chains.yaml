@@ -167,7 +167,7 @@
       find: 'if (!isPartial) chains.CheckIds(found);'
       replace: ''
   test: AlarmChainTests.A_wrong_chain_is_rejected
-  arguments: ['a:gone', gone]
+  arguments: ['a:gone', "'a' counts the alarms of 'gone', which is not in the rule set"]
 
 - name: A rule counts its own alarms
   patches:
@@ -175,7 +175,7 @@
       find: "        CheckCycles(errors);\n"
       replace: ''
   test: AlarmChainTests.A_wrong_chain_is_rejected
-  arguments: ['a:a', own]
+  arguments: ['a:a', "'a' cannot count its own alarms"]
 
 - name: A chain is one rule too deep
   patches:

@@ -236,6 +236,7 @@ public sealed class ColdTierTests : IDisposable
         Assert.NotEqual(0, _core.Settle().Objects);
         _store.Objects.Clear();
         Assert.True(_core.Offload() is { LocalBytes: 0, Error: null });
+        Assert.NotEmpty(_store.Objects);
         _core.AssertComplete();
     }
 

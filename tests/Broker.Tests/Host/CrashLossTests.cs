@@ -28,7 +28,7 @@ public sealed class CrashLossTests
         else _broker.Store();
         Relay();
         _broker.Pass(3);
-        Assert.Equal("""{"expired":0,"overflow":0,"rejected":0,"gaps":0,"crash_gaps":1}""", subscriber.Payloads[^1]);
+        Assert.Equal("""{"expired":0,"overflow":0,"rejected":0,"gaps":0,"crash_gaps":1}""", subscriber.Payloads.LastOrDefault());
         _broker.Store();
         Relay();
         _broker.Pass(3);

@@ -37,7 +37,9 @@ public sealed class FleetTests
         Assert.Null(Invite(Token(2)));
         Assert.Null(Order(new(Revoke: Token(2).Id())));
         var good = Request(1, "a");
-        Enroll(good with { Name = "x" }, good with { Key = new('0', 64) }, good with { Signature = "zz" }, Request(2, "y"));
+        Enroll(good with { Name = "x" });
+        Assert.Empty(Fleet.Roster.Agents);
+        Enroll(good with { Key = new('0', 64) }, good with { Signature = "zz" }, Request(2, "y"));
         Enroll(Request(3, "z"), Request(1, "UPPER"), Request(1, "line\n"));
         Assert.Equal("the token is for the edge edge1", Fleet.Roster.Check(good, "edge2", Now));
         Enroll(good, Request(1, "a", key: "another"));

@@ -45,6 +45,7 @@ public sealed class GroupTests
         Assert.Equal(Conflict, Join(Ann, "admins"));
         Assert.Equal(Conflict, Join("console1/operator", "admins"));
         Assert.Equal(Invalid, Join("console1/token:a", "admins"));
+        Assert.Equal(Forbidden, _rig.Order(DecisionKind.Membership, "operator", "[")); // Before the text is read.
         Assert.Equal(Forbidden, Join("operator", "admins"));
     }
 

@@ -65,6 +65,7 @@ public sealed class SigningTests
         restarted.Restore(_test.Snapshot());
         var current = restarted.State.Signing.Current;
         Assert.Equal(key.Modulus, current.Dealing!.Modulus);
+        Assert.InRange((int)current.Entry, 0, _test.Ledger.Leaves.Count - 1);
         Assert.True(_test.Ledger.Leaves[(int)current.Entry] is { Fields: [DecisionKind.Signing], IsErasable: false });
     }
 

@@ -34,7 +34,8 @@ public sealed class AgreedLedgerTests
     {
         var core = new Core();
         core.Cut(Start, [.. Enumerable.Repeat(Batch("events"), AgreedLedger.BatchesMax + 1)]);
-        Assert.Equal(("epoch seal", AgreedLedger.BatchesMax), (core.Kinds, core.Sealed(1).Count));
+        Assert.Equal("epoch seal", core.Kinds);
+        Assert.Equal(AgreedLedger.BatchesMax, core.Sealed(1).Count);
     }
 
     [Fact]

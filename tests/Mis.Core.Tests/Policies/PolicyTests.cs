@@ -240,7 +240,9 @@ public sealed class PolicyTests
     {
         Apply(Taken);
         _rig.Send("taken", Web);
-        Assert.Contains("there is no asset Db", SetAssets("Other", "10.0.0.5")?.Message, StringComparison.Ordinal);
+        Rejection? rejection = null;
+        Assert.Null(Record.Exception(() => rejection = SetAssets("Other", "10.0.0.5"))); // The policy stays readable.
+        Assert.Contains("there is no asset Db", rejection?.Message, StringComparison.Ordinal);
         Assert.Null(SetAssets("Db", "10.0.0.6"));
         Assert.Equal([$"{Web} to 10.0.0.6 tcp/5432"], _rig.Blocked());
         _rig.AddEdge();

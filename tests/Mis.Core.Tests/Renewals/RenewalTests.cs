@@ -122,7 +122,8 @@ public sealed class RenewalTests : IDisposable
         Assert.Null(proposal.Verify(rig.Domain));
 
         var counted = DomainText.Of(DomainEdit.Next(rig.Domain, rig.Domain.Nodes)) + "consecutive_renewals: 3\n";
-        Assert.Equal("consecutive_renewals", NextDomain.Read(rig.Domain, rig.Propose(DecisionKind.Domain, counted)).Errors.Single().Key);
+        var errors = NextDomain.Read(rig.Domain, rig.Propose(DecisionKind.Domain, counted)).Errors;
+        Assert.Equal("consecutive_renewals", Assert.Single(errors).Key);
         rig.Change(DomainText.Of(DomainEdit.Next(rig.Domain, rig.Domain.Nodes)));
         Assert.Equal(RejectionCodes.WrongEpoch, proposal.Verify(rig.Domain)?.Code);
     }

@@ -166,6 +166,7 @@ public sealed class ForwardingTests
     {
         var replicas = new HoledReplicas([[5, 20], [6, 20], [7, 20], [8, 20]]);
         replicas.Pass(60);
+        Assert.NotEmpty(replicas.Gaps);
         Assert.Equal((1UL, 19UL), replicas.Gaps[0]);
         Assert.Equal([5UL, 6, 7, 8, 20], replicas.Tried); // Each one once.
     }

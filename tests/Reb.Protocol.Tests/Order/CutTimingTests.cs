@@ -67,6 +67,7 @@ public sealed class CutTimingTests
         cluster.Run(25);
         Deliver(cluster, 2);
         cluster.Run(30);
+        Assert.True(cluster.Replicas[0].States.ContainsKey(2), "The deadline caused no cut.");
         Assert.InRange(cluster.Replicas[0].States[2].Time, deadline, deadline + (2 * Millisecond));
     }
 

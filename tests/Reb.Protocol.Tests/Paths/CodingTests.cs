@@ -21,7 +21,8 @@ public sealed class CodingTests
             foreach (var set in Enumerable.Range(0, 1 << coder.Total).Where(set => int.PopCount(set) == coder.Needed))
             {
                 var chosen = Enumerable.Range(0, coder.Total).Where(i => (set >> i & 1) == 1).Reverse();
-                coder.Decode([.. chosen.Select(i => (i, (ReadOnlyMemory<byte>)shards[i]))], rebuilt);
+                void Decode() => coder.Decode([.. chosen.Select(i => (i, (ReadOnlyMemory<byte>)shards[i]))], rebuilt);
+                Assert.Null(Record.Exception(Decode)); // The rows of any such set are independent.
                 Assert.Equal(message, rebuilt);
             }
         }

@@ -95,7 +95,9 @@ public sealed class CustodyTests
         world.Step(1, 3, 1, 2);
         Assert.False(world.Send(world[2], outdated));
         world.Step(2, 3);
-        Assert.False(world.Send(world[2], outdated! with { Number = world.State.Round!.Attempt }));
+        Assert.NotNull(outdated);
+        Assert.NotNull(world.State.Round); // Too few hold a share for it to commit.
+        Assert.False(world.Send(world[2], outdated with { Number = world.State.Round.Attempt }));
         Assert.Null(world.Book.PublicKey);
         world.Step(1);
         Assert.NotNull(world.Book.PublicKey);

@@ -1,3 +1,5 @@
+using Xunit.Sdk;
+
 namespace Massif.Client.Tests;
 
 /// <summary>The rules of docs/internals/protocols/slices.md, with simulated cores and time in milliseconds.</summary>
@@ -110,6 +112,6 @@ public sealed class SliceScheduleTests
             }
         }
 
-        throw new TimeoutException("The search hangs.");
+        throw FailException.ForFailure("The search hangs.");
     }
 }
