@@ -36,11 +36,8 @@ internal readonly record struct FilePart(int Length, int End, bool Skips);
 /// <param name="lines">Which lines belong together; null if each is a message.</param>
 internal sealed class MessageCutter(int bytesMax, LineRule? lines)
 {
-    /// <summary>Largest allowed limit for one message, in bytes. A longer message would fill a batch.</summary>
-    public const int BytesLimitMax = 128 * 1024;
-
     /// <summary>How far it looks ahead for the end of a message, in bytes of text.</summary>
-    public const int WindowBytes = (2 * BytesLimitMax) - 4; // A converted character may not fit at the end.
+    public const int WindowBytes = (2 * MessageLimit.MaxBytes) - 4; // A converted character may not fit at the end.
 
     // A message with more blank lines than this beyond its limit is too long. Otherwise one that never ends could fill the buffer.
     private const int BlankBytesMax = 4 * 1024;

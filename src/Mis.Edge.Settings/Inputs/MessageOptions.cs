@@ -19,7 +19,7 @@ public enum InputMode : byte
 public sealed record MessageOptions
 {
     /// <summary>Largest allowed limit for one message, in bytes.</summary>
-    public const int BytesLimitMax = MessageCutter.BytesLimitMax;
+    public const int BytesLimitMax = MessageLimit.MaxBytes;
 
     private const int SenderZonesMax = 1000;
     private const int YearMin = 1970; // As for years in lines.

@@ -13,7 +13,7 @@ namespace Massif.Mis.Edge.Processing.LogFiles;
 internal readonly record struct TextForm(bool IsArchive, Encoding? Utf16, bool IsCrOnly, bool IsCertain)
 {
     /// <summary>How many bytes are searched for an LF. It is more than the longest message.</summary>
-    public const int SampleBytes = 2 * MessageCutter.BytesLimitMax;
+    public const int SampleBytes = 2 * MessageLimit.MaxBytes;
 
     /// <summary>Gets whether it is an uncompressed EVTX file, which changes in place.</summary>
     public bool IsEvtx { get; init; }
