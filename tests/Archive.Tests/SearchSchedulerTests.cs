@@ -84,7 +84,7 @@ public sealed class SearchSchedulerTests : IDisposable
         var large = await StartEndlessAsync("ann", _stop.Token, isLarge: true);
         Assert.False(_scheduler.BlocksOthers(large));
         _ = RunAsync("console", "bob", isLarge: true);
-        Assert.True(SpinWait.SpinUntil(() => _scheduler.BlocksOthers(large), Wait.Hang));
+        await Wait.UntilAsync(() => _scheduler.BlocksOthers(large));
     }
 
     private Task<bool> RunAsync(string client, string? user, bool isLarge = false)

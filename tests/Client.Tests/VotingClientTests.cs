@@ -129,7 +129,7 @@ public sealed class VotingClientTests : IAsyncLifetime, IDisposable
         var pages = 0;
         async Task<byte[]> NextAsync(string question)
         {
-            await Task.Delay(30); // All pages that a client reads at most take half a minute.
+            await RealTime.PassAsync(TimeSpan.FromMilliseconds(30), because: "the most pages that a client reads take half a minute");
             return Encoding.UTF8.GetBytes($$"""{"alarms":[],"next":{{++pages}},"oldest":1,"dropped":0}""");
         }
 

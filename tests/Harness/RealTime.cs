@@ -16,4 +16,13 @@ public static class RealTime
         ArgumentException.ThrowIfNullOrWhiteSpace(because);
         return Task.Delay(time, cancel);
     }
+
+    /// <summary>Returns a shell command that lets time pass.</summary>
+    /// <param name="time">The least length of the pause.</param>
+    /// <param name="because">Why no event can replace the pause.</param>
+    public static string InShell(TimeSpan time, string because)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(because);
+        return FormattableString.Invariant($"sleep {time.TotalSeconds}");
+    }
 }

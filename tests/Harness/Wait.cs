@@ -35,6 +35,9 @@ public static class Wait
         }
     }
 
+    /// <summary>Returns a shell command that checks a condition repeatedly until it is true.</summary>
+    public static string InShell(string condition) => $"until {condition}; do sleep 0.05; done";
+
     /// <summary>Waits for a task, and fails if it hangs.</summary>
     public static async Task ForAsync(Task task, [CallerArgumentExpression(nameof(task))] string what = "")
     {

@@ -36,6 +36,12 @@ internal static class LayoutRules
 
     private static readonly Regex Dialect = new("[Tt]rouble|[Mm]istake|^deed|Deed|[Vv]isitor|[Pp]atience|[Oo]bstacle");
 
+    // A pause without an end is no sleep: an infinite delay, or a shell's sleep of 1,000 seconds or more, which outlasts any test.
+    private static readonly Regex Sleep = new(
+        @"Thread\.Sleep|Task\.Delay\((?!Timeout\.Infinite)|Spin(?:Until|Once)|PeriodicTimer|WaitForTimeout|ExpectNoMsg"
+            + @"|\bsleep (?:\d{1,3}\b|[.${])",
+        RegexOptions.Compiled);
+
     // Released fields of the API and the log, and the visitor pattern.
     private static readonly string[] NotDialect =
     [
@@ -84,6 +90,7 @@ internal static class LayoutRules
                 .SelectMany(member => member.Node.DescendantTokens().Where(token => token.IsKind(SyntaxKind.IdentifierToken)))
                 .Select(token => token.Text).Distinct().Where(name => Dialect.IsMatch(name)).Except(NotDialect)),
         new("feature-folder", "A feature's folder has the same name in each layer; see docs/internals/architecture.md.", OddFolders),
+        new("sleep", "Wait for an event with Wait, or set a manual clock. A fake that is slow on purpose uses RealTime.", Sleeps),
     ];
 
     private static LayoutRule Ban(string name, string advice, string pattern, Func<Code, bool> applies)
@@ -99,6 +106,13 @@ internal static class LayoutRules
         let root = CSharpSyntaxTree.ParseText(file.Text).GetRoot()
         from node in root.DescendantNodes(node => node is not MethodDeclarationSyntax).OfType<T>()
         select (file, node);
+
+    private static IEnumerable<string> Sleeps(IEnumerable<Code> code) =>
+        from file in code
+        where file.Parts[0] == "tests" && file.Folder != "tests/Architecture.Tests/Layout" // The rule and its examples.
+        where file.Path is not ("tests/Harness/Wait.cs" or "tests/Harness/RealTime.cs")
+        from match in Sleep.Matches(file.Text)
+        select $"{file.Parts[1]}/{file.Parts[^1]}";
 
     // A type in one file is short, because the file is.
     private static IEnumerable<string> LongTypes(IEnumerable<Code> code) =>

@@ -58,6 +58,20 @@ public sealed class LayoutTests
     public void A_rule_finds_what_it_bans(string? rule, string folder, string text) =>
         Assert.Equal(rule, Violations([new($"src/{folder}/A.cs", text)]).Keys.SingleOrDefault()?.Split(' ')[0]);
 
+    [Theory]
+    [InlineData(true, "Thread.Sleep(10);")]
+    [InlineData(true, "await Task.Delay(pause, cancel);")]
+    [InlineData(true, "await page.WaitForTimeoutAsync(100);")]
+    [InlineData(true, "Run(\"start; sleep 0.5; stop\");")]
+    [InlineData(true, "Run($\"sleep {seconds}\");")]
+    [InlineData(false, "await Task.Delay(Timeout.Infinite, cancel);")]
+    [InlineData(false, "Run(\"exec sleep 3600\");")]
+    public void A_sleep_is_found_in_tests_only(bool isSleep, string text)
+    {
+        Assert.Equal(isSleep, Violations([new("tests/Reb.Tests/Links/A.cs", text)]).ContainsKey("sleep Reb.Tests/A.cs"));
+        Assert.Empty(Violations([new("src/Reb/A.cs", text)]));
+    }
+
     [Fact]
     public void Sizes_and_names_are_compared_across_files()
     {

@@ -197,7 +197,7 @@ public sealed class ColdTierTests : IDisposable
     public void A_store_with_latency_gives_the_same_events()
     {
         _core.Offload();
-        _store.BeforeRead = () => Task.Delay(4);
+        _store.BeforeRead = () => RealTime.PassAsync(TimeSpan.FromMilliseconds(4), because: "the store has latency");
         _core.AssertComplete();
     }
 

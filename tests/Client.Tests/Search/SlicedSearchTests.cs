@@ -170,7 +170,7 @@ public sealed class SlicedSearchTests : IAsyncLifetime, IDisposable
 
         public async Task<ReadOnlyMemory<byte>> AskAsync(string member, ReadOnlyMemory<byte> request)
         {
-            await Task.Delay(30); // Longer than a heartbeat.
+            await RealTime.PassAsync(TimeSpan.FromMilliseconds(30), because: "the member takes longer than a heartbeat");
             return Error is null ? _store.Handle(request, default) : throw new IOException(Error);
         }
 

@@ -41,7 +41,7 @@ internal sealed class RunningInput : IAsyncDisposable
             }
             catch (IOException)
             {
-                await Task.Delay(20); // As the supervisor pauses.
+                await RealTime.PassAsync(TimeSpan.FromMilliseconds(20), because: "the supervisor pauses before a restart");
             }
         }
     }

@@ -44,7 +44,7 @@ internal static class Blocks
                 {
                     if (Volatile.Read(ref isStopped)) Interlocked.Increment(ref failures); // Earlier ones are from a busy machine.
                     isOpen = false;
-                    await Task.Delay(10); // The gateway also pauses, and then opens the destination again.
+                    await RealTime.PassAsync(TimeSpan.FromMilliseconds(10), because: "the gateway pauses before it opens it again");
                 }
             }
         });

@@ -28,7 +28,7 @@ internal static class LinkRuns
             while (true)
             {
                 await run();
-                await Task.Delay(Pause);
+                await RealTime.PassAsync(Pause, because: "the supervisor pauses before it dials again");
             }
         }
         catch (Exception end) when (end is ObjectDisposedException or OperationCanceledException)

@@ -101,7 +101,8 @@ public sealed class ProgramEnforcerTests : IDisposable
     public async Task A_slow_run_holds_up_only_its_own_address_and_its_end_comes_after_it()
     {
         var gate = Path.Combine(_directory, "gate");
-        Write($"[ \"$1 $2\" != 'add 192.0.2.7' ] || while ! [ -e {gate} ]; do sleep 0.05; done; echo \"$1 $2\" >>{Said}");
+        var waitsForGate = Wait.InShell($"[ -e {gate} ]");
+        Write($"[ \"$1 $2\" != 'add 192.0.2.7' ] || {waitsForGate}; echo \"$1 $2\" >>{Said}");
         await using var enforcer = Open();
         var (slow, fast) = (Block("192.0.2.7", First), Block("192.0.2.8", Second));
         Block[] blocks = [slow, fast];
@@ -124,8 +125,9 @@ public sealed class ProgramEnforcerTests : IDisposable
     [Fact]
     public async Task Many_blocks_run_some_at_a_time_and_a_network_waits_for_the_addresses_in_it()
     {
-        var waitsForSecond = $"until [ $(wc -l <{Said}) -ge 2 ]; do sleep 0.05; done"; // Each start waits for the disk, which can be slow.
-        Write($"echo begins >>{Said}; {waitsForSecond}; sleep 0.1; echo \"$2 ends\" >>{Said}");
+        var waitsForSecond = Wait.InShell($"[ $(wc -l <{Said}) -ge 2 ]"); // Each start waits for the disk, which can be slow.
+        var works = RealTime.InShell(TimeSpan.FromSeconds(0.1), because: "runs beyond the limit would overlap");
+        Write($"echo begins >>{Said}; {waitsForSecond}; {works}; echo \"$2 ends\" >>{Said}");
         await using var enforcer = Open();
         var blocks = Enumerable.Range(0, 20).Select(i => Block($"192.0.2.{i}", First)).ToArray();
         Assert.Empty(await ApplyAsync(enforcer, blocks));

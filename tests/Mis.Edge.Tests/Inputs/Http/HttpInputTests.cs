@@ -316,11 +316,11 @@ public sealed class HttpInputTests : IAsyncDisposable
         _sink.Room = room.Task;
         var waiting = PostAsync(Hec, """{"event":"a"}""");
         var health = _client.GetAsync(Url(Hec + "/health"));
-        while (!waiting.IsCompleted || !health.IsCompleted)
+        await Wait.UntilAsync(() =>
         {
             _time.Advance(TimeSpan.FromSeconds(1)); // The requests may not have begun to wait yet.
-            await Task.Delay(10);
-        }
+            return waiting.IsCompleted && health.IsCompleted;
+        });
 
         Assert.Equal((503, """{"text":"Server is busy: the spool is full","code":9}"""), await waiting);
         Assert.Equal(HttpStatusCode.ServiceUnavailable, (await health).StatusCode);
