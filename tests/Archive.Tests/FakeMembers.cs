@@ -5,7 +5,7 @@ namespace Massif.Archive.Tests;
 /// <summary>Real block stores behind a network that a test controls. A placed request is answered only by <see cref="Deliver"/>.</summary>
 internal sealed class FakeMembers : IArchiveMembers, IDisposable
 {
-    private readonly string _root = Directory.CreateTempSubdirectory("massif-members-").FullName;
+    private readonly string _root = Scratch.CreateDirectory("massif-members-").FullName;
     private readonly List<(string Member, byte[] Request, TaskCompletionSource<(string, ReadOnlyMemory<byte>)> Reply)> _placed = [];
 
     public SortedDictionary<string, ArchiveMember> States { get; } = new(StringComparer.Ordinal)

@@ -24,12 +24,13 @@ public sealed class MemberTests : IDisposable
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     [InlineData(1)]
     [InlineData(2)]
     public Task Random_histories_keep_the_answers_and_leave_no_orphans(int seed) => Task.Run(() =>
     {
         var random = new Random(seed);
-        for (var step = 0; step < 150; step++)
+        for (var step = 0; step < Tier.Cases(150, fast: 50); step++)
         {
             switch (random.Next(20))
             {

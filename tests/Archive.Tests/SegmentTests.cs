@@ -11,7 +11,7 @@ namespace Massif.Archive.Tests;
 [Trait(Tier.Name, Tier.FastAndDeep)]
 public sealed class SegmentTests(SegmentTests.Archives archives) : IClassFixture<SegmentTests.Archives>
 {
-    private static readonly int Rounds = Tier.Cases(10);
+    private static readonly int Conditions = Tier.Cases(12_000, fast: 360);
 
     private static readonly string[] Fields =
     [
@@ -23,7 +23,7 @@ public sealed class SegmentTests(SegmentTests.Archives archives) : IClassFixture
     public void Random_conditions_on_columns_find_what_they_find_in_events()
     {
         var (random, found) = (new Random(1), 0);
-        for (var round = 0; round < 1_200 * Rounds; round++)
+        for (var round = 0; round < Conditions; round++)
         {
             var where = (round % 6) switch
             {
@@ -37,7 +37,7 @@ public sealed class SegmentTests(SegmentTests.Archives archives) : IClassFixture
             if (expected > 0) found++;
         }
 
-        Assert.InRange(found, 800 * Rounds, 1_190 * Rounds);
+        Assert.InRange(found, Conditions * 2 / 3, Conditions * 119 / 120);
     }
 
     [Fact]

@@ -100,8 +100,6 @@ public sealed class SqlWorkerTests
     [Theory]
     [InlineData(false, "SELECT sum(strlen(message)) FROM events")]
     [InlineData(true, "SELECT sum(strlen(message)) FROM events")]
-    [InlineData(true, "WITH e AS (FROM events) SELECT sum(strlen(message)) FROM e WHERE message = (SELECT max(message) FROM e)")]
-    [InlineData(true, "SELECT sum(strlen(message)) FROM events JOIN (SELECT DISTINCT message FROM events) USING (message)")]
     public void Rows_need_not_fit_in_memory(bool streams, string sql)
     {
         using var worker = Start(sql, default);
@@ -112,6 +110,12 @@ public sealed class SqlWorkerTests
         Assert.Equal("400000000"u8, sum);
         if (streams) Assert.InRange(worker.PeakBytes, 1, SqlWorker.MaxDatabaseBytes);
     }
+
+    [Theory]
+    [Trait(Tier.Name, Tier.Deep)]
+    [InlineData("WITH e AS (FROM events) SELECT sum(strlen(message)) FROM e WHERE message = (SELECT max(message) FROM e)")]
+    [InlineData("SELECT sum(strlen(message)) FROM events JOIN (SELECT DISTINCT message FROM events) USING (message)")]
+    public void Rows_that_a_statement_reads_twice_need_not_fit_in_memory(string sql) => Rows_need_not_fit_in_memory(streams: true, sql);
 
     [Fact]
     public void A_join_that_stores_too_many_rows_says_so()

@@ -357,7 +357,8 @@ public sealed class OssimPluginTests
 
     private static T Read<T>(EventDraft draft, ViewReader<T> read)
     {
-        var builder = new BatchBuilder();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         Assert.True(builder.TryAdd(draft));
         Assert.True(BatchReader.TryOpen(builder.Build(), out var batch, out _));
         return read(batch[0]);

@@ -41,7 +41,8 @@ internal sealed class Translated
     {
         var draft = new EventDraft();
         EventTranslator.Standard.Translate(bytes, context, draft);
-        var builder = new BatchBuilder();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         Assert.True(builder.TryAdd(draft));
         return new(builder.Build());
     }

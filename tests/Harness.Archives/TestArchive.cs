@@ -51,7 +51,7 @@ public sealed class TestArchive : IDisposable
     /// <summary>Gets or sets the deadline of the next batches; 0 for none.</summary>
     public int DeadlineMilliseconds { get; set; }
 
-    public string Directory { get; } = System.IO.Directory.CreateTempSubdirectory("massif-archive-").FullName;
+    public string Directory { get; } = Scratch.CreateDirectory("massif-archive-").FullName;
 
     public long SqlPeakBytes { get; private set; }
 
@@ -172,7 +172,9 @@ public static class Samples
 {
     public static byte[] Batch(long received, IEnumerable<byte[]> lines, Action<EventDraft>? change = null, EventTranslator? parsers = null)
     {
-        var (draft, builder) = (new EventDraft(), new BatchBuilder());
+        var draft = new EventDraft();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         var context = new ReceiveContext
         {
             Trusted = new(received, 100, TimeQuality.Sync, ClockStep: false),

@@ -80,7 +80,8 @@ public sealed class FakeReplica(string id, int alarmsKept = AlarmStore.CapacityD
         long second, int count, string address = "192.0.2.1", string message = "Failed password", bool isReplayed = false,
         string? channel = null, string? host = null)
     {
-        var builder = new BatchBuilder();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         var draft = new EventDraft();
         for (var i = 0; i < count; i++)
         {

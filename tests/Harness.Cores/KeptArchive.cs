@@ -7,7 +7,7 @@ namespace Massif.Tests.Support;
 /// <summary>The archive of a replica, kept as a node keeps it.</summary>
 public sealed class KeptArchive : IAsyncDisposable
 {
-    private readonly string _directory = Directory.CreateTempSubdirectory("massif-archive-").FullName;
+    private readonly string _directory = Scratch.CreateDirectory("massif-archive-").FullName;
     private readonly CancellationTokenSource _stop = new();
     private readonly ArchiveKeeper _keeper;
     private readonly Task _run;

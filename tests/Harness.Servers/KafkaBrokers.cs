@@ -22,6 +22,7 @@ public sealed class KafkaBrokers : IDisposable
         Assert.Equal(0, Native.rd_kafka_conf_set(configuration, "log_level\0"u8.ToArray(), "0\0"u8.ToArray(), error, error.Length));
         _client = Native.rd_kafka_new(Producer, configuration, error, error.Length);
         _cluster = Native.rd_kafka_mock_cluster_new(_client, 1);
+        Native.rd_kafka_mock_group_initial_rebalance_delay_ms(_cluster, 10); // By default a group waits 3 s for more consumers.
         Assert.True(HostPort.TryParse(Marshal.PtrToStringUTF8(Native.rd_kafka_mock_cluster_bootstraps(_cluster))!, out var address));
         Address = address;
     }
@@ -87,6 +88,9 @@ public sealed class KafkaBrokers : IDisposable
 
         [DllImport(Library)]
         public static extern void rd_kafka_mock_cluster_destroy(nint cluster);
+
+        [DllImport(Library)]
+        public static extern void rd_kafka_mock_group_initial_rebalance_delay_ms(nint cluster, int milliseconds);
 
         [DllImport(Library)]
         public static extern nint rd_kafka_mock_cluster_bootstraps(nint cluster);

@@ -18,7 +18,10 @@ public static class Tier
     public static bool IsDeep => Environment.GetEnvironmentVariable("MASSIF_TEST_TIER") == Deep;
 
     /// <summary>Returns how many cases a randomized test tries: a tenth in the fast tier, otherwise all.</summary>
-    public static int Cases(int all) => Environment.GetEnvironmentVariable("MASSIF_TEST_TIER") == "Fast" ? all / 10 : all;
+    public static int Cases(int all) => Cases(all, fast: all / 10);
+
+    /// <summary>Returns how many cases a test tries, for which a tenth would be too few.</summary>
+    public static int Cases(int all, int fast) => Environment.GetEnvironmentVariable("MASSIF_TEST_TIER") == "Fast" ? fast : all;
 }
 
 /// <summary>

@@ -39,11 +39,12 @@ public sealed class RepairTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public async Task Random_changes_are_never_returned_and_are_all_repaired()
     {
         await _copy.FillAsync(_ledger);
         var good = _copy.Names.ToDictionary(name => name, name => _copy.Files.Read(name)!);
-        for (var seed = 0; seed < 300; seed++)
+        for (var seed = 0; seed < Tier.Cases(300); seed++)
         {
             var changed = _copy.Change(new(seed), seed % 5, [.. good.Keys]);
             var error = await Record.ExceptionAsync(async () => await CountTrueBodiesAsync(await _copy.OpenAsync(_ledger.Tree.Head)));

@@ -5,7 +5,7 @@ internal sealed class TestCopy : IDisposable
 {
     public TestCopy() => Files = new(Directory);
 
-    public string Directory { get; } = System.IO.Directory.CreateTempSubdirectory("massif-ledger-").FullName;
+    public string Directory { get; } = Scratch.CreateDirectory("massif-ledger-").FullName;
 
     public LedgerFiles Files { get; }
 

@@ -45,7 +45,9 @@ internal sealed class TestLedger : ILedgerSource
 
     public static byte[] Batch(params (string Channel, string Line)[] events)
     {
-        var (draft, builder) = (new EventDraft(), new BatchBuilder());
+        var draft = new EventDraft();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         foreach (var (channel, line) in events)
         {
             draft.Reset(Encoding.UTF8.GetBytes(line));

@@ -11,7 +11,7 @@ public sealed class LedgerKeeperTests : IDisposable
 {
     private const string Origin = "massif/test/1";
 
-    private readonly string _directory = Directory.CreateTempSubdirectory("massif-keeper-").FullName;
+    private readonly string _directory = Scratch.CreateDirectory("massif-keeper-").FullName;
     private readonly List<(byte[] Leaf, byte[] Salted)> _leaves = [];
     private MemoryDisk _disk = new();
     private LedgerStaging _staging;

@@ -35,7 +35,9 @@ internal static class Samples
     /// <summary>Returns the batch that an edge makes of lines, which need not be UTF-8.</summary>
     public static byte[] Batch(IEnumerable<byte[]> lines)
     {
-        var (draft, builder) = (new EventDraft(), new BatchBuilder());
+        var draft = new EventDraft();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         var context = new ReceiveContext
         {
             Trusted = new(Received, 100, TimeQuality.Sync, ClockStep: false),

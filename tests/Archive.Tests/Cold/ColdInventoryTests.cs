@@ -83,13 +83,15 @@ public sealed class ColdInventoryTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public async Task A_million_names_of_another_key_are_reported_without_a_read()
     {
         Offload(_core, signs: false);
         var stem = _core.Objects[0].Stem[ColdKey.IdDigits..];
-        _store.Unstored = Enumerable.Range(0, 1_000_000).Select(i => FormattableString.Invariant($"{i:x16}{stem}0"));
+        var names = Tier.Cases(1_000_000, fast: 110_000); // More than an inventory holds at a time.
+        _store.Unstored = Enumerable.Range(0, names).Select(i => FormattableString.Invariant($"{i:x16}{stem}0"));
         var counts = await new ColdInventory(Options()).ScanAsync(default).CountBy(found => found.Kind).ToDictionaryAsync();
-        Assert.Equal((1_000_000, _core.Objects.Count), (counts[FoundKind.OtherKey], counts[FoundKind.Events]));
+        Assert.Equal((names, _core.Objects.Count), (counts[FoundKind.OtherKey], counts[FoundKind.Events]));
     }
 
     [Fact]

@@ -9,11 +9,12 @@ namespace Massif.Archive.Tests;
 /// <summary>Random queries give what DuckDB computes from the export, however the blocks are cut and the rows are paged.</summary>
 public sealed class OracleTests
 {
-    private const int QueriesPerSeed = 150;
+    private static readonly int QueriesPerSeed = Tier.Cases(150, fast: 40);
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 20)];
 
     [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public void Random_queries_agree_with_DuckDB() => Run(seed: 0);
 
     [Theory]

@@ -156,6 +156,7 @@ public sealed class FuelTests
 
     /// <summary>Rules that fit their share by the stated worst case run without fuel, so that must be a true bound.</summary>
     [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public void Fuel_for_the_stated_worst_case_gives_the_plain_result()
     {
         var random = new Random(2);
@@ -173,7 +174,7 @@ public sealed class FuelTests
         };
 
         var fuel = new Fuel();
-        for (var round = 0; round < 5_000; round++)
+        for (var round = 0; round < Tier.Cases(5_000); round++)
         {
             var where = $"{Test()} or not {Test()} and labels.x > 0";
             Assert.True(EventFilter.TryParse(where, out var filter, out var error), error);
@@ -204,7 +205,8 @@ public sealed class FuelTests
     /// <summary>Returns events with these lines. A short one is also the label <c>x</c>.</summary>
     private static byte[] BatchOf(params string[] lines)
     {
-        var builder = new BatchBuilder();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         var draft = new EventDraft();
         foreach (var line in lines.Select(Encoding.UTF8.GetBytes))
         {

@@ -57,9 +57,10 @@ public sealed class ProcessPropertyTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public void A_restore_at_any_point_changes_nothing_and_every_prediction_is_settled_once()
     {
-        for (var run = 0; run < 20; run++)
+        for (var run = 0; run < Tier.Cases(20); run++)
         {
             var (rule, limits) = (DrawTimed(), new CorrelationLimits { InstanceBytes = _random.Next(3_000, 12_000) });
             var (plain, restored) = (new ProcessRig(rule, limits), new ProcessRig(rule, limits));

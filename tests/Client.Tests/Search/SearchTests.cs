@@ -82,7 +82,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Pages_go_on_with_fewer_positions_if_the_oldest_were_deleted_meanwhile()
     {
-        var directory = Directory.CreateTempSubdirectory("massif-archive-").FullName;
+        var directory = Scratch.CreateDirectory("massif-archive-").FullName;
         var time = new ManualTime();
         using (var archive = new EventArchive(new(directory, Days: 1) { FileBytes = 1, Time = time }))
         {
@@ -123,7 +123,7 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Cores_that_miss_a_member_abstain_and_the_error_names_it_if_too_few_are_left()
     {
-        var directory = Directory.CreateTempSubdirectory("massif-archive-").FullName;
+        var directory = Scratch.CreateDirectory("massif-archive-").FullName;
         using (var whole = Filled(new(Path.Combine(directory, "whole"), Days: 1), last: 1))
         using (var cut = Filled(new(Path.Combine(directory, "cut"), Days: 1) { Members = new LostMember(directory) }, last: 2))
         {

@@ -10,7 +10,7 @@ public sealed class SlicedSearchTests : IAsyncLifetime, IDisposable
 {
     private static readonly SearchRequest Count = new() { Kind = SearchKind.Count, Where = "message contains \"password\"" };
 
-    private readonly string _directory = Directory.CreateTempSubdirectory("massif-slices-").FullName;
+    private readonly string _directory = Scratch.CreateDirectory("massif-slices-").FullName;
     private readonly List<IDisposable> _owned = [];
     private TestReplicas _replicas = null!;
 

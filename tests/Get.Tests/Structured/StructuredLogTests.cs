@@ -221,6 +221,7 @@ public sealed class StructuredLogTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public void Any_bytes_give_a_valid_event()
     {
         var random = new Random(3);
@@ -232,7 +233,7 @@ public sealed class StructuredLogTests
         ];
         string[] parts =
             [.. "\"\\= :[]{}<,./?-+\t\n\e\xff".Select(one => $"{one}"), "\\u", "d800", "\\x", "1", "00", "m", "GET", " HTTP/", "CET"];
-        for (var i = 0; i < 30_000; i++)
+        for (var i = 0; i < Tier.Cases(30_000); i++)
         {
             var text = string.Concat(random.GetItems(parts, random.Next(8)));
             var line = frames[i % frames.Length].Replace("#", text, StringComparison.Ordinal);

@@ -273,6 +273,7 @@ public sealed class AlarmTriageTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void Long_comments_push_out_the_cases_without_changes_and_are_counted()
     {
         DoToMany(AlarmVerb.Comment);

@@ -9,7 +9,8 @@ namespace Massif.Mis.Core.Tests;
 public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     : IAsyncLifetime, IDisposable, IClassFixture<OpenApiTests.SharedArchive>
 {
-    private readonly OpenApiDocument _document = new();
+    private static readonly OpenApiDocument Document = new();
+
     private readonly ApiDomain _domain = new();
     private readonly FakeReplica _replica = new("core1") { Lie = WithEverything };
     private readonly CancellationTokenSource _timeout = new(Wait.Hang);
@@ -147,14 +148,14 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
             .Replace("{number}", "1", StringComparison.Ordinal);
         using var answer = await _client.GetAsync(new Uri(asked + more, UriKind.Relative), _timeout.Token);
         Assert.Equal(status, (int)answer.StatusCode);
-        _document.Check(path, status, await answer.Content.ReadAsStringAsync(_timeout.Token));
+        Document.Check(path, status, await answer.Content.ReadAsStringAsync(_timeout.Token));
     }
 
     [Fact]
     public async Task A_gap_in_a_page_and_each_message_of_a_stream_are_as_the_document_says()
     {
         _replica.Forget(1);
-        _document.Check("/v1/feed", 200, await GetAsync("/v1/feed?from=beginning"));
+        Document.Check("/v1/feed", 200, await GetAsync("/v1/feed?from=beginning"));
         await CheckAsync("events", "gap", "event", "event");
         await CheckAsync("alarms", "alarm", "alarm");
         await CheckAsync("changes", "change");
@@ -214,7 +215,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
             var (_, kind, data) = await stream.NextAsync();
             Assert.Equal(expected, kind);
             var schema = kind switch { "gap" => "FeedGap", "event" => "EventRecord", "alarm" => "AlarmRecord", _ => "PastDecision" };
-            _document.Check(schema, data);
+            Document.Check(schema, data);
         }
     }
 

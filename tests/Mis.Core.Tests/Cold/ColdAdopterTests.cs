@@ -19,7 +19,7 @@ public sealed class ColdAdopterTests : IDisposable
         [new(0, new HashSet<string> { ColdSigning.TextOf(Signer.PublicKey) })]);
 
     private readonly TestHistory _history = new();
-    private readonly string _store = Directory.CreateTempSubdirectory("massif-cold-").FullName;
+    private readonly string _store = Scratch.CreateDirectory("massif-cold-").FullName;
 
     private ColdOptions Options => new(new DirectoryStore(_store), () => [new byte[32]]) { Domain = "test" };
 

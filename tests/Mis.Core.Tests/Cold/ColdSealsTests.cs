@@ -12,7 +12,7 @@ public sealed class ColdSealsTests : IDisposable
 {
     private const int Size = (3 * Tile.FullWidth) + 5;
 
-    private readonly string _home = Directory.CreateTempSubdirectory("massif-seals-").FullName;
+    private readonly string _home = Scratch.CreateDirectory("massif-seals-").FullName;
     private readonly DateTimeOffset _start = DateTimeOffset.UtcNow.AddDays(-10);
     private readonly MemoryStore _store = new();
     private int _cores;

@@ -10,7 +10,7 @@ namespace Massif.Mis.Core.Tests.Cold;
 /// <summary>Which descriptions in a store follow the first one of a domain with four cores.</summary>
 public sealed class StoredChainTests : IDisposable
 {
-    private readonly string _home = Directory.CreateTempSubdirectory("massif-chain-").FullName;
+    private readonly string _home = Scratch.CreateDirectory("massif-chain-").FullName;
     private readonly MemoryStore _store = new();
     private readonly Dictionary<PublicKey, Key> _keys = [];
     private readonly DomainDescription _first;

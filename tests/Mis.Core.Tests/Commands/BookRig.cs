@@ -111,7 +111,8 @@ internal sealed class BookRig
         draft.Reset("a report"u8.ToArray());
         (draft.TimeObserved, draft.Dataset, draft.Action, draft.Parser) = (1, Datasets.Massif, EventActions.Command, EventParser.Internal);
         new CommandReport(command, state, detail, default).AddTo(draft);
-        var builder = new BatchBuilder();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         Assert.True(builder.TryAdd(draft));
         var payload = builder.Build();
         var instance = new InstanceId(_domain.Epoch, new((ushort)(FirstEdge + edge), streamClass), 7, ++_batches);

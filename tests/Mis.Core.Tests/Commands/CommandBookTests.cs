@@ -291,9 +291,10 @@ public sealed class CommandBookTests
 
     /// <summary>Anything happens in any order, and one of two replicas is restored again and again, also in the middle of a cut.</summary>
     [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public void Equal_orders_give_equal_books_whether_or_not_a_replica_was_restored()
     {
-        for (var seed = 0; seed < 25; seed++)
+        for (var seed = 0; seed < Tier.Cases(30); seed++)
         {
             var random = new Random(seed);
             var rig = new BookRig(seed);

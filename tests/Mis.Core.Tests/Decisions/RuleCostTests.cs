@@ -90,15 +90,16 @@ public sealed class RuleCostTests
     public void Exceptions_share_a_limit()
     {
         Assert.Null(Deploy(Plain, Slow));
-        var results = Enumerable.Range(0, 24).Select(i => Except(i % 2 == 0 ? "plain" : "slow", Spread(i))).ToList();
-        Assert.Null(results[0]);
-        Assert.Equal(Invalid, results[^1]);
+        Assert.Null(Except("plain", Spread(0)));
+        var results = Enumerable.Range(1, 23).Select(i => Except(i % 2 == 0 ? "plain" : "slow", Spread(i)));
+        Assert.Equal(Invalid, results.FirstOrDefault(rejection => rejection is not null));
 
         // Many expressions in few characters.
         static string Spread(int number) => string.Join(" or ", Enumerable.Repeat($"message:/.{{{9_000 + number}}}/", 28));
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Deep)]
     [InlineData(FeatureLevels.Level3, true)]
     [InlineData(FeatureLevels.Level4, false)]
     public void Rules_above_the_limit_are_not_admitted_and_deployed_ones_can_be_removed(int level, bool isApplied)

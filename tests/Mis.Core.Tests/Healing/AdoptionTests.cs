@@ -10,7 +10,7 @@ namespace Massif.Mis.Core.Tests.Healing;
 
 public sealed class AdoptionTests : IDisposable
 {
-    private readonly string _home = Directory.CreateTempSubdirectory("massif-adoption-").FullName;
+    private readonly string _home = Scratch.CreateDirectory("massif-adoption-").FullName;
     private readonly PreviousInstance _previous;
 
     public AdoptionTests() => _previous = new(Directory.CreateDirectory(At("data")).FullName, NullLogger.Instance);

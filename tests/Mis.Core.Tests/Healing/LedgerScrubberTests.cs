@@ -6,7 +6,7 @@ namespace Massif.Mis.Core.Tests.Healing;
 
 public sealed class LedgerScrubberTests : IDisposable
 {
-    private readonly string _home = Directory.CreateTempSubdirectory("massif-scrubber-").FullName;
+    private readonly string _home = Scratch.CreateDirectory("massif-scrubber-").FullName;
     private TimeSpan _now;
 
     public void Dispose() => Directory.Delete(_home, recursive: true);

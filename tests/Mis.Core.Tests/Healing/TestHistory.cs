@@ -21,7 +21,7 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
 
     private static readonly DateTimeOffset Start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    private readonly string _root = Directory.CreateTempSubdirectory("massif-healing-").FullName;
+    private readonly string _root = Scratch.CreateDirectory("massif-healing-").FullName;
     private readonly List<TestCore> _cores = [];
     private readonly List<Body> _seals = [];
     private readonly LedgerReader _reader;
@@ -59,7 +59,9 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
     /// <summary>Returns a batch that is large, mixed or of one channel, depending on its position.</summary>
     public static byte[] BatchOf(ulong position, string text)
     {
-        var (draft, builder) = (new EventDraft(), new BatchBuilder());
+        var draft = new EventDraft();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         for (var i = 0; i < (position % 10 == 1 ? 300 : 6); i++)
         {
             draft.Reset(Encoding.UTF8.GetBytes($"{text} {position} of user{i}"));
@@ -73,11 +75,11 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
         return builder.Build();
     }
 
-    public static PlacedBatch Place(ulong position, byte[] batch, bool isColumnar = true) =>
-        new(position, TimeOf(position), "edge1", 7, position, new(new BatchPacker().Pack(batch, isColumnar).ToArray(), batch.Length))
-        {
-            DeadlineMilliseconds = 2_000,
-        };
+    public static PlacedBatch Place(ulong position, byte[] batch, bool isColumnar = true)
+    {
+        var packed = PerThread.Of<BatchPacker>().Pack(batch, isColumnar).ToArray();
+        return new(position, TimeOf(position), "edge1", 7, position, new(packed, batch.Length)) { DeadlineMilliseconds = 2_000 };
+    }
 
     /// <summary>Returns a core that has stored all positions except some, with a block for every four.</summary>
     public TestCore Core(
@@ -129,7 +131,7 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
             Salt = Enumerable.Repeat((byte)batch.Position, Body.SaltLength).ToArray(),
             IsStriped = batch.Position % 2 == 0,
         };
-        var contents = new ContentSplitter().Split(new BatchPart(batch.Batch.Unpack().Bytes, default));
+        var contents = PerThread.Of<ContentSplitter>().Split(new BatchPart(batch.Batch.Unpack().Bytes, default));
         return item with { Channels = [.. contents.Select(item.Commit)] };
     }
 

@@ -158,7 +158,9 @@ public sealed class AgreedLedgerTests
 
     private static byte[] Batch(params string[] channels)
     {
-        var (draft, builder) = (new EventDraft(), new BatchBuilder());
+        var draft = new EventDraft();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         foreach (var channel in channels)
         {
             draft.Reset("a line by Zo\u00eb"u8.ToArray());

@@ -92,6 +92,7 @@ public sealed class LedgerQuotaTests
     public void A_source_cannot_flood_the_ledger() => FloodForADay(Small.Source, "events", _ => Send("192.0.2.1", Flood));
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void An_edge_cannot_flood_the_ledger_with_invented_senders_or_its_own_events() =>
         FloodForADay(Small.Edge + Small.Records, "records", round =>
         {
@@ -100,6 +101,7 @@ public sealed class LedgerQuotaTests
         });
 
     [Theory]
+    [Trait(Tier.Name, Tier.Deep)]
     [InlineData(1, 1)]
     [InlineData(20, 2)]
     public void Rules_cannot_flood_the_ledger(int count, int mebibytes)
@@ -210,7 +212,9 @@ public sealed class LedgerQuotaTests
         foreach (var application in _core.State.Applications) application.BeginCut(_time);
         for (var i = 0; i < events; i++)
         {
-            var (draft, builder) = (new EventDraft(), new BatchBuilder());
+            var draft = new EventDraft();
+            var builder = PerThread.Of<BatchBuilder>();
+            builder.Reset();
             draft.Reset(Encoding.ASCII.GetBytes(new string('x', isLogin ? 10 : 8_000)));
             if (isLogin)
             {

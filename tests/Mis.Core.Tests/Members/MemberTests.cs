@@ -35,7 +35,7 @@ public sealed class MemberTests : IDisposable
     [Trait(Tier.Name, Tier.System)]
     public async Task Alarms_are_the_same_byte_for_byte_with_members_also_when_one_dies()
     {
-        var home = Directory.CreateTempSubdirectory("massif-members-").FullName;
+        var home = Scratch.CreateDirectory("massif-members-").FullName;
         var (own, core) = NewMachine("core1");
         var machines = new[] { NewMachine("m1"), NewMachine("m2") };
         var file = Path.Combine(home, MemberList.FileName);

@@ -166,7 +166,8 @@ internal sealed class PolicyRig
 
     private void Deliver(EventDraft draft)
     {
-        var builder = new BatchBuilder();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         draft.TimeObserved = _time;
         Assert.True(builder.TryAdd(draft));
         var (batch, instance) = (builder.Build(), new InstanceId(_domain.Epoch, new(1, StreamClass.Bulk), 7, ++_seq));

@@ -30,7 +30,7 @@ public sealed class ArchiveKeeperTests
     [Fact]
     public async Task The_archive_stays_open_for_the_keeper_of_the_next_epoch_and_has_each_event_once()
     {
-        var (directory, replica) = (Directory.CreateTempSubdirectory("massif-epochs-").FullName, new FakeReplica("core1"));
+        var (directory, replica) = (Scratch.CreateDirectory("massif-epochs-").FullName, new FakeReplica("core1"));
         using (var shared = new OpenArchive())
         {
             var archives = new HashSet<Archive.EventArchive?>();
@@ -78,7 +78,7 @@ public sealed class ArchiveKeeperTests
     [Fact]
     public void Gaps_are_merged_cut_bounded_and_expired()
     {
-        var (directory, time) = (Directory.CreateTempSubdirectory("massif-gaps-").FullName, DateTimeOffset.UnixEpoch);
+        var (directory, time) = (Scratch.CreateDirectory("massif-gaps-").FullName, DateTimeOffset.UnixEpoch);
         var gaps = new ArchiveGaps(directory);
         Assert.True(gaps.Add(new(1, 4, 40, time)));
         Assert.False(gaps.Add(new(1, 4, null, time)));

@@ -11,7 +11,7 @@ public sealed class MemberArchiveTests
     [Fact]
     public async Task An_idle_core_hands_its_events_to_a_member_and_takes_them_back_in_a_drain()
     {
-        var directory = Directory.CreateTempSubdirectory("massif-member-").FullName;
+        var directory = Scratch.CreateDirectory("massif-member-").FullName;
         var member = new OneMember(new(Path.Combine(directory, "data")));
         var replica = new FakeReplica("core1").Deliver(1, FakeReplica.Logins(0, 2));
         var keeper = new ArchiveKeeper(

@@ -20,17 +20,20 @@ public sealed class AccessPointTests : IDisposable
     };
 
     [Theory]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     [MemberData(nameof(Paces))]
     [Trait(TestLoad.Name, TestLoad.Cpu)]
     public async Task The_examples_of_all_parsers_become_the_same_events_on_every_input(Pace pace, int bundleMessages, string settings)
     {
+        var rounds = Tier.Cases(4, fast: 1);
+
         // On a busy machine, threads may come too late for every message.
         if (pace == Pace.Threads) await Wait.UntilAsync(() => CompareExamples() > 0);
-        else Assert.InRange(CompareExamples(), pace == Pace.Frozen ? 0 : 4 * Examples.Length, long.MaxValue);
+        else Assert.InRange(CompareExamples(), pace == Pace.Frozen ? 0 : rounds * Examples.Length, long.MaxValue);
 
         long CompareExamples() => Compare(pace, bundleMessages, settings, ParserSet.Standard, edge =>
         {
-            for (var round = 0; round < 4; round++)
+            for (var round = 0; round < rounds; round++)
             {
                 edge.Lines(Tcp, Examples);
                 foreach (var line in Examples) edge.Datagram(line);
@@ -169,9 +172,12 @@ public sealed class AccessPointTests : IDisposable
         var events = SentEvents.Of(alone.Links).Select(one => one.GetRawText()).ToList();
         Assert.InRange(events.Count, 40, int.MaxValue);
         Assert.Equal(events, SentEvents.Of(helped.Links).Select(one => one.GetRawText()));
-        Assert.Equal(alone.Links.Sent.Select(sent => sent.Item2.ToArray()), helped.Links.Sent.Select(sent => sent.Item2.ToArray()));
+        Assert.Equal(FramesOf(alone), FramesOf(helped));
         var ahead = helped.Counters.Of("massif_access_point_events_total").Value;
         Assert.True(ahead > 0 || pace is Pace.Frozen or Pace.Threads, "No access point has made an event.");
         return ahead;
+
+        // As text, because xUnit compares nested arrays slowly, byte by byte.
+        static IEnumerable<string> FramesOf(FedEdge edge) => edge.Links.Sent.Select(sent => Convert.ToBase64String(sent.Frame.Span));
     }
 }

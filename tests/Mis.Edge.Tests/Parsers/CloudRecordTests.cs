@@ -124,7 +124,9 @@ public sealed class CloudRecordTests
 
     private static void AssertFields(SentRecord record, string parser, IReadOnlyDictionary<string, string> fields)
     {
-        var (draft, builder) = (new EventDraft(), new BatchBuilder());
+        var draft = new EventDraft();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         ParserSet.Standard.Translator.Translate(record.Message.Span, new ReceiveContext { Known = record.Facts }, draft);
         Assert.Equal(parser, draft.ParserName?.Text);
         Assert.True(builder.TryAdd(draft));

@@ -153,7 +153,9 @@ public sealed partial class ForgedAddressTests
 
     private static Sample SampleOf(ParserOfFile file, string line)
     {
-        var (draft, builder) = (new EventDraft(), new BatchBuilder());
+        var draft = new EventDraft();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         Set.Translator.Translate(Encoding.UTF8.GetBytes(line), new ReceiveContext(), draft);
         Assert.True(builder.TryAdd(draft));
         Assert.True(BatchReader.TryOpen(builder.Build(), out var batch, out _));

@@ -35,15 +35,17 @@ public sealed class HostileLinesTests
     private readonly BatchBuilder _builder = new();
 
     [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public void Changed_lines_are_read_without_an_error()
     {
-        for (var round = 0; round < 60_000; round++) Read(Changed());
+        for (var round = 0; round < Tier.Cases(60_000); round++) Read(Changed());
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public void A_line_with_a_part_that_comes_again_and_again_takes_no_longer_than_others()
     {
-        for (var round = 0; round < 3_000; round++)
+        for (var round = 0; round < Tier.Cases(3_000); round++)
         {
             var line = Changed();
             if (line.Length == 0) continue;

@@ -25,7 +25,9 @@ internal sealed class ParsedLine
             DefaultOffsetMinutes = offsetMinutes,
             Known = app.Length == 0 ? known : new() { App = Encoding.UTF8.GetBytes(app) },
         };
-        var (draft, builder) = (new EventDraft(), new BatchBuilder());
+        var draft = new EventDraft();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         (headerOnly ? HeadersOnly : ParserSet.Standard.Translator).Translate(Encoding.UTF8.GetBytes(line), context, draft);
         Assert.True(builder.TryAdd(draft));
         _batch = builder.Build();

@@ -10,7 +10,7 @@ namespace Massif.Outputs.Tests.Gateway;
 /// <summary>Whose fault a rejection is. The destination rejects records that start with "bad", and all while it is broken.</summary>
 public sealed class DeliveryTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("massif-delivery-").FullName;
+    private readonly string _folder = Scratch.CreateDirectory("massif-delivery-").FullName;
     private readonly FakeTimeProvider _time = new();
     private readonly ConcurrentQueue<string> _taken = new();
     private OutputProgress _progress = OutputProgress.Behind(0);

@@ -9,7 +9,7 @@ namespace Massif.Outputs.Tests.Gateway;
 
 public sealed class OutputHealthTests : IDisposable
 {
-    private readonly string _directory = Directory.CreateTempSubdirectory("massif-test-").FullName;
+    private readonly string _directory = Scratch.CreateDirectory("massif-test-").FullName;
     private readonly Counters _counters = new();
     private readonly OutputHealth _health;
 

@@ -11,7 +11,7 @@ namespace Massif.Outputs.Tests.Gateway;
 
 public sealed class OutputWriterFaultTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("massif-faults-").FullName;
+    private readonly string _folder = Scratch.CreateDirectory("massif-faults-").FullName;
     private readonly FakeTimeProvider _time = new(DateTimeOffset.UtcNow);
     private readonly BlockingCollection<(OutputProgress? Progress, string Error)> _reports = [];
     private readonly ConcurrentQueue<string> _taken = new();

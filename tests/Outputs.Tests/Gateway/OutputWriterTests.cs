@@ -10,7 +10,7 @@ namespace Massif.Outputs.Tests.Gateway;
 
 public sealed class OutputWriterTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("massif-writer-").FullName;
+    private readonly string _folder = Scratch.CreateDirectory("massif-writer-").FullName;
     private readonly BlockingCollection<(OutputProgress? Progress, string Error)> _reports = [];
 
     private string Path => System.IO.Path.Combine(_folder, "out", "events.jsonl");

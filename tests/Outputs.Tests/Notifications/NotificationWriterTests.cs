@@ -15,7 +15,7 @@ namespace Massif.Outputs.Tests.Notifications;
 /// <summary>A gateway's writer with an output to people.</summary>
 public sealed class NotificationWriterTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("massif-night-").FullName;
+    private readonly string _folder = Scratch.CreateDirectory("massif-night-").FullName;
     private readonly FakeTimeProvider _time = new(DateTimeOffset.UtcNow);
     private readonly ConcurrentQueue<string> _errors = new();
 

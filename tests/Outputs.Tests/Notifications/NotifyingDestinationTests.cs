@@ -11,7 +11,7 @@ namespace Massif.Outputs.Tests.Notifications;
 
 public sealed class NotifyingDestinationTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("massif-notify-").FullName;
+    private readonly string _folder = Scratch.CreateDirectory("massif-notify-").FullName;
     private readonly FakeTimeProvider _time = new(DateTimeOffset.UnixEpoch.AddTicks(Samples.Received / 100));
     private readonly ScriptedTransport _transport = new();
 

@@ -13,7 +13,7 @@ namespace Massif.Outputs.Tests.Tickets;
 /// <summary>A ticket output and its system, on a simulated clock.</summary>
 internal sealed class TicketRig : IAsyncDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("massif-tickets").FullName;
+    private readonly string _folder = Scratch.CreateDirectory("massif-tickets").FullName;
     private readonly FakeTimeProvider _time = new(DateTimeOffset.UnixEpoch.AddTicks(Samples.Received / 100));
     private static readonly Massif.Domain.DomainDescription Nodes = TestNodes.Domain();
     private HttpReceiver _receiver = null!;

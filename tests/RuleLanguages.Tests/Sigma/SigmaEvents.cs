@@ -61,7 +61,9 @@ internal static class SigmaEvents
 
     private static byte[] BatchOf((int Second, string Text) line)
     {
-        var (draft, builder) = (new EventDraft(), new BatchBuilder());
+        var draft = new EventDraft();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         var time = Received + (line.Second * 1_000_000_000L);
         var context = new ReceiveContext { Trusted = new(time, 100, TimeQuality.Sync, ClockStep: false), ReceivedWallNanoseconds = time };
         ParserSet.Standard.Translator.Translate(Encoding.UTF8.GetBytes(line.Text), context, draft);

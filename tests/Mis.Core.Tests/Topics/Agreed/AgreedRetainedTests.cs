@@ -70,6 +70,7 @@ public sealed class AgreedRetainedTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void The_domain_has_a_limit_across_clients()
     {
         _rig.Decide(Limit(TopicRules.RetainedKibMax) with { Topics = [new(TopicAction.Grant, "plant/#", ["bob"])] });

@@ -78,7 +78,8 @@ internal sealed class TopicRig
 
     public static byte[] BatchOf(params EventDraft[] events)
     {
-        var builder = new BatchBuilder();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         foreach (var draft in events) Assert.True(builder.TryAdd(draft));
         return builder.Build();
     }

@@ -108,7 +108,10 @@ public sealed class PodMetadataTests
 
     private static string Values(ReadOnlySpan<byte> line, MessageFacts known, params string[] names)
     {
-        var (draft, builder, values) = (new EventDraft(), new BatchBuilder(), new List<string>());
+        var draft = new EventDraft();
+        var values = new List<string>();
+        var builder = PerThread.Of<BatchBuilder>();
+        builder.Reset();
         ParserSet.Standard.Translator.Translate(line, new() { Known = known, ReceivedWallNanoseconds = 1_796_126_400_000_000_000 }, draft);
         Assert.True(builder.TryAdd(draft));
         Assert.True(BatchReader.TryOpen(builder.Build(), out var batch, out var reason), reason);
