@@ -283,7 +283,7 @@ public sealed class ArchiveView
 
     // Such a block is not read, so that its loss does not take the channel with it. A block that is not packed has all channels.
     private bool IsSharedWithout(ArchiveBlock block, ChannelSelection channels) =>
-        block.File is { Channel: ChannelSplitter.Others } and not BlockFile { IsPacked: false }
+        block.File.Channel == ChannelSplitter.Others && !BlockFile.IsFresh(block.File.Path)
         && channels.Only is { } only && _apartFrom.TryGetValue(only, out var apart) && block.Head.First >= apart;
 
     /// <summary>Returns the first position from which the selected channels are complete up to the end of a span.</summary>

@@ -27,6 +27,9 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
     /// <summary>Returns whether a name is that of a packed or a new file.</summary>
     public static bool IsName(string name) => name is ['0', ..] && System.IO.Path.GetExtension(name) is Packed or Fresh;
 
+    /// <summary>Returns whether a path is that of a new file, which has the events of all channels.</summary>
+    public static bool IsFresh(string path) => path.EndsWith(Fresh, StringComparison.Ordinal);
+
     /// <summary>Returns the channel whose events a file has.</summary>
     public static string ChannelOf(string path) =>
         System.IO.Path.GetFileName(path).Split('.') is [_, var channel, _] ? channel : ChannelSplitter.Others;
