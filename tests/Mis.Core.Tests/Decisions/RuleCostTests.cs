@@ -99,7 +99,6 @@ public sealed class RuleCostTests
     }
 
     [Theory]
-    [Trait(Tier.Name, Tier.Deep)]
     [InlineData(FeatureLevels.Level3, true)]
     [InlineData(FeatureLevels.Level4, false)]
     public void Rules_above_the_limit_are_not_admitted_and_deployed_ones_can_be_removed(int level, bool isApplied)
