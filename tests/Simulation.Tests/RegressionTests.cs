@@ -32,6 +32,14 @@ public sealed class RegressionTests
     public void The_snapshots_that_the_simulation_requests_do_not_break_its_limit_of_written_bytes() =>
         AssertReaches(Marks.SnapshotWithheld, CalmLinesWith(world => new LostBatches(world), seconds: 60), replicas: 4, seed: 0);
 
+    [Fact]
+    public void A_core_starts_again_after_its_journal_has_turned_over_since_the_end_of_its_epoch() =>
+        AssertReaches(TurnOverAfterEnd.Mark, EpochsWith(world => new TurnOverAfterEnd(world)), replicas: 4, seed: 0);
+
+    [Fact]
+    public void A_start_cuts_the_torn_ends_of_all_logs_before_it_writes_the_index_of_a_past_journal() =>
+        AssertReaches(TornLogsWithoutIndex.Mark, EpochsWith(world => new TornLogsWithoutIndex(world)), replicas: 4, seed: 0);
+
     /// <summary>The run that found it, whose streams were forked in order. It must kill a mutant that restores the defect.</summary>
     [Fact]
     public void A_lost_object_of_the_shared_files_hides_nothing_of_a_channel_with_its_own()
@@ -62,6 +70,78 @@ public sealed class RegressionTests
             {
                 FaultyPeriod = seconds * VirtualTime.Second,
             };
+    }
+
+    private static Scenario EpochsWith(Func<DomainWorld, Driver> createDriver)
+    {
+        return new(OnlyHere, "Epochs with small journals and one fault.", Draw);
+
+        RunPlan Draw(RunSettings settings, Prng prng) =>
+            Workloads.DrawBatches(settings with { Byzantine = 0 }, prng).WithEpochs(prng)
+                .WithDriver("fault", (world, _) => createDriver(world)) with
+            {
+                Faults = FaultKinds.None,
+                More = NodeFaults.Retention,
+                CorrectEdges = 1,
+                ByzantineEdges = 0,
+                EpochChanges = 1,
+                FaultyPeriod = 8 * VirtualTime.Second,
+                JournalLimit = 200 * 1024,
+            };
+    }
+
+    /// <summary>The first core is cut off at the end of the epoch, writes snapshots of twice its journal's size, and restarts.</summary>
+    private sealed class TurnOverAfterEnd(DomainWorld world) : Driver
+    {
+        public const string Mark = "a core restarts in an epoch that has ended, and its journal has turned over since";
+
+        private long? _writtenAtEnd;
+
+        public override void OnTurnEnded(CoreProcess core)
+        {
+            if (core.Index != 0 || _writtenAtEnd is not null || !core.HasEndOfEpoch) return;
+            _writtenAtEnd = core.Disk.AppendedBytes;
+            world.Network.Stop(0);
+            world.ScheduleTurn(VirtualTime.Millisecond, this);
+        }
+
+        public override void Next()
+        {
+            var core = world.Cores[0];
+            if (core.Domain.Epoch > 1) return;
+            if (core.Disk.AppendedBytes - _writtenAtEnd < 2 * world.Plan.JournalLimit)
+            {
+                core.RequestSnapshot();
+                world.ScheduleTurn(5 * VirtualTime.Millisecond, this);
+                return;
+            }
+
+            core.Kill(power: false);
+            core.Start(20 * VirtualTime.Millisecond);
+            if (core.Domain.Epoch == 1) world.Trace.Mark(Mark);
+        }
+    }
+
+    /// <summary>In the second epoch, a power cut leaves the first core with torn logs and without the indexes of its journals.</summary>
+    private sealed class TornLogsWithoutIndex(DomainWorld world) : Driver
+    {
+        public const string Mark = "a start cuts the torn end of a log and writes the index of a past journal";
+
+        public override void BeforeHealing()
+        {
+            var core = world.Cores[0];
+            if (core is not { Alive: true, Domain.Epoch: 2, KeysSince: 1 }) return;
+            core.Kill(power: true);
+            foreach (var index in FilesOf(core, "index_journal")) core.Disk.Delete(index);
+            var torn = FilesOf(core, "feed").TakeLast(1).Concat(FilesOf(core, "registers").TakeLast(1)).ToList();
+            foreach (var log in torn) core.Disk.Append(log, new byte[] { 1, 2, 3 });
+            core.Disk.SyncAll();
+            core.Start(20 * VirtualTime.Millisecond);
+            if (torn.Count > 0 && FilesOf(core, "index_journal").Count > 0) world.Trace.Mark(Mark);
+        }
+
+        private static List<string> FilesOf(CoreProcess core, string prefix) =>
+            [.. core.Disk.Files.Where(file => file.StartsWith(prefix, StringComparison.Ordinal))];
     }
 
     /// <summary>Each frame to the first core has the longest tail, which is two minutes.</summary>
