@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Numerics;
 using System.Text;
 using Massif.Compatibility.Tests.Hostile;
@@ -10,64 +11,74 @@ namespace Massif.Compatibility.Tests.Fuzzing;
 [Trait(TestLoad.Name, TestLoad.Cpu)]
 public sealed class DecoderFuzzTests(InstrumentedCode code, ITestOutputHelper output) : IClassFixture<InstrumentedCode>
 {
-    private const int MaxInputBytes = 16 * 1024, MaxAllocatedBytes = 48 << 20;
+    private const int MaxInputBytes = 16 * 1024;
+
+    /// <summary>Enough to reach a new branch in every target, however small the budget and busy the machine.</summary>
+    private const int MinMutations = 2_000;
+
+    private static readonly string[] TextTargets = ["decisions", "queries", "proofs"];
 
     private readonly byte[] _seen = new byte[InstrumentedCode.Branches.Length]; // A bit for each magnitude of a branch's count.
+    private readonly List<FuzzInput> _corpus = [];
+
+    public static TheoryData<string> Targets => [.. Decoders.Targets];
+
+    private int Branches => _seen.Count(bits => bits != 0);
 
     [Theory]
-    [InlineData("frames", 1_000_000, false)]
-    [InlineData("shippers", 200_000, false)]
-    [InlineData("batches", 100_000, false)]
-    [InlineData("evtx", 50_000, false)]
-    [InlineData("zstd", 500_000, false)]
-    [InlineData("decisions", 50_000, true)]
-    [InlineData("queries", 30_000, true)]
-    [InlineData("proofs", 100_000, true)]
-    public void No_input_harms_a_decoder(string target, int iterations, bool isText)
+    [MemberData(nameof(Targets))]
+    public void No_input_harms_a_decoder(string target)
     {
+        var clock = Stopwatch.StartNew();
+        var files = new FuzzFiles(target);
+        var decoders = code.DecodersOf(target);
+        var stored = files.ReadCorpus().Where(input => (uint)input.Decoder < decoders.Length);
+        using var running = files.OpenRunning();
+
+        foreach (var seed in files.ReadFailures().Concat(Seeds.Of(target)))
+            for (var decoder = 0; decoder < decoders.Length; decoder++) Try(new(decoder, seed));
+        var seeds = _corpus.Count;
+        output.WriteLine($"{seeds} seeds reach {Branches} branches.");
+
+        foreach (var input in stored) Try(input);
+        output.WriteLine($"With the stored corpus, {_corpus.Count} inputs reach {Branches}.");
+
         var random = new Random();
-        var (decoders, texts) = (code.DecodersOf(target), new HostileText(random, MaxInputBytes / 2));
-        List<(Action<byte[]> Decode, byte[] Input)> corpus = [];
-        // A crash or a hang leaves this file: the decoder's index, the input's length (32 bits each) and the input.
-        var lastPath = Path.Combine(Path.GetTempPath(), $"massif-fuzz-{target}");
-        using var last = File.OpenHandle(lastPath, FileMode.Create, FileAccess.Write);
-        void Try(Action<byte[]> decode, byte[] input)
-        {
-            byte[] head = [.. BitConverter.GetBytes(Array.IndexOf(decoders, decode)), .. BitConverter.GetBytes(input.Length)];
-            RandomAccess.Write(last, [head, input], 0);
-            if (input.Length <= MaxInputBytes && ReachesNewBranch(decode, input, Array.IndexOf(decoders, decode)))
-                corpus.Add((decode, input));
-        }
+        var texts = TextTargets.Contains(target) ? new HostileText(random, MaxInputBytes / 2) : null;
+        var budget = Budget.Decoders / Decoders.Targets.Count;
+        var mutations = 0;
+        for (; mutations < MinMutations || clock.Elapsed < budget; mutations++) Try(Mutate(random, texts));
 
-        foreach (var seed in Seeds.Of(target)) Array.ForEach(decoders, decode => Try(decode, seed));
-        var (seeds, branches) = (corpus.Count, _seen.Count(bits => bits != 0));
-        for (var i = 0; i < iterations; i++)
-        {
-            var ((decode, input), (_, other)) = (random.Pick(corpus), random.Pick(corpus));
-            Try(decode, isText && random.Next(2) == 0
-                ? Encoding.UTF8.GetBytes(texts.Mutate(Encoding.UTF8.GetString(input), Encoding.UTF8.GetString(other)))
-                : random.Damage(input, other));
-        }
+        files.WriteCorpus(_corpus.Skip(seeds));
+        output.WriteLine($"After {mutations} mutations, {_corpus.Count} inputs reach {Branches}.");
+        Assert.True(_corpus.Count > seeds, "No mutation reached a new branch, so the instrumentation does not work.");
 
-        File.Delete(lastPath);
-        output.WriteLine($"{seeds} seeds reached {branches} branches; {corpus.Count} inputs reach {_seen.Count(bits => bits != 0)}.");
-        Assert.True(corpus.Count > seeds, "No mutation reached a new branch, so the instrumentation does not work.");
+        void Try(FuzzInput input)
+        {
+            if (input.Bytes.Length > MaxInputBytes) return;
+            RandomAccess.Write(running, FuzzFiles.Encode(input), 0);
+            SharpFuzz.Common.Trace.PrevLocation = 0;
+            if (Record.Exception(() => Decoders.AssertHarmless(decoders[input.Decoder], input.Bytes)) is { } error)
+            {
+                Assert.Fail($"Decoder {input.Decoder} fails on an input, which is kept in {files.KeepFailure(input.Bytes)}: {error}\n"
+                    + "Replay: ./massif test FailingInputTests");
+            }
+
+            if (HasReachedNewBranch()) _corpus.Add(input);
+        }
     }
 
-    private bool ReachesNewBranch(Action<byte[]> decode, byte[] input, int decoder)
+    private FuzzInput Mutate(Random random, HostileText? texts)
     {
-        SharpFuzz.Common.Trace.PrevLocation = 0;
-        try
-        {
-            var before = GC.GetAllocatedBytesForCurrentThread();
-            decode(input);
-            Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, MaxAllocatedBytes);
-        }
-        catch (Exception error)
-        {
-            throw new InvalidOperationException($"Decoder {decoder} failed on {Convert.ToHexString(input)}", error);
-        }
+        var input = random.Pick(_corpus);
+        var other = random.Pick(_corpus).Bytes;
+        if (texts is null || random.Next(2) == 0) return input with { Bytes = random.Damage(input.Bytes, other) };
+        var text = texts.Mutate(Encoding.UTF8.GetString(input.Bytes), Encoding.UTF8.GetString(other));
+        return input with { Bytes = Encoding.UTF8.GetBytes(text) };
+    }
 
+    private bool HasReachedNewBranch()
+    {
         var counts = InstrumentedCode.Branches.AsSpan();
         var isNew = false;
         for (var at = 0; counts[at..].IndexOfAnyExcept((byte)0) is >= 0 and var skipped; counts[at] = 0)

@@ -17,6 +17,8 @@ namespace Massif.Compatibility.Tests.Fuzzing;
 /// <summary>The decoders of bytes that come from another party. Each gets every seed of its target, and must not throw.</summary>
 internal static class Decoders
 {
+    private const int MaxAllocatedBytes = 48 << 20;
+
     private static readonly BatchUnpacker Unpacker = new();
     private static readonly BatchFormat Strict = new(AllowsColumns: true, HasStrictFrames: true);
     private static readonly ArrayBufferWriter<byte> Json = new();
@@ -24,6 +26,17 @@ internal static class Decoders
     private static readonly ZstdSharp.Decompressor Zstd = new();
 
     private delegate object? Reader(ref WireReader reader);
+
+    public static IReadOnlyList<string> Targets { get; } =
+        ["frames", "shippers", "batches", "evtx", "zstd", "decisions", "queries", "proofs"];
+
+    /// <summary>Throws if a decoder throws, or allocates too much.</summary>
+    public static void AssertHarmless(Action<byte[]> decode, byte[] input)
+    {
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        decode(input);
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, MaxAllocatedBytes);
+    }
 
     public static Action<byte[]>[] Of(string target) => target switch
     {
