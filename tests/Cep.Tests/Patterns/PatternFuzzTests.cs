@@ -10,13 +10,34 @@ public sealed class PatternFuzzTests
 {
     private const RegexOptions Released = RegexOptions.NonBacktracking | RegexOptions.CultureInvariant;
 
+    /// <summary>Few enough for one seed to take a fraction of the budget.</summary>
+    private const int RoundsPerSeed = 200;
+
     [Fact]
     public void Random_expressions_match_and_capture_as_in_dotnet()
     {
-        var random = new RandomExpressions(seed: 1);
+        const int Rounds = 600;
+        Assert.InRange(CompareValid(seed: 1, Rounds), Rounds * 3, Rounds * 10);
+        if (Tier.IsDeep) Sweep("valid patterns", seed => CompareValid(seed, RoundsPerSeed));
+    }
+
+    [Fact]
+    public void Jumbled_syntax_is_refused_or_understood_as_in_dotnet()
+    {
+        CompareJumbled(seed: 2, rounds: 2_000);
+        if (Tier.IsDeep) Sweep("jumbled patterns", seed => CompareJumbled(seed, RoundsPerSeed));
+    }
+
+    private static void Sweep(string name, Action<int> run) =>
+        new SeedSweep(name) { Replay = "./massif test --deep PatternFuzzTests" }.Run(Budget.Patterns, run);
+
+    /// <summary>Returns how many texts have matched.</summary>
+    private static int CompareValid(int seed, int rounds)
+    {
+        var random = new RandomExpressions(seed);
         var differences = new List<string>();
         var matches = 0;
-        for (var round = 0; round < Tier.Cases(6_000); round++)
+        for (var round = 0; round < rounds; round++)
         {
             var expression = random.Valid();
             var pattern = Pattern.Compile(expression, out var error);
@@ -33,15 +54,14 @@ public sealed class PatternFuzzTests
         }
 
         AssertNone(differences);
-        Assert.InRange(matches, Tier.Cases(6_000) * 3, Tier.Cases(6_000) * 10);
+        return matches;
     }
 
-    [Fact]
-    public void Jumbled_syntax_is_refused_or_understood_as_in_dotnet()
+    private static void CompareJumbled(int seed, int rounds)
     {
-        var random = new RandomExpressions(seed: 2);
+        var random = new RandomExpressions(seed);
         var differences = new List<string>();
-        for (var round = 0; round < Tier.Cases(20_000); round++)
+        for (var round = 0; round < rounds; round++)
         {
             var expression = random.Jumbled();
             var pattern = Pattern.Compile(expression, out var error);

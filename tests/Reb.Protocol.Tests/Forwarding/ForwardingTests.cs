@@ -11,14 +11,8 @@ public sealed class ForwardingTests
     [InlineData(5, 500)]
     [InlineData(7, 500)]
     [Trait(Tier.Name, Tier.FastAndDeep)]
-    public void Faults_delay_an_output_and_never_change_it(int replicas, int seeds)
-    {
-        for (var seed = 0; seed < Tier.Cases(seeds); seed++)
-        {
-            var exception = Record.Exception(() => new ForwardingAdversary(replicas, seed).Run());
-            Assert.True(exception is null, $"Seed {seed} of {replicas} replicas: {exception}");
-        }
-    }
+    public void Faults_delay_an_output_and_never_change_it(int replicas, int seeds) =>
+        SeedSweep.OfProtocol(replicas, Tier.Cases(seeds), seed => new ForwardingAdversary(replicas, seed).Run());
 
     /// <summary>f replicas stand still: the gateway waits one time-out for each of them, and the rest comes at full speed.</summary>
     [Theory]

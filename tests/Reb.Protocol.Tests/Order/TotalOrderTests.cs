@@ -14,7 +14,7 @@ public sealed class TotalOrderTests
     [Trait(Tier.Name, Tier.FastAndDeep)]
     public void Replicas_hand_on_all_batches_in_one_order(int replicas)
     {
-        for (var seed = 0; seed < Tier.Cases(40); seed++)
+        SeedSweep.OfProtocol(replicas, Tier.Cases(40), seed =>
         {
             var cluster = new OrderCluster(replicas, seed);
             for (var batch = 1; batch <= 20; batch++)
@@ -25,7 +25,7 @@ public sealed class TotalOrderTests
 
             cluster.Run(2_000);
             AssertAllOrdered(cluster, 20, seed);
-        }
+        });
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public sealed class TotalOrderTests
     [Trait(Tier.Name, Tier.FastAndDeep)]
     public void Faults_delay_the_order_and_never_split_it(int replicas)
     {
-        for (var seed = 0; seed < Tier.Cases(300); seed++)
+        SeedSweep.OfProtocol(replicas, Tier.Cases(300), seed =>
         {
             var cluster = new OrderCluster(replicas, seed);
             var loss = cluster.Random.Next(0, 30);
@@ -76,7 +76,7 @@ public sealed class TotalOrderTests
             foreach (var replica in cluster.Replicas) replica.Open();
             cluster.Run(20_000);
             AssertAllOrdered(cluster, 20, seed);
-        }
+        });
     }
 
     [Fact]

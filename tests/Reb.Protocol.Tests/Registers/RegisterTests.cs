@@ -20,6 +20,7 @@ public sealed class RegisterTests
 
     [Theory]
     [InlineData(4, 200)]
+    [InlineData(5, 60)]
     [InlineData(7, 60)]
     public void Histories_are_linearizable(int replicas, int seeds)
     {
@@ -41,7 +42,8 @@ public sealed class RegisterTests
     [InlineData(4)]
     [InlineData(5)]
     [InlineData(7)]
-    public void Many_histories_are_linearizable(int replicas) => Histories_are_linearizable(replicas, 3_000);
+    public void Many_histories_are_linearizable(int replicas) =>
+        SeedSweep.OfProtocol(replicas, 3_000, seed => Assert.True(new RegisterWorld(replicas, seed).Run(), "It is not linearizable."));
 
     [Fact]
     public void The_checker_tells_legal_from_illegal_histories()

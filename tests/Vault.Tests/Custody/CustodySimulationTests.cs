@@ -18,7 +18,8 @@ public sealed class CustodySimulationTests
     [InlineData(6, 4)]
     [InlineData(7, 3)]
     [Trait(Tier.Name, Tier.Deep)]
-    public void It_does_so_for_many_seeds(int cores, int seeds) => The_key_survives_the_replacement_of_every_core(cores, seeds);
+    public void The_key_survives_for_many_seeds(int cores, int seeds) =>
+        SeedSweep.OfProtocol(cores, seeds, seed => Simulate(new(cores, seed)));
 
     private static void Simulate(CustodyWorld world)
     {
