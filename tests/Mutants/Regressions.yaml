@@ -22,3 +22,63 @@
       find: 'shared = Range.Channels.ContainsKey(only) ? 0 : Math.Min(shared, Math.Max(Range.First, apart));'
       replace: 'shared = Range.Channels.ContainsKey(only) ? 0 : shared;'
   test: RegressionTests.A_lost_object_of_the_shared_files_hides_nothing_of_a_channel_with_its_own
+
+- name: A core deletes the cut that ended its epoch, and cannot start again
+  patches:
+    - file: src/Reb/Protocols/Order/OrderProtocol.Journal.cs
+      find: 'if (Core.Agreed.HasEnded && _decisions.TryGetValue('
+      replace: 'if (Core.Agreed.Height == 0 && _decisions.TryGetValue('
+  test: RegressionTests.A_core_starts_again_after_its_journal_has_turned_over_since_the_end_of_its_epoch
+
+- name: A start writes the index of a journal before another log has cut its torn end
+  patches:
+    - file: src/Reb/Protocols/Epochs/PastEpochs.cs
+      find: "        _opened = _epochs.Count;\n"
+      replace: "        _opened = 0;\n        foreach (var epoch in _epochs) epoch.Journal.Close();\n"
+  test: RegressionTests.A_start_cuts_the_torn_ends_of_all_logs_before_it_writes_the_index_of_a_past_journal
+
+- name: A paused output acknowledges what is not durable yet
+  patches:
+    - file: src/Outputs/Gateway/GatewayOutput.cs
+      find: 'if (_receiver is not null && !_isStored) return;'
+      replace: 'if (_receiver is not null && !_isStored && !Definition.Paused) return;'
+    - file: src/Outputs/Gateway/GatewayOutput.cs
+      find: 'SendAck(_receiver.Written); // The progress'
+      replace: 'SendAck(Progress.Position); // The progress'
+  scenario: SlowDisks
+  replicas: 4
+  violates: [AckedIsWritten]
+  seed: 0
+
+- name: An output leaves out what f + 1 cores have behind something that only one has
+  patches:
+    - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
+      find: 'if (above is { } owner && ('
+      replace: 'if (above is { } owner && next == 0 && ('
+  scenario: Gaps
+  replicas: 4
+  violates: [NoGap]
+  seed: 0
+
+- name: A delayed takeover of a session undoes an acknowledged subscription
+  patches:
+    - file: src/Broker/Sessions/SessionTable.cs
+      find: "        if (session.HasChangedFilters)\n"
+      replace: "        if (session.HasChangedFilters && lifetime == 0)\n"
+    - file: src/Broker/Sessions/SessionTable.cs
+      find: 'isResumed ? 0 : (ulong)_context.Wall);'
+      replace: '(ulong)_context.Wall);'
+  scenario: Broker
+  replicas: 4
+  violates: [Progress, SameSequence]
+  seed: 0
+
+- name: Cuts without batches keep the peers of a new core from making a checkpoint
+  patches:
+    - file: src/Reb/Protocols/Order/OrderCheckpoints.cs
+      find: 'if (!state.HasEnded && _demand?.OnCut(time) == true)'
+      replace: 'if (!state.HasEnded && _demand?.OnCut(time) == true && time == 0)'
+  scenario: Custody
+  replicas: 4
+  violates: [Progress]
+  seed: 0
