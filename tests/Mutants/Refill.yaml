@@ -65,9 +65,10 @@
     - file: src/Mis.Core/Feeds/OutputSession.cs
       find: 'item is null) ReportLow('
       replace: 'item is null) SendGone('
-  replicas: 8
+  scenario: Gaps
+  replicas: 4
   violates: [NoGap]
-  seed: 31
+  seed: 5
 
 - name: A restored core forks the ledger
   patches:
