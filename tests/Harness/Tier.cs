@@ -11,7 +11,7 @@ public static class Tier
     /// <summary>Mutants, seed sweeps, random faults, and whatever else takes too long for every change.</summary>
     public const string Deep = "Deep";
 
-    /// <summary>Runs in the fast tier and again in the deep tier, with the numbers of <see cref="Cases"/>.</summary>
+    /// <summary>Runs in the fast tier and again in the deep tier, with the numbers of <see cref="Cases(int)"/>.</summary>
     public const string FastAndDeep = "FastAndDeep";
 
     /// <summary>Gets whether the deep tier is running.</summary>
