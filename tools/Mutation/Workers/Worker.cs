@@ -18,7 +18,7 @@ internal sealed class Worker(string host, IReadOnlyList<string> replacements, Ti
 
     private static readonly Dictionary<string, string> Settings = new()
     {
-        ["MASSIF_TEST_TIER"] = "Deep", // Randomized tests try all their cases.
+        ["MASSIF_TEST_TIER"] = "Mutants", // Randomized tests try all their fixed cases. The deep tier would draw fresh ones.
         ["MASSIF_TEST_PATIENCE"] = "20", // Seconds. Many mutants are killed by a wait that gives up.
         ["DOTNET_GCHeapHardLimit"] = "0x100000000", // 4 GiB, for a mutant that allocates without end.
         ["DOTNET_gcConcurrent"] = "0",
