@@ -48,6 +48,9 @@ public sealed class ConsoleServer : IAsyncDisposable
     /// <summary>Gets the address that signs a browser in. Everybody who knows it can read what the console shows.</summary>
     public Uri SignInAddress { get; }
 
+    /// <summary>Gets the parts of the console, for tests.</summary>
+    internal IServiceProvider Services => _app.Services;
+
     /// <summary>
     /// Waits until the domain has got other members or keys. The console has to be started again then, with the new description; open
     /// pages load again by themselves. That never happens if the options have no description.

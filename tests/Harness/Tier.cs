@@ -14,6 +14,9 @@ public static class Tier
     /// <summary>Runs in the fast tier and again in the deep tier, with the numbers of <see cref="Cases(int)"/>.</summary>
     public const string FastAndDeep = "FastAndDeep";
 
+    /// <summary>As a second trait of a system test: it runs again in the deep tier, and does more if <see cref="IsDeep"/>.</summary>
+    public const string AgainInDeep = FastAndDeep;
+
     /// <summary>Gets whether the deep tier is running.</summary>
     public static bool IsDeep => Environment.GetEnvironmentVariable("MASSIF_TEST_TIER") == Deep;
 

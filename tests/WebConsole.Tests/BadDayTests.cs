@@ -11,8 +11,9 @@ public sealed class BadDayTests(ConsoleFixture console) : IClassFixture<ConsoleF
     {
         await using var open = await console.OpenAsync("/");
         await open.Page.GetByRole(AriaRole.Heading, new() { Name = "The domain is healthy" }).WaitForAsync();
-        await open.Page.Locator(".alarms .title").First.WaitForAsync();
-        var alarms = await open.Page.Locator(".alarms .title").AllInnerTextsAsync();
+        var titles = open.Page.Locator(".alarms .title");
+        string[] alarms = ["203.0.113.9 and web-1: Failed logins", "198.51.100.7 and web-1: Failed logins"];
+        await Expect(titles).ToHaveTextAsync(alarms);
 
         var liar = console.Replicas.Replicas[2];
         var honest = liar.Lie;
@@ -27,8 +28,7 @@ public sealed class BadDayTests(ConsoleFixture console) : IClassFixture<ConsoleF
         await open.Page.GetByText(new string('0', 64)).WaitForAsync();
         await open.CheckAsync("the map with a liar");
         await open.Page.GetByRole(AriaRole.Link, new() { Name = "Overview", Exact = true }).ClickAsync();
-        await open.Page.Locator(".alarms .title").First.WaitForAsync();
-        Assert.Equal(alarms, await open.Page.Locator(".alarms .title").AllInnerTextsAsync());
+        await Expect(titles).ToHaveTextAsync(alarms);
         await open.CheckAsync("the overview with a liar");
         liar.Lie = honest;
     }
@@ -42,7 +42,7 @@ public sealed class BadDayTests(ConsoleFixture console) : IClassFixture<ConsoleF
         await open.Page.Locator(".details .v[data-field=message]").ClickAsync();
         await open.Page.GetByText("Search only this").ClickAsync();
         await open.Page.GetByRole(AriaRole.Heading, new() { Name = "1 event" }).WaitForAsync();
-        Assert.Equal("Search · Massif", await open.Page.TitleAsync());
+        await Expect(open.Page).ToHaveTitleAsync("Search · Massif");
         Assert.Empty(open.Complaints);
     }
 
@@ -62,7 +62,7 @@ public sealed class BadDayTests(ConsoleFixture console) : IClassFixture<ConsoleF
         await page.Locator(".fields").GetByText("198.51.100.7").ClickAsync();
         await page.GetByText("Exclude").ClickAsync();
         await page.GetByRole(AriaRole.Heading, new() { Name = "6 events" }).WaitForAsync();
-        Assert.Equal("event.outcome == failure and not source.ip == \"198.51.100.7\"", await page.Locator("#condition").InputValueAsync());
+        await Expect(page.Locator("#condition")).ToHaveValueAsync("event.outcome == failure and not source.ip == \"198.51.100.7\"");
         await page.Locator("#condition").FillAsync("event.outcome == failed");
         await page.Locator("form.search").GetByText("Search").ClickAsync();
         await page.GetByText("column 18").WaitForAsync();

@@ -1,6 +1,5 @@
 using System.Text;
 using Massif.WebConsole.Access;
-using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;
 
@@ -10,7 +9,6 @@ public sealed class ConsoleFixture : IAsyncLifetime, IDisposable
     public const string Hostile = "<script>document.title='owned'</script><img src=x onerror=\"document.title='owned'\"> \u001b[31mred \u202egnp";
 
     private readonly TestArchive _archive = new();
-    private TestBrowser? _browser;
 
     internal TestReplicas Replicas { get; private set; } = null!;
 
@@ -24,12 +22,10 @@ public sealed class ConsoleFixture : IAsyncLifetime, IDisposable
         var time = DateTimeOffset.UtcNow.AddMinutes(-10);
         foreach (var batch in new[] { Logins("198.51.100.7", 3), Logins("203.0.113.9", 6), [Line(Hostile)] }) Deliver(time, batch);
         Console = await StartConsoleAsync(0);
-        _browser = await TestBrowser.StartAsync();
     }
 
     public async Task DisposeAsync()
     {
-        if (_browser is not null) await _browser.DisposeAsync();
         if (Console is not null) await Console.DisposeAsync();
         if (Replicas is not null) await Replicas.DisposeAsync();
     }
@@ -58,16 +54,17 @@ public sealed class ConsoleFixture : IAsyncLifetime, IDisposable
 
     /// <summary>Starts a console for the same replicas.</summary>
     internal Task<ConsoleServer> StartConsoleAsync(int port) => ConsoleServer.StartAsync(
-        new(Replicas.Options, new(OwnAddress.Value, port), SignInKey.Create()) { PollPause = TimeSpan.FromMilliseconds(100) }, default);
+        new(Replicas.Options, new(OwnAddress.Value, port), SignInKey.Create()) { PollPause = ConsolePolls.Interval }, default);
 
     /// <summary>Opens a page in a browser of its own, and waits until it has its heading.</summary>
-    internal async Task<OpenPage> OpenAsync(
-        string path, int width = 1440, ColorScheme colours = ColorScheme.Light, ConsoleServer? console = null)
+    internal async Task<OpenPage> OpenAsync(string path, Screen? screen = null, ConsoleServer? console = null)
     {
-        var page = await _browser!.OpenAsync(width, colours);
-        var address = (console ?? Console).SignInAddress;
+        console ??= Console;
+        var caughtUp = console.CatchUpAsync();
+        var page = await TestBrowser.OpenAsync(console.Address, screen);
+        await caughtUp;
         var next = path.Contains('?', StringComparison.Ordinal) ? '&' : '?';
-        await page.Page.GotoAsync($"{address.GetLeftPart(UriPartial.Authority)}{path}{next}{address.Query[1..]}");
+        await page.Page.GotoAsync($"{path}{next}{console.SignInAddress.Query[1..]}");
         await page.Page.Locator("h1").WaitForAsync();
         return page;
     }

@@ -10,6 +10,7 @@ namespace Massif.WebConsole.Tests;
 
 /// <summary>The first core has other events, alarms, rules, lists and dashboards than the rest, and claims later versions.</summary>
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFixture<EveryPageTests.LyingDomain>
 {
     private const string Real = "198.51.100.7", Fake = "203.0.113.66";
@@ -26,19 +27,18 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
             ("/processes", "no unlocking with admin rights"),
             ("/exposure", "genuine"), ("/evidence", "There are no records"), ("/agents", "group/genuine"),
         ];
-        await using var browser = await TestBrowser.StartAsync();
-        await using var open = await domain.Team.OpenAsync(browser, "ann", PersonRole.Analyst, "/account");
-        foreach (var (path, expected) in pages)
+        await using var open = await domain.Team.OpenAsync("ann", PersonRole.Analyst, "/account");
+        await open.ForbidAsync($"bogus|{Fake}");
+
+        // The tests of each page check the other two combinations, and in CI a wide and light screen.
+        foreach (var screen in Screen.ForTier(Screen.NarrowDark, inDeepTier: Screen.WideLight))
         {
-            await open.Page.GotoAsync(new Uri(domain.Team.Console.Address, path).ToString());
-            await open.Page.Locator("main:not(:has(.waiting))", new() { HasText = expected }).WaitForAsync();
-            Assert.DoesNotMatch($"bogus|{Fake}", await open.Page.Locator("main").InnerHTMLAsync());
-            // The tests of each page check the other two combinations.
-            foreach (var (width, colors) in new[] { (390, ColorScheme.Dark), (1440, ColorScheme.Light) })
+            await open.ShowOnAsync(screen);
+            foreach (var (path, expected) in pages)
             {
-                await open.Page.SetViewportSizeAsync(width, 900);
-                await open.Page.EmulateMediaAsync(new() { ColorScheme = colors });
-                await open.CheckAsync($"{path} at {width}");
+                await NavigateAsync(open.Page, path);
+                await open.Page.Locator("main:not(:has(.waiting))", new() { HasText = expected }).WaitForAsync();
+                await open.CheckAsync($"{path} on {screen}");
             }
         }
     }
@@ -46,11 +46,10 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
     [ToolFact("chromium")]
     public async Task Labels_and_tooltips_of_a_chart_stay_text_and_a_bar_leads_to_its_events()
     {
-        await using var browser = await TestBrowser.StartAsync();
-        await using var open = await domain.Team.OpenAsync(browser, "bob", PersonRole.Viewer, "/dashboards/genuine");
+        await using var open = await domain.Team.OpenAsync("bob", PersonRole.Viewer, "/dashboards/genuine");
         var chart = open.Page.Locator("massif-chart");
         await chart.GetByText("__proto__").WaitForAsync();
-        Assert.Empty(await open.Page.EvaluateAsync<string[]>("Object.keys(Object.prototype)"));
+        await open.Page.WaitForFunctionAsync("() => Object.keys(Object.prototype).length === 0");
         var bar = chart.Locator("path[fill]:not([fill=none])").First;
         await bar.HoverAsync();
         await chart.Locator("strong", new() { HasText = "<i>{a|b}" }).WaitForAsync();
@@ -70,6 +69,13 @@ public sealed class EveryPageTests(EveryPageTests.LyingDomain domain) : IClassFi
             using var response = await browser.GetAsync(alias);
             Assert.Equal(path, response.Headers.Location?.OriginalString);
         }
+    }
+
+    /// <summary>Goes to another page as a link does, which keeps the scripts loaded, and waits until the previous one is gone.</summary>
+    private static async Task NavigateAsync(IPage page, string path)
+    {
+        await page.Locator("h1").RunAsync("(heading, path) => { window.previous = heading; Blazor.navigateTo(path); }", path);
+        await page.WaitForFunctionAsync("() => !previous.isConnected");
     }
 
     public sealed class LyingDomain : IAsyncLifetime, IDisposable

@@ -7,6 +7,7 @@ using Microsoft.Playwright;
 namespace Massif.WebConsole.Tests;
 
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class ExposurePageTests() : AlarmPages((600, "10.0.0.1"))
 {
     [ToolFact("chromium")]
@@ -30,14 +31,12 @@ public sealed class ExposurePageTests() : AlarmPages((600, "10.0.0.1"))
         await page.GetByRole(AriaRole.Link, new() { Name = "Incidents" }).ClickAsync();
         await page.Locator("main a[href^='/incidents/']").First.ClickAsync();
         await page.GetByText("web → <i>db as user").WaitForAsync();
-        await page.GotoAsync(new Uri(Team.Console.Address, "/entities/host?value=web").ToString());
+        await page.GotoAsync("/entities/host?value=web");
         await page.GetByText("web → <i>db as user").WaitForAsync();
 
         var people = PeopleList.Parse("people", Team.Order.People, new())!;
         Team.Decide(DecisionKind.People, people.With(new("ann", PersonRole.Viewer) { Channels = ["events"] }));
-        await page.GetByLabel("Password").FillAsync(TestTeam.Password); // A new limit ends the session.
-        await page.GetByLabel("Name").FillAsync("ann");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
+        await TestTeam.EnterPasswordAsync(page, "ann"); // A new limit ends the session.
         await page.GetByLabel("ann, your account").WaitForAsync();
         await page.GetByText("More pages").ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Exposure" }).ClickAsync();

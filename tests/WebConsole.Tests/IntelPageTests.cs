@@ -5,6 +5,7 @@ using Microsoft.Playwright;
 namespace Massif.WebConsole.Tests;
 
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class IntelPageTests() : AlarmPages((600, "198.51.100.7"), (500, "203.0.113.9"))
 {
     private const string Markup = "a.example/<img/src=x>";
@@ -22,7 +23,7 @@ public sealed class IntelPageTests() : AlarmPages((600, "198.51.100.7"), (500, "
         await ann.CheckBothAsync("indicator lists");
         await page.GetByText("Search the last 30 days").ClickAsync();
         await page.GetByRole(AriaRole.Heading, new() { Name = "2 events" }).WaitForAsync();
-        Assert.Equal(0, await page.GetByText("203.0.113.9").CountAsync());
+        await Expect(page.GetByText("203.0.113.9")).ToHaveCountAsync(0);
 
         await page.GetByRole(AriaRole.Link, new() { Name = "Threat intel" }).ClickAsync();
         await page.GetByLabel("Address, domain").FillAsync($"https://{Markup}");
@@ -34,9 +35,7 @@ public sealed class IntelPageTests() : AlarmPages((600, "198.51.100.7"), (500, "
 
         async Task AddAsync(string text)
         {
-            var file = new FilePayload { Name = "list.txt", MimeType = "text/plain", Buffer = Encoding.UTF8.GetBytes(text) };
-            await page.WaitForFunctionAsync("() => '_blazorInputFileNextFileId' in document.querySelector('input[type=file]')");
-            await page.GetByLabel("File").SetInputFilesAsync(file);
+            await page.GetByLabel("File").UploadAsync("list.txt", Encoding.UTF8.GetBytes(text));
             await page.GetByText("Add list").ClickAsync();
         }
     }

@@ -8,10 +8,12 @@ namespace Massif.WebConsole.Tests;
 /// <summary>As many open pages as a console may have. MASSIF_CONSOLE_PAGES sets their number; the output has the memory of each.</summary>
 public sealed class ManyPagesTests(ITestOutputHelper output)
 {
-    private readonly int _pages = int.Parse(
-        Environment.GetEnvironmentVariable("MASSIF_CONSOLE_PAGES") ?? "60", CultureInfo.InvariantCulture);
+    private readonly int _pages = Environment.GetEnvironmentVariable("MASSIF_CONSOLE_PAGES") is { } setting
+        ? int.Parse(setting, CultureInfo.InvariantCulture)
+        : Tier.Cases(60);
 
     [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public async Task A_full_console_says_so_and_those_who_are_in_notice_nothing()
     {
         await using var replicas = await TestReplicas.StartAsync();

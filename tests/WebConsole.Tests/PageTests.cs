@@ -2,8 +2,9 @@ using Microsoft.Playwright;
 
 namespace Massif.WebConsole.Tests;
 
-/// <summary>Each page in a browser: on a wide and dark screen, and on a narrow and light one.</summary>
+/// <summary>Each page in a browser: on a narrow and light screen, and in the deep tier also on a wide and dark one.</summary>
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFixture>
 {
     [ToolFact("chromium")]
@@ -11,9 +12,19 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     {
         await using var open = await console.OpenAsync("/sources");
         await open.CheckAsync("intact");
-        await open.Page.EvaluateAsync("document.querySelector('h1').after(document.createElement('button'))");
+        await open.Page.RunAsync("document.querySelector('h1').after(document.createElement('button'))");
         var failure = await Assert.ThrowsAsync<Xunit.Sdk.TrueException>(() => open.CheckAsync("changed"));
         Assert.Contains("button-name", failure.Message, StringComparison.Ordinal);
+    }
+
+    [ToolFact("chromium")]
+    public async Task The_check_of_these_tests_finds_forbidden_text_that_is_shown_for_a_moment()
+    {
+        await using var open = await console.OpenAsync("/audit");
+        await open.ForbidAsync("forged");
+        await open.Page.Locator("h1").RunAsync("heading => heading.title = 'forged'");
+        await open.Page.Locator("h1").RunAsync("heading => heading.title = ''");
+        await Wait.UntilAsync(() => open.Complaints.Any(complaint => complaint.Contains("forged", StringComparison.Ordinal)));
     }
 
     [ToolFact("chromium")]
@@ -39,7 +50,7 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     {
         await page.GetByRole(AriaRole.Heading, new() { Name = "6 events" }).WaitForAsync();
         await page.Locator(".fields li").First.WaitForAsync();
-        Assert.Equal(6, await page.Locator(".event-grid time").CountAsync());
+        await Expect(page.Locator(".event-grid time")).ToHaveCountAsync(6);
     });
 
     [ToolFact("chromium")]
@@ -66,7 +77,7 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         await open.CheckBothAsync("a search with a warning");
         await open.Page.GetByText("Use this suggestion").ClickAsync();
         await open.Page.GetByRole(AriaRole.Heading, new() { Name = "6 events" }).WaitForAsync();
-        Assert.Equal(0, await open.Page.Locator(".query-warning").CountAsync());
+        await Expect(open.Page.Locator(".query-warning")).ToHaveCountAsync(0);
     }
 
     [ToolFact("chromium")]
@@ -80,7 +91,7 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         await page.GetByText("Resume", new() { Exact = true }).WaitForAsync();
         console.Deliver(DateTimeOffset.UtcNow, ["<38>Nov 21 12:00:00 web-1 app: it waits"]);
         await page.GetByText("Paused, 1 new event").WaitForAsync();
-        Assert.Equal(0, await page.GetByText("it waits").CountAsync());
+        await Expect(page.GetByText("it waits")).ToHaveCountAsync(0);
         await page.GetByText("Resume", new() { Exact = true }).ClickAsync();
         await page.GetByText("it waits").First.WaitForAsync();
     });
@@ -91,7 +102,7 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         await NobodyFollowsAsync();
         await using var seen = await console.OpenAsync("/live");
         await using var hidden = await console.OpenAsync("/live");
-        static Task SetAsync(IPage page, string state) => page.EvaluateAsync(
+        static Task SetAsync(IPage page, string state) => page.RunAsync(
             """
             state => {
               Object.defineProperty(document, "visibilityState", { value: state, configurable: true });
@@ -112,7 +123,7 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
             await seen.Page.GetByText(text).First.WaitForAsync();
         }
 
-        Assert.Equal(0, await hidden.Page.GetByText("while away").CountAsync());
+        await Expect(hidden.Page.GetByText("while away")).ToHaveCountAsync(0);
         await SetAsync(hidden.Page, "visible");
         await hidden.Page.GetByText("a moment later").First.WaitForAsync();
     }
@@ -145,12 +156,12 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
 
     private async Task EachScreenAsync(string path, Func<IPage, Task> show)
     {
-        foreach (var (width, colours) in new[] { (1440, ColorScheme.Dark), (390, ColorScheme.Light) })
+        foreach (var screen in Screen.ForTier(Screen.NarrowLight, inDeepTier: Screen.WideDark))
         {
             if (path == "/live") await NobodyFollowsAsync();
-            await using var open = await console.OpenAsync(path, width, colours);
+            await using var open = await console.OpenAsync(path, screen);
             await show(open.Page);
-            await open.CheckAsync($"{path} at {width}");
+            await open.CheckAsync($"{path} on {screen}");
         }
     }
 }

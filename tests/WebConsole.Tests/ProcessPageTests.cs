@@ -8,6 +8,7 @@ using Microsoft.Playwright;
 namespace Massif.WebConsole.Tests;
 
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class ProcessPageTests() : AlarmPages()
 {
     [ToolFact("chromium")]

@@ -7,6 +7,7 @@ namespace Massif.WebConsole.Tests;
 
 /// <summary>The Sources and Outputs pages in a browser.</summary>
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class SourcePageTests(ConsoleFixture console) : IClassFixture<ConsoleFixture>
 {
     [ToolFact("chromium")]
@@ -24,9 +25,8 @@ public sealed class SourcePageTests(ConsoleFixture console) : IClassFixture<Cons
 
         await page.Locator(".sources").GetByText("web-1").ClickAsync();
         await page.GetByRole(AriaRole.Row, new() { Name = "sshd idle 10" }).WaitForAsync();
-        var samples = await page.Locator(".unparsed").InnerTextAsync();
-        Assert.Contains("<script>", samples, StringComparison.Ordinal);
-        Assert.DoesNotContain("order", samples, StringComparison.Ordinal);
+        await Expect(page.Locator(".unparsed")).ToContainTextAsync("<script>");
+        await Expect(page.Locator(".unparsed")).Not.ToContainTextAsync("order");
         await open.CheckAsync("a source");
     }
 

@@ -5,6 +5,7 @@ using Microsoft.Playwright;
 namespace Massif.WebConsole.Tests;
 
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class TopicPageTests(ConsoleFixture console) : IClassFixture<ConsoleFixture>
 {
     private const string Markup = "<img src=x><b>bold</b>";
@@ -27,12 +28,13 @@ public sealed class TopicPageTests(ConsoleFixture console) : IClassFixture<Conso
         await using var open = await console.OpenAsync("/topics");
         var (page, rows) = (open.Page, open.Page.Locator("tbody tr"));
         await page.GetByText(Markup).WaitForAsync();
-        Assert.Equal((50, 0), (await rows.CountAsync(), await rows.Locator("img, b").CountAsync()));
+        await Expect(rows).ToHaveCountAsync(50);
+        await Expect(rows.Locator("img, b")).ToHaveCountAsync(0);
         await page.GetByRole(AriaRole.Link, new() { Name = "Next" }).ClickAsync();
         await page.GetByText("plant/dam-098/level").WaitForAsync();
         await page.GetByLabel("Filter").FillAsync("dam-777");
         await page.GetByText("dam-777, dam-000").WaitForAsync();
-        Assert.Equal(2, await rows.CountAsync());
+        await Expect(rows).ToHaveCountAsync(2);
         await open.CheckBothAsync("topics");
         await page.GetByRole(AriaRole.Link, new() { Name = "Clients" }).ClickAsync();
         await rows.Filter(new() { HasText = "password" }).Filter(new() { HasText = "plant/dam-777/level" }).First.WaitForAsync();

@@ -89,6 +89,10 @@ internal static class LayoutRules
                 .Where(member => member.Node.Parent is CompilationUnitSyntax)
                 .SelectMany(member => member.Node.DescendantTokens().Where(token => token.IsKind(SyntaxKind.IdentifierToken)))
                 .Select(token => token.Text).Distinct().Where(name => Dialect.IsMatch(name)).Except(NotDialect)),
+        new(
+            "browser-read",
+            "A page changes at any time. Use Expect(...), WaitForAsync, or PageActions in tests/Harness.Browser, which all retry.",
+            BrowserReads.Find),
         new("feature-folder", "A feature's folder has the same name in each layer; see docs/internals/architecture.md.", OddFolders),
         new("sleep", "Wait for an event with Wait, or set a manual clock. A fake that is slow on purpose uses RealTime.", Sleeps),
     ];

@@ -72,6 +72,25 @@ public sealed class LayoutTests
         Assert.Empty(Violations([new("src/Reb/A.cs", text)]));
     }
 
+    [Theory]
+    [InlineData(true, "WebConsole.Tests", "Assert.Equal(0, await rows.CountAsync());")]
+    [InlineData(true, "WebConsole.Tests", "var text = await rows\n.InnerTextAsync();")]
+    [InlineData(true, "WebConsole.Tests", "await page.EvaluateAsync<int>(script)")]
+    [InlineData(true, "WebConsole.Tests", "Assert.EndsWith(path, open.Page.Url);")]
+    [InlineData(false, "WebConsole.Tests", "await Expect(rows).ToHaveCountAsync(0);")]
+    [InlineData(false, "Harness.Browser", "await page.EvaluateAsync<int>(script)")]
+    [InlineData(false, "Archive.Tests", "await search.CountAsync()")]
+    public void Tests_with_a_browser_read_no_value_once(bool isBanned, string project, string text)
+    {
+        Code[] code =
+        [
+            new("tests/WebConsole.Tests/Fixture.cs", "using Microsoft.Playwright;"),
+            new("tests/Harness.Browser/Page.cs", "using Microsoft.Playwright;"),
+            new($"tests/{project}/A.cs", text),
+        ];
+        Assert.Equal(isBanned ? $"browser-read {project}/A.cs" : null, Violations(code).Keys.SingleOrDefault());
+    }
+
     [Fact]
     public void Sizes_and_names_are_compared_across_files()
     {

@@ -8,7 +8,6 @@ namespace Massif.WebConsole.Tests;
 public abstract class AlarmPages(params (int SecondsAgo, string Address)[] alarms) : IAsyncLifetime, IDisposable
 {
     private readonly TestArchive _archive = new();
-    private TestBrowser? _browser;
     private ulong _last;
 
     private protected TestTeam Team { get; private set; } = null!;
@@ -18,12 +17,10 @@ public abstract class AlarmPages(params (int SecondsAgo, string Address)[] alarm
         if (!ToolFactAttribute.IsInstalled("chromium")) return;
         Team = await TestTeam.StartAsync(archive: _archive.Open);
         foreach (var (secondsAgo, address) in alarms) AddAlarm(secondsAgo, address);
-        _browser = await TestBrowser.StartAsync();
     }
 
     public async Task DisposeAsync()
     {
-        if (_browser is not null) await _browser.DisposeAsync();
         if (Team is not null) await Team.DisposeAsync();
     }
 
@@ -39,7 +36,7 @@ public abstract class AlarmPages(params (int SecondsAgo, string Address)[] alarm
 
     private protected static ILocator AlarmLink(OpenPage open, string source) => open.Page.Locator($"tr:has-text('{source}') a.title");
 
-    private protected Task<OpenPage> OpenAsync(string name, PersonRole role, string path) => Team.OpenAsync(_browser!, name, role, path);
+    private protected Task<OpenPage> OpenAsync(string name, PersonRole role, string path) => Team.OpenAsync(name, role, path);
 
     /// <summary>Raises an alarm about an address, with two events that searches find.</summary>
     protected void AddAlarm(int secondsAgo, string address) =>

@@ -4,6 +4,7 @@ using Microsoft.Playwright;
 namespace Massif.WebConsole.Tests;
 
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200, "192.0.2.2"), (1_800, "192.0.2.3"))
 {
     [ToolFact("chromium")]
@@ -23,11 +24,11 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
 
         await using var vic = await OpenAsync("vic", PersonRole.Viewer, "/alarms?group=none");
         await vic.Page.GetByText("192.0.2.2").WaitForAsync();
-        Assert.Equal(0, await vic.Page.GetByText("192.0.2.1").CountAsync());
+        await Expect(vic.Page.GetByText("192.0.2.1")).ToHaveCountAsync(0);
         await vic.Page.GetByText("Closed", new() { Exact = true }).ClickAsync();
         await AlarmLink(vic, "192.0.2.1").ClickAsync();
         await vic.Page.GetByText("asked the owner").WaitForAsync();
-        Assert.Equal(0, await vic.Page.Locator(".work fluent-button, .work textarea").CountAsync());
+        await Expect(vic.Page.Locator(".work fluent-button, .work textarea")).ToHaveCountAsync(0);
     }
 
     [ToolFact("chromium")]
@@ -35,18 +36,11 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
     {
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/alarms?group=none");
         // A new page moves the focus to its heading, some time after it is shown. A key that is pressed at that moment selects nothing.
-        await Wait.UntilAsync(
-            async () =>
-            {
-                foreach (var address in (string[])["192.0.2.1", "192.0.2.3"])
-                {
-                    var box = ann.Page.GetByLabel($"Select Failed logins {address}");
-                    if (!await box.IsCheckedAsync()) await box.PressAsync("Space");
-                }
-
-                return await ann.Page.GetByText("2 alarms selected").IsVisibleAsync();
-            },
-            () => "the two alarms are not selected");
+        await Expect(ann.Page.Locator("h1")).ToBeFocusedAsync();
+        await ann.Page.GetByLabel("Select Failed logins 192.0.2.1").PressAsync("Space");
+        await ann.Page.GetByText("1 alarm selected").WaitForAsync();
+        await ann.Page.GetByLabel("Select Failed logins 192.0.2.3").PressAsync("Space");
+        await ann.Page.GetByText("2 alarms selected").WaitForAsync();
         await ann.CheckBothAsync("selected alarms");
         await ann.Page.GetByLabel("Comment").FillAsync("a broken script");
         await ann.Page.GetByLabel("Verdict").SelectOptionAsync("Benign");
@@ -70,7 +64,7 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
         await ann.Page.GetByLabel("Filter").PressAsync("Enter");
         await ann.Page.GetByText("192.0.2.2").WaitForAsync(new() { State = WaitForSelectorState.Detached });
         await ann.Page.GetByText("192.0.2.1").WaitForAsync();
-        Assert.Equal(0, await ann.Page.GetByText("selected").CountAsync());
+        await Expect(ann.Page.GetByText("selected")).ToHaveCountAsync(0);
     }
 
     [ToolFact("chromium")]
@@ -78,7 +72,7 @@ public sealed class AlarmWorkPageTests() : AlarmPages((600, "192.0.2.1"), (1_200
     {
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/alarms?group=none&range=15m");
         await AlarmLink(ann, "192.0.2.1").WaitForAsync();
-        Assert.Equal(0, await AlarmLink(ann, "192.0.2.2").CountAsync());
+        await Expect(AlarmLink(ann, "192.0.2.2")).ToHaveCountAsync(0);
         await ann.Page.Locator(".time-picker summary").ClickAsync();
         await ann.CheckBothAsync("alarm-times");
         await ann.Page.GetByText("Any time").ClickAsync();

@@ -15,7 +15,7 @@ public sealed class CasePageTests() : AlarmPages()
         AddAlarm(60, "192.0.2.1");
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, $"/incidents/{second}");
         var page = ann.Page;
-        await Assertions.Expect(Button(ann, "Close all")).ToBeInViewportAsync(new() { Timeout = 60_000 });
+        await Expect(Button(ann, "Close all")).ToBeInViewportAsync();
         await page.GetByLabel("Comment").FillAsync("<b>seen</b>");
         await Button(ann, "Acknowledge all").ClickAsync();
         await page.Locator(".case").GetByText("Owner: ann").WaitForAsync();
@@ -24,7 +24,7 @@ public sealed class CasePageTests() : AlarmPages()
         await Button(ann, "Merge").ClickAsync();
         await page.GetByText("ann merged with 1 incident").WaitForAsync();
 
-        await page.GotoAsync(new Uri(new(page.Url), "/search?where=source.ip:192.0.2.1").AbsoluteUri);
+        await page.GotoAsync("/search?where=source.ip:192.0.2.1");
         await page.Locator(".search-results tbody tr button").First.ClickAsync();
         foreach (var form in new[] { page.Locator(".event-details .attach"), page.Locator(".search-summary .attach") })
         {
@@ -53,22 +53,20 @@ public sealed class CasePageTests() : AlarmPages()
         AddAlarm(60, "192.0.2.1");
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/incidents");
         var page = ann.Page;
+        var incident = await page.Locator(".incidents .title").WaitForPropertyAsync("href", "/incidents/.");
         await page.Locator(".incidents .title").ClickAsync();
         await page.GetByLabel("Comment").FillAsync("payroll");
         await Button(ann, "Comment").ClickAsync();
         await page.Locator(".case q").WaitForAsync();
-        var incident = page.Url;
         Team.Decide(DecisionKind.People, Team.Order.PeopleNow.With(new("ann", PersonRole.Viewer) { Channels = ["events"] }));
-        await page.GetByLabel("Password").FillAsync(TestTeam.Password); // A new limit ends the session.
-        await page.GetByLabel("Name").FillAsync("ann");
-        await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
+        await TestTeam.EnterPasswordAsync(page, "ann"); // A new limit ends the session.
         await page.GetByLabel("ann, your account").WaitForAsync();
         await page.GotoAsync(incident);
         await page.GetByText("Viewing notes and attachments requires").WaitForAsync();
-        Assert.Equal(403, await page.EvaluateAsync<int>("async url => (await fetch(url)).status", $"{incident}/report"));
+        Assert.Equal(403, (await page.APIRequest.GetAsync($"{incident}/report")).Status);
         await page.Locator(".timeline a").ClickAsync();
         await page.GetByText("ann commented").WaitForAsync();
-        Assert.Equal(0, await page.GetByText("payroll").CountAsync());
+        await Expect(page.GetByText("payroll")).ToHaveCountAsync(0);
     }
 
     private string Raise(string host) => Team.Order.Query(state =>

@@ -4,6 +4,7 @@ using Microsoft.Playwright;
 namespace Massif.WebConsole.Tests;
 
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class IncidentPageTests()
     : AlarmPages((3_600, "192.0.2.1"), (7_200, "192.0.2.1"), (10_800, "192.0.2.1"), (600, "192.0.2.2"))
 {
@@ -15,20 +16,18 @@ public sealed class IncidentPageTests()
         await using var ann = await OpenAsync("ann", PersonRole.Analyst, "/incidents");
         var page = ann.Page;
         await page.Locator("tr:has(td:text-is('3')) a").WaitForAsync();
-        await page.Locator(".incidents .title").Nth(1).WaitForAsync(); // Its alarm was raised last.
-        Assert.Equal(2, await page.Locator(".incidents .title").CountAsync());
+        await Expect(page.Locator(".incidents .title")).ToHaveCountAsync(2);
         await ann.CheckBothAsync("the list of incidents");
 
         await page.Locator("tr:has(td:text-is('3')) a").ClickAsync();
-        await page.Locator(".timeline li").First.WaitForAsync();
-        Assert.Equal(3, await page.Locator(".timeline li").CountAsync());
+        await Expect(page.Locator(".timeline li")).ToHaveCountAsync(3);
         await page.GetByText("Look for a login.").WaitForAsync();
         await page.GetByLabel("Comment").FillAsync("a broken script");
         await ann.CheckBothAsync("an incident");
         await ann.Page.GetByLabel("Verdict").SelectOptionAsync("Benign");
         await Button(ann, "Close all").ClickAsync();
         await Button(ann, "Reopen all").WaitForAsync();
-        Assert.Equal("a broken script", await page.Locator(".case q").InnerTextAsync());
+        await Expect(page.Locator(".case q")).ToHaveTextAsync("a broken script");
         Assert.Equal(3, Team.Order.History[^1].Changes.Count(line => line.EndsWith(" closed: a broken script", StringComparison.Ordinal)));
 
         await page.Locator(".timeline a").First.ClickAsync(); // An alarm leads back to its incident.
@@ -39,7 +38,7 @@ public sealed class IncidentPageTests()
         await page.GetByRole(AriaRole.Link, new() { Name = "192.0.2.1: Failed logins" }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Incidents" }).First.ClickAsync();
         await page.Locator(".incidents .title").First.WaitForAsync();
-        Assert.Equal(0, await page.GetByText("192.0.2.1").CountAsync());
+        await Expect(page.GetByText("192.0.2.1")).ToHaveCountAsync(0);
         await page.GetByText("Closed", new() { Exact = true }).ClickAsync();
         await page.GetByText("192.0.2.1").First.WaitForAsync();
     }
@@ -62,6 +61,6 @@ public sealed class IncidentPageTests()
         await Button(ann, "Close all").ClickAsync();
         await Button(ann, "Reopen all").WaitForAsync();
         Assert.Single(Team.Order.History[^1].Changes);
-        Assert.Equal(4, await ann.Page.Locator(".timeline li").CountAsync());
+        await Expect(ann.Page.Locator(".timeline li")).ToHaveCountAsync(4);
     }
 }

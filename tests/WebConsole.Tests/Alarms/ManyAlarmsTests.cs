@@ -9,7 +9,7 @@ namespace Massif.WebConsole.Tests;
 /// <summary>
 /// A console with many alarms while 5,000 events arrive per second. The output has the times of the interactions. MASSIF_CONSOLE_ALARMS
 /// sets the number of alarms, and MASSIF_CONSOLE_ROUNDS how often each interaction is measured; with MASSIF_CONSOLE_ADDRESS it measures a
-/// console that runs already (docs/internals/tuning.md).
+/// console that runs already (docs/internals/tuning.md). The tiers of CI use smaller numbers.
 /// </summary>
 public sealed class ManyAlarmsTests(ITestOutputHelper output)
 {
@@ -48,14 +48,14 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
               Object.assign(wire, { sent: 0, got: 0, bytes: 0 });
             }, { capture: true, once: true });
           }
-          window.taken = new Promise(done => {
+          window.taken = new Promise((done, fail) => {
             const watch = new MutationObserver(() => {
               if (!begun || !shown()) return;
               watch.disconnect();
               done([performance.now() - begun, wire.got - wire.sent, wire.bytes]);
             });
             watch.observe(document.body, { childList: true, subtree: true, attributes: true, characterData: true });
-            setTimeout(() => done([-1, 0, 0]), hang);
+            setTimeout(() => fail(new Error(`${seen} is never shown at ${location.href}\n${document.body.innerText}`)), hang);
           });
         }
         """;
@@ -88,17 +88,18 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
         new("open the alarms", "nav.pages a[href='/alarms']", Grouped),
     ];
 
-    private readonly int _alarms = Setting("MASSIF_CONSOLE_ALARMS", 1_000);
+    private readonly int _alarms = Setting("MASSIF_CONSOLE_ALARMS", Tier.IsDeep ? 1_000 : 100);
     private readonly int _rounds = Setting("MASSIF_CONSOLE_ROUNDS", 1);
-    private readonly int _eventsPerSecond = Setting("MASSIF_CONSOLE_EVENTS", 5_000);
+    private readonly int _eventsPerSecond = Setting("MASSIF_CONSOLE_EVENTS", Tier.IsDeep ? 5_000 : 250);
 
     /// <summary>What replicas are asked for, and what the console sends, is as much with 4,000 alarms as with 100.</summary>
     [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public async Task The_list_and_a_new_alarm_cost_as_much_with_many_alarms_as_with_few()
     {
         await using var replicas = await TestReplicas.StartAsync();
         await using var console = await ConsoleServer.StartAsync(
-            new(replicas.Options, new(OwnAddress.Value, 0), SignInKey.Create()) { PollPause = TimeSpan.FromMilliseconds(20) }, default);
+            new(replicas.Options, new(OwnAddress.Value, 0), SignInKey.Create()) { PollPause = ConsolePolls.Interval }, default);
         var cookies = new CookieContainer();
         using var handler = new HttpClientHandler { CookieContainer = cookies };
         using var http = new HttpClient(handler);
@@ -144,7 +145,7 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
 
         await DeliverAsync(100);
         var few = await CostAsync();
-        await DeliverAsync(4_000);
+        await DeliverAsync(Tier.Cases(4_000));
         var many = await CostAsync();
         output.WriteLine($"{few} {many}");
         Assert.InRange(many.List, 10_000, few.List * 1.1);
@@ -153,13 +154,12 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
 
     [ToolFact("chromium")]
     [Trait(Tier.Name, Tier.System)]
+    [Trait(Tier.Name, Tier.AgainInDeep)]
     public async Task Pages_answer_with_many_alarms_and_a_stream_of_events()
     {
-        await using var browser = await TestBrowser.StartAsync();
-        await using var open = await browser.OpenAsync();
         if (Environment.GetEnvironmentVariable("MASSIF_CONSOLE_ADDRESS") is { } running)
         {
-            await MeasureAsync(open, new(running));
+            await MeasureAsync(new(running));
             return;
         }
 
@@ -184,7 +184,7 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
         var stream = Task.Run(() => StreamAsync(Deliver, end.Token), end.Token);
         try
         {
-            await MeasureAsync(open, console.SignInAddress);
+            await MeasureAsync(console.SignInAddress);
         }
         finally
         {
@@ -193,23 +193,24 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
         }
     }
 
-    private async Task MeasureAsync(OpenPage open, Uri address)
+    private async Task MeasureAsync(Uri address)
     {
+        await using var open = await TestBrowser.OpenAsync(address);
         var page = open.Page;
         await page.AddInitScriptAsync(Listen);
         var times = new Dictionary<string, List<double[]>>();
-        await page.GotoAsync($"{address.GetLeftPart(UriPartial.Authority)}/alarms{address.Query}");
+        await page.GotoAsync($"/alarms{address.Query}");
         for (var round = 0; round < _rounds; round++)
         {
             foreach (var step in Steps)
             {
                 await page.Locator(step.Target).First.WaitForAsync();
                 if (step.Text is not null) await page.Locator(step.Target).FillAsync(step.Text);
-                await page.EvaluateAsync(Prepare, new object[] { step.Seen, Wait.Hang.TotalMilliseconds });
+                await page.RunAsync(Prepare, new object[] { step.Seen, Wait.Hang.TotalMilliseconds });
                 if (step.Text is not null) await page.Locator(step.Target).PressAsync("Enter"); // The new page may have taken the focus.
-                else await page.Locator(step.Target).First.EvaluateAsync("one => one.click()");
-                var taken = await page.EvaluateAsync<double[]>("window.taken");
-                if (taken[0] < 0) Assert.Fail($"{step.Name}: never shown at {page.Url}\n{await page.InnerTextAsync("body")}");
+                else await page.Locator(step.Target).First.RunAsync("one => one.click()");
+                var shown = await page.WaitForFunctionAsync("() => window.taken", null, new() { Timeout = 0 }); // Prepare sets the limit.
+                var taken = await shown.JsonValueAsync<double[]>();
                 if (!times.TryGetValue(step.Name, out var all)) times.Add(step.Name, all = []);
                 all.Add(taken);
             }
@@ -232,11 +233,12 @@ public sealed class ManyAlarmsTests(ITestOutputHelper output)
     private async Task<double> StreamAsync(Action<IEnumerable<string>> deliver, CancellationToken cancel)
     {
         var (begun, events) = (DateTimeOffset.UtcNow, 0);
-        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1.0 / PartsPerSecond));
         try
         {
-            for (var part = 0; await timer.WaitForNextTickAsync(cancel); part++)
+            for (var part = 0; ; part++)
             {
+                var untilDue = begun.AddSeconds((part + 1.0) / PartsPerSecond) - DateTimeOffset.UtcNow;
+                await RealTime.PassAsync(untilDue > TimeSpan.Zero ? untilDue : TimeSpan.Zero, because: "it paces the load", cancel);
                 var port = part;
                 var lines = Enumerable.Range(0, _eventsPerSecond / PartsPerSecond)
                     .Select(i => Line(Text($"Accepted publickey for alice from 192.0.2.{i % 250} port {port % 50_000} ssh2")));

@@ -6,6 +6,7 @@ using Microsoft.Playwright;
 namespace Massif.WebConsole.Tests;
 
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class TriagePageTests() : AlarmPages
 {
     [ToolFact("chromium")]
@@ -59,7 +60,7 @@ public sealed class TriagePageTests() : AlarmPages
 
         foreach (var (path, text) in new[] { ("address?value=x", "not an IP address"), ("user?value=eve", "No events in this time") })
         {
-            await page.GotoAsync(new Uri(Team.Console.Address, $"/entities/{path}").ToString());
+            await page.GotoAsync($"/entities/{path}");
             await page.GetByText(text).WaitForAsync();
         }
     }

@@ -8,6 +8,7 @@ namespace Massif.WebConsole.Tests;
 
 /// <summary>People change settings of edges, ask them, and decide the policy. The rules of real replicas judge what they order.</summary>
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class CommandFormTests() : AlarmPages((600, "198.51.100.7"))
 {
     [ToolFact("chromium")]
@@ -62,7 +63,7 @@ public sealed class CommandFormTests() : AlarmPages((600, "198.51.100.7"))
             await rate.FillAsync(wrong);
             await Button(olga, "Preview").ClickAsync();
             await olga.Page.GetByText("Enter a whole number from 1 to 1,000,000.").WaitForAsync();
-            Assert.Equal("true", await rate.GetAttributeAsync("aria-invalid"));
+            await Expect(rate).ToHaveAttributeAsync("aria-invalid", "true");
         }
 
         await rate.FillAsync("500");
@@ -101,12 +102,12 @@ public sealed class CommandFormTests() : AlarmPages((600, "198.51.100.7"))
         await ada.CheckBothAsync("what a policy changes");
         await Button(ada, "Apply policy").ClickAsync();
         await ada.Page.GetByText("Policy updated").WaitForAsync();
-        Assert.Equal("198.51.100.0/24", await never.InputValueAsync());
+        await Expect(never).ToHaveValueAsync("198.51.100.0/24");
         Assert.Equal("second_person: [network]\nnever: [\"198.51.100.0/24\"]\n", Team.Order.CommandsAfter(0).Policy);
 
         await using var olga = await OpenAsync("olga", PersonRole.Operator, "/blocks/policy");
         await olga.Page.GetByText("198.51.100.0/24").WaitForAsync();
         await olga.CheckBothAsync("the policy");
-        Assert.Equal(0, await olga.Page.Locator("main :is(fluent-button, input, textarea)").CountAsync());
+        await Expect(olga.Page.Locator("main :is(fluent-button, input, textarea)")).ToHaveCountAsync(0);
     }
 }

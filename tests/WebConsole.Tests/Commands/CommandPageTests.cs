@@ -7,6 +7,7 @@ namespace Massif.WebConsole.Tests;
 
 /// <summary>People order commands to edges. The rules of real replicas judge what they order.</summary>
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class CommandPageTests() : AlarmPages((600, "198.51.100.7"))
 {
     [ToolFact("chromium")]
@@ -24,7 +25,7 @@ public sealed class CommandPageTests() : AlarmPages((600, "198.51.100.7"))
         await Button(ann, "Request approval").ClickAsync();
         await ann.Page.GetByText("Deny 198.51.100.7").ClickAsync();
         await ann.Page.GetByText("when another operator or administrator approves it").WaitForAsync();
-        Assert.Equal(0, await ann.Page.Locator("main fluent-button").CountAsync());
+        await Expect(ann.Page.Locator("main fluent-button")).ToHaveCountAsync(0);
 
         await using var olga = await OpenAsync("olga", PersonRole.Operator, "/blocks");
         await olga.CheckBothAsync("commands");
@@ -38,7 +39,7 @@ public sealed class CommandPageTests() : AlarmPages((600, "198.51.100.7"))
         await olga.Page.GetByText("undone by olga").WaitForAsync();
         Assert.EndsWith("undone: it was a customer", Team.Order.History[^1].Changes.Single(), StringComparison.Ordinal);
 
-        await ann.Page.GotoAsync(new Uri(Team.Console.Address, "/alarms?group=none").ToString());
+        await ann.Page.GotoAsync("/alarms?group=none");
         await AlarmLink(ann, "198.51.100.7").ClickAsync();
         await ann.Page.GetByText("Deny 198.51.100.7").WaitForAsync();
     }
@@ -52,7 +53,7 @@ public sealed class CommandPageTests() : AlarmPages((600, "198.51.100.7"))
         await olga.Page.Locator(".commands .mark-warn").GetByText("not enforced").WaitForAsync();
         await olga.Page.GetByText("Deny 198.51.100.7").ClickAsync();
         await olga.Page.Locator(".edge-states").GetByText(EnforcementDetail.Listed).WaitForAsync();
-        Assert.Equal(0, await olga.Page.Locator("main .mark-good").CountAsync());
+        await Expect(olga.Page.Locator("main .mark-good")).ToHaveCountAsync(0);
 
         Team.Report(CommandOutcome.Active, EnforcementDetail.Of(null, "bouncer 'fw' at 192.0.2.1"));
         await olga.Page.Locator(".facts .mark-good").GetByText("enforced").WaitForAsync();
@@ -90,12 +91,12 @@ public sealed class CommandPageTests() : AlarmPages((600, "198.51.100.7"))
         Team.Decide(DecisionKind.Commands, "do: deny\naddresses: [198.51.100.7]\nreason: tries passwords");
         await using var vic = await OpenAsync("vic", PersonRole.Viewer, "/blocks");
         await vic.Page.GetByText("tries passwords").WaitForAsync();
-        Assert.Equal(0, await vic.Page.Locator("main fluent-button").CountAsync());
+        await Expect(vic.Page.Locator("main fluent-button")).ToHaveCountAsync(0);
         await vic.Page.GetByText("Deny 198.51.100.7").ClickAsync();
         await vic.Page.GetByRole(AriaRole.Heading, new() { Name = "History" }).WaitForAsync();
-        Assert.Equal(0, await vic.Page.Locator("main fluent-button").CountAsync());
-        await vic.Page.GotoAsync(new Uri(Team.Console.Address, "/blocks/order?address=192.0.2.1").ToString());
+        await Expect(vic.Page.Locator("main fluent-button")).ToHaveCountAsync(0);
+        await vic.Page.GotoAsync("/blocks/order?address=192.0.2.1");
         await vic.Page.GetByText("Your role does not allow this").WaitForAsync();
-        Assert.Equal(0, await vic.Page.Locator("main fluent-button").CountAsync());
+        await Expect(vic.Page.Locator("main fluent-button")).ToHaveCountAsync(0);
     }
 }

@@ -16,7 +16,6 @@ public sealed class ResponseFixture : IAsyncLifetime, IDisposable
         """;
 
     private readonly TestArchive _archive = new();
-    private TestBrowser? _browser;
     private ulong _last;
 
     public static DateTimeOffset Day { get; } = new(DateTime.UtcNow.Date.AddDays(-2));
@@ -65,16 +64,9 @@ public sealed class ResponseFixture : IAsyncLifetime, IDisposable
             Deliver(DateTimeOffset.UtcNow.AddMinutes(-5), line, line);
     }
 
-    public async Task DisposeAsync()
-    {
-        if (_browser is not null) await _browser.DisposeAsync();
-        await Team.DisposeAsync();
-    }
+    public async Task DisposeAsync() => await Team.DisposeAsync();
 
     public void Dispose() => _archive.Dispose();
-
-    internal async Task<OpenPage> OpenAsync(string name, PersonRole role, string path) =>
-        await Team.OpenAsync(_browser ??= await TestBrowser.StartAsync(), name, role, path);
 
     private static string Packet(string protocol, int port, string verdict = "ALLOW") =>
         $"<4>1 - fw-1 kernel - - - [UFW {verdict}] IN=eth0 OUT=eth1 SRC=10.0.1.11 DST=10.0.0.5 PROTO={protocol} SPT=40000 DPT={port} SYN";

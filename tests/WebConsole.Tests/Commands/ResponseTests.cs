@@ -8,6 +8,7 @@ using Microsoft.Playwright;
 namespace Massif.WebConsole.Tests;
 
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class ResponseTests(ResponseFixture domain) : IClassFixture<ResponseFixture>
 {
     [Theory]
@@ -46,11 +47,11 @@ public sealed class ResponseTests(ResponseFixture domain) : IClassFixture<Respon
     [ToolFact("chromium")]
     public async Task An_analyst_proposes_the_best_countermeasure_and_an_operator_approves_and_ends_it()
     {
-        await using var ann = await domain.OpenAsync("ann", PersonRole.Analyst, await IncidentPathAsync());
+        await using var ann = await domain.Team.OpenAsync("ann", PersonRole.Analyst, await IncidentPathAsync());
         var rows = ann.Page.Locator(".countermeasure");
         await rows.First.GetByText("61.84%").WaitForAsync();
-        Assert.Equal(["1. Block", "2. Suspend", "3. <i>Shut down</i>"], await rows.Locator("h3").AllInnerTextsAsync());
-        Assert.Equal(1, await rows.Locator("button").CountAsync()); // The alarm names no account, so it must not offer to suspend all.
+        await Expect(rows.Locator("h3")).ToHaveTextAsync(["1. Block", "2. Suspend", "3. <i>Shut down</i>"]);
+        await Expect(rows.Locator("button")).ToHaveCountAsync(1); // The alarm names no account, so nothing offers to suspend all.
         await ann.Page.GetByText("What changes the ranking").ClickAsync();
         await ann.Page.GetByText("is 22,500 instead of 45,000").WaitForAsync();
         await PressAsync(rows, "Propose");
@@ -65,7 +66,7 @@ public sealed class ResponseTests(ResponseFixture domain) : IClassFixture<Respon
         await ann.Page.Keyboard.PressAsync("Enter");
         await ann.Page.GetByText("db-1 is not a member of web").WaitForAsync();
 
-        await using var otto = await domain.OpenAsync("otto", PersonRole.Operator, "/response");
+        await using var otto = await domain.Team.OpenAsync("otto", PersonRole.Operator, "/response");
         var active = otto.Page.GetByRole(AriaRole.Region, new() { Name = "Active contexts" });
         await otto.Page.GetByText("<b>finance</b>").WaitForAsync();
         await PressAsync(active, "Approve", "Confirm");
@@ -79,18 +80,15 @@ public sealed class ResponseTests(ResponseFixture domain) : IClassFixture<Respon
     [ToolFact("chromium")]
     public async Task A_viewer_has_no_buttons_and_a_user_limited_to_channels_sees_no_policy()
     {
-        await using var open = await domain.OpenAsync("vera", PersonRole.Viewer, "/response");
+        await using var open = await domain.Team.OpenAsync("vera", PersonRole.Viewer, "/response");
         await open.Page.GetByText("All contexts").WaitForAsync();
-        Assert.Equal(0, await open.Page.Locator(".context-actions button").CountAsync());
+        await Expect(open.Page.Locator(".context-actions button")).ToHaveCountAsync(0);
         domain.Team.Decide(DecisionKind.People, domain.Team.Order.PeopleNow.With(new("vera", PersonRole.Viewer) { Channels = ["events"] }));
-        await open.Page.GetByLabel("Password").FillAsync(TestTeam.Password); // A change of channels ends the session.
-        await open.Page.WaitForLoadStateAsync();
-        await open.Page.GetByLabel("Name").FillAsync("vera");
-        await PressAsync(open.Page.Locator("body"), "Sign in");
+        await TestTeam.EnterPasswordAsync(open.Page, "vera"); // A change of channels ends the session.
         await open.Page.GetByText("requires access to all channels").WaitForAsync();
-        await open.Page.GotoAsync(new Uri(domain.Team.Console.Address, await IncidentPathAsync()).ToString());
+        await open.Page.GotoAsync(await IncidentPathAsync());
         await open.Page.GetByText("Rules and recommended actions").WaitForAsync();
-        Assert.Equal(0, await open.Page.Locator(".response").CountAsync());
+        await Expect(open.Page.Locator(".response")).ToHaveCountAsync(0);
     }
 
     private static ContextTrial TrialOf(TrialSources sources)

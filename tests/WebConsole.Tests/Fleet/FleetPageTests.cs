@@ -6,6 +6,7 @@ using Microsoft.Playwright;
 namespace Massif.WebConsole.Tests;
 
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class FleetPageTests
 {
     private const string First = "pipeline:\n  - {drop: noise, if: process.name == CRON}\n";
@@ -20,8 +21,7 @@ public sealed class FleetPageTests
         var report = new FleetInventory([.. agents], new(0, 1, "<b>port in use</b>"), Omitted: 3).Pack();
         foreach (var core in team.Replicas.Replicas) core.FleetReports = new([new(edge, 0, 1, report)]);
 
-        await using var browser = await TestBrowser.StartAsync();
-        await using var open = await team.OpenAsync(browser, "ada", PersonRole.Administrator, "/agents");
+        await using var open = await team.OpenAsync("ada", PersonRole.Administrator, "/agents");
         var page = open.Page;
         await page.GetByText("omitted 3 agents").WaitForAsync();
         await page.GetByLabel("Filter").FillAsync("web-7777");
@@ -49,9 +49,9 @@ public sealed class FleetPageTests
         Assert.Equal([true, false, true], State().Configurations.Select(one => one.Text == First));
         await open.CheckBothAsync("configuration");
 
-        await using var other = await team.OpenAsync(browser, "bob", PersonRole.Operator, "/agents");
+        await using var other = await team.OpenAsync("bob", PersonRole.Operator, "/agents");
         await other.Page.GetByText("web-0001").WaitForAsync();
-        Assert.Equal(0, await other.Page.Locator("main td button, main form").CountAsync());
+        await Expect(other.Page.Locator("main td button, main form")).ToHaveCountAsync(0);
 
         FleetState State() => team.Order.Query(state => state.Get<AgreedFleet>().Current);
 

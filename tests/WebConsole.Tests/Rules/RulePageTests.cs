@@ -11,6 +11,7 @@ namespace Massif.WebConsole.Tests;
 
 /// <summary>The cores run the built-in rules, and one lies about them. Host1 sends to the channel events, host2 to payments.</summary>
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class RulePageTests : IAsyncLifetime, IDisposable
 {
     private static readonly RuleSnapshot Shipped = RuleSnapshot.Read(ShippedRules.Text)!;
@@ -39,15 +40,14 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
     public async Task A_search_becomes_a_rule_or_is_refused()
     {
         var search = Uri.EscapeDataString("event.action:logon | stats count() as n, dc(a) as `<img src=x>` by source.ip | where n > 4");
-        await using var browser = await TestBrowser.StartAsync();
-        await using var open = await _team.OpenAsync(browser, "ann", PersonRole.Analyst, $"/rules/-/new?search={search}");
+        await using var open = await _team.OpenAsync("ann", PersonRole.Analyst, $"/rules/-/new?search={search}");
         var page = open.Page;
         await page.GetByText("Did you mean login?").WaitForAsync();
         await page.GetByText("Left out: <img src=x>").WaitForAsync();
         var editor = page.GetByLabel("Rule definition").And(page.Locator(":enabled")); // A script fills it in, and then enables it.
-        Assert.Contains("threshold: 5", await editor.InputValueAsync(), StringComparison.Ordinal);
+        await editor.WaitForPropertyAsync("value", "threshold: 5");
         await open.CheckBothAsync("rule-from-search");
-        await page.GotoAsync(page.Url + Uri.EscapeDataString(" | top n"));
+        await page.GotoAsync($"/rules/-/new?search={search}{Uri.EscapeDataString(" | top n")}");
         await page.GetByText("A rule cannot express 'top n'").WaitForAsync();
         await page.GetByText("start from the template").ClickAsync();
         await page.GetByText("The rule is valid").WaitForAsync();
@@ -56,8 +56,7 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
     [ToolFact("chromium")]
     public async Task An_analyst_creates_tests_removes_and_restores_a_large_rule()
     {
-        await using var browser = await TestBrowser.StartAsync();
-        await using var open = await _team.OpenAsync(browser, "ann", PersonRole.Analyst, "/rules");
+        await using var open = await _team.OpenAsync("ann", PersonRole.Analyst, "/rules");
         var (page, editor) = (open.Page, open.Page.GetByLabel("Rule definition"));
         await page.GetByLabel("Filter").PressSequentiallyAsync("password guessing");
         await page.Locator(".pager").WaitForAsync(new() { State = WaitForSelectorState.Detached });
@@ -74,7 +73,7 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
         await ClickAsync(page, "Run examples", "1 of 1 example passed");
         await ClickAsync(page, "Test lines", "Paste at least one");
         var lines = string.Join('\n', Enumerable.Repeat(Login("web", "192.0.2.1"), 500).Prepend(ConsoleFixture.Hostile));
-        await page.GetByLabel("Log lines").EvaluateAsync("(area, text) => area.value = text", lines);
+        await page.GetByLabel("Log lines").RunAsync("(area, text) => area.value = text", lines);
         await ClickAsync(page, "Test lines", "500 of 501 lines counted, 1 alarm");
         await page.GetByText("Ignored: where is not true").ClickAsync();
         await page.GetByText("all of").WaitForAsync();
@@ -84,7 +83,7 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
         await editor.FillAsync(text.Replace("# One", comment, StringComparison.Ordinal));
         await ClickAsync(page, "Review changes", "Add my-rule");
         await ClickAsync(page, "Apply", "Duplicate");
-        Assert.StartsWith("<img src=x>", await page.Locator("h1").InnerTextAsync(), StringComparison.Ordinal);
+        await page.Locator("h1").WaitForPropertyAsync("innerText", "^<img src=x>");
         var applied = _team.Order.Rules.Text;
         Assert.Contains(comment, applied, StringComparison.Ordinal);
 
@@ -100,7 +99,7 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
 
         var automatic = _team.Order.History[^2] with { Number = 99, Operator = "rule ann" };
         foreach (var core in _team.Replicas.Replicas) core.History = [.. _team.Order.History, automatic];
-        await page.GotoAsync($"{_team.Console.Address}audit?filter=ann+removed+my-rule");
+        await page.GotoAsync("/audit?filter=ann+removed+my-rule");
         await page.GetByText("All user actions 1").WaitForAsync();
         await page.GetByText("automatic 1").WaitForAsync();
         await open.CheckBothAsync("audit");
@@ -110,15 +109,14 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
     public async Task An_analyst_switches_a_rule_and_adds_an_exception()
     {
         _team.Decide(DecisionKind.Rules, RuleTemplate.For("T1110"));
-        await using var browser = await TestBrowser.StartAsync();
-        await using var open = await _team.OpenAsync(browser, "ann", PersonRole.Analyst, "/rules/my-rule");
+        await using var open = await _team.OpenAsync("ann", PersonRole.Analyst, "/rules/my-rule");
         var page = open.Page;
         await page.GetByRole(AriaRole.Switch).ClickAsync();
         await page.Locator("fluent-button:text-is('Disable rule'):not([disabled])").ClickAsync();
         await page.GetByText("none given").WaitForAsync();
-        await page.GotoAsync($"{_team.Console.Address}attack");
+        await page.GotoAsync("/attack");
         await page.Locator(".attack-disabled", new() { HasText = "Brute Force" }).WaitForAsync();
-        await page.GotoAsync($"{_team.Console.Address}rules/my-rule");
+        await page.GotoAsync("/rules/my-rule");
         await page.GetByRole(AriaRole.Switch, new() { Checked = false }).ClickAsync();
         await page.Locator("[role=switch][aria-checked=true]:enabled").WaitForAsync();
 
@@ -136,8 +134,7 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
     [ToolFact("chromium")]
     public async Task A_concurrent_change_and_a_reaction_beyond_the_role_are_rejected()
     {
-        await using var browser = await TestBrowser.StartAsync();
-        await using var open = await _team.OpenAsync(browser, "ann", PersonRole.Analyst, "/rules/ssh-bruteforce/edit");
+        await using var open = await _team.OpenAsync("ann", PersonRole.Analyst, "/rules/ssh-bruteforce/edit");
         var (page, source) = (open.Page, Shipped.SourceOf("ssh-bruteforce"));
         await page.GetByLabel("Rule definition").FillAsync(source.Replace("for: 1h", "for: 2h", StringComparison.Ordinal));
         await ClickAsync(page, "Review changes", "Change ssh-bruteforce");
@@ -155,19 +152,18 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
     [ToolFact("chromium")]
     public async Task A_viewer_goes_from_the_matrix_to_a_backtest_and_cannot_edit()
     {
-        await using var browser = await TestBrowser.StartAsync();
-        await using var open = await _team.OpenAsync(browser, "bob", PersonRole.Viewer, "/attack");
+        await using var open = await _team.OpenAsync("bob", PersonRole.Viewer, "/attack");
         var page = open.Page;
         await page.Locator(".attack-no-data", new() { HasText = "Escape to Host" }).WaitForAsync();
         await page.Locator(".attack-none", new() { HasText = "Audio Capture" }).WaitForAsync();
         await page.Locator(".attack-covered", new() { HasText = "Brute Force" }).ClickAsync();
         await page.Locator("#technique:focus").WaitForAsync();
         await open.CheckBothAsync("technique");
-        await page.GotoAsync($"{_team.Console.Address}rules/ssh-bruteforce");
+        await page.GotoAsync("/rules/ssh-bruteforce");
         await ClickAsync(page, "Backtest", "2 alarms from 12 events");
         await open.CheckBothAsync("backtest");
-        Assert.Equal(0, await page.GetByText("Edit", new() { Exact = true }).CountAsync());
-        await page.GotoAsync($"{page.Url}?range=1m");
+        await Expect(page.GetByText("Edit", new() { Exact = true })).ToHaveCountAsync(0);
+        await page.GotoAsync("/rules/ssh-bruteforce?range=1m");
         await ClickAsync(page, "Backtest", "There are no events");
     }
 
@@ -187,11 +183,11 @@ public sealed class RulePageTests : IAsyncLifetime, IDisposable
                 Home = _team.Files,
             },
             default);
-        await using var browser = await TestBrowser.StartAsync();
-        var page = (await browser.OpenAsync()).Page;
-        await page.GotoAsync($"{console.Address}rules/-/new{console.SignInAddress.Query}&copy=ssh-bruteforce");
+        await using var open = await TestBrowser.OpenAsync(console.Address);
+        var page = open.Page;
+        await page.GotoAsync($"/rules/-/new{console.SignInAddress.Query}&copy=ssh-bruteforce");
         await ClickAsync(page, "Review changes", "signatures of 2 administrators");
-        Assert.Equal(0, await page.GetByText("Apply", new() { Exact = true }).CountAsync());
+        await Expect(page.GetByText("Apply", new() { Exact = true })).ToHaveCountAsync(0);
         var file = await page.RunAndWaitForDownloadAsync(() => ClickAsync(page, "Download rule file"));
         Assert.NotNull(RuleSnapshot.Read(await File.ReadAllTextAsync(await file.PathAsync()))!.Find("ssh-bruteforce-copy"));
         await ClickAsync(page, "Propose", "Nothing is in force yet");

@@ -17,8 +17,8 @@ public sealed class IncompleteSearchTests(ConsoleFixture console) : IClassFixtur
         await using var open = await console.OpenAsync("/search");
         await open.Page.GetByText(TooFew).WaitForAsync();
         await open.Page.GetByText("The archive is behind").WaitForAsync();
-        Assert.Equal(0, await open.Page.GetByText("No matching events").CountAsync());
-        var export = await open.Page.GotoAsync(new Uri(new(open.Page.Url), "/export?format=jsonl").ToString());
+        await Expect(open.Page.GetByText("No matching events")).ToHaveCountAsync(0);
+        var export = await open.Page.GotoAsync("/export?format=jsonl");
         Assert.Equal(502, export!.Status);
         Assert.EndsWith(TooFew, await export.TextAsync(), StringComparison.Ordinal);
     }

@@ -1,4 +1,3 @@
-using System.Web;
 using Massif.Events;
 using Microsoft.Playwright;
 
@@ -6,16 +5,19 @@ namespace Massif.WebConsole.Tests;
 
 /// <summary>The tools of the Search page in a browser. Each test that adds events has its own host and day.</summary>
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class SearchPageTests(ConsoleFixture console) : IClassFixture<ConsoleFixture>
 {
+    private static readonly string[] FirstFields = ["user.name", "source.ip", "host.name"];
+
     [ToolFact("chromium")]
     public async Task The_time_is_typed_shifted_dragged_and_kept_by_pivots()
     {
         await using var open = await console.OpenAsync("/search?since=recently&columns=user.name,message");
         var page = open.Page;
         await page.GetByText("'recently' is not a valid start time").WaitForAsync();
-        Assert.Equal(0, await page.GetByLabel("Results").CountAsync());
-        Assert.Equal(400, (await page.APIRequest.GetAsync(page.Url.Replace("/search", "/export", StringComparison.Ordinal))).Status);
+        await Expect(page.GetByLabel("Results")).ToHaveCountAsync(0);
+        Assert.Equal(400, (await page.APIRequest.GetAsync("/export?since=recently&columns=user.name,message")).Status);
 
         await page.Locator("#condition").FillAsync("user.name:(root OR admin) -198.51.100.7");
         await page.Locator(".time-picker summary").ClickAsync();
@@ -25,7 +27,7 @@ public sealed class SearchPageTests(ConsoleFixture console) : IClassFixture<Cons
         await TypeStartAsync("90m");
         await CountAsync(page, 6);
         await page.Locator(".event-grid").GetByText("root", new() { Exact = true }).First.ClickAsync();
-        Assert.Equal("/entities/user?value=root&range=90m", await page.GetByText("Open user page").GetAttributeAsync("href"));
+        await Expect(page.GetByText("Open user page")).ToHaveAttributeAsync("href", "/entities/user?value=root&range=90m");
         await page.GetByText("Search only this").ClickAsync();
         await CountAsync(page, 9);
         await page.GetByText("Last 90 minutes").WaitForAsync();
@@ -34,11 +36,7 @@ public sealed class SearchPageTests(ConsoleFixture console) : IClassFixture<Cons
         await CountAsync(page, 0);
         await page.GetByLabel("Later").ClickAsync();
         await CountAsync(page, 9);
-        var chart = (await page.Locator("massif-chart :is(svg, canvas)").First.BoundingBoxAsync())!;
-        await page.Mouse.MoveAsync(chart.X + (chart.Width / 4), chart.Y + 60);
-        await page.Mouse.DownAsync();
-        await page.Mouse.MoveAsync(chart.X + (chart.Width / 2), chart.Y + 60, new() { Steps = 5 });
-        await page.Mouse.UpAsync();
+        await page.Locator("massif-chart :is(svg, canvas)").First.DragAcrossAsync(from: 0.25f, to: 0.5f);
         await CountAsync(page, 0);
 
         await page.Locator("#condition").FillAsync("@timestamp:[now-2h TO now] AND 198.51.100.7");
@@ -67,8 +65,8 @@ public sealed class SearchPageTests(ConsoleFixture console) : IClassFixture<Cons
         await page.GetByLabel("Move source.port left").ClickAsync();
         await page.Locator("th:nth-child(2)").GetByLabel("Sort by source.port").PressAsync("Enter");
         await page.Locator(".event-grid tbody tr:first-child .v[data-value='9']").WaitForAsync();
-        var query = HttpUtility.ParseQueryString(await page.EvaluateAsync<string>("location.search"));
-        Assert.Equal(("source.port,user.name,message", "source.port"), (query["columns"], query["sort"]));
+        await page.ExpectParameterAsync("columns", "source.port,user.name,message");
+        await page.ExpectParameterAsync("sort", "source.port");
         await CountAsync(page, 120);
         await page.GetByText("Query syntax").ClickAsync();
         await open.CheckBothAsync("a sorted table");
@@ -80,7 +78,7 @@ public sealed class SearchPageTests(ConsoleFixture console) : IClassFixture<Cons
 
         async Task<string[]> ExportAsync(string link)
         {
-            var response = await page.APIRequest.GetAsync(await page.GetByText(link).EvaluateAsync<string>("link => link.href"));
+            var response = await page.APIRequest.GetAsync(await page.GetByText(link).WaitForPropertyAsync("href", "sort=source.port"));
             return (await response.TextAsync()).TrimEnd().Split('\n');
         }
     }
@@ -96,13 +94,12 @@ public sealed class SearchPageTests(ConsoleFixture console) : IClassFixture<Cons
             "/search?where=host.name:near+source.port:122&range=30d&columns=source.port,message");
         var page = open.Page;
         await page.Locator(".open-event").First.PressAsync("Enter");
-        await page.Locator(".details").WaitForAsync();
-        var names = await page.Locator(".details dt").AllInnerTextsAsync();
-        Assert.Equal(["user.name", "source.ip", "host.name"], names.Take(3).Select(name => name.Trim()));
+        foreach (var (position, name) in FirstFields.Index())
+            await Expect(page.Locator(".details dt").Nth(position)).ToHaveTextAsync(name);
         await open.CheckBothAsync("an event");
         await page.GetByText("Surrounding events").ClickAsync();
         await page.Locator("tr:has([aria-current]) .v[data-value='122']").WaitForAsync();
-        Assert.Equal(Enumerable.Range(112, 21).Select(port => $"{port}"), await page.Locator(".event-grid .v").AllInnerTextsAsync());
+        await Expect(page.Locator(".event-grid .v")).ToHaveTextAsync(Enumerable.Range(112, 21).Select(port => $"{port}"));
         await page.GetByText("No later events").WaitForAsync();
         await open.CheckBothAsync("surrounding events");
         await page.GetByText("Show earlier events").ClickAsync();

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Web;
 using Massif.Contracts;
 using Massif.Domain;
 using Microsoft.Playwright;
@@ -7,13 +6,13 @@ using Microsoft.Playwright;
 namespace Massif.WebConsole.Tests;
 
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class StagePageTests(DashboardFixture domain) : IClassFixture<DashboardFixture>
 {
     [ToolFact("chromium")]
     public async Task A_completed_query_becomes_a_chart_and_a_panel()
     {
-        await using var browser = await TestBrowser.StartAsync();
-        await using var open = await domain.Team.OpenAsync(browser, "ann", PersonRole.Analyst, "/search?range=6h");
+        await using var open = await domain.Team.OpenAsync("ann", PersonRole.Analyst, "/search?range=6h");
         var page = open.Page;
         await page.GetByRole(AriaRole.Heading, new() { Name = "12 events" }).WaitForAsync();
         await page.Keyboard.PressAsync("/");
@@ -31,7 +30,7 @@ public sealed class StagePageTests(DashboardFixture domain) : IClassFixture<Dash
         await Link(page, "Exclude").ClickAsync();
         await page.GetByRole(AriaRole.Heading, new() { Name = "5 rows" }).WaitForAsync();
         const string Query = "host.name:\"web-1\" and not user.name == \"deploy\" | stats sum(source.port) by user.name";
-        Assert.Equal(Query, Parameter(page, "where"));
+        await page.ExpectParameterAsync("where", Query);
         await page.GetByText("Save as panel").ClickAsync();
         await page.GetByLabel("Panel title").FillAsync("Ports");
         await page.GetByLabel("Dashboard title").FillAsync("My logins");
@@ -39,7 +38,7 @@ public sealed class StagePageTests(DashboardFixture domain) : IClassFixture<Dash
         await page.GetByText("Save panel").ClickAsync();
         await page.Locator(".tile massif-chart").GetByText("280,000").WaitForAsync();
 
-        await page.GotoAsync(new Uri(domain.Team.Console.Address, "/search?range=6h").AbsoluteUri);
+        await page.GotoAsync("/search?range=6h");
         await page.GetByText("Save as panel").ClickAsync();
         await page.GetByLabel("Panel title").FillAsync("Latest");
         await page.GetByLabel("Show as").SelectOptionAsync("Table of events");
@@ -56,8 +55,7 @@ public sealed class StagePageTests(DashboardFixture domain) : IClassFixture<Dash
     [ToolFact("chromium")]
     public async Task Times_follow_the_chosen_zone_and_links_do_not()
     {
-        await using var browser = await TestBrowser.StartAsync();
-        await using var open = await domain.Team.OpenAsync(browser, "vic", PersonRole.Viewer, "/search?range=6h");
+        await using var open = await domain.Team.OpenAsync("vic", PersonRole.Viewer, "/search?range=6h");
         var page = open.Page;
         await page.GetByTitle("Time zone").ClickAsync();
         await page.GetByLabel("Show times in").SelectOptionAsync("Asia/Tokyo");
@@ -82,7 +80,7 @@ public sealed class StagePageTests(DashboardFixture domain) : IClassFixture<Dash
         await page.GetByLabel("From", new() { Exact = true }).FillAsync(local);
         await page.GetByText("Apply range").ClickAsync();
         await page.GetByText($"{local} to now").WaitForAsync();
-        Assert.Equal(SearchLink.Rfc3339(domain.Start), Parameter(page, "since"));
+        await page.ExpectParameterAsync("since", SearchLink.Rfc3339(domain.Start));
     }
 
     [Theory]
@@ -102,8 +100,7 @@ public sealed class StagePageTests(DashboardFixture domain) : IClassFixture<Dash
         await page.Keyboard.TypeAsync(typed);
         await page.Locator($"[aria-selected=true] > :text-is('{label}')").WaitForAsync();
         await page.Keyboard.PressAsync("Tab");
-        await Assertions.Expect(page.Locator("#condition")).ToHaveValueAsync(
-            new System.Text.RegularExpressions.Regex(label), new() { Timeout = (float)Wait.Hang.TotalMilliseconds });
+        await page.Locator("#condition").WaitForPropertyAsync("value", label);
     }
 
     private static async Task SearchAsync(IPage page, string query)
@@ -111,8 +108,6 @@ public sealed class StagePageTests(DashboardFixture domain) : IClassFixture<Dash
         await page.Locator("#condition").FillAsync(query);
         await page.Keyboard.PressAsync("Enter");
     }
-
-    private static string? Parameter(IPage page, string name) => HttpUtility.ParseQueryString(new Uri(page.Url).Query)[name];
 
     private static ILocator Link(IPage page, string name) => page.GetByRole(AriaRole.Link, new() { Name = name, Exact = true });
 }

@@ -11,6 +11,7 @@ namespace Massif.WebConsole.Tests;
 
 /// <summary>An administrator's work in a new domain, without a command line.</summary>
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class AdministrationTests : IAsyncLifetime, IDisposable
 {
     private readonly TestArchive _archive = new();
@@ -25,14 +26,13 @@ public sealed class AdministrationTests : IAsyncLifetime, IDisposable
     [ToolFact("chromium")]
     public async Task A_team_console_prepares_what_a_personal_console_signs()
     {
-        await using var browser = await TestBrowser.StartAsync();
-        await using var ada = await _team.OpenAsync(browser, "ada", PersonRole.Administrator, "/edit/assets");
+        await using var ada = await _team.OpenAsync("ada", PersonRole.Administrator, "/edit/assets");
         var page = ada.Page;
-        await page.GetByLabel("YAML").FillAsync(await page.Locator(".rule-diff").InnerTextAsync());
+        await CopyExampleAsync(page);
         await ClickAsync(page, "Review changes", "Propose", "Open the proposals", "Review");
         await page.GetByText("Full text").WaitForAsync();
-        Assert.Contains("Needs 1 administrator. Can sign: operator", await page.InnerTextAsync("article"), StringComparison.Ordinal);
-        Assert.Equal(["Download", "Discard"], await page.Locator("article button").AllInnerTextsAsync());
+        await Expect(page.Locator("article")).ToContainTextAsync("Needs 1 administrator. Can sign: operator");
+        await Expect(page.Locator("article button")).ToHaveTextAsync(["Download", "Discard"]);
         await ada.CheckBothAsync("proposals");
 
         await using var personal = await ConsoleServer.StartAsync(
@@ -42,8 +42,8 @@ public sealed class AdministrationTests : IAsyncLifetime, IDisposable
                 Home = Path.Combine(_team.Files, "personal"),
             },
             default);
-        await using var own = await browser.OpenAsync();
-        await own.Page.GotoAsync($"{personal.Address}proposals{personal.SignInAddress.Query}");
+        await using var own = await TestBrowser.OpenAsync(personal.Address);
+        await own.Page.GotoAsync($"/proposals{personal.SignInAddress.Query}");
         await own.Page.GetByText("No proposals are waiting").WaitForAsync();
         await PassAsync(page, own.Page);
         await ClickAsync(own.Page, "Review", "Sign as operator", "It has enough signatures");
@@ -81,8 +81,7 @@ public sealed class AdministrationTests : IAsyncLifetime, IDisposable
     public async Task A_new_domain_gets_a_source_a_notification_and_a_policy()
     {
         Deliver(Datasets.Massif, "paranoid");
-        await using var browser = await TestBrowser.StartAsync();
-        await using var ada = await _team.OpenAsync(browser, "ada", PersonRole.Administrator, "/");
+        await using var ada = await _team.OpenAsync("ada", PersonRole.Administrator, "/");
         var page = ada.Page;
         await page.GetByText("logger --tcp").WaitForAsync();
         await ada.CheckBothAsync("the first source");
@@ -98,16 +97,20 @@ public sealed class AdministrationTests : IAsyncLifetime, IDisposable
         await page.GetByLabel("Pause night").WaitForAsync();
         Assert.Equal(OutputContent.Incidents, OutputList.Parse("outputs", _team.Order.Outputs, new())!.Outputs[0].Content);
 
-        Assert.True(await page.Locator("nav a[href='/response']").IsHiddenAsync());
+        await Expect(page.Locator("nav a[href='/response']")).ToBeHiddenAsync();
         await ClickAsync(page, "More pages", "Response", "Edit the policy");
-        await page.GetByLabel("YAML").FillAsync(await page.Locator(".rule-diff").InnerTextAsync());
+        await CopyExampleAsync(page);
         await ClickAsync(page, "Review changes", "Apply", "The cores have applied the change");
         _team.Clock.By = TimeSpan.FromMinutes(2);
         await page.ReloadAsync();
         await page.Locator("nav a[href='/response']").WaitForAsync();
-        Assert.Equal(["/processes", "/exposure", "/topics", "/proposals"],
-            await page.Locator("nav .unused").EvaluateAllAsync<string[]>("links => links.map(link => link.pathname)"));
+        await page.WaitForFunctionAsync(
+            "paths => [...document.querySelectorAll('nav .unused')].map(link => link.pathname).join(' ') === paths",
+            "/processes /exposure /topics /proposals");
     }
+
+    private static async Task CopyExampleAsync(IPage page) =>
+        await page.GetByLabel("YAML").FillAsync(await page.Locator(".rule-diff").WaitForPropertyAsync("innerText", @"\S"));
 
     private static async Task ClickAsync(IPage page, params string[] texts)
     {
@@ -119,9 +122,7 @@ public sealed class AdministrationTests : IAsyncLifetime, IDisposable
     {
         var file = await from.RunAndWaitForDownloadAsync(() => ClickAsync(from, "Download"));
         var text = "\uFEFF" + (await File.ReadAllTextAsync(await file.PathAsync())).ReplaceLineEndings("\r\n");
-        await to.WaitForFunctionAsync("() => '_blazorInputFileNextFileId' in document.querySelector('[type=file]')");
-        await to.GetByLabel("Upload a proposal").SetInputFilesAsync(
-            new FilePayload { Name = file.SuggestedFilename, MimeType = "text/plain", Buffer = Encoding.Unicode.GetBytes(text) });
+        await to.GetByLabel("Upload a proposal").UploadAsync(file.SuggestedFilename, Encoding.Unicode.GetBytes(text));
     }
 
     private void Deliver(EventWord dataset, string line)

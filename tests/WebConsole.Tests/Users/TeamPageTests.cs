@@ -6,9 +6,9 @@ namespace Massif.WebConsole.Tests;
 
 /// <summary>People in front of the console of a team.</summary>
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class TeamPageTests : IAsyncLifetime
 {
-    private TestBrowser? _browser;
     private TestProvider? _provider;
     private TestTeam? _team;
 
@@ -19,12 +19,10 @@ public sealed class TeamPageTests : IAsyncLifetime
         if (!ToolFactAttribute.IsInstalled("chromium")) return;
         _provider = await TestProvider.StartAsync();
         _team = await TestTeam.StartAsync(_provider.ForConsole);
-        _browser = await TestBrowser.StartAsync();
     }
 
     public async Task DisposeAsync()
     {
-        if (_browser is not null) await _browser.DisposeAsync();
         if (_team is not null) await _team.DisposeAsync();
         if (_provider is not null) await _provider.DisposeAsync();
     }
@@ -32,7 +30,7 @@ public sealed class TeamPageTests : IAsyncLifetime
     [ToolFact("chromium")]
     public async Task The_first_administrator_invites_somebody_who_signs_in_with_a_passkey()
     {
-        await using var alice = await _browser!.OpenAsync();
+        await using var alice = await OpenEmptyAsync();
         await alice.Page.GotoAsync((await _team!.Console.GreetAsync(default))!.Split('\n')[^1]);
         await alice.CheckBothAsync("the first link");
         await alice.Page.GetByLabel("Name").FillAsync("alice");
@@ -41,10 +39,10 @@ public sealed class TeamPageTests : IAsyncLifetime
         await alice.Page.GetByText("Users", new() { Exact = true }).ClickAsync();
         await alice.Page.GetByLabel("Name").FillAsync("bob");
         await alice.Page.GetByText("Add", new() { Exact = true }).ClickAsync();
-        var link = await alice.Page.GetByLabel("Link URL").InputValueAsync();
+        var link = await alice.Page.GetByLabel("Link URL").WaitForPropertyAsync("value", "key=.");
         await alice.CheckBothAsync("people");
 
-        await using var bob = await _browser.OpenAsync();
+        await using var bob = await OpenEmptyAsync();
         await bob.AddPasskeyDeviceAsync();
         await bob.Page.GotoAsync(link);
         await bob.Page.GetByText("Create a passkey").ClickAsync();
@@ -54,8 +52,7 @@ public sealed class TeamPageTests : IAsyncLifetime
         await bob.Page.GotoAsync($"{Address}/search?where=user.name+==+root");
         await bob.Page.Locator(".time-picker summary").ClickAsync();
         await bob.Page.GetByText("Last 7 days").ClickAsync();
-        // WaitForURLAsync can miss a navigation that happens while it starts to wait.
-        await Wait.UntilAsync(() => bob.Page.Url.Contains("range=7d", StringComparison.Ordinal));
+        await bob.Page.ExpectParameterAsync("range", "7d");
         await bob.Page.GetByRole(AriaRole.Link, new() { Name = "Ledger" }).ClickAsync();
         await bob.Page.GetByText("Not available").WaitForAsync(); // These replicas serve none.
         await bob.CheckBothAsync("the ledger");
@@ -85,7 +82,7 @@ public sealed class TeamPageTests : IAsyncLifetime
             await alice.Page.GetByText(button, new() { Exact = true }).ClickAsync();
             await alice.Page.GetByText("Please sign in again").WaitForAsync();
             await SignInAsync(alice, "alice");
-            await Wait.UntilAsync(() => alice.Page.Url == Address + page);
+            await Expect(alice.Page).ToHaveURLAsync(page);
             await alice.Page.WaitForLoadStateAsync();
         }
 
@@ -98,7 +95,7 @@ public sealed class TeamPageTests : IAsyncLifetime
         await alice.Page.GetByText("Change password").ClickAsync();
         await alice.Page.GetByText("Please sign in again").WaitForAsync();
         await SignInAsync(alice, "alice"); // With the password as it was.
-        await Wait.UntilAsync(() => alice.Page.Url == $"{Address}/account");
+        await Expect(alice.Page).ToHaveURLAsync("/account");
     }
 
     [ToolFact("chromium")]
@@ -112,7 +109,7 @@ public sealed class TeamPageTests : IAsyncLifetime
         await bob.CheckBothAsync("the way in");
         await SignInAsync(bob, "bob");
         await bob.Page.GetByRole(AriaRole.Heading, new() { Name = "Alarms" }).WaitForAsync();
-        Assert.EndsWith("/alarms?severity=high", bob.Page.Url, StringComparison.Ordinal);
+        await Expect(bob.Page).ToHaveURLAsync("/alarms?severity=high");
     }
 
     [ToolFact("chromium")]
@@ -134,10 +131,10 @@ public sealed class TeamPageTests : IAsyncLifetime
         await bob.Page.GetByText("You are restricted to the channels payments, events").WaitForAsync();
         await bob.Page.GotoAsync($"{Address}/");
         await bob.Page.GetByText("Replicas in agreement").WaitForAsync();
-        Assert.Equal(0, await bob.Page.GetByText("Events per second").CountAsync());
+        await Expect(bob.Page.GetByText("Events per second")).ToHaveCountAsync(0);
         await bob.Page.GotoAsync($"{Address}/topology?node=core1");
         await bob.Page.GetByText("Certificate expires").WaitForAsync();
-        Assert.Equal(0, await bob.Page.GetByText("Events since restart").CountAsync());
+        await Expect(bob.Page.GetByText("Events since restart")).ToHaveCountAsync(0);
     }
 
     [ToolFact("chromium")]
@@ -147,7 +144,7 @@ public sealed class TeamPageTests : IAsyncLifetime
         var isLoaded = new TaskCompletionSource();
         bob.Page.Load += (_, _) => isLoaded.TrySetResult();
         await _team!.RestartAsync();
-        await isLoaded.Task; // By itself.
+        await Wait.ForAsync(isLoaded.Task); // By itself.
         await bob.Page.GetByLabel("bob, your account").WaitForAsync();
     }
 
@@ -158,7 +155,7 @@ public sealed class TeamPageTests : IAsyncLifetime
             DecisionKind.Outputs, "outputs:\n  - name: archive\n    gateway: gateway1\n    to:\n      kind: file\n      path: x\n");
         await using var victor = await OpenAsync("victor", PersonRole.Viewer, "/outputs");
         await victor.Page.Locator(".outputs").GetByText("archive").WaitForAsync();
-        Assert.Equal(0, await victor.Page.Locator(".output-actions").CountAsync());
+        await Expect(victor.Page.Locator(".output-actions")).ToHaveCountAsync(0);
 
         await using var olga = await OpenAsync("olga", PersonRole.Operator, "/outputs");
         await olga.Page.GetByLabel("Pause archive").ClickAsync();
@@ -175,7 +172,7 @@ public sealed class TeamPageTests : IAsyncLifetime
     [ToolFact("chromium")]
     public async Task Who_has_connected_a_provider_signs_in_there_and_nobody_else_does()
     {
-        await using var bob = await _browser!.OpenAsync();
+        await using var bob = await OpenEmptyAsync();
         await bob.Page.GotoAsync((await _team!.AddAsync("bob", PersonRole.Viewer)).ToString());
         await bob.Page.GetByText("Continue with Example ID").ClickAsync();
         await bob.Page.GetByLabel("bob, your account").ClickAsync();
@@ -185,7 +182,7 @@ public sealed class TeamPageTests : IAsyncLifetime
         await bob.Page.GetByLabel("bob, your account").WaitForAsync();
 
         _provider!.Subject = "a stranger there";
-        await using var stranger = await _browser.OpenAsync();
+        await using var stranger = await OpenEmptyAsync();
         await stranger.Page.GotoAsync($"{Address}/sign-in");
         await stranger.Page.GetByText("Continue with Example ID").ClickAsync();
         await stranger.Page.GetByText("No user is connected to this account at Example ID").WaitForAsync();
@@ -226,28 +223,16 @@ public sealed class TeamPageTests : IAsyncLifetime
     [ToolFact("chromium")]
     public async Task A_password_is_not_put_into_the_address_if_the_script_is_late()
     {
-        await using var open = await _browser!.OpenAsync();
+        await using var open = await OpenEmptyAsync();
         await open.Page.RouteAsync("**/*.js*", route => route.AbortAsync());
         await open.Page.GotoAsync(Address + "/sign-in");
         var sent = await open.Page.RunAndWaitForRequestAsync(() => SignInAsync(open, "alice"), request => request.IsNavigationRequest);
         Assert.DoesNotContain("password=", sent.Url, StringComparison.Ordinal);
     }
 
-    private static async Task SignInAsync(OpenPage open, string name)
-    {
-        await open.Page.GetByLabel("Name").FillAsync(name);
-        await open.Page.GetByLabel("Password").FillAsync(TestTeam.Password);
-        await open.Page.WaitForLoadStateAsync(); // A script sends the form.
-        await open.Page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
-    }
+    private static Task SignInAsync(OpenPage open, string name) => TestTeam.EnterPasswordAsync(open.Page, name);
 
-    private async Task<OpenPage> OpenAsync(string name, PersonRole role, string path)
-    {
-        using (await _team!.SignInAsync(name, role)) { }
-        var open = await _browser!.OpenAsync();
-        await open.Page.GotoAsync(Address + path);
-        await SignInAsync(open, name);
-        await open.Page.GetByLabel($"{name}, your account").WaitForAsync();
-        return open;
-    }
+    private Task<OpenPage> OpenEmptyAsync() => TestBrowser.OpenAsync(_team!.Console.Address);
+
+    private Task<OpenPage> OpenAsync(string name, PersonRole role, string path) => _team!.OpenAsync(name, role, path);
 }

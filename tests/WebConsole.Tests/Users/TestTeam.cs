@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text;
 using Massif.Archive;
 using Massif.Configuration;
@@ -9,6 +8,8 @@ using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.WebConsole.Access;
 using Massif.WebConsole.SignIn;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using NSec.Cryptography;
 
@@ -18,6 +19,9 @@ namespace Massif.WebConsole.Tests;
 internal sealed class TestTeam : IAsyncDisposable
 {
     public const string Password = "correct horse battery";
+
+    // Argon2id is slow on purpose, so the users who are only signed in share one hash.
+    private static readonly Lazy<string> PasswordHash = new(() => Passwords.Hash(Password));
 
     private readonly Key _consoleKey = NSec.Cryptography.Key.Create(SignatureAlgorithm.Ed25519);
     private readonly Key _operatorKey = NSec.Cryptography.Key.Create(SignatureAlgorithm.Ed25519);
@@ -97,43 +101,46 @@ internal sealed class TestTeam : IAsyncDisposable
     /// <summary>Gives a person a role, and waits until the console knows it. Returns a link for the person.</summary>
     public async Task<Uri> AddAsync(string name, PersonRole role)
     {
-        Decide(DecisionKind.People, PeopleList.Parse("people", Order.People, new())!.With(new(name, role)));
-        await Wait.UntilAsync(() => TeamLinks.Make(Files, name).Link is not null);
+        await GiveRoleAsync(name, role);
         return TeamLinks.Make(Files, name).Link!;
     }
 
     /// <summary>Returns a browser without a session.</summary>
-    public HttpClient NewBrowser() => new(new SocketsHttpHandler
-    {
-        AllowAutoRedirect = false,
-        UseProxy = false,
-        SslOptions = new() { RemoteCertificateValidationCallback = (_, shown, _, _) => shown?.Subject == "CN=Massif console" },
-    })
-    {
-        BaseAddress = Console.Address,
-    };
+    public HttpClient NewBrowser() => NewBrowser(new());
 
     /// <summary>Returns the browser of a new person who has a password and is signed in.</summary>
-    public async Task<HttpClient> SignInAsync(string name, PersonRole role)
-    {
-        var browser = NewBrowser();
-        var key = KeyOf(await AddAsync(name, role));
-        using var answer = await browser.PostAsJsonAsync("/join/password", new { key, password = Password });
-        Assert.Equal(HttpStatusCode.NoContent, answer.StatusCode);
-        return browser;
-    }
+    public async Task<HttpClient> SignInAsync(string name, PersonRole role) => NewBrowser(await BeginSessionAsync(name, role));
 
-    /// <summary>Opens a page as a new person who has signed in with a password.</summary>
-    public async Task<OpenPage> OpenAsync(TestBrowser browser, string name, PersonRole role, string path)
+    /// <summary>Opens a page as a new person who has a password and is signed in.</summary>
+    public async Task<OpenPage> OpenAsync(string name, PersonRole role, string path)
     {
-        using (await SignInAsync(name, role)) { }
-        var open = await browser.OpenAsync();
-        await open.Page.GotoAsync(Console.Address.GetLeftPart(UriPartial.Authority) + path);
-        await open.Page.GetByLabel("Name").FillAsync(name);
-        await open.Page.GetByLabel("Password").FillAsync(Password);
-        await open.Page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
+        var caughtUp = Console.CatchUpAsync();
+        var session = (await BeginSessionAsync(name, role)).GetAllCookies().Single();
+        var open = await TestBrowser.OpenAsync(Console.Address);
+        await open.Page.Context.AddCookiesAsync(
+        [
+            new()
+            {
+                Name = session.Name,
+                Value = session.Value,
+                Url = Console.Address.AbsoluteUri,
+                HttpOnly = true,
+                SameSite = SameSiteAttribute.Strict,
+            },
+        ]);
+        await caughtUp;
+        await open.Page.GotoAsync(path);
         await open.Page.GetByLabel($"{name}, your account").WaitForAsync();
         return open;
+    }
+
+    /// <summary>Waits for the sign-in page, and sends its form.</summary>
+    public static async Task EnterPasswordAsync(IPage page, string name)
+    {
+        await page.GetByLabel("Password", new() { Exact = true }).FillAsync(Password);
+        await page.GetByLabel("Name").FillAsync(name);
+        await page.WaitForLoadStateAsync(); // A script sends the form.
+        await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
     }
 
     public static string KeyOf(Uri link) => link.Query["?key=".Length..];
@@ -147,11 +154,44 @@ internal sealed class TestTeam : IAsyncDisposable
         _directory.Delete(recursive: true);
     }
 
+    private async Task GiveRoleAsync(string name, PersonRole role)
+    {
+        Decide(DecisionKind.People, PeopleList.Parse("people", Order.People, new())!.With(new(name, role)));
+        await Console.Services.GetRequiredService<PeopleWatch>().AskAsync(default);
+    }
+
+    /// <summary>Does what joining with a password does. The tests of signing in use the routes and pages instead.</summary>
+    private async Task<CookieContainer> BeginSessionAsync(string name, PersonRole role)
+    {
+        await GiveRoleAsync(name, role);
+        Console.Services.GetRequiredService<AccountStore>().Change(name, account => account with { Password = PasswordHash.Value });
+        var context = new DefaultHttpContext
+        {
+            Request = { Scheme = Console.Address.Scheme },
+            Connection = { RemoteIpAddress = IPAddress.Loopback, LocalPort = Console.Address.Port },
+        };
+        Console.Services.GetRequiredService<SessionCookie>().Begin(context, name);
+        var cookies = new CookieContainer();
+        cookies.SetCookies(Console.Address, context.Response.Headers.SetCookie.ToString());
+        return cookies;
+    }
+
+    private HttpClient NewBrowser(CookieContainer cookies) => new(new SocketsHttpHandler
+    {
+        AllowAutoRedirect = false,
+        UseProxy = false,
+        CookieContainer = cookies,
+        SslOptions = new() { RemoteCertificateValidationCallback = (_, shown, _, _) => shown?.Subject == "CN=Massif console" },
+    })
+    {
+        BaseAddress = Console.Address,
+    };
+
     // Browsers offer passkeys for localhost, which is this address only.
     private async Task StartConsoleAsync(int port) => Console = await ConsoleServer.StartAsync(
         new(Replicas.Options, new(IPAddress.Loopback, port), SignIn: null)
         {
-            PollPause = TimeSpan.FromMilliseconds(100),
+            PollPause = ConsolePolls.Interval,
             Key = Key,
             Time = Clock,
             PagesMax = _pagesMax,

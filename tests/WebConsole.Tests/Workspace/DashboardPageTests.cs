@@ -6,6 +6,7 @@ using Microsoft.Playwright;
 namespace Massif.WebConsole.Tests;
 
 [Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.AgainInDeep)]
 public sealed class DashboardPageTests(DashboardFixture domain) : IClassFixture<DashboardFixture>
 {
     private const string Yaml = """
@@ -18,12 +19,10 @@ public sealed class DashboardPageTests(DashboardFixture domain) : IClassFixture<
     [ToolFact("chromium")]
     public async Task An_analyst_imports_repairs_saves_and_exports_a_dashboard()
     {
-        await using var browser = await TestBrowser.StartAsync();
-        await using var open = await domain.Team.OpenAsync(browser, "ann", PersonRole.Analyst, "/dashboards");
+        await using var open = await domain.Team.OpenAsync("ann", PersonRole.Analyst, "/dashboards");
         var page = open.Page;
         await Link(page, "Create or import").ClickAsync();
-        await page.GetByLabel("Import").SetInputFilesAsync(
-            new FilePayload { Name = "logins.yaml", MimeType = "text/plain", Buffer = Encoding.UTF8.GetBytes(Yaml) });
+        await page.GetByLabel("Import").UploadAsync("logins.yaml", Encoding.UTF8.GetBytes(Yaml));
         await page.GetByText("Did you mean user.name?").WaitForAsync();
         await Link(page, "203.0.113.2").WaitForAsync();
         await page.GetByLabel("Group by field").FillAsync("user.name");
@@ -52,12 +51,11 @@ public sealed class DashboardPageTests(DashboardFixture domain) : IClassFixture<
     [ToolFact("chromium")]
     public async Task A_search_from_local_storage_can_be_shared_with_a_viewer()
     {
-        await using var browser = await TestBrowser.StartAsync();
-        await using var bob = await domain.Team.OpenAsync(browser, "bob", PersonRole.Analyst, "/search");
-        await bob.Page.EvaluateAsync("localStorage.setItem('searches', JSON.stringify([{ name: 'Old', address: '/search?where=root' }]))");
+        await using var bob = await domain.Team.OpenAsync("bob", PersonRole.Analyst, "/search");
+        await bob.Page.RunAsync("localStorage.setItem('searches', JSON.stringify([{ name: 'Old', address: '/search?where=root' }]))");
         await Button(bob.Page, "Saved searches").ClickAsync();
         await Link(bob.Page, "Old").ClickAsync();
-        await Wait.UntilAsync(() => bob.Page.Url.EndsWith("where=root", StringComparison.Ordinal));
+        await Expect(bob.Page).ToHaveURLAsync("/search?where=root");
         await Link(bob.Page, "Old").WaitForAsync(new() { State = WaitForSelectorState.Detached });
         await Button(bob.Page, "Saved searches").ClickAsync();
         await bob.Page.GetByLabel("Save the current search as").FillAsync("<b>Root</b>");
@@ -65,10 +63,10 @@ public sealed class DashboardPageTests(DashboardFixture domain) : IClassFixture<
         await Link(bob.Page, "<b>Root</b>").WaitForAsync();
         await bob.CheckBothAsync("saved searches");
 
-        await using var vic = await domain.Team.OpenAsync(browser, "vic", PersonRole.Viewer, "/search");
+        await using var vic = await domain.Team.OpenAsync("vic", PersonRole.Viewer, "/search");
         await Button(vic.Page, "Saved searches").ClickAsync();
-        Assert.Equal("/search?where=root", await Link(vic.Page, "<b>Root</b>").GetAttributeAsync("href"));
-        Assert.Equal(0, await Button(vic.Page, "Save for the team").CountAsync());
+        await Expect(Link(vic.Page, "<b>Root</b>")).ToHaveAttributeAsync("href", "/search?where=root");
+        await Expect(Button(vic.Page, "Save for the team")).ToHaveCountAsync(0);
     }
 
     private static ILocator Link(IPage page, string name) => page.GetByRole(AriaRole.Link, new() { Name = name, Exact = true });
