@@ -1,4 +1,4 @@
-# Unit tests of alerts.yaml. Run them with: promtool test rules alerts.test.yaml
+# Unit tests of alerts.yaml. Run them with: promtool test rules *.test.yaml
 # Samples are one minute apart. Each check lists all firing alerts, so it also shows that no other alert fires.
 rule_files:
   - alerts.yaml
@@ -439,22 +439,6 @@ tests:
         exp_samples:
           - {labels: '{alertname="MassifColdTierFailing", domain="d", instance="core1"}', value: 1}
 
-  - name: backup old, although one core claims a recent one
-    interval: 1m
-    input_series:
-      - {series: 'massif_last_backup_timestamp_seconds{domain="d", instance="core1"}', values: 60x1740}
-      - {series: 'massif_last_backup_timestamp_seconds{domain="d", instance="core2"}', values: 60x1740}
-      - {series: 'massif_last_backup_timestamp_seconds{domain="d", instance="core3"}', values: 60x1740}
-      - {series: 'massif_last_backup_timestamp_seconds{domain="d", instance="core4"}', values: 0+60x1740}
-    promql_expr_test:
-      - expr: *firing
-        eval_time: 25h
-        exp_samples: []
-      - expr: *firing
-        eval_time: 29h
-        exp_samples:
-          - {labels: '{alertname="MassifBackupOld", domain="d"}', value: 1}
-
   - name: archive too small
     interval: 1m
     input_series:
@@ -470,19 +454,6 @@ tests:
         eval_time: 61m
         exp_samples:
           - {labels: '{alertname="MassifArchiveTooSmall", domain="d", instance="core1"}', value: 1}
-
-  - name: archive evicting
-    interval: 1m
-    input_series:
-      - {series: 'massif_archive_last_eviction_timestamp_seconds{domain="d", instance="core1"}', values: 0x4 300x1500}
-    promql_expr_test:
-      - expr: *firing
-        eval_time: 6m
-        exp_samples:
-          - {labels: '{alertname="MassifArchiveEvicting", domain="d", instance="core1"}', value: 1}
-      - expr: *firing
-        eval_time: 1450m
-        exp_samples: []
 
   - name: limits exceed the disk
     interval: 1m

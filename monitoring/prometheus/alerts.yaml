@@ -1,5 +1,5 @@
 # Prometheus alert rules for Massif. docs/operate/runbook.md has a section for each alert.
-# The rules expect the job names and target labels of prometheus.yaml. Test them with: promtool test rules alerts.test.yaml
+# The rules expect the job names and target labels of prometheus.yaml. Test them with: promtool test rules *.test.yaml
 #
 # Some counters do not exist until their first increment, or are incremented before the first scrape, and increase() misses both.
 # The term "X > 0 unless last_over_time(X[1d] offset WINDOW)" covers these cases: it matches a nonzero series that is younger than the window.

@@ -11,7 +11,9 @@ internal static class MonitoringFiles
     public static IReadOnlyList<JsonNode> Alerts() =>
         [.. ReadYaml("alerts.yaml").Items("groups").SelectMany(group => group.Items("rules"))];
 
-    public static IReadOnlyList<JsonNode> AlertTests() => [.. ReadYaml("alerts.test.yaml").Items("tests")];
+    public static string[] AlertTestFiles() => Directory.GetFiles(PrometheusDirectory, "*.test.yaml");
+
+    public static IReadOnlyList<JsonNode> AlertTests() => [.. AlertTestFiles().SelectMany(file => ReadYaml(file).Items("tests"))];
 
     public static JsonNode Dashboard() =>
         JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Root, "monitoring", "grafana", "massif.json")))!;

@@ -13,7 +13,8 @@ public sealed class PromtoolTests
     public Task The_example_configuration_is_valid() => AssertSucceedsAsync("check", "config", "prometheus.yaml");
 
     [ToolFact("promtool")]
-    public Task The_unit_tests_of_the_alert_rules_pass() => AssertSucceedsAsync("test", "rules", "alerts.test.yaml");
+    public Task The_unit_tests_of_the_alert_rules_pass() =>
+        AssertSucceedsAsync(["test", "rules", .. MonitoringFiles.AlertTestFiles()]);
 
     private static async Task AssertSucceedsAsync(params string[] arguments)
     {
