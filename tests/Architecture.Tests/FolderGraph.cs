@@ -7,14 +7,13 @@ namespace Massif.Architecture.Tests;
 /// <summary>Shows which folders of a project use types of other folders, read from the syntax of the sources.</summary>
 internal sealed class FolderGraph
 {
+    private static readonly CSharpParseOptions WithoutDocumentation = new(documentationMode: DocumentationMode.None);
+
     private readonly Dictionary<string, Dictionary<string, HashSet<string>>> _uses = new(StringComparer.Ordinal);
 
     public FolderGraph(ProjectFile project)
     {
-        var files = Repository.Sources()
-            .Where(source => source.Project.Name == project.Name)
-            .Select(source => Read(project, source))
-            .ToList();
+        var files = Repository.SourcesOf(project).Select(source => Read(project, source)).ToList();
         var places = files.SelectMany(file => file.Declared.Select(type => (type, file.Folder)))
             .Distinct()
             .ToLookup(place => place.type, place => place.Folder, StringComparer.Ordinal);
@@ -55,7 +54,7 @@ internal sealed class FolderGraph
 
     private static FileTypes Read(ProjectFile project, SourceFile source)
     {
-        var root = CSharpSyntaxTree.ParseText(File.ReadAllText(source.Path)).GetRoot();
+        var root = CSharpSyntaxTree.ParseText(File.ReadAllText(source.Path), WithoutDocumentation).GetRoot();
         var declared = root.DescendantNodes(node => node is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax)
             .Select(node => node switch
             {

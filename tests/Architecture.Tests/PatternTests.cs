@@ -71,7 +71,7 @@ public sealed partial class PatternTests
                 when member.Expression.ToString().EndsWith("Regex", StringComparison.Ordinal) => invocation.ArgumentList,
             _ => null,
         };
-        if (arguments is null) return null;
+        if (arguments is not { Arguments.Count: > 0 }) return null;
         var info = model.GetSymbolInfo(call);
         var parameter = info.CandidateSymbols.Prepend(info.Symbol).OfType<IMethodSymbol>()
             .Where(method => method.ContainingType.Name == nameof(Regex))

@@ -17,18 +17,20 @@ internal static class Repository
     /// <summary>C# sources of the tests, without generated files.</summary>
     public static IEnumerable<SourceFile> TestSources() => TestProjects.SelectMany(SourcesOf);
 
+    /// <summary>C# sources of one project, without generated files.</summary>
+    public static IEnumerable<SourceFile> SourcesOf(ProjectFile project) =>
+        FilesBelow(project.Directory, "*.cs").Order(StringComparer.Ordinal).Select(file => new SourceFile(project, file));
+
     private static IEnumerable<ProjectFile> ProjectsIn(params string[] folders) => folders
-        .SelectMany(folder => Directory.GetFiles(Path.Combine(Root, folder), "*.csproj", SearchOption.AllDirectories))
+        .SelectMany(folder => FilesBelow(Path.Combine(Root, folder), "*.csproj"))
         .Order(StringComparer.Ordinal)
         .Select(ProjectFile.Read);
 
-    private static IEnumerable<SourceFile> SourcesOf(ProjectFile project) =>
-        Directory.GetFiles(project.Directory, "*.cs", SearchOption.AllDirectories)
-            .Where(file => !IsGenerated(Path.GetRelativePath(project.Directory, file)))
-            .Order(StringComparer.Ordinal)
-            .Select(file => new SourceFile(project, file));
-
-    private static bool IsGenerated(string relative) => relative.Split(Path.DirectorySeparatorChar)[0] is "bin" or "obj";
+    // The build's output has several times as many files as the sources, so it is not even listed.
+    private static IEnumerable<string> FilesBelow(string directory, string pattern) => Directory.GetDirectories(directory)
+        .Where(child => Path.GetFileName(child) is not ("bin" or "obj"))
+        .SelectMany(child => FilesBelow(child, pattern))
+        .Concat(Directory.GetFiles(directory, pattern));
 
     private static string FindRoot()
     {
