@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.CommandLine;
 using System.Net;
 using System.Net.Http.Json;
@@ -26,9 +25,12 @@ public sealed partial class DomainTests
         // Two of four cores can answer a client, but cannot order anything, so the state stays as it was recorded.
         await domain.StartMembersAsync();
         await domain.StartAsync("dom/nodes/core1", "dom/nodes/core2");
-        await WaitForSearchAsync(domain, Written().Count);
-        string[] differences = [.. await CompareResponsesAsync(release), .. await CompareCommandsAsync(release)];
-        Assert.True(differences.Length == 0, string.Join(Environment.NewLine, differences));
+        await using (await EmptyCore.StartAsync("dom/nodes/core3"))
+        {
+            await WaitForSearchAsync(domain, Written().Count);
+            string[] differences = [.. await CompareResponsesAsync(release), .. await CompareCommandsAsync(release)];
+            Assert.True(differences.Length == 0, string.Join(Environment.NewLine, differences));
+        }
 
         await RecordedDomain.SucceedAsync("restore", "edge2-backup.tgz", "dom/nodes/edge2");
         RecordedDomain.Relocate("dom/nodes/edge2");
@@ -109,19 +111,16 @@ public sealed partial class DomainTests
         return differences;
     }
 
-    // Several at a time: in a domain with wardens, each request waits 5 s for the stopped cores, which might be restarting.
-    private static async Task<IEnumerable<string>> CompareCommandsAsync(string release)
+    private static async Task<List<string>> CompareCommandsAsync(string release)
     {
-        var differences = new ConcurrentQueue<string>();
-        var rows = Corpus.Lines(release, "cli.tsv").Select(line => line.Split('\t'));
-        await Parallel.ForEachAsync(rows, new ParallelOptions { MaxDegreeOfParallelism = 6 }, async (row, cancel) =>
+        var differences = new List<string>();
+        foreach (var row in Corpus.Lines(release, "cli.tsv").Select(line => line.Split('\t')))
         {
-            var released = await File.ReadAllTextAsync(Corpus.PathOf(release, "responses", row[0]), cancel);
+            var released = await File.ReadAllTextAsync(Corpus.PathOf(release, "responses", row[0]));
             var (code, output, error) = await RecordedDomain.RunAsync(ArgumentsOf(row[2]));
-            if ($"{code}" != row[1]) differences.Enqueue($"massif {row[2]}: exit code {code}, not {row[1]}: {error}");
-            else
-                foreach (var field in JsonFields.Missing(released, output)) differences.Enqueue($"massif {row[2]}: missing {field}");
-        });
+            if ($"{code}" != row[1]) differences.Add($"massif {row[2]}: exit code {code}, not {row[1]}: {error}");
+            else differences.AddRange(JsonFields.Missing(released, output).Select(field => $"massif {row[2]}: missing {field}"));
+        }
 
         return differences;
     }

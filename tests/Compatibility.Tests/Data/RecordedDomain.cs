@@ -29,6 +29,10 @@ internal sealed partial class RecordedDomain : IAsyncDisposable
 {
     private const string RecordedHost = "127.28.0.1", RecordedPartner = "127.28.0.2";
 
+    // The published program starts several times faster than the one beside the tests.
+    private static readonly string Program =
+        Environment.GetEnvironmentVariable("MASSIF_TEST_PROGRAM") is { Length: > 0 } published ? published : AppContext.BaseDirectory;
+
     private readonly string _previous = Environment.CurrentDirectory;
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("massif-corpus-");
     private readonly List<NodeHost> _nodes = [];
@@ -83,6 +87,13 @@ internal sealed partial class RecordedDomain : IAsyncDisposable
         Assert.True(code == 0, $"massif {string.Join(' ', arguments)}: {error}");
     }
 
+    public static NodeConfig LoadConfig(string directory)
+    {
+        var (config, errors) = NodeConfig.Load(Path.GetFullPath(Path.Combine(directory, "node.yaml")), EdgeOptions.Read);
+        Assert.Empty(errors);
+        return config!;
+    }
+
     public async Task StartAsync(params string[] directories)
     {
         foreach (var directory in directories)
@@ -93,16 +104,15 @@ internal sealed partial class RecordedDomain : IAsyncDisposable
                 continue;
             }
 
-            var (config, errors) = NodeConfig.Load(Path.GetFullPath(Path.Combine(directory, "node.yaml")), EdgeOptions.Read);
-            Assert.Empty(errors);
-            if (HasCoreProcesses && config!.Self.Role == NodeRole.Core)
+            var config = LoadConfig(directory);
+            if (HasCoreProcesses && config.Self.Role == NodeRole.Core)
             {
                 StartProcess("core", $"{directory}/node.yaml");
                 continue;
             }
 
             var logger = new Logger(directory, _log);
-            _nodes.Add(await NodeHost.StartAsync(config!.Self.Id, (actors, _) => StartAsync(config, actors, logger), logger));
+            _nodes.Add(await NodeHost.StartAsync(config.Self.Id, (actors, _) => StartAsync(config, actors, logger), logger));
         }
     }
 
@@ -165,16 +175,22 @@ internal sealed partial class RecordedDomain : IAsyncDisposable
     /// <summary>Allows this build and the changed addresses, and starts the warden and its node as processes.</summary>
     private async Task StartWardenAsync(string directory)
     {
-        await SucceedAsync("release", "sign", AppContext.BaseDirectory, "--key", "dom/release.key", "--warden", directory);
+        await SucceedAsync("release", "sign", Program, "--key", "dom/release.key", "--warden", directory);
         await SucceedAsync("release", "accept", "--warden", directory);
         StartProcess("warden", $"{directory}/warden.yaml");
     }
 
     private void StartProcess(string command, string file)
     {
-        string[] arguments = [Path.Combine(AppContext.BaseDirectory, "massif.dll"), command, "-c", file];
-        var process = Process.Start(
-            new ProcessStartInfo(SelfCommand.Line[0], arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        var start = new ProcessStartInfo(SelfCommand.Line[0], [Path.Combine(Program, "massif.dll"), command, "-c", file])
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+
+            // .NET parses all CAs of the system at its first handshake, and nodes use none of them.
+            Environment = { ["SSL_CERT_FILE"] = "/dev/null", ["SSL_CERT_DIR"] = "/nonexistent" },
+        };
+        var process = Process.Start(start)!;
         _processes.Add(process);
         process.OutputDataReceived += Add;
         process.ErrorDataReceived += Add;

@@ -16,6 +16,9 @@ public sealed partial class MigrationTests
 {
     private const int StatesPerLog = 6;
 
+    // The four logs of release 0.3.0 that are longer take most of the time.
+    private const int MaxShortLogBytes = 100_000;
+
     private static readonly string Golden = Path.Combine(AppContext.BaseDirectory, "../../../Replay/level3.tsv");
     private static readonly string[] ReleasesBelowLevel3 = ["0.1.0", "0.2.0"];
 
@@ -24,7 +27,7 @@ public sealed partial class MigrationTests
     public void Released_states_migrate_whole_and_to_the_recorded_bytes()
     {
         var migrated = new SortedDictionary<string, byte[]>(StringComparer.Ordinal); // A hash chain for each section.
-        foreach (var (core, description, rules) in StatesOf(ReleasesBelowLevel3))
+        foreach (var (core, description, rules) in StatesOf(LogsOf(ReleasesBelowLevel3)))
         {
             foreach (var (name, bytes) in Migrate(core, description, rules))
                 migrated[name] = SHA256.HashData([.. migrated.GetValueOrDefault(name, []), .. bytes]);
@@ -34,19 +37,24 @@ public sealed partial class MigrationTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.FastAndDeep)]
     public void A_state_of_level_3_is_not_migrated_again()
     {
-        foreach (var (core, description, rules) in StatesOf(["0.3.0"]).Where(state => state.Core.Domain.Has(Feature.StoredRecords)))
+        var logs = LogsOf(["0.3.0"]).Where(log => Tier.IsDeep || new FileInfo(Corpus.PathOf(log)).Length <= MaxShortLogBytes);
+        foreach (var (core, description, rules) in StatesOf(logs).Where(state => state.Core.Domain.Has(Feature.StoredRecords)))
         {
             using var newest = Upgrade(core, description, rules, FeatureLevels.Newest);
             AssertSameSections(core, newest);
         }
     }
 
-    /// <summary>Returns some of the states in each log of the releases. Each is valid until the next is requested.</summary>
-    private static IEnumerable<(CoreAdapter Core, string Description, string Rules)> StatesOf(string[] releases)
+    private static IEnumerable<string> LogsOf(string[] releases) =>
+        Corpus.Files("replay", "*.jsonl.gz").Where(log => releases.Contains(log.Split('/')[0]));
+
+    /// <summary>Returns some of the states in each log. Each is valid until the next is requested.</summary>
+    private static IEnumerable<(CoreAdapter Core, string Description, string Rules)> StatesOf(IEnumerable<string> logs)
     {
-        foreach (var log in Corpus.Files("replay", "*.jsonl.gz").Where(log => releases.Contains(log.Split('/')[0])))
+        foreach (var log in logs)
         {
             using var core = new ReplayCore();
             var steps = ReplayStep.ReadAll(Corpus.PathOf(log)).ToList();
