@@ -21,7 +21,6 @@ internal sealed class OverloadScenario : Driver
     private const int PartsPerTick = 16;
 
     private readonly DomainWorld _world;
-    private readonly Prng _prng;
     private readonly bool _manyLag;
     private readonly Dictionary<CoreProcess, int> _lagging; // The number of ticks for one read; 0 if it is stalled.
     private readonly Dictionary<(CoreProcess Core, uint KeysSince), Archive> _archives = [];
@@ -30,7 +29,8 @@ internal sealed class OverloadScenario : Driver
 
     private OverloadScenario(DomainWorld world, Prng prng)
     {
-        (_world, _prng, _manyLag) = (world, prng, prng.Chance(60));
+        _world = world;
+        _manyLag = prng.Chance(60);
         var (cores, faults) = (world.CorrectCores.ToArray(), world.Domain.Quorums.Faults);
         prng.Shuffle(cores.AsSpan());
         var count = !_manyLag ? faults - world.Plan.Byzantine.Count : prng.Chance(60) ? faults + 1 : cores.Length;

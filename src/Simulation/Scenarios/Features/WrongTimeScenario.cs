@@ -1,5 +1,4 @@
 using Massif.Cep;
-using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Renewals;
 
