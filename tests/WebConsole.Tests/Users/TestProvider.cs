@@ -14,10 +14,7 @@ namespace Massif.WebConsole.Tests;
 /// <summary>An OpenID Connect provider whose people are signed in already (OpenID Connect Core 1.0 section 3.1, with PKCE).</summary>
 internal sealed class TestProvider : IAsyncDisposable
 {
-    // Finding the primes takes tenths of a second, so all providers have the same key.
-    private static readonly RSAParameters KeyParameters = NewKey();
-
-    private readonly RSA _rsa = RSA.Create(KeyParameters);
+    private readonly RSA _rsa = RSA.Create(2048);
     private readonly ConcurrentDictionary<string, IQueryCollection> _codes = new();
     private readonly WebApplication _app;
 
@@ -121,11 +118,5 @@ internal sealed class TestProvider : IAsyncDisposable
             SigningCredentials = new(new RsaSecurityKey(_rsa) { KeyId = "1" }, SecurityAlgorithms.RsaSha256),
         });
         return Results.Json(new { access_token = "none", token_type = "Bearer", expires_in = 60, id_token = token });
-    }
-
-    private static RSAParameters NewKey()
-    {
-        using var key = RSA.Create(2048);
-        return key.ExportParameters(includePrivateParameters: true);
     }
 }
