@@ -53,9 +53,6 @@ internal sealed partial class HostileRun
     /// <summary>Gets the types of the applications whose state has changed.</summary>
     public HashSet<Type> Changed { get; } = [];
 
-    /// <summary>Gets how many recorded cuts play for each one that also gets variants.</summary>
-    public int CutsPerVariedCut { get; init; } = 1;
-
     public static string AtLevel(string description, int level) => Level().Replace(description, $"feature_level: {level}");
 
     /// <summary>Plays a log, the examples, and cuts in which time jumps and every kind of decision gets the text of another.</summary>
@@ -77,7 +74,7 @@ internal sealed partial class HostileRun
             {
                 _ahead = [.. cuts.Skip(i + 1).Take(2).TakeWhile(next => next[0].Op == "begin")];
                 if (cut[0].Op == "epoch") cores.BeginEpoch(AtLevel(cut[0].Text!, _level));
-                else PlayCut(cut, isVaried: i % CutsPerVariedCut == 0);
+                else PlayWithVariants(cut);
             }
 
             foreach (var (kind, text) in Examples.All) PlayExample(kind, text);
@@ -126,12 +123,11 @@ internal sealed partial class HostileRun
         return new(step.Data.AsMemory(BatchHeader.Length), header.UnpackedLength);
     }
 
-    private void PlayCut(ReplayStep[] cut, bool isVaried)
+    private void PlayWithVariants(ReplayStep[] cut)
     {
         var begin = cut[0];
         _time = Math.Max(_time, begin.Time - 1_000_000);
-        var mutable = cut.Where(step => (step.Data?.Length ?? step.Text?.Length) <= MaxMutatedLength);
-        foreach (var step in mutable.Take(isVaried ? 2 : 0))
+        foreach (var step in cut.Where(step => (step.Data?.Length ?? step.Text?.Length) <= MaxMutatedLength).Take(2))
         {
             if (step.Op == "batch") VaryBatch(BatchOf(step, out var header), header);
             if (step.Op == "decide" && SignedText.TryParse(step.Text!, out var decision))

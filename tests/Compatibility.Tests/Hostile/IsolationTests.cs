@@ -17,10 +17,9 @@ public sealed class IsolationTests
         .Select(path => Path.GetFileName(path).Split('.')[0]).Order(StringComparer.Ordinal);
 
     [Fact]
-    [Trait(Tier.Name, Tier.FastAndDeep)]
     public void Hostile_input_harms_no_application()
     {
-        var run = new HostileRun(seed: 1, FeatureLevels.Newest, Large, returns: true) { CutsPerVariedCut = Tier.IsDeep ? 1 : 8 };
+        var run = new HostileRun(seed: 1, FeatureLevels.Newest, Large, returns: true);
         foreach (var log in Logs.Except(LongLogs)) run.Play(log);
 
         // Add a valid decision for an unchanged application to the examples.
