@@ -136,6 +136,7 @@ public sealed class RegressionTests
             var torn = FilesOf(core, "feed").TakeLast(1).Concat(FilesOf(core, "registers").TakeLast(1)).ToList();
             foreach (var log in torn) core.Disk.Append(log, new byte[] { 1, 2, 3 });
             core.Disk.SyncAll();
+            core.Disk.CutPower(); // The next process can read exactly what is durable.
             core.Start(20 * VirtualTime.Millisecond);
             if (torn.Count > 0 && FilesOf(core, "index_journal").Count > 0) world.Trace.Mark(Mark);
         }
