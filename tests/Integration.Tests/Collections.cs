@@ -1,7 +1,7 @@
 using Xunit.Abstractions;
 
 // A domain waits for much of its time. More at once would make it miss the real time limits of commands on two processors.
-[assembly: CollectionBehavior(MaxParallelThreads = 3)]
+[assembly: CollectionBehavior(MaxParallelThreads = 2)]
 [assembly: TestCollectionOrderer("Massif.Integration.Tests.NamedCollectionsFirst", "Massif.Integration.Tests")]
 
 namespace Massif.Integration.Tests;

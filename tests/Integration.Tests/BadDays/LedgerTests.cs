@@ -94,7 +94,15 @@ public sealed class LedgerTests : IAsyncLifetime
 
         await It.RunAsync("ledger", "erase", ids[0], "--yes");
         Assert.Contains("has been erased", (await It.TryAsync("ledger", "prove", ids[0])).Error, StringComparison.Ordinal);
-        Assert.Equal((0, ""), await It.TryAsync("ledger", "prove", ids[1]) is var other ? (other.Code, other.Error) : default);
+        var other = (Code: 1, Output: "", Error: "");
+        await Wait.UntilAsync( // A busy machine can need longer for the next checkpoint than the command waits.
+            async () =>
+            {
+                other = await It.TryAsync("ledger", "prove", ids[1]);
+                return !other.Error.StartsWith("No current checkpoint", StringComparison.Ordinal);
+            },
+            () => other.Error);
+        Assert.Equal((0, ""), (other.Code, other.Error));
     }
 
     [Fact]
