@@ -16,6 +16,10 @@ internal static class Collections
     public const string Network = "network";
 }
 
+/// <summary>They run alone and last, because their many processes would starve the nodes inside other tests.</summary>
+[CollectionDefinition(Collections.Heavy, DisableParallelization = true)]
+public sealed class HeavyDefinition;
+
 [CollectionDefinition(CommonDomain.Collection)]
 public sealed class CommonDomainDefinition : ICollectionFixture<CommonDomain>;
 
@@ -23,6 +27,6 @@ public sealed class CommonDomainDefinition : ICollectionFixture<CommonDomain>;
 public sealed class NamedCollectionsFirst : ITestCollectionOrderer
 {
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) => testCollections
-        .OrderByDescending(collection => collection.DisplayName is Collections.Heavy or Collections.Network or CommonDomain.Collection)
+        .OrderByDescending(collection => collection.DisplayName is Collections.Network or CommonDomain.Collection)
         .ThenBy(collection => collection.DisplayName, StringComparer.Ordinal);
 }
