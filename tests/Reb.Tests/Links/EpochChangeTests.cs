@@ -38,7 +38,11 @@ public sealed class EpochChangeTests
             Assert.EndsWith(LinkManager.Carried, await atFirst.NextEvent(), StringComparison.Ordinal);
             Assert.EndsWith(LinkManager.Carried, await atSecond.NextEvent(), StringComparison.Ordinal);
             Assert.False(first.TrySend(toSecond, LinkWorld.Frame(-1)));
+            var received = UplinksToCore().ToDictionary(uplink => uplink.Uplink, uplink => uplink.BytesIn);
             await ChangeAsync(second, Epoch(world, epoch));
+
+            // An uplink that is still being carried over at the next change starts a new link, which costs a reconnect.
+            await Wait.UntilAsync(() => UplinksToCore().All(uplink => uplink.BytesIn > received[uplink.Uplink]));
 
             await Task.WhenAll(atFirst.WaitForEvent("up"), atSecond.WaitForEvent("up"));
             await Wait.UntilAsync(() => first.TrySend(toSecond, LinkWorld.Frame((int)epoch)));
@@ -48,6 +52,8 @@ public sealed class EpochChangeTests
         }
 
         Assert.Equal((1, 1), (world.Core.StatusOf(LinkWorld.Edge1).Connects, edge.StatusOf(LinkWorld.Core1).Connects));
+
+        IEnumerable<UplinkStatus> UplinksToCore() => edge.Uplinks.Where(uplink => uplink.Peer == LinkWorld.Core1);
     }
 
     [Fact]
