@@ -91,15 +91,15 @@ run_projects() { # filter
   local expression cpu=() timed=() publishing='' cpu_lanes=2 timed_lanes=3 niceness=10
   case $tier in
     Fast) expression='Tier!=System&Tier!=Deep' ;;
-    System) expression='Tier=System&Tier!=Deep' cpu_lanes=1 ;;
+    System) expression='Tier=System&Tier!=Deep' cpu_lanes=1 niceness=0 ;;
     Deep) expression='(Tier=Deep|Tier=FastAndDeep)' cpu_lanes=1 timed_lanes=1 niceness=0 ;;
   esac
   [[ -z ${MASSIF_TEST_EXCLUDE:-} ]] || expression+="&FullyQualifiedName!~$MASSIF_TEST_EXCLUDE"
   select_projects "$1"
   start_publishing "$1"
 
-  # At a low priority, the tests that only compute get the processor time that the others leave idle.
-  # Those of the deep tier have time budgets, so they run alone.
+  # At a low priority, the fast tests that only compute get the processor time that the others leave idle.
+  # The many processes of the system tier would starve them. Those of the deep tier have time budgets, so they run alone.
   [[ $tier != Deep ]] || wait
   start_lanes cpu "$cpu_lanes" "$niceness" "$expression" ${cpu[@]+"${cpu[@]}"}
   if [[ $tier == Deep ]]; then finish_lanes; elif [[ -n $publishing ]]; then wait "$publishing"; fi
