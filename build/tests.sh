@@ -91,7 +91,7 @@ run_projects() { # filter
   local expression cpu=() timed=() publishing='' cpu_lanes=2 timed_lanes=3 niceness=10
   case $tier in
     Fast) expression='Tier!=System&Tier!=Deep' ;;
-    System) expression='Tier=System&Tier!=Deep' cpu_lanes=1 timed_lanes=1 niceness=0 ;; # Each project fills two processors.
+    System) expression='Tier=System&Tier!=Deep' cpu_lanes=1 timed_lanes=1 niceness=0 ;; # More at once miss real time limits.
     Deep) expression='(Tier=Deep|Tier=FastAndDeep)' cpu_lanes=1 timed_lanes=1 niceness=0 ;;
   esac
   [[ -z ${MASSIF_TEST_EXCLUDE:-} ]] || expression+="&FullyQualifiedName!~$MASSIF_TEST_EXCLUDE"
