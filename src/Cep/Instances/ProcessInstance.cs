@@ -117,7 +117,7 @@ internal sealed class ProcessInstance(byte[] key, long number, ProcessVersion ve
     /// <summary>Gets or sets an event time that is not after its next timer. Most events postpone the timer and leave this alone.</summary>
     public long Due { get; set; } = long.MaxValue;
 
-    /// <summary>Gets what it counts toward <see cref="CorrelationLimits.InstanceBytes"/>. Eviction depends on this formula.</summary>
+    /// <summary>Gets the size that counts toward <see cref="CorrelationLimits.InstanceBytes"/>. Eviction depends on this formula.</summary>
     public int Bytes => 448 + _arrayBytes + (Held is null ? 0 : 128);
 
     public bool Is(InstanceMarks mark) => (Marks & mark) != 0;

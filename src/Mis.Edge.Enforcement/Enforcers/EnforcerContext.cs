@@ -11,7 +11,7 @@ namespace Massif.Mis.Edge.Enforcement.Enforcers;
 public sealed record EnforcerContext(string Directory, Counters Counters, ILogger Logger)
 {
     /// <summary>
-    /// Gets what an enforcer calls, with the ids of the commands, when a firewall has fetched blocks: they take effect only then.
+    /// Gets the callback, with the ids of the commands, for when a firewall has fetched blocks: they take effect only then.
     /// </summary>
     public Action<IReadOnlyCollection<string>> Fetched { get; init; } = _ => { };
 

@@ -48,7 +48,7 @@ public sealed class CommandModule : EdgeModule
     /// <summary>Gets how the clock of this edge differs from the time of the cores; null unless it is skewed.</summary>
     public string? ClockWarning => Host.Clock.Warning;
 
-    /// <summary>Gets what carries out the commands. Other threads may use its link to the inputs and its relay.</summary>
+    /// <summary>Gets the host that carries out the commands. Other threads may use its link to the inputs and its relay.</summary>
     internal CommandHost Host { get; }
 
     internal override Instant? NextDeadline => Host.NextDeadline;

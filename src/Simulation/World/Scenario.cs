@@ -35,7 +35,7 @@ public sealed record Scenario
     /// <summary>Gets the value of <c>--scenario</c>.</summary>
     public string Name { get; }
 
-    /// <summary>Gets what happens in it.</summary>
+    /// <summary>Gets its description.</summary>
     public string Description { get; }
 
     /// <summary>Gets the numbers of cores that the sweep tries. The fast tier uses the first.</summary>
@@ -44,7 +44,7 @@ public sealed record Scenario
     /// <summary>Gets how many shares of the sweep's time each size has: more if runs are long and differ much.</summary>
     public int SweepWeight { get; internal init; } = 1;
 
-    /// <summary>Gets what draws the plan of a run; null if the scenario has another world.</summary>
+    /// <summary>Gets the function that draws the plan of a run; null if the scenario has another world.</summary>
     internal Func<RunSettings, Prng, RunPlan>? Draw { get; }
 
     /// <summary>Gets the number of cores that it has even if fewer are requested.</summary>

@@ -24,7 +24,7 @@ internal sealed class Administration(DomainWorld world, Prng prng)
     /// <summary>Gets the decisions that the adversary has read, and may propose again.</summary>
     public IReadOnlyList<SignedText> Earlier => _earlier;
 
-    /// <summary>Gets who decides the outputs; null where there is no gateway.</summary>
+    /// <summary>Gets the operator that decides the outputs; null where there is no gateway.</summary>
     public OutputDecisions? Outputs { get; } = world.Plan.HasOutputs ? new(world, prng.Fork("outputs")) : null;
 
     private bool IsActive => world.Plan.EpochChanges > 0 || world.Plan.HasOutputs;
