@@ -50,6 +50,8 @@ public sealed class EventArchive : IDisposable
     private volatile int _closed;
     private long? _unnoted; // The time of the newest block at the start. The archive may be older than the file of its clock.
     private ulong _requestedCut;
+    private ulong? _requestedEnd; // The position of EndObjectsAfter, until the archive has reached it.
+    private ulong _objectsEnd; // The last position of the blocks before it.
     private ulong _from; // The first position that the next block covers.
 
     /// <summary>Opens an archive, or makes a new one.</summary>
@@ -220,6 +222,14 @@ public sealed class EventArchive : IDisposable
         Commit(_from);
     }
 
+    /// <summary>Ends the segment and the cold objects after a position, so that they are uploaded. The local copies stay.</summary>
+    /// <exception cref="IOException">The disk cannot be written.</exception>
+    public void EndObjectsAfter(ulong position) => Change(() =>
+    {
+        _requestedEnd = position;
+        CutIfBefore(Next);
+    });
+
     /// <summary>Packs files that are full, and deletes the oldest ones as the settings say. May take some seconds.</summary>
     /// <param name="now">The present time.</param>
     /// <param name="limitBytes">How large the files may be, including those on members.</param>
@@ -343,7 +353,8 @@ public sealed class EventArchive : IDisposable
     }
 
     internal UploadPlan PlanUploads() => Locked(() => new UploadPlan(
-        _view, _view.Apart.Keys.ToDictionary(name => name, _starts.ApartFrom), _files.Cut, IsIdle, _options.Cold!.ObjectBytes));
+        _view, _view.Apart.Keys.ToDictionary(name => name, _starts.ApartFrom), Math.Max(_files.Cut, _objectsEnd), IsIdle,
+        _options.Cold!.ObjectBytes));
 
     internal T Locked<T>(Func<T> read)
     {
@@ -393,6 +404,13 @@ public sealed class EventArchive : IDisposable
 
     private void CutIfBefore(ulong position)
     {
+        if (_requestedEnd < position)
+        {
+            CloseSegment();
+            _objectsEnd = _from - 1;
+            _requestedEnd = null;
+        }
+
         var cut = Volatile.Read(ref _requestedCut);
         if (cut <= CutPosition || cut >= position) return;
         CloseSegment();

@@ -5,7 +5,7 @@ namespace Massif.Archive;
 /// <summary>Groups the blocks that are not in the cold tier into objects. Cores with equal blocks get equal groups.</summary>
 /// <param name="View">The archive.</param>
 /// <param name="ApartFrom">The position from which each channel with its own files is not in the shared ones.</param>
-/// <param name="Cut">The position at which an offload has closed the segments.</param>
+/// <param name="Cut">The position at which an offload or the arrival of a new core has closed the segments.</param>
 /// <param name="IsIdle">Whether no more batches are expected in the current period.</param>
 /// <param name="ObjectBytes">The length at which an object is full.</param>
 internal sealed record UploadPlan(ArchiveView View, Dictionary<string, ulong> ApartFrom, ulong Cut, bool IsIdle, long ObjectBytes)

@@ -299,3 +299,10 @@
       find: ' && ColdSigning.IsValid(signature)'
       replace: ''
   test: ColdTimelineTests.A_signature_counts_only_for_its_domain_entry_and_origin
+
+- name: Objects stay open when a core is replaced
+  patches:
+    - file: src/Archive/EventArchive.cs
+      find: '_requestedEnd = position;'
+      replace: '_requestedEnd = null;'
+  test: ReplacedCoreTests.Two_cores_sign_each_position_alike

@@ -78,6 +78,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets what runs the cold tier; null for none.</summary>
     internal ColdService? Cold { get; init; }
 
+    /// <summary>Gets a position after which all cores end their cold objects; null for none.</summary>
+    internal ulong? ObjectsEnd { get; init; }
+
     /// <summary>Gets what knows the write-offs; null for none.</summary>
     internal LossReporter? Losses { get; init; }
 
@@ -156,6 +159,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             if (Open.Archive is null) Rewind(archive, cancel);
             var suspects = _suspects = new(settings.Directory, archive.Next);
             Losses?.WithWriteOffs(archive);
+            if (ObjectsEnd is { } end) archive.EndObjectsAfter(end);
             Open.Archive = archive;
             cold = Cold?.RunAsync(archive, () => Tidy(archive), closing.Token);
             Keep(archive, gaps, suspects, () => healing ??= HealAsync(archive, gaps, suspects, closing.Token), cancel);

@@ -84,6 +84,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             StopAtFreePercent = options.StopAtFreePercent,
             SealBytes = () => ledger.Ledger?.Scrubber.Bytes.Seals ?? 0,
             Healing = ledger.Ledger?.CreateHealing(core.Logger),
+            ObjectsEnd = settings.Cold is null ? null : FindPositionBeforeNewCore(core.Domain, host),
         };
         Archive = () => keeper.Archive;
         ledger.Ledger?.Archive = Archive;
@@ -105,6 +106,16 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         new ColdRoutes(api, Archive, _cold).Map();
         new ArchivePreviewRoute(api, _config, Archive).Map();
         new AdoptionRoutes(api, Archive, _cold, ledger.Ledger).Map();
+    }
+
+    // A new core cuts its first object differently, and the leaving one never signs the open one. If that object stayed open over
+    // several replacements, fewer than f + 1 cores would sign it. Only a core that is there at the change knows the position.
+    private static ulong? FindPositionBeforeNewCore(DomainDescription domain, CoreHost host)
+    {
+        if (!domain.Has(Feature.SignedColdObjects) || domain.RestartedBy is not null) return null;
+        var newCores = domain.Replicas.Count(core => core.Since == domain.Epoch);
+        if (newCores == 0 || newCores == domain.Replicas.Count) return null;
+        return host.State.Ledger is { Origin: not null, IsEpochPending: true } ? host.Feed.Head : null;
     }
 
     private static IEnumerable<Metric> LagMetrics(ArchiveReport archive)

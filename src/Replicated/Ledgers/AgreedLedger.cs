@@ -55,7 +55,8 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     /// <summary>Gets or sets the function that makes the feed continue after a position.</summary>
     internal Action<ulong> ContinueFeed { get; set; } = static _ => { };
 
-    private bool IsEpochPending => _state.Epoch != domain.Epoch;
+    /// <summary>Gets whether this epoch has had no cut yet.</summary>
+    internal bool IsEpochPending => _state.Epoch != domain.Epoch;
 
     /// <inheritdoc />
     public void BeginCut(long time)
