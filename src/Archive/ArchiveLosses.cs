@@ -59,6 +59,23 @@ public sealed class ArchiveLosses
         return LostSpan.Condense(holes.Concat(DamagedBlocks(view)), maxSpans);
     }
 
+    /// <summary>Returns the position up to which each channel has expired here; 0 if its beginning is missing for another reason.</summary>
+    /// <param name="skipped">The positions that the core has skipped.</param>
+    public Dictionary<string, ulong> ListExpired(IReadOnlyList<(ulong First, ulong Last)> skipped)
+    {
+        var view = _archive.View;
+        return view.Reaches.Keys.ToDictionary(channel => channel, FindExpired);
+
+        ulong FindExpired(string channel)
+        {
+            var end = view.Reaches[channel].Stored.Runs[0].First - 1;
+            var isSkipped = skipped.Any(gap => gap.First <= end && gap.Last >= end);
+            var isEvicted = _archive.Evicted.GetValueOrDefault(channel) >= end;
+            var isWrittenOff = view.WriteOffs.Of(channel).Contains(end, end);
+            return isSkipped || isEvicted || isWrittenOff ? 0 : end;
+        }
+    }
+
     private static IEnumerable<LostSpan> DamagedBlocks(ArchiveView view) =>
         from block in view.DamagedBlocks
         where !view.Cold.Covers(block) && !view.WriteOffs.Covers(block)

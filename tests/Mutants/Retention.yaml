@@ -62,3 +62,31 @@
       find: 'Days = Math.Max(ownDays, domain.Days),'
       replace: 'Days = HasOwnDays ? Days : domain.Days,'
   test: ArchiveShorteningTests.A_stale_node_file_shortens_nothing
+
+- name: History that has expired on the other cores counts as lost
+  patches:
+    - file: src/Mis.Core/Search/ArchiveKeeper.cs
+      find: 'gap.Last > expired.LastOf('
+      replace: 'gap.Last >= expired.LastOf('
+  test: ArchiveKeeperTests.A_gap_is_no_loss_once_enough_cores_say_that_it_has_expired
+
+- name: One core passes a loss off as expired
+  patches:
+    - file: src/Client/Losses/ExpiredHistory.cs
+      find: 'votes.Highest('
+      replace: '(votes with { Faults = 0 }).Highest('
+  test: ArchiveKeeperTests.A_gap_is_no_loss_once_enough_cores_say_that_it_has_expired
+
+- name: A core reports its own gap as expired
+  patches:
+    - file: src/Archive/ArchiveLosses.cs
+      find: 'gap.First <= end && gap.Last >= end'
+      replace: 'gap.First <= end && gap.Last > end'
+  test: ColdLossTests.A_core_vouches_only_for_expiry_and_still_does_after_its_retention_is_raised
+
+- name: A core reports evicted events as expired
+  patches:
+    - file: src/Archive/ArchiveLosses.cs
+      find: 'GetValueOrDefault(channel) >= end'
+      replace: 'GetValueOrDefault(channel) > end'
+  test: ColdLossTests.What_a_size_limit_has_deleted_has_not_expired

@@ -71,6 +71,9 @@ public sealed record LossesResponse(IReadOnlyList<HistoryLoss> Objects, IReadOnl
 {
     /// <summary>Gets whether older losses are left out. They are listed once these are repaired or written off.</summary>
     public bool HasMore { get; init; }
+
+    /// <summary>Gets the position up to which each channel has expired on it, or 0. Absent for a restricted reader.</summary>
+    public IReadOnlyDictionary<string, ulong>? Expired { get; init; }
 }
 
 /// <summary>A loss that administrators have accepted.</summary>

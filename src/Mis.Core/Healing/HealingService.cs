@@ -51,6 +51,9 @@ internal sealed partial class HealingService(
     /// <summary>Gets or sets the cold tier for the next <see cref="Run"/>.</summary>
     public ColdService? Cold { get; set; }
 
+    /// <summary>Gets or sets what runs after each pass of back-fill, before the remaining gaps count as given up.</summary>
+    public Action AfterPass { get; set; } = static () => { };
+
     /// <summary>Gets the core's old instance, whose archive is asked before all other sources.</summary>
     public PreviousInstance? Previous { get; init; }
 
@@ -170,6 +173,7 @@ internal sealed partial class HealingService(
             (healed, pause) = (_time.GetTimestamp(), pause * 2 < LongestPause ? (pause * 2) + Tick : LongestPause);
             var isDone = healer.Heal(cancel);
             onProgress();
+            AfterPass();
             if (Needs() is var left && left != needs) (needs, changed) = (left, _time.GetTimestamp());
             // A core that never responds must not block the replacement of cores, least of all its own.
             (healed, _isSettled) = (_time.GetTimestamp(), isDone || _time.GetElapsedTime(changed) > StallTimeout);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Archive;
+using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting.Members;
@@ -84,6 +85,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets what knows the write-offs; null for none.</summary>
     internal LossReporter? Losses { get; init; }
 
+    /// <summary>Gets the function that asks the cores how far their history has expired; null at feature level 1.</summary>
+    internal Func<CancellationToken, Task<ExpiredHistory>>? ReadExpired { get; init; }
+
     /// <summary>Gets the gaps, oldest first.</summary>
     public IReadOnlyList<ArchiveGap> Gaps => Open.Gaps?.All ?? [];
 
@@ -121,6 +125,22 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         RestoreError = Healing?.BackupError,
         Cold = Cold?.Report(),
     };
+
+    /// <summary>Returns <see cref="LossesResponse.Expired"/>; null while the archive is not open.</summary>
+    internal Dictionary<string, ulong>? ListExpired()
+    {
+        var archive = Archive;
+        lock (_gapGate) return archive?.Losses.ListExpired([.. Gaps.Select(gap => (gap.First, gap.Last))]);
+    }
+
+    /// <summary>Forgets the gaps that have expired on other cores. This archive then counts as one on which they have expired.</summary>
+    internal void DropExpiredGaps(ExpiredHistory expired)
+    {
+        if (Archive is not { } archive) return;
+        using var scope = _gapGate.EnterScope();
+        var open = archive.Repair.FindGaps().Where(gap => gap.Last > expired.LastOf(gap.Channels.Only ?? ""));
+        Open.Gaps!.CutFrom(open.Select(gap => gap.Last).DefaultIfEmpty().Max() + 1);
+    }
 
     /// <summary>Runs until it is cancelled.</summary>
     /// <exception cref="IOException">The disk does not take the events.</exception>
@@ -185,6 +205,10 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     {
         Healing?.Journal = JournalCopies.SourceOf(model.OpenJournal());
         Healing?.Cold = Cold;
+        Healing?.AfterPass = () =>
+        {
+            if (gaps.All.Count > 0 && ReadExpired is not null) DropExpiredGaps(Wait(ReadExpired(cancel)));
+        };
         return Healing is null
             ? Task.CompletedTask
             : LowPriority.RunAsync("archive-heal", () => Healing.Run(archive, suspects, () => Tidy(archive), CutFilled, cancel));

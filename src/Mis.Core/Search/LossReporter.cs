@@ -47,6 +47,7 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
                 Objects = Readable(events.Objects.Concat(seals.Losses)),
                 Gaps = Readable(events.Gaps),
                 HasMore = events.HasMore || seals.HasMore,
+                Expired = call.Scope.IsRestricted ? null : reporter.Keeper?.ListExpired(),
             };
             await api.SendJsonAsync(call.Context, response, call.Cancel);
         }

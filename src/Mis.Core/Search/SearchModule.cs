@@ -1,4 +1,5 @@
 using Massif.Archive;
+using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Hosting.Members;
@@ -84,6 +85,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             StopAtFreePercent = options.StopAtFreePercent,
             SealBytes = () => ledger.Ledger?.Scrubber.Bytes.Seals ?? 0,
             Healing = ledger.Ledger?.CreateHealing(core.Logger),
+            ReadExpired = ledger.Ledger is { Client: var cores } ? cancel => ExpiredHistory.ReadAsync(cores, cancel) : null,
             ObjectsEnd = settings.Cold is null ? null : FindPositionBeforeNewCore(core.Domain, host),
         };
         Archive = () => keeper.Archive;

@@ -256,6 +256,34 @@ public sealed class ColdLossTests : IDisposable
     }
 
     [Fact]
+    public void A_core_vouches_only_for_expiry_and_still_does_after_its_retention_is_raised()
+    {
+        _core.Offload();
+        Assert.Equal(0UL, Expired([]));
+        Pass(TimeSpan.FromDays(31));
+        _core.Archive.ReopenWith(options => options with { Days = 400 });
+        Assert.Equal((ulong)Batches, Expired([]));
+        Assert.Equal(0UL, _core.Open.Losses.ListExpired([])["payments"]);
+
+        Assert.Equal(0UL, Expired([(1, Batches)]));
+        _core.Open.SetWriteOffs([new("", 1, Batches)]);
+        Assert.Equal(0UL, Expired([]));
+
+        ulong Expired(List<(ulong, ulong)> skipped) => _core.Open.Losses.ListExpired(skipped)[""];
+    }
+
+    [Fact]
+    public void What_a_size_limit_has_deleted_has_not_expired()
+    {
+        using var limited = new ColdCore(_store, keepsApart: false);
+        limited.Configure(_ => null);
+        limited.Add(Batches);
+        limited.Open.Tidy(limited.Now, limited.Open.Range.Bytes / 4);
+        Assert.True(limited.Open.Range.First > 1);
+        Assert.Equal(0UL, limited.Open.Losses.ListExpired([])[""]);
+    }
+
+    [Fact]
     public void The_missing_beginning_of_a_channel_stays_lost_after_the_shared_files_have_expired()
     {
         using var added = new ColdCore(_store);

@@ -28,6 +28,31 @@ public sealed class ArchiveKeeperTests
     }
 
     [Fact]
+    public async Task A_gap_is_no_loss_once_enough_cores_say_that_it_has_expired()
+    {
+        var replica = new FakeReplica("core1").Deliver(1, FakeReplica.Logins(0, 2)).Deliver(2, FakeReplica.Logins(10, 3));
+        replica.Forget(1);
+        await using var kept = await KeptArchive.OfAsync(replica, last: 2);
+        await Wait.UntilAsync(() => kept.Archive!.Range.Events == 3);
+        var end = Assert.Single(kept.Keeper.Gaps).Last;
+
+        kept.Keeper.DropExpiredGaps(Claims(ulong.MaxValue, end - 1, 0));
+        Assert.Single(Lost());
+        Assert.Equal(0UL, kept.Keeper.ListExpired()![""]);
+
+        kept.Keeper.DropExpiredGaps(Claims(end, end, 0));
+        Assert.Empty(Lost());
+        Assert.Empty(new ArchiveGaps(kept.Home).All);
+        Assert.Equal(end, kept.Keeper.ListExpired()![""]); // So its own successor learns it too.
+
+        static Client.ExpiredHistory Claims(params ulong[] positions) =>
+            new(new(Faults: 1), [.. positions.Select(last => new Dictionary<string, ulong> { [""] = last })]);
+
+        Archive.LostSpanCollection Lost() =>
+            kept.Archive!.Losses.ListGaps(kept.Keeper.Gaps.Select(gap => (gap.First, gap.Last)), DateTimeOffset.UtcNow, maxSpans: 1);
+    }
+
+    [Fact]
     public async Task The_archive_stays_open_for_the_keeper_of_the_next_epoch_and_has_each_event_once()
     {
         var (directory, replica) = (Scratch.CreateDirectory("massif-epochs-").FullName, new FakeReplica("core1"));
