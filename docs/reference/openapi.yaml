@@ -5258,6 +5258,11 @@ components:
         has_more:
           type: boolean
           description: Whether older losses are left out. They are listed once these are repaired or written off.
+        expired:
+          type: object
+          additionalProperties:
+            type: integer
+          description: The position up to which each channel has expired on it, or 0. Absent for a restricted reader.
     MeasuredPath:
       type: object
       description: One path from an edge to a core, as the edge measures it.
@@ -6593,4 +6598,4 @@ components:
           description: The entries, oldest first.
         version:
           type: integer
-          description: The number of such decisions so far.
+          description: The number of changes so far.

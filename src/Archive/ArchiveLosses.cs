@@ -59,7 +59,7 @@ public sealed class ArchiveLosses
         return LostSpan.Condense(holes.Concat(DamagedBlocks(view)), maxSpans);
     }
 
-    /// <summary>Returns the position up to which each channel has expired here; 0 if its beginning is missing for another reason.</summary>
+    /// <summary>Returns the last expired position of each channel; 0 if its beginning is missing for another reason.</summary>
     /// <param name="skipped">The positions that the core has skipped.</param>
     public Dictionary<string, ulong> ListExpired(IReadOnlyList<(ulong First, ulong Last)> skipped)
     {
@@ -74,6 +74,16 @@ public sealed class ArchiveLosses
             var isWrittenOff = view.WriteOffs.Of(channel).Contains(end, end);
             return isSkipped || isEvicted || isWrittenOff ? 0 : end;
         }
+    }
+
+    /// <summary>Returns whether the archive has the end of a span, and lacks none of it within its retention.</summary>
+    /// <exception cref="IOException">The catalog or the ledger cannot be read.</exception>
+    public bool IsReadable(LostSpan span, DateTimeOffset now)
+    {
+        var view = _archive.View;
+        var channels = span.Channel is null ? view.Reaches.Keys : [span.Channel];
+        return span.Last <= view.Range.Last
+            && channels.All(channel => IsStored(view, channel, span, now) && !IsDamaged(view, channel, span));
     }
 
     private static IEnumerable<LostSpan> DamagedBlocks(ArchiveView view) =>
@@ -93,6 +103,28 @@ public sealed class ArchiveLosses
         Until = entry.Events > 0 ? entry.LastTime : entry.Ordered,
         Events = entry.Events,
     };
+
+    private bool IsStored(ArchiveView view, string channel, LostSpan span, DateTimeOffset now)
+    {
+        if (!view.Reaches.TryGetValue(channel, out var reach)) return false;
+        var first = Math.Max(span.First, reach.Stored.Runs[0].First);
+        if (first > span.Last || !reach.Stored.Contains(first, span.Last)) return false;
+        return first == span.First || IsBeyondRetention(channel, FindEndOfGap(view, first - 1, now) ?? long.MaxValue, now);
+    }
+
+    private bool IsDamaged(ArchiveView view, string channel, LostSpan span)
+    {
+        if (_marks.HasLost(channel, span.First, span.Last)) return true;
+
+        // An object is marked at its last position, which is after the span if this core has cut it differently.
+        return view.Cold.Find(channel, span.Last, span.Last).Any(entry => _marks.HasLost(channel, entry.Last, entry.Last))
+            || view.DamagedBlocks.Any(
+                block => block.File.Channel == channel && block.Head.First <= span.Last && block.Head.Last >= span.First);
+    }
+
+    // A new core also lacks what has expired on the others, and their oldest file can begin somewhat after the cutoff.
+    private bool IsBeyondRetention(string channel, long endOfGap, DateTimeOffset now) =>
+        endOfGap <= CutoffOf(channel, now) + _retention.FileTimeOf(channel);
 
     private IEnumerable<LostSpan> LostObjects(ArchiveView view, string channel)
     {
@@ -152,11 +184,8 @@ public sealed class ArchiveLosses
         var gap = skipped.FirstOrDefault(one => one.First <= last && one.Last >= last);
         if (gap.Last == 0 || _archive.Evicted.GetValueOrDefault(channel) >= last) return [];
 
-        if (FindEndOfGap(view, last, now) is not { } until) return [];
-
-        // A new core also lacks what has expired on the others, and their oldest file can begin somewhat after the cutoff.
+        if (FindEndOfGap(view, last, now) is not { } until || IsBeyondRetention(channel, until, now)) return [];
         var cutoff = CutoffOf(channel, now);
-        if (until <= cutoff + _retention.FileTimeOf(channel)) return [];
         return view.WriteOffs.Of(channel).Lacking(gap.First, last)
             .Select(run => new LostSpan(channel, run.First, run.Last)
             {

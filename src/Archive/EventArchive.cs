@@ -222,7 +222,7 @@ public sealed class EventArchive : IDisposable
         Commit(_from);
     }
 
-    /// <summary>Ends the segment and the cold objects after a position, so that they are uploaded. The local copies stay.</summary>
+    /// <summary>Ends the cold objects after a position, so that they are uploaded. The local copies stay.</summary>
     /// <exception cref="IOException">The disk cannot be written.</exception>
     public void EndObjectsAfter(ulong position) => Change(() =>
     {

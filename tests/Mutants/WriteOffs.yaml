@@ -69,3 +69,38 @@
       find: 'Feature.WriteOffs'
       replace: 'Feature.Tokens'
   test: WriteOffTests.Level_3_has_neither_the_decision_nor_the_state
+
+- name: A write-off outlasts the return of its range
+  patches:
+    - file: src/Replicated/Losses/AgreedWriteOffs.cs
+      find: 'votes.Value >= needed'
+      replace: 'votes.Value > needed'
+  test: WriteOffTests.A_write_off_ends_when_all_but_f_cores_can_read_its_range_at_the_same_time
+
+- name: The cores that never noticed a loss end its write-off
+  patches:
+    - file: src/Replicated/Losses/AgreedWriteOffs.cs
+      find: 'domain.Quorums.Replicas - domain.Quorums.Faults'
+      replace: 'domain.Quorums.OneCorrect'
+  test: WriteOffTests.A_write_off_ends_when_all_but_f_cores_can_read_its_range_at_the_same_time
+
+- name: A core reports a readable range twice
+  patches:
+    - file: src/Replicated/Losses/AgreedWriteOffs.cs
+      find: ' && report.Core != post.Node.Id'
+      replace: ''
+  test: WriteOffTests.A_write_off_ends_when_all_but_f_cores_can_read_its_range_at_the_same_time
+
+- name: A lost object counts as readable
+  patches:
+    - file: src/Archive/ArchiveLosses.cs
+      find: ' && !IsDamaged(view, channel, span)'
+      replace: ' && (!IsDamaged(view, channel, span) || span.Last > 0)'
+  test: ColdLossTests.A_written_off_object_is_readable_only_when_it_is_back
+
+- name: The end of a gap counts for all of it
+  patches:
+    - file: src/Archive/ArchiveLosses.cs
+      find: 'first == span.First ||'
+      replace: 'first >= span.First ||'
+  test: ColdLossTests.A_written_off_gap_is_readable_only_when_all_of_it_is_back_or_has_expired

@@ -112,6 +112,21 @@ internal sealed class DamageMarks
         lock (_gate) return [.. Open(channel, writeOffs).Where(mark => mark.Value != DamageKind.Moved).Select(mark => mark.Key)];
     }
 
+    /// <summary>Returns whether an object that ends at some positions cannot be read, even if it is written off.</summary>
+    public bool HasLost(string channel, ulong first, ulong last)
+    {
+        lock (_gate)
+        {
+            if (!_channels.TryGetValue(channel, out var marks)) return false;
+            for (var i = CountUpTo(marks, last) - 1; i >= 0 && marks.GetKeyAtIndex(i) >= first; i--)
+            {
+                if (marks.GetValueAtIndex(i) != DamageKind.Moved) return true;
+            }
+
+            return false;
+        }
+    }
+
     /// <summary>Returns the number of marks that are not written off.</summary>
     public int CountOpen(WriteOffSet writeOffs)
     {

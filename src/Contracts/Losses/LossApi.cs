@@ -86,7 +86,7 @@ public sealed record WriteOff(HistoryLoss Loss, string Reason, string By, DateTi
 
 /// <summary>The write-offs of a domain.</summary>
 /// <param name="WriteOffs">The entries, oldest first.</param>
-/// <param name="Version">The number of such decisions so far.</param>
+/// <param name="Version">The number of changes so far.</param>
 public sealed record WriteOffsResponse(IReadOnlyList<WriteOff> WriteOffs, long Version)
 {
     /// <summary>Returns whether all of some positions of a channel are written off. The shared channels have the empty name.</summary>

@@ -11,6 +11,10 @@ internal static class WriteOffSpans
     [
         .. from loss in writeOffs.WriteOffs.Select(one => one.Loss)
            where loss.Last > 0 && loss.Channel != HistoryLoss.Seals
-           select new LostSpan(loss.Channel == HistoryLoss.AllChannels ? null : loss.Channel, loss.First, loss.Last),
+           select Of(loss),
     ];
+
+    /// <summary>Returns the positions of a loss of events.</summary>
+    public static LostSpan Of(HistoryLoss loss) =>
+        new(loss.Channel == HistoryLoss.AllChannels ? null : loss.Channel, loss.First, loss.Last);
 }

@@ -57,6 +57,10 @@ internal sealed class ColdSeals(LedgerScrubber scrubber, ColdShelf shelf, ColdSe
         [.. Enumerable.Range(0, ColdApi.SealsPageSize).Select(step => MovedSeals.Read(Files, first + step)?.ToLine()).OfType<string>()],
         await FindNeedsAsync(cancel));
 
+    /// <summary>Returns whether this core is known to have the seals at some indexes of the ledger.</summary>
+    public bool IsReadable(ulong first, ulong last) =>
+        scrubber is { IsChecked: true, Incomplete: 0 } && !Lost.Overlaps(first, last);
+
     /// <summary>Returns the number of lost and altered objects that are not written off.</summary>
     public int CountLost() => Lost.Open(WriteOffs()).Count;
 

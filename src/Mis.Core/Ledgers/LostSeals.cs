@@ -47,6 +47,12 @@ internal sealed class LostSeals
         lock (_gate) return _bundles.Contains(bundle);
     }
 
+    /// <summary>Returns whether a bundle with one of some entries is lost, even if it is written off.</summary>
+    public bool Overlaps(ulong first, ulong last)
+    {
+        lock (_gate) return _bundles.Any(bundle => EntriesOf(bundle).First <= last && EntriesOf(bundle).Last >= first);
+    }
+
     public void Add(long bundle) => Change(() => _bundles.Add(bundle));
 
     public void Remove(long bundle) => Change(() => _bundles.Remove(bundle));

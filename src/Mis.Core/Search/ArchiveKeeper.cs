@@ -133,7 +133,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         lock (_gapGate) return archive?.Losses.ListExpired([.. Gaps.Select(gap => (gap.First, gap.Last))]);
     }
 
-    /// <summary>Forgets the gaps that have expired on other cores. This archive then counts as one on which they have expired.</summary>
+    /// <summary>Forgets the gaps that have expired on other cores. This core then reports them as expired too.</summary>
     internal void DropExpiredGaps(ExpiredHistory expired)
     {
         if (Archive is not { } archive) return;

@@ -26,6 +26,9 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
     /// <summary>Gets or sets the function that counts them.</summary>
     public Func<int> CountSeals { get; set; } = static () => 0;
 
+    /// <summary>Gets or sets the function that returns whether the seals at some indexes can be read.</summary>
+    public Func<ulong, ulong, bool> HasSeals { get; set; } = static (_, _) => false;
+
     /// <inheritdoc cref="ArchiveLosses.FindTimes"/>
     public Func<ulong, (DateTimeOffset Before, DateTimeOffset After)?> FindTimes { get; set; } = static _ => null;
 
@@ -77,6 +80,16 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
 
     /// <summary>Returns whether a recorded gap is written off.</summary>
     public bool IsWrittenOff(ArchiveGap gap) => WriteOffs.Covers("", gap.First, gap.Last);
+
+    /// <summary>Returns whether this core can read a range. While it adopts objects, it does not know that yet.</summary>
+    /// <exception cref="IOException">The catalog or the ledger cannot be read.</exception>
+    public bool IsReadable(HistoryLoss loss)
+    {
+        if (Keeper is not { Archive: { } archive, Healing.IsBackfilling: false }) return false;
+        if (loss.Channel == HistoryLoss.Seals) return HasSeals(loss.First, loss.Last);
+        archive.Losses.FindTimes = FindTimes;
+        return archive.Losses.IsReadable(WriteOffSpans.Of(loss), TimeProvider.System.GetUtcNow());
+    }
 
     public IEnumerable<Metric> Metrics()
     {

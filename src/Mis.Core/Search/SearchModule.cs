@@ -66,6 +66,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             _cold.AreSealsLocked = () => seals.AreLocked;
             _cold.CompareSeals = seals.RequestComparison;
             losses.Seals = seals.ListLossesAsync;
+            losses.HasSeals = seals.IsReadable;
         }
 
         if (core.Domain.Has(Feature.SignedColdObjects)) _cold.Sign = (entry, cancel) => ledger.Ledger!.Sign(entry, model, cancel);
@@ -97,6 +98,13 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         core.Services.Add(new("archive", keeper.RunAsync) { ShowsInHealth = false, MayOutlastEpoch = true });
         core.Metrics.Add(() => keeper.Metrics().Concat(LagMetrics(Report())));
         losses.Keeper = keeper;
+        if (core.Domain.Has(Feature.WriteOffs))
+        {
+            var self = core.Config.Self.Id;
+            var poster = new Poster(ledger.Ledger!.Client, core.Domain, Claim.NameOfCore(self), core.Config.Keys.Signature);
+            var readable = new ReadableWriteOffs(self, model, poster, losses.IsReadable);
+            core.Services.Add(new("write-offs", readable.RunAsync) { ShowsInHealth = false });
+        }
 
         ArchiveReport Report() => keeper.Complete(pacer.Report(TimeProvider.System.GetUtcNow()));
     }

@@ -16,6 +16,7 @@ internal static class ReplicatedLosses
         var ledger = state.Get<AgreedLedger>();
         var longestDays = state.Domain.Archive is { } archive ? archive.Channels.Values.Append(archive.Days).Max() : (int?)null;
         var handler = new WriteOffHandler(writeOffs, () => feed.Position, () => (ulong)ledger.Size, longestDays);
-        return new(Feature.WriteOffs, [writeOffs], [handler], [new("write-offs, with their copies", MaxBytes)]);
+        var reportBytes = 8L * AgreedWriteOffs.MaxPostLength * state.Domain.Replicas.Count;
+        return new(Feature.WriteOffs, [writeOffs], [handler], [new("write-offs, with their copies", MaxBytes + reportBytes)]);
     }
 }

@@ -136,6 +136,37 @@ public sealed class ColdLossTests : IDisposable
     }
 
     [Fact]
+    public void A_written_off_object_is_readable_only_when_it_is_back()
+    {
+        _core.Offload();
+        var (entry, bytes) = Lose(1);
+        Assert.Null(Compare());
+        LostSpan[] spans = [new("", entry.First, entry.Last), new("", entry.First, entry.Last - 1), new(null, 1, Batches)];
+        _core.Open.SetWriteOffs(spans);
+        Assert.All(spans, span => Assert.False(_core.Open.Losses.IsReadable(span, _core.Now)));
+
+        _store.Objects[entry.Name] = bytes;
+        Assert.Null(Compare());
+        Assert.All(spans, span => Assert.True(_core.Open.Losses.IsReadable(span, _core.Now)));
+    }
+
+    [Fact]
+    public async Task A_written_off_gap_is_readable_only_when_all_of_it_is_back_or_has_expired()
+    {
+        _core.Offload();
+        using var added = new ColdCore(_store);
+        var span = new LostSpan("", 1, Batches);
+        added.Open.SkipTo(Batches + 1);
+        added.Open.SetWriteOffs([span]);
+        Assert.False(added.Open.Losses.IsReadable(span, added.Now));
+
+        await added.Tier.AdoptAsync([_core.Objects[0]], added.Now, default);
+        Assert.False(added.Open.Losses.IsReadable(span, added.Now));
+        added.Archive.Time.Pass(TimeSpan.FromDays(29));
+        Assert.True(added.Open.Losses.IsReadable(span, added.Now));
+    }
+
+    [Fact]
     public void A_write_off_hides_neither_an_outage_nor_another_loss()
     {
         _core.Offload();
@@ -318,6 +349,7 @@ public sealed class ColdLossTests : IDisposable
         Assert.Equal(damaged.Head.Events, Assert.Single(reported).Events);
 
         _core.Open.SetWriteOffs(reported);
+        Assert.False(_core.Open.Losses.IsReadable(reported[0], _core.Now));
         Assert.Null(_core.Offload().Error);
         Assert.Equal(0, _core.Tier.Offload(Batches));
         Assert.False(_core.Open.View.Cold.Overlaps(channel, damaged.Head.First, damaged.Head.Last));

@@ -27,7 +27,7 @@ public sealed class ReplacedCoreTests : IDisposable
             foreach (var core in staying) core.Open.EndObjectsAfter(_position);
             Order(staying); // The new core starts later, and copies these batches.
             foreach (var core in staying) core.Settle();
-            Assert.All(staying, core => Assert.Contains(core.Open.Blocks, block => block.Head.Last == _position - BatchesPerEpoch));
+            Assert.Contains(staying[0].Open.Blocks, block => block.Head.Last == _position - BatchesPerEpoch); // The copy stays.
 
             cores[leaving] = Create();
             cores[leaving].Open.SkipTo(_position + 1);
@@ -44,7 +44,8 @@ public sealed class ReplacedCoreTests : IDisposable
     private ColdCore Create()
     {
         var core = new ColdCore(_store, keepsApart: false);
-        core.Archive.ReopenWith(options => options with { FileBytes = 1 << 20, Cold = options.Cold! with { ObjectBytes = 1 << 20 } });
+        core.Archive.ReopenWith(options => options with { FileBytes = 1 << 20 });
+        core.Configure(cold => cold with { ObjectBytes = 1 << 20 });
         core.Tier.Signatures.Sign = (entry, _) =>
         {
             _signed.Add(entry);

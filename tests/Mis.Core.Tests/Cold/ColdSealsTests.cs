@@ -117,6 +117,8 @@ public sealed class ColdSealsTests : IDisposable
 
         core.Cold.WriteOffs = () => new([new(loss, "gone", "ann", default, 1)], 1);
         Assert.Equal(0, core.Cold.CountLost());
+        Assert.True(core.Cold.Lost.Overlaps(loss.First, loss.Last));
+        Assert.False(core.Cold.Lost.Overlaps(0, loss.First - 1));
         _store.Objects[name] = bytes;
         Assert.Null(await core.Cold.CompareAsync(default));
         Assert.Empty(core.Cold.Lost.All);

@@ -12,11 +12,12 @@ internal sealed class DecisionRig
     public const string Alarm = "0123456789abcdef0123456789abcdef";
     public const string Rules = "rules: [{id: one, version: 1, title: One, where: exists source.ip, key: [source.ip]}]\n";
 
-    public DecisionRig(int level, DomainArchive? archive = null)
+    public DecisionRig(int level, DomainArchive? archive = null, int faults = 0)
     {
         DomainNode Node(int index, string id, NodeRole role) => new(new((ushort)index), id, role, [], null, default, NodePublicKeys.None);
         DomainNode[] nodes = [Node(0, "core1", NodeRole.Core), Node(1, "edge1", NodeRole.Edge), Node(2, "gateway1", NodeRole.Gateway)];
-        Domain = new("test", 0, 0, 0, 1, false, nodes, [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), level)
+        nodes = [.. nodes, .. Enumerable.Range(2, 3 * faults).Select(number => Node(number + 1, $"core{number}", NodeRole.Core))];
+        Domain = new("test", faults, 0, 0, 1, false, nodes, [new("events", StreamClass.Bulk, ChannelPaths.One)], new(), level)
         {
             Archive = archive,
             Operators =

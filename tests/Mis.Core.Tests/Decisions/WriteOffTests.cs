@@ -76,6 +76,34 @@ public sealed class WriteOffTests
     }
 
     [Fact]
+    public void A_write_off_ends_when_all_but_f_cores_can_read_its_range_at_the_same_time()
+    {
+        _rig = new(FeatureLevels.Level4, faults: 1);
+        var loss = Period with { First = 1, Last = 1 };
+        Assert.Null(Order(Period));
+        Assert.Null(Order(loss));
+        var keys = string.Join(' ', Current.WriteOffs.Select(AgreedWriteOffs.KeyOf));
+        Post("core/core1", keys);
+        Post("core/core1", $"{keys} {keys}");
+        Post("core/core2", keys);
+        Post("warden/core3", keys);
+        Post("core/core2", "");
+        Post("core/core3", keys);
+        Assert.True(Current.Covers("", 1, 1));
+
+        var snapshot = _rig.Test.Snapshot();
+        _rig = new(FeatureLevels.Level4, faults: 1) { Second = _rig.Second };
+        _rig.Test.Restore(snapshot);
+        Post("core/core4", keys);
+        Assert.Equal((Period, 3L), (Assert.Single(Current.WriteOffs).Loss, Current.Version));
+
+        // The reports about the first write-off do not end that of a second loss.
+        Assert.Null(Order(loss));
+        Post("core/core2", keys);
+        Assert.True(Current.Covers("", 1, 1));
+    }
+
+    [Fact]
     public void Only_an_administrator_signs_it_under_the_approval_rule_of_the_domain()
     {
         Assert.Equal(RejectionCodes.Forbidden, _rig.Order(DecisionKind.WriteOff, "guest", new WriteOffRequest("gone", [Period]).ToText()));
@@ -90,6 +118,9 @@ public sealed class WriteOffTests
         Assert.Equal(RejectionCodes.Unsupported, Order(Period));
         Assert.DoesNotContain(_rig.State.Applications, application => application.Name == "write-offs");
     }
+
+    private void Post(string sender, string body) => _rig.State.Posts!.Decide(
+        _rig.Sign(Massif.Domain.Post.Kind, sender, $"{AgreedWriteOffs.PostTopic}\n{body}\n"), _rig.Second * 1_000_000_000);
 
     private string? Order(params HistoryLoss[] losses) =>
         _rig.Order(DecisionKind.WriteOff, "operator", new WriteOffRequest("gone", losses).ToText());

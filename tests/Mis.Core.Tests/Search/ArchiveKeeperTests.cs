@@ -49,7 +49,7 @@ public sealed class ArchiveKeeperTests
             new(new(Faults: 1), [.. positions.Select(last => new Dictionary<string, ulong> { [""] = last })]);
 
         Archive.LostSpanCollection Lost() =>
-            kept.Archive!.Losses.ListGaps(kept.Keeper.Gaps.Select(gap => (gap.First, gap.Last)), DateTimeOffset.UtcNow, maxSpans: 1);
+            kept.Archive!.Losses.ListGaps(kept.Keeper.Gaps.Select(gap => (gap.First, gap.Last)), DateTimeOffset.UtcNow, 1);
     }
 
     [Fact]

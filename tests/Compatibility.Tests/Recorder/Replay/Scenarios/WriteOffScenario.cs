@@ -21,6 +21,11 @@ internal static class WriteOffScenario
         s.Reject("ann", DecisionKind.WriteOff, Text("the range is reversed", events with { First = 2 }));
         s.Reject("ann", DecisionKind.WriteOff, Text("the positions are in the future", events with { Last = 1_000_000 }));
         s.Reject("guest", DecisionKind.WriteOff, Text("not an administrator", events));
+
+        // The events are back. The number of their decision is not known here, and the cores ignore the other keys.
+        var keys = string.Join(' ', Enumerable.Range(1, 9).Select(number => $"{number}:dmz:1:1"));
+        for (var core = 1; core <= 3; core++) s.Post($"core/core{core}", "write-offs", keys);
+        s.Post("core/core4", "write-offs", new string('1', 20_000), Outcome.Rejected);
     }
 
     private static string Text(string reason, params HistoryLoss[] losses) => new WriteOffRequest(reason, losses).ToText();
