@@ -6,7 +6,7 @@ coverage_tolerance=0.5
 coverage_record=tests/coverage.tsv
 
 # Reads paths, and prints those that can change the coverage.
-select_coverage_inputs() { grep -vE '^(docs|\.github|\.ci|tests/Mutants)/|^[^/]+\.md$' || true; }
+select_coverage_inputs() { grep -vE '^(docs|\.github|\.ci|tests/Mutants)/|^[^/]+\.md$|^tests/failing-seeds\.' || true; }
 
 collect_coverage() { # report
   "$dotnet" tool restore &&
@@ -61,10 +61,16 @@ compare_coverage() { # measured, recorded
 # Counts as one test. The branches of each file are left in .build/passed/coverage.
 check_coverage() {
   local directory files projects
+  if [[ $(uname -m) != x86_64 ]]; then
+    say "the coverage is not measured, because dotnet-coverage can instrument a running program only on x86_64"
+    skipped=$((skipped + 1))
+    return
+  fi
+
   directory=$passes/coverage/$(list_checkout | select_coverage_inputs | grep -vxF "$coverage_record" | hash_inputs)
   files=$directory/files.tsv
   projects=$directory/projects.tsv
-  if [[ ! -s $projects ]]; then
+  if [[ ! -s $projects ]] || (( restart )); then
     say "measuring the coverage of the fast tier"
     rm -rf "${passes:?}/coverage"
     mkdir -p "$directory"

@@ -4,7 +4,9 @@
 
 # Files below these paths count only for the projects that use them. Any other file counts for all projects.
 selective_paths='(src|benchmarks|tools|packaging|monitoring|docs/pictures|\.ci|\.github)/'
-selective_paths+='|tests/[^/]+/|tests/coverage\.|(docs/.*|[^/]+)\.md$'
+selective_paths+='|tests/[^/]+/|tests/coverage\.|tests/failing-seeds\.|(docs/.*|[^/]+)\.md$'
+
+untracked_folders='\./(\.git|\.build|\.idea|\.vs|\.vscode|dist)|.*/(bin|obj|TestResults)'
 
 # Prints the folder of a project, and those of all projects that it references, directly or not.
 referenced_folders() { # folder
@@ -36,6 +38,8 @@ input_patterns() { # project
   find_mentions '"docs", "[a-z]+"\)' "${test_folders[@]}" | sed 's|.*"\(.*\)").*|^docs/\1/|'
   find_mentions '[A-Za-z.]+\.Tests[/"]' "${test_folders[@]}" | sed 's|\(.*\).|^tests/\1/|'
   find_mentions '["/](benchmarks|packaging|monitoring|\.ci|\.github)[/"]' "${test_folders[@]}" | sed 's|.\(.*\).|^\1/|'
+  # The harness defines the sweeps, and every project references it.
+  if [[ -n $(find_mentions 'SeedSweep' "tests/$1") ]]; then echo '^tests/failing-seeds\.'; fi
   # The published program and the packages are made from everything.
   if [[ -n $(find_mentions 'MASSIF_TEST_(PROGRAM|PACKAGES)' "${test_folders[@]}") ]]; then echo '^(src|benchmarks|packaging)/'; fi
 }
@@ -47,18 +51,28 @@ select_inputs() { # project
   SELECTIVE="^($selective_paths)" USED=$patterns awk '$0 !~ ENVIRON["SELECTIVE"] || $0 ~ ENVIRON["USED"]'
 }
 
-list_checkout() {
-  find . \( -name .git -o -name .build -o -name bin -o -name obj -o -name TestResults \) -prune -o -type f -printf '%P\n' | LC_ALL=C sort
+# Sets $snapshot to a line for each file: its hash, a flag for executables, a tab and its path. It must precede the build,
+# so that a file that is edited during a run does not inherit the passes of the program that was built without the edit.
+take_snapshot() {
+  snapshot=$(
+    find . -regextype posix-extended -regex "$untracked_folders" -prune -o -type f -printf '%P\0' |
+      LC_ALL=C sort -z | xargs -0 sha256sum --zero -- | tr '\0' '\n' |
+      while IFS= read -r line; do
+        if [[ -x ${line:66} ]]; then flag=x; else flag=-; fi
+        printf '%s%s\t%s\n' "${line:0:64}" "$flag" "${line:66}"
+      done
+  )
+  # Only the user's, because those of the launcher depend on the filter. Leaving out a test changes no other result.
+  settings=$(env | grep '^MASSIF_TEST_' | grep -v '^MASSIF_TEST_EXCLUDE=' | LC_ALL=C sort || true)
 }
+
+list_checkout() { cut -f 2- <<<"$snapshot"; }
 
 # Reads paths, one per line, and prints a hash of their names, contents and modes, and of the settings of the tests.
 hash_inputs() {
-  local files file
-  mapfile -t files
   {
-    env | grep '^MASSIF_TEST_' | LC_ALL=C sort || true
-    for file in "${files[@]}"; do [[ ! -x $file ]] || echo "executable $file"; done
-    printf '%s\0' "${files[@]}" | xargs -0 sha256sum --
+    echo "$settings"
+    awk -F '\t' 'FILENAME == "-" { is_input[$0] = 1; next } $2 in is_input' - <(echo "$snapshot")
   } | sha256sum | cut -c1-32
 }
 

@@ -12,6 +12,7 @@ find_record() { # project, phase
     mkdir -p "$directory"
   fi
   record=$directory/$2
+  (( !restart )) || rm -f "$record"
   [[ ! -s $record ]] || say "resuming $1: what has passed on the same files is counted, but not run again (--restart runs it)"
 }
 

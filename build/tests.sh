@@ -16,7 +16,7 @@ Usage: ./massif test [--system | --deep [--restart] [--changed [COMMIT]]] [FILTE
   --system      real processes, a browser, servers and packages; .ci/install installs what they need
   --deep        mutants, seed sweeps, random faults and coverage; skips what has passed on the same files
   --restart     with --deep: run that again too
-  --changed     with --deep: only what the changes since COMMIT can affect (default: since the upstream branch)
+  --changed     with --deep: only what the changes since COMMIT can affect (default: since origin/HEAD or the upstream branch)
   --published   with --system or --deep: use the program that packaging/publish has put in .build/published
   --build-only  build the tests and run none
   FILTER        part of the name of a test project, class or method; with --deep also Coverage, Mutants or Mutants/NAME
@@ -31,6 +31,9 @@ longest=(Simulation Integration WebConsole Mis.Edge Mis.Core Archive Cli Packagi
 only_computes() { [[ $cpu_bound == *" ${1%.Tests} "* ]]; } # project
 
 mentions() { grep -rqE --include='*.cs' --exclude-dir={bin,obj} "$2" "tests/$1"; } # project, pattern
+
+# Starting a project takes seconds, so a filter starts only those whose sources have its last part.
+may_have_test() { grep -rqiF --include='*.cs' --exclude-dir={bin,obj} -e "${2##*.}" "${1%/*}"; } # project file, filter
 
 is_affected() { [[ -z $changes || -n $(select_inputs "$1" <"$changes") ]]; } # project
 
@@ -75,11 +78,11 @@ select_projects() { # filter
   # A filter that matches projects selects all their tests. Any other filter selects tests by name in all projects.
   for project in tests/*"$1"*/*.Tests.csproj; do [[ ! -f $project ]] || projects+=("$project"); done
   if (( ! ${#projects[@]} )); then
-    projects=(tests/*/*.Tests.csproj)
+    for project in tests/*/*.Tests.csproj; do ! may_have_test "$project" "$1" || projects+=("$project"); done
     expression+="&FullyQualifiedName~$1"
   fi
-  for project in $(longest_first "${projects[@]}"); do
-    [[ $tier == Fast ]] || mentions "$project" "Tier\.(FastAnd)?$tier\)" || continue
+  for project in $(longest_first ${projects[@]+"${projects[@]}"}); do
+    [[ $tier == Fast ]] || mentions "$project" "Tier\.(FastAnd|AgainIn)?$tier\)" || continue
     is_affected "$project" || continue
     if only_computes "$project"; then cpu+=("$project"); continue; fi
     timed+=("$project")
@@ -127,8 +130,11 @@ run_tier() { # tier, filter
   local tier=$1 filter=$2 results=$root/.build/test-results/$1 fail_skips=false
   # shellcheck disable=SC2034 # run_project reads it.
   if [[ $tier == Fast || ${CI:-} == true ]]; then fail_skips=true; fi
+  mkdir -p "${results%/*}"
+  exec 8>"$results.lock" # Another run would delete the logs from which this one counts its failures.
+  flock -n 8 || { say "another run of this tier is going on, waiting for it"; flock 8; }
   rm -rf "$results"
-  mkdir -p "$results"
+  mkdir "$results"
   case $tier:$filter in
     Deep:Coverage) check_coverage ;;
     Deep:Mutants) run_mutants '' ;;
@@ -140,16 +146,18 @@ run_tier() { # tier, filter
       ;;
     *) run_projects "$filter" ;;
   esac
+  flock --unlock 8
 }
 
 # Sets $changes to a file with the paths that differ from a commit.
-find_changes() { # commit, or nothing for the upstream branch
+find_changes() { # commit, or nothing for the branch into which this one is merged
   local base
   if [[ -z $1 ]]; then
-    base=$(git merge-base HEAD '@{upstream}' 2>/dev/null) ||
+    base=$(git merge-base HEAD origin/HEAD 2>/dev/null || git merge-base HEAD '@{upstream}' 2>/dev/null) ||
       { say "this branch has no upstream branch; name a commit: --changed COMMIT"; exit 2; }
   else
-    base=$(git rev-parse --verify --quiet "$1^{commit}" 2>/dev/null) || { say "--changed: $1 is not a commit of this checkout"; exit 2; }
+    base=$(git rev-parse --verify --quiet "$1^{commit}" 2>/dev/null) ||
+      { say "--changed: $1 is not a commit of this checkout; a filter goes before --changed"; exit 2; }
   fi
   changes=$root/.build/changed-files
   mkdir -p "$root/.build"
@@ -180,6 +188,12 @@ run_tests() {
     shift
   done
   cd "$root" || exit
+  filter=${filter#tests/}
+  filter=${filter%/}
+  if [[ " ${tiers[*]:-} " != *" Deep "* ]]; then
+    (( !restart )) || refuse "--restart needs --deep"
+    [[ $filter != Coverage && ${filter%%/*} != Mutants ]] || refuse "$filter needs --deep"
+  fi
   if (( only_changed )); then
     [[ ${tiers[*]:-} == Deep ]] || refuse "--changed needs --deep, and no other tier"
     find_changes "$since"
@@ -188,11 +202,11 @@ run_tests() {
   track_processes
   trap 'jobs -p | xargs -r kill 2>/dev/null || true; stop_tracked_processes' EXIT
   use_writable_home
+  take_snapshot
   build tests Massif.sln "${program[@]}" tests tools Massif.sln || { echo "0 passed, 0 failed"; exit 1; }
   stop_tracked_processes # The compiler server.
   (( !build_only )) || return 0
 
-  (( !restart )) || rm -rf "$passes"
   PATH=$root/.build/syslog-ng/usr/start:$PATH:$root/.build/tools # From .ci/install.
   export DOTNET_CLI_UI_LANGUAGE=en # The counts are read from the output of dotnet.
   if (( ${#tiers[@]} )); then
@@ -204,6 +218,9 @@ run_tests() {
     done
   fi
 
+  if (( passed + failed + skipped == 0 )); then
+    if [[ -n $changes ]]; then say "the changes affect no selected test"; else say "no test matches \"$filter\""; fi
+  fi
   if (( skipped )); then echo "$skipped skipped, because they need root or a program that .ci/install installs"; fi
   echo "$passed passed, $failed failed"
   # A run without any test is a mistake, unless the changes affect none.

@@ -12,7 +12,7 @@ public sealed class ChangedTests : IDisposable
     {
         _checkout.AddProject("Low");
         _checkout.AddProject("High", "Low");
-        _checkout.AddTests("Low.Tests", passed: 10, failed: 0, tiers: "Tier.Deep)");
+        _checkout.AddTests("Low.Tests", passed: 10, failed: 0, tiers: "Tier.AgainInDeep) SeedSweep");
         _checkout.AddTests("High.Tests", passed: 200, failed: 0, tiers: "Tier.Deep)");
         _checkout.AddTests("Packaging.Tests", passed: 3000, failed: 0, tiers: "Tier.Deep) MASSIF_TEST_PACKAGES \"install.md\"");
         _checkout.AddReference("Low.Tests", "Low");
@@ -28,6 +28,7 @@ public sealed class ChangedTests : IDisposable
     [InlineData("mv src/Low/Code.cs src/High/Moved.cs", 3211)]
     [InlineData("echo >> tests/Low.Tests/Tests.cs", 11)]
     [InlineData("echo >> Directory.Packages.props", 3211)]
+    [InlineData("echo >> tests/failing-seeds.txt", 10)]
     [InlineData("mkdir docs; touch docs/install.md", 3000)]
     [InlineData("mkdir docs; touch README.md docs/faq.md", 0)]
     public async Task It_runs_what_the_commits_can_affect(string change, int passed)

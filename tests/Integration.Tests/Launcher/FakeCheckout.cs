@@ -3,9 +3,9 @@ namespace Massif.Integration.Tests.Launcher;
 /// <summary>A checkout with the real launcher and a fake dotnet that records its calls.</summary>
 internal sealed class FakeCheckout : IDisposable
 {
-    // build: creates the program, or fails on request; if there is a file "hold", it waits for a line in a pipe. X.dll: prints its
-    // arguments. test X.dll: prints the prepared text for the project, adds a line to the record of passes, and leaves a process behind
-    // on request. tool: writes the prepared coverage report. The mutation runner prints its prepared text.
+    // build: creates the program; on request it fails, edits a file, or waits for a line in a pipe. X.dll: prints its arguments.
+    // test X.dll: prints the prepared text for the project, adds a line to the record of passes, and on request runs a script
+    // or leaves a process behind. tool: writes the prepared coverage report. The mutation runner prints its prepared text.
     private const string Dotnet = """
         #!/usr/bin/env bash
         echo "$*" >> "$FAKE/calls"
@@ -15,6 +15,7 @@ internal sealed class FakeCheckout : IDisposable
           --list-runtimes) echo "Microsoft.NETCore.App 10.0.0 [/the runtimes]" ;;
           build)
             if [[ -f $FAKE/hold ]]; then : > "$FAKE/holding"; read -r _ < "$FAKE/pipe"; fi
+            if [[ -f $FAKE/edits ]]; then echo >> "$(< "$FAKE/edits")"; fi
             if [[ -f $FAKE/broken ]]; then echo "src/A.cs(1,1): error CS1002: ; expected [x]"; exit 1; fi
             mkdir -p src/Cli/{bin/Release/net10.0,obj} && : > src/Cli/bin/Release/net10.0/massif.dll
             echo "  Cli -> $PWD/src/Cli/bin/Release/net10.0/massif.dll" ;;
@@ -22,6 +23,7 @@ internal sealed class FakeCheckout : IDisposable
             name=$(basename "$2" .dll) && name=${name#Massif.}
             nice > "$FAKE/$name.niceness"
             if [[ -n $MASSIF_TEST_PASSED ]]; then echo "$name" >> "$MASSIF_TEST_PASSED"; cp "$MASSIF_TEST_PASSED" "$FAKE/record"; fi
+            if [[ -f $FAKE/$name.meanwhile ]]; then bash "$FAKE/$name.meanwhile"; fi
             if [[ -f $FAKE/$name.leaks ]]; then setsid sleep 1000 >/dev/null 2>&1 & echo $! > "$FAKE/leaked"; fi
             if [[ ! -f $FAKE/only || $* == *"$(< "$FAKE/only")"* ]]; then cat "$FAKE/$name.out"; fi
             [[ ! -f $FAKE/$name.fails ]] ;;

@@ -22,7 +22,7 @@ public sealed class ResumingTests : IDisposable
     {
         Assert.Equal(1, await RunsOnRecordAsync());
         await _checkout.ChangeAsync("mkdir docs src/Low/obj; touch src/Low/Code.cs src/Low/obj/generated README.md docs/faq.md");
-        await _checkout.ChangeAsync("echo >> src/Other/Code.cs");
+        await _checkout.ChangeAsync("echo >> src/Other/Code.cs; mkdir dist .idea; touch dist/a .idea/b tests/failing-seeds.txt");
         Assert.Equal(2, await RunsOnRecordAsync());
         Assert.Equal(1, await RunsOnRecordAsync("--restart"));
     }
@@ -38,6 +38,23 @@ public sealed class ResumingTests : IDisposable
         await RunsOnRecordAsync();
         await _checkout.ChangeAsync(change);
         Assert.Equal(1, await RunsOnRecordAsync());
+    }
+
+    [Fact]
+    public async Task An_input_that_changes_during_the_build_begins_a_new_record()
+    {
+        _checkout.Tell("edits", "src/Low/Code.cs");
+        await RunsOnRecordAsync();
+        _checkout.Forget("edits");
+        Assert.Equal(1, await RunsOnRecordAsync());
+    }
+
+    [Fact]
+    public async Task A_filtered_run_continues_the_record_of_a_whole_one()
+    {
+        _checkout.AddTests("Integration.Tests", passed: 0, failed: 0, tiers: "Tier.Deep)");
+        await _checkout.RunAsync("test", "--deep", "--published");
+        Assert.Equal(2, await RunsOnRecordAsync());
     }
 
     [Fact]

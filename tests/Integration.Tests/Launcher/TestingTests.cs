@@ -43,18 +43,20 @@ public sealed class TestingTests : IDisposable
         _checkout.AddTests("A.Tests", passed: 0, failed: 0);
         var result = await _checkout.RunAsync("test", "Nothing_is_called_so");
         Assert.Equal(("0 passed, 0 failed", 1), (result.LastLine, result.Code));
+        Assert.Contains("no test matches \"Nothing_is_called_so\"", result.Error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_filter_chooses_projects_by_name_or_else_tests_in_all_of_them()
+    public async Task A_filter_chooses_projects_by_name_or_else_tests_in_those_that_mention_it()
     {
         _checkout.AddTests("Aa.Tests", passed: 1, failed: 0);
-        _checkout.AddTests("Ab.Tests", passed: 2, failed: 0);
-        _checkout.AddTests("Bb.Tests", passed: 4, failed: 0);
+        _checkout.AddTests("Ab.Tests", passed: 2, failed: 0, tiers: "Some_test");
+        _checkout.AddTests("Bb.Tests", passed: 4, failed: 0, tiers: "Some_test");
         Assert.Equal("1 passed, 0 failed", (await _checkout.RunAsync("test", "Aa")).LastLine);
+        Assert.Equal("1 passed, 0 failed", (await _checkout.RunAsync("test", "tests/Aa.Tests/")).LastLine);
         Assert.Equal("3 passed, 0 failed", (await _checkout.RunAsync("test", "A")).LastLine);
         Assert.DoesNotContain(_checkout.Calls, call => call.Contains("FullyQualifiedName", StringComparison.Ordinal));
-        Assert.Equal("7 passed, 0 failed", (await _checkout.RunAsync("test", "Some_test")).LastLine);
+        Assert.Equal("6 passed, 0 failed", (await _checkout.RunAsync("test", "Some_test")).LastLine);
         Assert.Contains("&FullyQualifiedName~Some_test&", _checkout.Calls[^1], StringComparison.Ordinal);
     }
 
@@ -73,7 +75,7 @@ public sealed class TestingTests : IDisposable
     [Fact]
     public async Task A_filter_that_matches_no_fast_test_looks_in_the_other_tiers()
     {
-        _checkout.AddTests("A.Tests", passed: 1, failed: 0, tiers: "Tier.Deep)");
+        _checkout.AddTests("A.Tests", passed: 1, failed: 0, tiers: "Tier.Deep) Mutant");
         _checkout.Tell("only", "Tier=Deep|");
         Assert.Equal("1 passed, 0 failed", (await _checkout.RunAsync("test", "Mutant")).LastLine);
         Assert.Equal("0 passed, 0 failed", (await _checkout.RunAsync("test", "--system", "Mutant")).LastLine);
@@ -144,9 +146,28 @@ public sealed class TestingTests : IDisposable
     }
 
     [Fact]
-    public async Task An_unknown_option_is_an_error_and_builds_nothing()
+    public async Task A_second_run_of_a_tier_waits_instead_of_deleting_the_results_of_the_first()
     {
-        Assert.Equal(2, (await _checkout.RunAsync("test", "--sytem")).Code);
+        _checkout.AddTests("A.Tests", passed: 1, failed: 3);
+        _checkout.AddTests("B.Tests", passed: 1, failed: 0);
+        var errors = _checkout.FakePath("errors");
+        _checkout.Tell("A.Tests.meanwhile", $"""
+            env -i FAKE="$FAKE" PATH="$PATH" HOME="$HOME" ./massif test B.Tests >"{errors}" 2>&1 8>&- &
+            {Wait.InShell($"grep -qsE 'waiting for it|passed' '{errors}'")}
+            """);
+        var result = await _checkout.RunAsync("test", "A.Tests");
+        await Wait.UntilAsync(() => File.ReadAllText(errors).Contains("1 passed, 0 failed", StringComparison.Ordinal));
+        Assert.Equal(("1 passed, 3 failed", 1), (result.LastLine, result.Code));
+    }
+
+    [Theory]
+    [InlineData("--sytem")]
+    [InlineData("--restart")]
+    [InlineData("Coverage")]
+    [InlineData("Mutants/Cold")]
+    public async Task An_unknown_argument_or_one_of_another_tier_is_an_error_and_builds_nothing(string argument)
+    {
+        Assert.Equal(2, (await _checkout.RunAsync("test", argument)).Code);
         Assert.Equal(0, _checkout.Builds);
     }
 
