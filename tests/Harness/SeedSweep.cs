@@ -38,7 +38,11 @@ public sealed class SeedSweep(string name, string file)
         }
 
         for (var seed = 0; seed < fixedSeeds; seed++)
-            if (Record.Exception(() => run(seed)) is { } error) Assert.Fail($"Seed {seed} of {size} replicas: {error}");
+        {
+            // The runner of the mutants looks for an assertion among the inner exceptions, and counts no other as a kill.
+            if (Record.Exception(() => run(seed)) is { } error)
+                throw new InvalidOperationException($"Seed {seed} of {size} replicas fails.", error);
+        }
     }
 
     /// <summary>Runs seeds on all processors, and at least one fresh seed on each. Returns how many have run.</summary>

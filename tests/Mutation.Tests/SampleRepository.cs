@@ -51,6 +51,18 @@ internal sealed class SampleRepository : IDisposable
             [Fact] public void Clamps() => Assert.Equal(10, Sample.Clamp(fixture.Large));
             [Fact] public void Starts() => Assert.Equal(1, Sample.Start);
             [Fact] public void Fails() => Assert.Equal(0, Sample.Clamp(1));
+
+            private static bool _hasStalled;
+
+            [Fact]
+            public void Stalls_once()
+            {
+                if (_hasStalled || Sample.Clamp(11) == 10) return;
+                _hasStalled = true;
+                var patience = int.Parse(System.Environment.GetEnvironmentVariable("MASSIF_TEST_PATIENCE"));
+                Assert.True(new System.Threading.Tasks.Task(Sample.Count).Wait(1100 * patience));
+            }
+
             [Theory, InlineData(3, 3), InlineData(11, 10)]
             public void Rows(int value, int clamped) => Assert.Equal(clamped, Sample.Clamp(value));
         }

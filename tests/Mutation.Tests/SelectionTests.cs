@@ -41,6 +41,7 @@ public sealed class SelectionTests
     [Theory]
     [InlineData("docs/images/figure.svg", false)]
     [InlineData("README.md", false)]
+    [InlineData("tests/failing-seeds.txt", false)]
     [InlineData("src/Other/Other.cs", false)]
     [InlineData("tests/Mutants/Other.yaml", false)]
     [InlineData(MutantsFile, true)]

@@ -57,6 +57,16 @@ public sealed class VerdictTests
     }
 
     [Fact]
+    public async Task A_wait_that_gives_up_only_once_is_no_kill()
+    {
+        using var sample = new SampleRepository(Entry("Mutant", Clamped, Unclamped, "test: SampleTests.Stalls_once"));
+
+        var (_, output) = await sample.RunAsync("--limit-seconds", "90");
+
+        Assert.Contains("it survives", output);
+    }
+
+    [Fact]
     public async Task A_hang_is_a_failure()
     {
         using var sample = new SampleRepository(

@@ -1,5 +1,6 @@
 using Massif.Reb.Links;
 using Massif.Reb.Wire;
+using Massif.Storage;
 
 namespace Massif.Simulation.Tests;
 
@@ -45,7 +46,9 @@ public sealed class RegressionTests
     public void A_lost_object_of_the_shared_files_hides_nothing_of_a_channel_with_its_own()
     {
         var prng = new Prng(10_009);
-        Assert.Null(ColdWorld.Run(new(10_009, 4), prng, fork: _ => new(prng.Next()), lines: null).Detail);
+        var outcome = ColdWorld.Run(new(10_009, 4), prng, fork: _ => new(prng.Next()), lines: null);
+        if (outcome.Property == Runs.Crash) throw new InvalidOperationException(outcome.Detail);
+        Assert.Null(outcome.Detail);
     }
 
     private static void AssertReaches(string mark, Scenario scenario, int replicas, ulong seed)
@@ -59,6 +62,12 @@ public sealed class RegressionTests
         }
 
         Assert.Fail($"{problem} Nor do the next {SeedsToSearch}. Change the scenario so that it gets there, and run this test again.");
+    }
+
+    private static void Restart(CoreProcess core)
+    {
+        if (Record.Exception(() => core.Start(20 * VirtualTime.Millisecond)) is { } error)
+            throw new PropertyViolationException("Restarts", error.ToString());
     }
 
     private static Scenario CalmLinesWith(Func<DomainWorld, Driver> createDriver, int seconds)
@@ -117,12 +126,12 @@ public sealed class RegressionTests
             }
 
             core.Kill(power: false);
-            core.Start(20 * VirtualTime.Millisecond);
+            Restart(core);
             if (core.Domain.Epoch == 1) world.Trace.Mark(Mark);
         }
     }
 
-    /// <summary>In the second epoch, a power cut leaves the first core with torn logs and without the indexes of its journals.</summary>
+    /// <summary>In the second epoch, a power cut leaves the first core with a torn log and without the indexes of its journals.</summary>
     private sealed class TornLogsWithoutIndex(DomainWorld world) : Driver
     {
         public const string Mark = "a start cuts the torn end of a log and writes the index of a past journal";
@@ -133,12 +142,15 @@ public sealed class RegressionTests
             if (core is not { Alive: true, Domain.Epoch: 2, KeysSince: 1 }) return;
             core.Kill(power: true);
             foreach (var index in FilesOf(core, "index_journal")) core.Disk.Delete(index);
-            var torn = FilesOf(core, "feed").TakeLast(1).Concat(FilesOf(core, "registers").TakeLast(1)).ToList();
-            foreach (var log in torn) core.Disk.Append(log, new byte[] { 1, 2, 3 });
+
+            // Only the log of the registers is opened after the past journals.
+            RecordLog.Open(core.Disk, "registers").Append(kind: 1, new byte[] { 1, 2, 3 });
             core.Disk.SyncAll();
+            var torn = FilesOf(core, "registers")[^1];
+            core.Disk.Truncate(torn, core.Disk.LengthOf(torn) - 1);
             core.Disk.CutPower(); // The next process can read exactly what is durable.
-            core.Start(20 * VirtualTime.Millisecond);
-            if (torn.Count > 0 && FilesOf(core, "index_journal").Count > 0) world.Trace.Mark(Mark);
+            Restart(core);
+            if (FilesOf(core, "index_journal").Count > 0) world.Trace.Mark(Mark);
         }
 
         private static List<string> FilesOf(CoreProcess core, string prefix) =>

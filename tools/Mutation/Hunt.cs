@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Massif.Mutation.Inputs;
 using Massif.Mutation.Workers;
 
@@ -20,9 +21,9 @@ internal sealed class Hunt(Trial trial, TimeSpan searchBudget)
     public async Task<Reply> RunMutantAsync(Worker worker, MutantSwitch? mutantSwitch)
     {
         Seed = _mutant.Seed;
-        var reply = await RunAsync(worker, mutantSwitch);
-        if (trial.Test is not null) return reply;
+        if (trial.Test is not null) return await RunTestAsync(worker, mutantSwitch);
 
+        var reply = await RunAsync(worker, mutantSwitch);
         var budgetEnd = ProcessorTime + searchBudget;
         while (!IsKill(reply))
         {
@@ -53,6 +54,15 @@ internal sealed class Hunt(Trial trial, TimeSpan searchBudget)
         var results = _seedsByResult.Select(result => $"\n{result.Value} times the run {result.Key}");
         var properties = string.Join(" or ", _mutant.Violates);
         return $"no seed from {_mutant.Seed} to {_newestSeed} violates {properties}{string.Concat(results)}";
+    }
+
+    /// <summary>A wait can also give up because the machine is busy or the process is new, so such a kill must be repeated.</summary>
+    private async Task<Reply> RunTestAsync(Worker worker, MutantSwitch? mutantSwitch)
+    {
+        var began = Stopwatch.GetTimestamp();
+        var reply = await RunAsync(worker, mutantSwitch);
+        var mayBeTimeout = IsKill(reply) && Stopwatch.GetElapsedTime(began) >= worker.Patience;
+        return mayBeTimeout ? await RunAsync(worker, mutantSwitch) : reply;
     }
 
     private async Task<Reply> RunAsync(Worker worker, MutantSwitch? mutantSwitch)

@@ -237,6 +237,7 @@ public sealed class ColdTierTests : IDisposable
         _store.Objects.Clear();
         Assert.True(_core.Offload() is { LocalBytes: 0, Error: null });
         Assert.NotEmpty(_store.Objects);
+        Assert.All(_core.Objects, entry => Assert.Contains(entry.Name, _store.Objects.Keys));
         _core.AssertComplete();
     }
 

@@ -6,8 +6,9 @@ internal sealed class Changes
     /// <summary>Every mutant depends on these projects, although no project file refers to them.</summary>
     private static readonly string[] CommonProjects = ["tools/Mutation", "tests/Harness"];
 
-    /// <summary>Folders that nothing is built from, and that no killing test reads.</summary>
-    private static readonly string[] UnrelatedFolders = ["docs/", "packaging/", ".ci/", ".github/"];
+    /// <summary>The starts of paths that nothing is built from, and that no killing test reads.</summary>
+    private static readonly string[] UnrelatedPaths =
+        ["docs/", "packaging/", ".ci/", ".github/", "tests/failing-seeds.txt", "tests/coverage.tsv"];
 
     private readonly HashSet<string> _lists = [];
     private readonly HashSet<Project> _projects = [];
@@ -38,5 +39,5 @@ internal sealed class Changes
     }
 
     private static bool IsUnrelated(string path) =>
-        Path.GetExtension(path) == ".md" || UnrelatedFolders.Any(folder => path.StartsWith(folder, StringComparison.Ordinal));
+        Path.GetExtension(path) == ".md" || UnrelatedPaths.Any(start => path.StartsWith(start, StringComparison.Ordinal));
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Text.Json;
 
 namespace Massif.Mutation.Workers;
@@ -19,7 +20,6 @@ internal sealed class Worker(string host, IReadOnlyList<string> replacements, Ti
     private static readonly Dictionary<string, string> Settings = new()
     {
         ["MASSIF_TEST_TIER"] = "Mutants", // Randomized tests try all their fixed cases. The deep tier would draw fresh ones.
-        ["MASSIF_TEST_PATIENCE"] = "20", // Seconds. Many mutants are killed by a wait that gives up.
         ["DOTNET_GCHeapHardLimit"] = "0x100000000", // 4 GiB, for a mutant that allocates without end.
         ["DOTNET_gcConcurrent"] = "0",
 
@@ -31,6 +31,9 @@ internal sealed class Worker(string host, IReadOnlyList<string> replacements, Ti
 
     private readonly List<string> _errorLines = [];
     private Process? _process;
+
+    /// <summary>Gets the time after which a wait in a test gives up, which kills many mutants: 20 s with the default limit.</summary>
+    public TimeSpan Patience { get; } = TimeSpan.FromSeconds(Math.Ceiling(timeLimit.TotalSeconds / 15));
 
     public async Task<Reply> RunAsync(Request request)
     {
@@ -101,6 +104,7 @@ internal sealed class Worker(string host, IReadOnlyList<string> replacements, Ti
             RedirectStandardError = true,
         };
         foreach (var (name, value) in Settings) start.Environment[name] = value;
+        start.Environment["MASSIF_TEST_PATIENCE"] = Patience.TotalSeconds.ToString(CultureInfo.InvariantCulture);
         start.Environment["TMPDIR"] = scratch;
 
         var process = Process.Start(start)!;
