@@ -5,7 +5,8 @@ internal static class Corpus
 {
     private static readonly string Root = Path.Combine(AppContext.BaseDirectory, "Releases");
 
-    public static IEnumerable<string> Releases => Directory.GetDirectories(Root).Select(path => Path.GetFileName(path)).Order();
+    public static IEnumerable<string> Releases =>
+        Directory.GetDirectories(Root).Select(path => Path.GetFileName(path)).OrderBy(Version.Parse);
 
     /// <summary>Returns the releases that have a file or folder.</summary>
     public static IEnumerable<string> ReleasesWith(string name) => Releases.Where(release => Path.Exists(PathOf(release, name)));
