@@ -43,6 +43,9 @@ public sealed class ReleaseScriptTests : IDisposable
     [InlineData("sed -i s/1.2/1.1/ SECURITY.md; commit", "1.2.3", "SECURITY.md")]
     [InlineData("mkdir -p $corpus; touch $corpus/data; commit", "1.2.3", "Releases/1.2.3 exists")]
     [InlineData("mkdir -p ${rules%/*}; touch $rules; commit", "1.2.3", "rules-1.2.3.yaml exists")]
+    [InlineData("mkdir -p ${corpus%3}2; touch ${corpus%3}2/data; commit", "1.2.3", "no upgrade from 1.2.2")]
+    [InlineData("mkdir -p dist/1.2.3", "v1.2.3", "dist/1.2.3 exists")]
+    [InlineData("export RELEASE_KEY=/missing", "1.2.3", "RELEASE_KEY")]
     [InlineData(":", "--from-tag v1.2.3", "no tag v1.2.3")]
     [InlineData("git tag v1.2.3", "--from-tag v1.2.3", "v1.2.3 lacks")]
     public async Task An_unmet_precondition_is_named_before_anything_runs(string change, string arguments, string expected)
