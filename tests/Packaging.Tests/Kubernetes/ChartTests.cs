@@ -88,14 +88,23 @@ public sealed class ChartTests(Packages packages) : IDisposable
 
     [ToolFact("kubelet", asRoot: true, also: "helm")]
     [Trait(Tier.Name, Tier.Deep)]
-    public async Task On_Kubernetes_no_disruption_loses_or_doubles_a_line() => await RunAsync("""
+    public Task On_Kubernetes_no_disruption_loses_or_doubles_a_line() =>
+        RunScenarioAsync("kill_pods hold_core drain_node roll_back audit restore_domain");
+
+    [ToolFact("kubelet", asRoot: true, also: "helm")]
+    [Trait(Tier.Name, Tier.Deep)]
+    public Task On_Kubernetes_no_change_of_the_domain_loses_or_doubles_a_line() =>
+        RunScenarioAsync("join_by_token lose_volume upgrade_all audit");
+
+    public void Dispose() => _directory.Dispose();
+
+    /// <summary>Runs some steps of the scenario on a new cluster. On a busy machine, all of them exceed the time limit of a test.</summary>
+    private Task RunScenarioAsync(string steps) => RunAsync($"""
         here=$PWD/tests/Packaging.Tests/Kubernetes
         "$here/../make-debian-root"
         "$here/images" .build/debian-root "$2" "$1/images"
-        "$here/cluster" "$1/cluster" "$1/images" "$here/scenario"
+        "$here/cluster" "$1/cluster" "$1/images" "$here/scenario" install_domain start_load {steps}
         """);
-
-    public void Dispose() => _directory.Dispose();
 
     private async Task RunAsync(string script)
     {
