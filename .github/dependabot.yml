@@ -1,6 +1,6 @@
 version: 2
 updates:
-  # Dependabot can miss the lock files of dependent projects, and CI then fails with NU1004. See CONTRIBUTING.md.
+  # Dependabot usually misses the lock files of dependent projects, and CI then fails with NU1004. See CONTRIBUTING.md.
   - package-ecosystem: nuget
     directory: /
     schedule:
@@ -10,6 +10,12 @@ updates:
     groups:
       minor-updates:
         update-types: [minor, patch]
+    # These follow the major version of .NET in global.json.
+    ignore:
+      - dependency-name: Microsoft.AspNetCore.*
+        update-types: [version-update:semver-major]
+      - dependency-name: Microsoft.Extensions.*
+        update-types: [version-update:semver-major]
 
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/setup]
@@ -20,10 +26,3 @@ updates:
     groups:
       actions:
         patterns: ['*']
-
-  - package-ecosystem: docker
-    directory: /packaging
-    schedule:
-      interval: monthly
-    commit-message:
-      prefix: packaging

@@ -19,12 +19,14 @@ jobs:
     # See ci.yml.
     container:
       image: buildpack-deps:bookworm
-      options: --privileged --init --cgroupns host --volume /tmp --volume /var/lib/containers
+      options: --privileged --init --cgroupns host --shm-size 4g --volume /tmp --volume /var/lib/containers
     env:
       STATE: |
         .build/passed
         .build/mutation
         .build/fuzz-corpus
+        .build/failures
+        .build/releases
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -50,6 +52,6 @@ jobs:
           name: test-results
           path: |
             .build/test-results
-            tests/failing-seeds.txt
+            .build/failures
           include-hidden-files: true
           retention-days: 30

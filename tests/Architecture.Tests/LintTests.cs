@@ -13,10 +13,6 @@ public sealed class LintTests
     [ToolFact("actionlint", also: "shellcheck")]
     public Task Workflows_pass_actionlint() => RunAsync("actionlint .github/workflows/*.yml");
 
-    [Fact]
-    public Task Dependabot_watches_the_default_images_of_the_Dockerfile() =>
-        RunAsync(@"diff <(sed -n 's/^ARG \w*_IMAGE=//p' packaging/Dockerfile) <(sed -n 's/^FROM //p' packaging/Dockerfile.dependabot)");
-
     /// <summary>Checks files and anchors. Other sites are not requested.</summary>
     [ToolFact("lychee", also: "git")]
     public Task Links_in_the_manual_resolve() =>
