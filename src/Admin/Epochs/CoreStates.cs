@@ -147,8 +147,11 @@ internal sealed class CoreStates
             .Where(one => one.Range.To > one.Range.From)
             .GroupBy(one => one.Source, one => one.Range.To - one.Range.From)
             .OrderBy(edge => edge.Key)
-            .Select(edge => (_domain.Nodes[edge.Key].Id, edge.Aggregate(0UL, (sum, batches) => sum + batches))),
+            .Select(edge => (NameOf(edge.Key), edge.Aggregate(0UL, (sum, batches) => sum + batches))),
     ];
+
+    // The state of a faulty core can name any node.
+    private string NameOf(ushort node) => node < _domain.Nodes.Count ? _domain.Nodes[node].Id : new NodeIndex(node).ToString();
 
     private static string Text(List<(string Edge, ulong Batches)> edges)
     {
