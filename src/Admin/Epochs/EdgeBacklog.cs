@@ -20,19 +20,22 @@ internal static class EdgeBacklog
     public static async Task EndAsync(DomainSession session, string edge, CancellationToken cancel)
     {
         using var client = session.Connect();
-        var (least, since) = (ulong.MaxValue, DateTime.UtcNow);
-        DateTime? nothingSince = null, unlinkedSince = null;
+        var time = session.Time;
+        var least = ulong.MaxValue;
+        var since = time.GetTimestamp();
+        long? nothingSince = null, unlinkedSince = null;
         while (true)
         {
             var status = await client.GetStatusAsync(cancel);
             var reports = status.Replicas.Select(replica => replica.Report).OfType<ReplicaReport>().ToList();
-            if (reports.Count(report => report.Peers.Any(peer => peer.Id == edge && peer.Up)) <= status.Faults)
+            var linked = reports.FindAll(report => report.Peers.Any(peer => peer.Id == edge && peer.Up));
+            if (linked.Count <= status.Faults)
             {
-                unlinkedSince ??= DateTime.UtcNow;
-                if (DateTime.UtcNow - unlinkedSince < ForLink)
+                unlinkedSince ??= time.GetTimestamp();
+                if (time.GetElapsedTime(unlinkedSince.Value) < ForLink)
                 {
                     nothingSince = null;
-                    await Task.Delay(Again, cancel);
+                    await Task.Delay(Again, time, cancel);
                     continue;
                 }
 
@@ -42,12 +45,15 @@ internal static class EdgeBacklog
             }
 
             unlinkedSince = null;
-            var waiting = WaitingAt(reports, edge, status.Faults);
+
+            // A core without a link may know of nothing. Of the linked ones, f may lie, so only the rest can confirm a backlog.
+            var confirming = Math.Min(status.Faults + 1, linked.Count - status.Faults);
+            var waiting = Math.Max(WaitingAt(reports, edge, status.Faults + 1), WaitingAt(linked, edge, confirming));
             if (waiting == 0)
             {
-                nothingSince ??= DateTime.UtcNow;
-                if (DateTime.UtcNow - nothingSince >= Certain) return;
-                await Task.Delay(Again, cancel);
+                nothingSince ??= time.GetTimestamp();
+                if (time.GetElapsedTime(nothingSince.Value) >= Certain) return;
+                await Task.Delay(Again, time, cancel);
                 continue;
             }
 
@@ -60,19 +66,19 @@ internal static class EdgeBacklog
                     $"Waiting for them; --force does not wait."));
             }
 
-            if (waiting < least) (least, since) = (waiting, DateTime.UtcNow);
-            if (DateTime.UtcNow - since > Longest)
+            if (waiting < least) (least, since) = (waiting, time.GetTimestamp());
+            if (time.GetElapsedTime(since) > Longest)
             {
                 throw Failure.NotDone(string.Create(
                     CultureInfo.InvariantCulture,
                     $"Nothing was changed: {waiting:N0} batches are left, and none are arriving. See: massif status"));
             }
 
-            await Task.Delay(Again, cancel);
+            await Task.Delay(Again, time, cancel);
         }
     }
 
-    /// <summary>Returns the highest number of waiting batches that f + 1 cores report, so that one that lies cannot hide any.</summary>
-    private static ulong WaitingAt(IEnumerable<ReplicaReport> reports, string edge, int faults) => new Votes(faults).Highest(reports
+    /// <summary>Returns the highest number of waiting batches that some number of cores report.</summary>
+    private static ulong WaitingAt(IEnumerable<ReplicaReport> reports, string edge, int cores) => new Votes(cores - 1).Highest(reports
         .Select(report => report.Streams.Where(stream => stream.Edge == edge).Aggregate(0UL, (sum, stream) => sum + stream.Waiting)));
 }

@@ -24,7 +24,7 @@ internal static class EvidenceGuard
         {
             risk = await client.QueryAsync(EvidenceApi.Risk, new(string.Join(',', without)), cancel);
             if (risk is { Records: 0 }) return;
-            await Task.Delay(Pause, cancel); // A record that was just sealed gets its pieces in a moment.
+            await Task.Delay(Pause, session.Time, cancel); // A record that was just sealed gets its pieces in a moment.
         }
 
         throw Failure.NotDone(risk is null

@@ -47,7 +47,7 @@ internal static class LossOperations
             var losses = await context.Cores.GetLossesAsync(cancel);
             var isApplied = losses is not { IsKnown: false, Open: [] } && !losses.Open.Any(IsWrittenOff);
             if (isApplied || attempt == VisibleAttempts) return losses;
-            await Task.Delay(VisiblePause, cancel);
+            await Task.Delay(VisiblePause, context.Time, cancel);
         }
 
         bool IsWrittenOff(HistoryLoss open) =>

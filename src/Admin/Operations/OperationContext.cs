@@ -21,6 +21,9 @@ internal abstract class OperationContext
     /// <summary>Gets whether operations end with <see cref="DryRunException"/> instead of changing anything.</summary>
     public bool IsDryRun { get; init; }
 
+    /// <summary>Gets the clock by which the guards of a change wait for the cores.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
     /// <summary>Gets the sentence that names where the user sees the health of the cores.</summary>
     protected abstract string StatusAdvice { get; }
 
