@@ -3,10 +3,10 @@ using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 
-namespace Massif.Client.Tests;
+namespace Massif.Tests.Support;
 
 /// <summary>A Byzantine replica: it has the certificate of a core, and answers every question with any bytes.</summary>
-internal sealed class LyingReplica : IAsyncDisposable
+public sealed class LyingReplica : IAsyncDisposable
 {
     private readonly WebApplication _web;
 
@@ -18,11 +18,12 @@ internal sealed class LyingReplica : IAsyncDisposable
     /// <summary>Starts it.</summary>
     /// <param name="certificate">The certificate with its key.</param>
     /// <param name="answer">Returns the answer to the question with this path and query.</param>
-    public static async Task<LyingReplica> StartAsync(X509Certificate2 certificate, Func<string, Task<byte[]>> answer)
+    /// <param name="port">The port; 0 for any.</param>
+    public static async Task<LyingReplica> StartAsync(X509Certificate2 certificate, Func<string, Task<byte[]>> answer, int port = 0)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration().ConfigureKestrel(options =>
-            options.Listen(new IPEndPoint(OwnAddress.Value, 0), listen => listen.UseHttps(certificate)));
+            options.Listen(new IPEndPoint(OwnAddress.Value, port), listen => listen.UseHttps(certificate)));
         var web = builder.Build();
         web.Run(async context => await context.Response.Body.WriteAsync(
             await answer($"{context.Request.Path}{context.Request.QueryString}"), context.RequestAborted));
