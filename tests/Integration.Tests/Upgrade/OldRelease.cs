@@ -11,8 +11,11 @@ internal sealed class OldRelease(string program)
     // The last step is a rename, so an interrupted run leaves no incomplete program.
     private const string Build = $"""
         set -euo pipefail
+        source "$1/build/processes.sh"
+        track_processes
+        trap stop_tracked_processes EXIT
         git -C "$1" archive "$2" | tar -x
-        "$3" build src/Cli -c Release -nologo -v quiet -p:RunAnalyzers=false --disable-build-servers
+        "$3" build src/Cli -c Release -nologo -v quiet -p:RunAnalyzers=false
         mkdir -p "$(dirname "$4")"
         rm -rf "$4.part"
         mv {Output} "$4.part"
