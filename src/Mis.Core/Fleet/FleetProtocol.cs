@@ -56,14 +56,18 @@ internal sealed class FleetProtocol(IKernel kernel, Func<FleetState?> state) : I
             Send(edge, new(Description: Encoding.UTF8.GetString(next.Span)), path, now);
         // Signed for a new epoch, the empty state would remove every configuration and agent.
         if (state() is not { } current) return Verdict.Early;
-        if (request.Wanted is { } wanted && request.Core == kernel.Self.Index && TextFor(edge, wanted) is { } text)
+        if (request.Wanted is { } wanted && request.Core == kernel.Self.Index && TextFor(edge, wanted, current) is { } text)
             Send(edge, new(Text: Encoding.UTF8.GetBytes(text)), path, now);
         if (request.Known < current.Version) Send(edge, new(OfferOf(current).Certificate), path, now);
         return Verdict.Accepted;
     }
 
-    private string? TextFor(DomainNode edge, string digest) => _offers.SelectMany(offer => offer.Texts)
-        .FirstOrDefault(one => one.Sha256 == digest && FleetManifest.IsFor(edge, one.Target)).Text;
+    private string? TextFor(DomainNode edge, string digest, FleetState current)
+    {
+        // An edge that got the current manifest before this core restarted does not ask for it again.
+        return _offers.Prepend(OfferOf(current)).SelectMany(offer => offer.Texts)
+            .FirstOrDefault(one => one.Sha256 == digest && FleetManifest.IsFor(edge, one.Target)).Text;
+    }
 
     private Offer OfferOf(FleetState current)
     {
