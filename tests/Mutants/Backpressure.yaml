@@ -8,7 +8,7 @@
   scenario: Overload
   replicas: 4
   violates: [FewSlowNobody]
-  seed: 0
+  seed: 1
 
 - name: f + 1 cores are not enough to slow the edges (R15)
   patches:
@@ -18,7 +18,7 @@
   scenario: Overload
   replicas: 4
   violates: [EventsSearchable, HoldIsReported]
-  seed: 0
+  seed: 4
 
 - name: Batches use up no credit (R15)
   patches:
@@ -38,7 +38,7 @@
   scenario: Overload
   replicas: 4
   violates: [UrgentNotHeld]
-  seed: 0
+  seed: 6
 
 - name: The budget is the whole journal (R15)
   patches:

@@ -117,7 +117,7 @@
   scenario: Broker
   replicas: 4
   violates: [SameSequence]
-  seed: 0
+  seed: 1
 
 - name: PUBACK does not wait for the edge (B10)
   patches:
@@ -127,7 +127,7 @@
   scenario: Broker
   replicas: 4
   violates: [Progress]
-  seed: 0
+  seed: 1
 
 - name: Every urgent message overtakes (B11)
   patches:

@@ -207,4 +207,4 @@
   scenario: Chains
   replicas: 4
   violates: [EqualAlarms, EqualState]
-  seed: 0
+  seed: 10

@@ -9,7 +9,7 @@
   scenario: ColdStore
   replicas: 4
   violates: [CopyKept]
-  seed: 10000
+  seed: 10003
 
 - name: A copy is dropped before its upload
   patches:
@@ -59,7 +59,7 @@
   scenario: ColdStore
   replicas: 4
   violates: [ObjectKept]
-  seed: 10000
+  seed: 10006
 
 - name: A core does not need all that it lists
   patches:
@@ -79,7 +79,7 @@
   scenario: ColdStore
   replicas: 4
   violates: [ExpiredDeleted]
-  seed: 10014
+  seed: 10015
 
 - name: The catalog expires by the wall clock
   patches:
@@ -119,7 +119,7 @@
   scenario: ColdStore
   replicas: 4
   violates: [LossReported]
-  seed: 10000
+  seed: 10001
 
 - name: The comparison ignores lengths
   patches:
@@ -149,7 +149,7 @@
   scenario: ColdStore
   replicas: 4
   violates: [CompleteResults]
-  seed: 10000
+  seed: 10003
 
 - name: An upload is not signed
   patches:
@@ -159,7 +159,7 @@
   scenario: ColdStore
   replicas: 4
   violates: [Restored]
-  seed: 10000
+  seed: 10001
 
 - name: The catalog of one core is adopted
   patches:
@@ -169,7 +169,7 @@
   scenario: ColdStore
   replicas: 4
   violates: [NothingForged]
-  seed: 10000
+  seed: 10001
 
 - name: A sweep does not wait for a core that is down
   patches:
@@ -179,7 +179,7 @@
   scenario: ColdStore
   replicas: 4
   violates: [ObjectKept]
-  seed: 10000
+  seed: 10003
 
 - name: A restore adopts another timeline
   patches:
@@ -199,7 +199,7 @@
   scenario: ColdStore
   replicas: 4
   violates: [NothingForged]
-  seed: 10000
+  seed: 10003
 
 - name: A copy is dropped without reading its object again
   patches:

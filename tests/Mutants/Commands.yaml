@@ -9,7 +9,7 @@
   scenario: Commands
   replicas: 4
   violates: [OnlyAgreed]
-  seed: 0
+  seed: 3
 
 - name: A new replica signs its empty book (K2)
   patches:

@@ -8,7 +8,7 @@
   scenario: Epochs
   replicas: 4
   violates: [NoLoss]
-  seed: 1
+  seed: 2
 
 - name: The signatures of the end of an epoch are not checked (T13)
   patches:
@@ -18,7 +18,7 @@
   scenario: Epochs
   replicas: 4
   violates: [Progress]
-  seed: 21
+  seed: 25
 
 - name: A description that one core shows is believed (T13)
   patches:
@@ -28,7 +28,7 @@
   scenario: Epochs
   replicas: 4
   violates: [Progress]
-  seed: 21
+  seed: 25
 
 - name: The next epoch begins before 2f + 1 replicas have the end (T13)
   patches:
@@ -38,7 +38,7 @@
   scenario: Epochs
   replicas: 4
   violates: [Progress]
-  seed: 36
+  seed: 56
 
 - name: Incarnations begin a new epoch from their first batch (T13)
   patches:
@@ -48,7 +48,7 @@
   scenario: Epochs
   replicas: 4
   violates: [Progress, HoldsWhatItSays]
-  seed: 1
+  seed: 11
 
 - name: Earlier rules that a leader proposes again hold again (T13)
   patches:
@@ -61,7 +61,7 @@
   scenario: OldDecisions
   replicas: 4
   violates: [OldDecision]
-  seed: 1
+  seed: 2
 
 - name: A decision counts that was signed far in the future (T13)
   patches:
@@ -84,7 +84,7 @@
   scenario: StolenEdge
   replicas: 4
   violates: [OldKeys]
-  seed: 1
+  seed: 2
 
 - name: A core can give a restart to another one (T13)
   patches:
@@ -124,7 +124,7 @@
   scenario: Upgrade
   replicas: 4
   violates: [OldDecision]
-  seed: 1
+  seed: 2
 
 - name: The replicated state has a value that is local to a core
   patches:
@@ -134,4 +134,4 @@
   scenario: Upgrade
   replicas: 4
   violates: [EqualState]
-  seed: 1
+  seed: 3

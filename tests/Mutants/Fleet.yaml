@@ -84,7 +84,7 @@
   scenario: Fleet
   replicas: 4
   violates: [AgentsCanVerify]
-  seed: 0
+  seed: 3
 
 - name: An edge takes an older manifest (A2)
   patches:
@@ -104,4 +104,4 @@
   scenario: Fleet
   replicas: 4
   violates: [OnlyAgreed, Progress]
-  seed: 0
+  seed: 3

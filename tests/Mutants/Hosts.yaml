@@ -9,7 +9,7 @@
       replace: 'HasMyMac(envelope.Source, message, digest) || true);'
   replicas: 4
   violates: [Authenticity]
-  seed: 2
+  seed: 3
 
 - name: The MAC of an envelope is not checked (R1)
   patches:
@@ -18,7 +18,7 @@
       replace: 'if (!envelope.IsAuthentic(_keys, _self) && _self.Value > 65_000) return'
   replicas: 4
   violates: [NoLoss, NoDuplicate]
-  seed: 45
+  seed: 116
 
 - name: The digest is that of the payload, without the header (R2)
   patches:
@@ -39,7 +39,7 @@
       replace: 'RestorePayload(header.Instance, header.PayloadHash,'
   replicas: 4
   violates: [Agreement]
-  seed: 1
+  seed: 25
 
 - name: INITIAL before the spool's sync (R0)
   patches:
@@ -58,7 +58,7 @@
   scenario: Lines
   replicas: 4
   violates: [TimeFollowsClock]
-  seed: 0
+  seed: 23
 
 - name: The payload is not synced with its ECHO (R3)
   patches:
@@ -67,7 +67,7 @@
       replace: 'if (gate >= 0) _links.TrySend(to, frame);'
   replicas: 4
   violates: [HoldsWhatItSays]
-  seed: 12
+  seed: 19
 
 - name: Votes are not in the journal (R13)
   patches:
@@ -76,7 +76,7 @@
       replace: 'BroadcastRecords.Vote(vote with { Instance = vote.Instance with { Epoch = 0 } }));'
   replicas: 4
   violates: [VoteOnce]
-  seed: 5
+  seed: 13
 
 - name: The payload in the answer to FETCH is not hashed (R7)
   patches:
@@ -95,7 +95,7 @@
   scenario: Lines
   replicas: 4
   violates: [Invariant]
-  seed: 3
+  seed: 22
 
 - name: A page of deliveries is read before it is durable (R11)
   patches:
@@ -104,7 +104,7 @@
       replace: ''
   replicas: 4
   violates: [Invariant]
-  seed: 12
+  seed: 14
 
 - name: The older part of a window is not told (R9, R11)
   patches:
@@ -113,7 +113,7 @@
       replace: "                continue;\n"
   replicas: 4
   violates: [Progress]
-  seed: 27
+  seed: 29
 
 - name: The proofs of a start are forgotten (R13)
   patches:

@@ -8,7 +8,7 @@
   scenario: Outputs
   replicas: 4
   violates: [AckedIsWritten, OnlyAgreed, Progress]
-  seed: 21
+  seed: 22
 
 - name: The gateway acknowledges before its disk has synced (F5)
   patches:
@@ -18,7 +18,7 @@
   scenario: Outputs
   replicas: 4
   violates: [AckedIsWritten]
-  seed: 35
+  seed: 55
 
 - name: The payload of an item is not hashed (F4)
   patches:
@@ -28,7 +28,7 @@
   scenario: Outputs
   replicas: 4
   violates: [OnlyAgreed]
-  seed: 43
+  seed: 51
 
 - name: Forged items are handed on with the true one (F4)
   patches:
@@ -38,7 +38,7 @@
   scenario: Outputs
   replicas: 4
   violates: [OnlyAgreed, InOrder]
-  seed: 21
+  seed: 22
 
 - name: A gateway without its state begins where one replica says (F5)
   patches:
@@ -48,7 +48,7 @@
   scenario: Outputs
   replicas: 4
   violates: [AckedIsWritten, BeginsWhereDecided]
-  seed: 1
+  seed: 7
 
 - name: A gateway goes on where it first was
   patches:
@@ -68,7 +68,7 @@
   scenario: Outputs
   replicas: 4
   violates: [ExactlyOnce]
-  seed: 14
+  seed: 17
 
 - name: Gateways do not hear of new outputs
   patches:
@@ -78,7 +78,7 @@
   scenario: Outputs
   replicas: 4
   violates: [Progress]
-  seed: 1
+  seed: 2
 
 - name: A paused output keeps its replica busy
   patches:
@@ -88,7 +88,7 @@
   scenario: Outputs
   replicas: 4
   violates: [Progress]
-  seed: 4
+  seed: 10
 
 - name: What a replica has deleted is nothing for the output (F7)
   patches:
@@ -118,7 +118,7 @@
   scenario: Outputs
   replicas: 4
   violates: [BeginsWhereDecided]
-  seed: 0
+  seed: 1
 
 - name: The number of a removed output is used again
   patches:

@@ -18,7 +18,7 @@
   scenario: Pair
   replicas: 4
   violates: [Progress]
-  seed: 0
+  seed: 24
 
 - name: A copy is confirmed before it is durable (P3)
   patches:
@@ -38,7 +38,7 @@
   scenario: Pair
   replicas: 4
   violates: [Validity]
-  seed: 0
+  seed: 3
 
 - name: What the other machine has published counts as an old copy of the disk (P4)
   patches:
@@ -48,7 +48,7 @@
   scenario: Pair
   replicas: 4
   violates: [NoDuplicate]
-  seed: 0
+  seed: 70
 
 - name: A machine that starts alone with an old copy of its disk goes on with its numbers (P4)
   patches:
@@ -58,7 +58,7 @@
   scenario: Pair
   replicas: 4
   violates: [Validity, NoLoss, NoDuplicate]
-  seed: 0
+  seed: 45
 
 - name: A machine with a copy of the other one's disk goes on with its numbers (P4)
   patches:
@@ -68,7 +68,7 @@
   scenario: Pair
   replicas: 4
   violates: [Validity, NoLoss, NoDuplicate]
-  seed: 0
+  seed: 42
 
 - name: What was held back before a crash counts as published (P4)
   patches:
@@ -88,7 +88,7 @@
   scenario: Pair
   replicas: 4
   violates: [NoLoss]
-  seed: 0
+  seed: 2
 
 - name: The batches of a machine that is gone stay where they are (P6)
   patches:
@@ -98,7 +98,7 @@
   scenario: Pair
   replicas: 4
   violates: [NoLoss]
-  seed: 0
+  seed: 8
 
 - name: What a lost disk had is not published when its machine comes back (P6)
   patches:

@@ -18,7 +18,7 @@
   scenario: Paths
   replicas: 4
   violates: [FaultIsReported, Deadline]
-  seed: 0
+  seed: 4
 
 - name: An edge has only t paths (O2)
   patches:
@@ -28,7 +28,7 @@
   scenario: Paths
   replicas: 4
   violates: [UplinkBytes, Deadline]
-  seed: 0
+  seed: 5
 
 - name: The direct path counts as one frame (O3)
   patches:
@@ -38,7 +38,7 @@
   scenario: Paths
   replicas: 4
   violates: [UplinkBytes]
-  seed: 0
+  seed: 1
 
 - name: Neither an overdue receipt nor a repetition takes other paths (O4)
   patches:
@@ -48,7 +48,7 @@
   scenario: Paths
   replicas: 4
   violates: [Deadline]
-  seed: 0
+  seed: 4
 
 - name: An edge is calm again at once (O5)
   patches:
@@ -58,7 +58,7 @@
   scenario: Paths
   replicas: 4
   violates: [StaysParanoid]
-  seed: 0
+  seed: 1
 
 - name: A coded channel sends copies (O7)
   patches:
@@ -68,7 +68,7 @@
   scenario: Paths
   replicas: 4
   violates: [UplinkBytes]
-  seed: 0
+  seed: 5
 
 - name: Envelopes are not encrypted (O9)
   patches:
@@ -88,7 +88,7 @@
   scenario: Paths
   replicas: 4
   violates: [Confidentiality]
-  seed: 0
+  seed: 1
 
 - name: A path is usable whatever the deadline (O3)
   patches:

@@ -205,4 +205,4 @@
   scenario: Processes
   replicas: 4
   violates: [EqualFeed, EqualState]
-  seed: 0
+  seed: 2

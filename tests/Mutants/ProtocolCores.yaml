@@ -9,7 +9,7 @@
   scenario: Split
   replicas: 5
   violates: [Agreement, Invariant, Progress, VoteOnce]
-  seed: 21
+  seed: 22
 
 - name: Echo quorum of the MASSIF text, n = 8
   patches:
@@ -19,7 +19,7 @@
   scenario: Split
   replicas: 8
   violates: [Agreement, Invariant, Progress, VoteOnce]
-  seed: 6
+  seed: 54
 
 - name: No amplification (R5)
   patches:
@@ -28,7 +28,7 @@
       replace: ''
   replicas: 4
   violates: [Progress]
-  seed: 57
+  seed: 121
 
 - name: Decide at f + 1 (R5)
   patches:
@@ -38,7 +38,7 @@
   scenario: Split
   replicas: 7
   violates: [Progress, Agreement]
-  seed: 1
+  seed: 7
 
 - name: Decide at 2f (R5), n = 7
   patches:
@@ -48,7 +48,7 @@
   scenario: Split
   replicas: 7
   violates: [Progress, Agreement]
-  seed: 1
+  seed: 7
 
 - name: Decide at 2f (R5), n = 5
   patches:
@@ -58,7 +58,7 @@
   scenario: Split
   replicas: 5
   violates: [Progress, Agreement]
-  seed: 15
+  seed: 20
 
 - name: DONE at one (R6)
   patches:
@@ -67,7 +67,7 @@
       replace: 'Dones.Count >= 1'
   replicas: 4
   violates: [Agreement, Validity, Progress, Invariant]
-  seed: 1
+  seed: 2
 
 - name: DONE is not a voice (R6)
   patches:
@@ -76,7 +76,7 @@
       replace: "        if (kind == VoteKind.Ready) voiced.Voices = voiced.Voices.With(from);\n"
   replicas: 4
   violates: [Progress, NoFalseEvidence]
-  seed: 23
+  seed: 29
 
 - name: No announcement again (R9)
   patches:
@@ -85,7 +85,7 @@
       replace: "        var to = from;\n"
   replicas: 4
   violates: [Progress]
-  seed: 11
+  seed: 14
 
 - name: Digests beyond memory are not told (R9, R11)
   patches:
@@ -94,7 +94,7 @@
       replace: "        if (inJournal > Math.Min(inMemory, to))\n"
   replicas: 4
   violates: [Progress]
-  seed: 27
+  seed: 29
 
 - name: FETCH beyond memory is refused (R7, R11)
   patches:
@@ -103,7 +103,7 @@
       replace: "        if (isInJournal || !IsHeld(window, instance.Seq, digest, out length)) return Verdict.Refused;\n"
   replicas: 4
   violates: [Progress]
-  seed: 237
+  seed: 312
 
 - name: A low that stands still is not told again (R9)
   patches:
@@ -139,7 +139,7 @@
       replace: "        if (open.Initial is null)\n"
   replicas: 4
   violates: [Authenticity]
-  seed: 2
+  seed: 3
 
 - name: Spool released at the first report
   patches:
@@ -157,7 +157,7 @@
       replace: 'durable[^_quorums.OneCorrect]'
   replicas: 4
   violates: [NoLoss]
-  seed: 28
+  seed: 47
 
 - name: ECHO again after a lost vote log (R13)
   patches:
@@ -177,7 +177,7 @@
   scenario: Storm
   replicas: 7
   violates: [NoEchoAfterLoss]
-  seed: 1
+  seed: 6
 
 - name: Window ignored (R8)
   patches:
@@ -196,7 +196,7 @@
   scenario: Random
   replicas: 4
   violates: [Agreement, Integrity, Invariant]
-  seed: 57
+  seed: 114
 
 - name: FETCH asks the same one again (R7)
   patches:
@@ -225,7 +225,7 @@
   scenario: Random
   replicas: 4
   violates: [NoLoss, Progress, Invariant]
-  seed: 503
+  seed: 522
 
 - name: The voice is journalled and not read back (R13)
   patches:
@@ -235,7 +235,7 @@
   scenario: Storm
   replicas: 4
   violates: [VoteOnce, Progress]
-  seed: 6
+  seed: 75
 
 - name: The ECHO is journalled and not read back (R13)
   patches:
@@ -254,4 +254,4 @@
       replace: '(window.Find(window.Low) ?? window.Find(window.Low + 1)) is { IsComplete: true } next'
   replicas: 4
   violates: [Fifo, Invariant]
-  seed: 14
+  seed: 18

@@ -28,7 +28,7 @@
   scenario: Handover
   replicas: 4
   violates: [OnlyAgreed]
-  seed: 1
+  seed: 3
 
 - name: A core signs the end before it has what it skipped (F9)
   patches:
@@ -38,7 +38,7 @@
   scenario: Handover
   replicas: 4
   violates: [NoGap, Progress]
-  seed: 1
+  seed: 8
 
 - name: One peer makes a core give up (F10)
   patches:
@@ -48,7 +48,7 @@
   scenario: Handover
   replicas: 4
   violates: [NoGap, Progress]
-  seed: 1
+  seed: 3
 
 - name: A core reports as gone what it is fetching (F10)
   patches:
@@ -58,7 +58,7 @@
   scenario: Handover
   replicas: 4
   violates: [NoGap]
-  seed: 1
+  seed: 3
 
 - name: A core that is fetching does not say what it has (F10)
   patches:
@@ -78,4 +78,4 @@
   scenario: Chains
   replicas: 4
   violates: [NoFork]
-  seed: 1
+  seed: 2

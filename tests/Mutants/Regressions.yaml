@@ -48,7 +48,7 @@
   scenario: SlowDisks
   replicas: 4
   violates: [AckedIsWritten]
-  seed: 0
+  seed: 22
 
 - name: An output leaves out what f + 1 cores have behind something that only one has
   patches:

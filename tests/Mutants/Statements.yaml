@@ -111,7 +111,7 @@
   scenario: Outages
   replicas: 4
   violates: [OnlyTrueOutages]
-  seed: 0
+  seed: 2
 
 - name: The phases of nodes are not restored (T16)
   patches:
@@ -131,4 +131,4 @@
   scenario: Outages
   replicas: 4
   violates: [OnlyTrueOutages]
-  seed: 0
+  seed: 4

@@ -167,7 +167,7 @@
   scenario: Timely
   replicas: 4
   violates: [TimeOrder]
-  seed: 20
+  seed: 35
 
 - name: Every batch waits for the frontier (T10)
   patches:
@@ -177,4 +177,4 @@
   scenario: Timely
   replicas: 4
   violates: [Latency]
-  seed: 0
+  seed: 1
