@@ -221,3 +221,11 @@
       replace: 'if (window.IsNarrow && window.Find(window.Low) is { IsDecided: false } lowest)'
   test: InteractionTests.The_transcript_is_what_happens
   arguments: [incarnations-holding]
+
+- name: A new journal segment begins without the votes (R11, R13)
+  patches:
+    - file: src/Reb.Protocol/Broadcast/ReliableBroadcast.Restore.cs
+      find: "        if (open.OwnEcho is { } echo) sink.Vote(new(VoteKind.Echo, id, echo));\n        if (open.OwnReady is { } ready) sink.Vote(new(VoteKind.Ready, id, ready));\n"
+      replace: ''
+  test: InteractionTests.The_transcript_is_what_happens
+  arguments: [snapshot]

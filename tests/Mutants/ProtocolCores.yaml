@@ -123,15 +123,6 @@
   violates: [Progress]
   seed: 1
 
-- name: A new journal segment begins without the votes (R11, R13)
-  patches:
-    - file: src/Reb.Protocol/Broadcast/ReliableBroadcast.Restore.cs
-      find: "        if (open.OwnEcho is { } echo) sink.Vote(new(VoteKind.Echo, id, echo));\n        if (open.OwnReady is { } ready) sink.Vote(new(VoteKind.Ready, id, ready));\n"
-      replace: ''
-  replicas: 4
-  violates: [VoteOnce, Progress]
-  seed: 1655
-
 - name: A MAC entry that does not verify is taken for one that does (R12)
   patches:
     - file: src/Reb.Protocol/Broadcast/ReliableBroadcast.cs

@@ -65,10 +65,7 @@
     - file: src/Mis.Core/Feeds/OutputSession.cs
       find: 'item is null) ReportLow('
       replace: 'item is null) SendGone('
-  scenario: Gaps
-  replicas: 4
-  violates: [NoGap]
-  seed: 5
+  test: OutputSessionTests.A_fetching_core_says_what_it_has_only_when_it_is_asked_for_that
 
 - name: A restored core forks the ledger
   patches:

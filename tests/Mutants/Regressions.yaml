@@ -1,4 +1,4 @@
-# Defects that the simulation has found. Each seed proves that the simulation still reaches its defect.
+# Defects that the simulation has found. A seed proves that it still reaches its defect; those that it reaches too rarely have a test.
 
 - name: A core whose epoch has ended takes one turn after another while its disk is slow
   patches:
@@ -55,10 +55,7 @@
     - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
       find: 'if (above is { } owner && ('
       replace: 'if (above is { } owner && next == 0 && ('
-  scenario: Gaps
-  replicas: 4
-  violates: [NoGap]
-  seed: 0
+  test: ForwardingTests.Behind_a_gap_the_gateway_finds_a_position_that_is_the_lowest_of_no_replica
 
 - name: A delayed takeover of a session undoes an acknowledged subscription
   patches:
@@ -68,20 +65,14 @@
     - file: src/Broker/Sessions/SessionTable.cs
       find: 'isResumed ? 0 : (ulong)_context.Wall);'
       replace: '(ulong)_context.Wall);'
-  scenario: Broker
-  replicas: 4
-  violates: [Progress, SameSequence]
-  seed: 0
+  test: SessionTests.A_delayed_takeover_does_not_undo_an_acknowledged_subscription
 
 - name: Cuts without batches keep the peers of a new core from making a checkpoint
   patches:
     - file: src/Reb/Protocols/Order/OrderCheckpoints.cs
       find: 'if (!state.HasEnded && _demand?.OnCut(time) == true)'
       replace: 'if (!state.HasEnded && _demand?.OnCut(time) == true && time == 0)'
-  scenario: Custody
-  replicas: 4
-  violates: [Progress]
-  seed: 0
+  test: OrderProtocolTests.Where_the_order_never_rests_a_peer_that_keeps_asking_is_offered_one_checkpoint_by_all
 
 - name: After a restart of all cores, an edge never gets the texts of the manifest that it has
   patches:

@@ -36,6 +36,19 @@ public sealed class PairWorldTests : IDisposable
     }
 
     [Fact]
+    public void A_copy_that_is_not_durable_is_not_confirmed()
+    {
+        _one.ReachesCores = false;
+        var usedBefore = _other.Disk.UsedBytes;
+        var line = _one.Receive();
+        for (var step = 0; step < 50 && _other.Disk.UsedBytes == usedBefore; step++) _world.Pass(20);
+        Assert.NotEqual(usedBefore, _other.Disk.UsedBytes);
+        _other.Disk.TotalBytes = 0; // It has taken the copy, and fails to sync it.
+        _world.Pass(1_000);
+        Assert.DoesNotContain(line, _world.Acknowledged.Keys);
+    }
+
+    [Fact]
     public void A_machine_goes_on_alone_and_says_so()
     {
         _one.ReachesCores = false;
@@ -77,6 +90,30 @@ public sealed class PairWorldTests : IDisposable
         _one.ReachesCores = _other.ReachesCores = true;
         _world.Pass(15_000);
         Assert.Equal([first, lost, next], _world.Delivered.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public void What_an_old_copy_of_a_disk_has_held_back_gets_a_new_number_also_after_a_crash()
+    {
+        _one.ReachesCores = _other.ReachesCores = false;
+        var first = _one.Receive();
+        _world.Pass(500);
+        var copy = _one.Disk.Duplicate();
+        var lost = _one.Receive();
+        _world.Pass(500);
+        _one.Stop();
+        _one.Disk.Wipe();
+        _one.Disk.Restore(copy);
+        _world.AreLinked = false;
+        _one.Start();
+        var held = _one.Receive(); // It has the number of the lost line.
+        _world.Pass(500);
+        _one.CutPower();
+
+        _one.Start();
+        _one.ReachesCores = _other.ReachesCores = _world.AreLinked = true;
+        _world.Pass(15_000);
+        Assert.Equal([first, lost, held], _world.Delivered.Order(StringComparer.Ordinal));
     }
 
     [Fact]

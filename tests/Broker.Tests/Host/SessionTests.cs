@@ -47,6 +47,21 @@ public sealed class SessionTests
     }
 
     [Fact]
+    public void A_delayed_takeover_does_not_undo_an_acknowledged_subscription()
+    {
+        var client = _broker.Connect("sub", "s");
+        _broker.Registers.HoldsWrites = true;
+        _broker.Peer().Connect("sub", "s"); // It reads the session before the subscription.
+        _broker.Registers.HoldsWrites = false;
+        Assert.Equal(1, client.Subscribe("b"));
+        _broker.Registers.ReleaseWrites();
+
+        client.Drop();
+        _broker.Order("b", "1");
+        Assert.Equal(["1"], _broker.Connect("sub", "s").Payloads);
+    }
+
+    [Fact]
     public void A_clean_start_ends_the_session_at_all_gateways()
     {
         _broker.Subscriber(id: "s").Drop();

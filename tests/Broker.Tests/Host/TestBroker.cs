@@ -295,21 +295,30 @@ internal sealed class TestRegisters : IRegisters
 {
     private readonly Dictionary<Digest, RegisterValue> _values = [];
     private readonly Queue<Action> _pending = [];
+    private readonly Queue<Action> _held = [];
 
     public bool IsDown { get; set; }
 
     public bool IsSlow { get; set; }
 
+    /// <summary>Gets or sets whether new writes wait for <see cref="ReleaseWrites"/>, so that later ones overtake them.</summary>
+    public bool HoldsWrites { get; set; }
+
     public void Read(Digest key, Action<RegisterOutcome, RegisterValue?> done) => _pending.Enqueue(
         () => done(IsDown ? RegisterOutcome.Unavailable : RegisterOutcome.Done, IsDown ? null : _values.GetValueOrDefault(key)));
 
-    public void Write(Digest key, RegisterValue value, Action<RegisterOutcome> done) => _pending.Enqueue(() =>
+    public void Write(Digest key, RegisterValue value, Action<RegisterOutcome> done) => (HoldsWrites ? _held : _pending).Enqueue(() =>
     {
         Assert.InRange(value.Data.Length, 1, RegisterValue.DataBytesMax);
         var isOld = _values.GetValueOrDefault(key)?.Stamp.IsAfter(value.Stamp) == true;
         if (!IsDown && !isOld) _values[key] = value;
         done(IsDown ? RegisterOutcome.Unavailable : isOld ? RegisterOutcome.Superseded : RegisterOutcome.Done);
     });
+
+    public void ReleaseWrites()
+    {
+        while (_held.TryDequeue(out var write)) write();
+    }
 
     public bool Complete()
     {

@@ -82,6 +82,15 @@ public sealed class CommandHostTests : IDisposable, IEnforcement
         Assert.Equal("", _blocked);
     }
 
+    [Fact]
+    public void A_network_that_is_larger_than_the_edge_allows_is_not_blocked()
+    {
+        var host = Open(new() { PrefixMinIPv4 = 28 });
+        Offer(host, 1, "192.0.2.0/27 192.0.2.32/28");
+        Sync(host);
+        Assert.Equal("192.0.2.32/28", _blocked);
+    }
+
     void IEnforcement.Enforce(long number, IReadOnlyList<Block> blocks, RestrictionList restrictions) =>
         (_number, _blocked) = (number, string.Join(' ', blocks.Select(block => block.Range)));
 

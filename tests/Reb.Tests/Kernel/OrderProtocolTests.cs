@@ -103,6 +103,32 @@ public sealed class OrderProtocolTests : IDisposable
         Assert.Equal(1, _world.Replicas[3]!.Count("massif_order_state_transfers_total"));
     }
 
+    [Fact]
+    public void Where_the_order_never_rests_a_peer_that_keeps_asking_is_offered_one_checkpoint_by_all()
+    {
+        _world.HasOrder = static _ => true;
+        _world.SetFeatureLevel(FeatureLevels.Level2);
+        _world.StartAll();
+        var offers = new Dictionary<NodeIndex, byte[]>();
+        _world.Loses = (from, _, frame) =>
+        {
+            if (Frames.TypeOf(frame) == (byte)FrameType.OrderCheckpointOffer) offers.TryAdd(from, frame);
+            return false;
+        };
+
+        // Five queries, and then a period of ten seconds. The batches are too few for a regular checkpoint.
+        var query = TransferFrames.BuildQuery(new(1, new(ushort.MaxValue, StreamClass.Bulk), 0, 1), FrameType.OrderCheckpointQuery);
+        for (var second = 0; second < 17; second++)
+        {
+            Publish(1);
+            _world.Pass(950);
+            foreach (var peer in _world.Replicas[..3]) peer!.Take(HostWorld.Core(3), query);
+        }
+
+        Assert.Equal(3, offers.Count);
+        Assert.All(offers.Values, offer => Assert.Equal(offers[HostWorld.Core(0)], offer));
+    }
+
     /// <summary>Replica 0 lets only replica 2 decide a batch, tells the others that it is gone, and falls silent.</summary>
     [Fact]
     public void A_false_GONE_and_a_broken_link_make_nobody_skip_a_batch()
