@@ -26,7 +26,7 @@ internal sealed class StoreConnection(SimulatedStore store, ColdContext context,
         if (isCorrect) store.BeforeUpload(name);
         if (store.Find(name, null) is { } taken) return Describe(name, taken);
         if (Does(ColdOccurrence.FalseAcknowledgment, name)) return new(bytes.Length, lockUntil is null ? null : "v0", lockUntil);
-        if (Does(ColdOccurrence.AlteredUpload, name)) Alter(bytes);
+        if (Does(ColdOccurrence.AlteredUpload, name)) Alter(bytes, bit: 1);
         var version = store.Put(name, bytes);
         if (lockUntil is not null && !Does(ColdOccurrence.IgnoredLock, name)) version.LockedUntil = lockUntil;
         if (isCorrect || ColdSignature.IsName(name)) context.Write($"{core} uploads {name} {version.Id}");
@@ -47,7 +47,9 @@ internal sealed class StoreConnection(SimulatedStore store, ColdContext context,
         var stored = store.Find(name, version)?.Bytes ?? throw Lost(name, "is missing");
         if (stored.Length < offset + bytes.Length) throw Lost(name, "is too short");
         stored.AsMemory((int)offset, bytes.Length).CopyTo(bytes);
-        if (Does(ColdOccurrence.AlteredRead, name)) Alter(bytes.Span);
+
+        // Another bit than in stored objects, or a read could undo their damage and return the genuine bytes.
+        if (Does(ColdOccurrence.AlteredRead, name)) Alter(bytes.Span, bit: 2);
         return true;
     });
 
@@ -150,7 +152,8 @@ internal sealed class StoreConnection(SimulatedStore store, ColdContext context,
     }
 
     // The header is never read, so a change there would be no damage.
-    private void Alter(Span<byte> bytes) => bytes[^(1 + prng.Below(Math.Max(1, bytes.Length - ObjectFormat.HeaderBytes)))] ^= 1;
+    private void Alter(Span<byte> bytes, byte bit) =>
+        bytes[^(1 + prng.Below(Math.Max(1, bytes.Length - ObjectFormat.HeaderBytes)))] ^= bit;
 
     private ColdStoreException Lost(string name, string cause) => new($"{Url}: {name} {cause}") { IsLost = true };
 }
