@@ -109,7 +109,7 @@ public sealed class ArchiveLosses
         if (!view.Reaches.TryGetValue(channel, out var reach)) return false;
         var first = Math.Max(span.First, reach.Stored.Runs[0].First);
         if (first > span.Last || !reach.Stored.Contains(first, span.Last)) return false;
-        return first == span.First || IsBeyondRetention(channel, FindEndOfGap(view, first - 1, now) ?? long.MaxValue, now);
+        return first == span.First || IsBeyondRetention(channel, first - 1, FindEndOfGap(view, first - 1, now) ?? long.MaxValue, now);
     }
 
     private bool IsDamaged(ArchiveView view, string channel, LostSpan span)
@@ -123,8 +123,21 @@ public sealed class ArchiveLosses
     }
 
     // A new core also lacks what has expired on the others, and their oldest file can begin somewhat after the cutoff.
-    private bool IsBeyondRetention(string channel, long endOfGap, DateTimeOffset now) =>
-        endOfGap <= CutoffOf(channel, now) + _retention.FileTimeOf(channel);
+    // Then only the ledger tells when the last position of the gap was ordered.
+    private bool IsBeyondRetention(string channel, ulong last, long endOfGap, DateTimeOffset now)
+    {
+        var cutoff = CutoffOf(channel, now);
+        if (endOfGap <= cutoff) return true;
+        if (endOfGap > cutoff + _retention.FileTimeOf(channel)) return false;
+        try
+        {
+            return FindTimes(last) is not { } times || Retention.TimeOf(times.After) <= cutoff;
+        }
+        catch (IOException)
+        {
+            return true; // A new core copies the ledger first, and decides again then.
+        }
+    }
 
     private IEnumerable<LostSpan> LostObjects(ArchiveView view, string channel)
     {
@@ -184,7 +197,7 @@ public sealed class ArchiveLosses
         var gap = skipped.FirstOrDefault(one => one.First <= last && one.Last >= last);
         if (gap.Last == 0 || _archive.Evicted.GetValueOrDefault(channel) >= last) return [];
 
-        if (FindEndOfGap(view, last, now) is not { } until || IsBeyondRetention(channel, until, now)) return [];
+        if (FindEndOfGap(view, last, now) is not { } until || IsBeyondRetention(channel, last, until, now)) return [];
         var cutoff = CutoffOf(channel, now);
         return view.WriteOffs.Of(channel).Lacking(gap.First, last)
             .Select(run => new LostSpan(channel, run.First, run.Last)

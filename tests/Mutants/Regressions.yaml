@@ -83,3 +83,13 @@
   replicas: 4
   violates: [Progress]
   seed: 72686272
+
+- name: A lost beginning of the history counts as expired in the last tenth of the retention
+  patches:
+    - file: src/Archive/ArchiveLosses.cs
+      find: 'Retention.TimeOf(times.After) <= cutoff;'
+      replace: 'Retention.TimeOf(times.After) > 0;'
+  scenario: ColdStore
+  replicas: 4
+  violates: [LossReported]
+  seed: 10019

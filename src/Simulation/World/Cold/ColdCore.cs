@@ -91,6 +91,7 @@ internal sealed class ColdCore(ColdWorld world, string id, bool isCorrect, Prng 
             Time = this,
         });
         Archive.SetWriteOffs(world.WriteOffs);
+        Archive.Losses.FindTimes = world.History.FindTimes;
         Tier.Signatures.Sign = _service.Sign; // A real core has taken its first step long before a restore sends objects.
         StartedAt = world.Context.Time;
         _nextSweep = StartedAt + ColdService.FirstSweep;

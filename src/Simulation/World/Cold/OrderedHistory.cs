@@ -81,6 +81,14 @@ internal sealed class OrderedHistory(ColdContext context, Prng prng) : ILedgerSo
         Head = continuation;
     }
 
+    /// <summary>Returns the times of the ledger's entries around a position; null if it is not sealed.</summary>
+    public (DateTimeOffset Before, DateTimeOffset After)? FindTimes(ulong position)
+    {
+        var ledger = _timeline.Ledger;
+        var index = ledger.FindIndex(entry => entry.Leaf.Position >= position);
+        return index > 0 ? (ledger[index - 1].Leaf.When, ledger[index].Leaf.When) : null;
+    }
+
     public LedgerReader OpenLedger() => new(new(Origin, _edge, (tile, _, cancel) => GetTileAsync(tile, cancel)), new([this]));
 
     public Task<byte[]?> GetTileAsync(Tile tile, CancellationToken cancel) => Task.FromResult(_tiles.GetValueOrDefault(tile));
