@@ -13,6 +13,7 @@ public sealed class ColdSealTests
         var it = rig.It;
         await it.StartAllHereAsync();
         string[] prove = ["ledger", "prove", RestoreRig.IdOf((await rig.SendAsync("early", 10))[0]), "--out", it.At("event.proof")];
+        await ProveAsync(); // It waits for the seal, which on a fast machine would otherwise follow the first bundle.
         await it.ChangeAsync("domain", "add", "channel", "payments", "--ledger");
         await it.StopHereAsync("edge1");
         await File.AppendAllTextAsync(it.NodeFile("edge1"), "  pipeline: [{channel: payments, if: message contains payment}]\n");
@@ -26,16 +27,17 @@ public sealed class ColdSealTests
         }
 
         await it.RunAsync("archive", "offload");
-        await Wait.UntilAsync(() => Task.FromResult(!it.Cores.Any(core => File.Exists(FileOf(core, "seals/000")))), () => "none moved");
+        await Wait.UntilAsync(() => Task.FromResult(it.Cores.All(HasMovedSeals)), () => "a core has not moved its seals");
 
         // A core keeps the cold seals that it has read, as its verification of the archive does at a time of its own.
         await it.RunAsync("ledger", "policy", "--out", it.At("policy"));
-        await it.RunAsync(prove);
+        await ProveAsync();
         Directory.Move(it.At("store"), it.At("unmounted"));
         await ExpectProofAsync();
 
         await rig.StopAsync(it.Cores);
         await it.StartHereAsync(it.Cores);
+        File.Delete(it.At("event.proof"));
         var error = "";
         await Wait.UntilAsync( // Until the cores have opened their ledgers, the error is another one.
             async () =>
@@ -63,12 +65,19 @@ public sealed class ColdSealTests
         await it.RunAsync("ledger", "policy", "--out", it.At("policy"));
         await ExpectProofAsync();
 
-        async Task ExpectProofAsync()
+        async Task ProveAsync()
         {
             File.Delete(it.At("event.proof"));
             await it.RunAsync(prove);
+        }
+
+        async Task ExpectProofAsync()
+        {
+            await ProveAsync();
             Assert.Equal(0, (await InProcess.RunAsync("verify", it.At("event.proof"), "--policy", it.At("policy"))).Code);
         }
+
+        bool HasMovedSeals(string core) => File.Exists(FileOf(core, "cold/000")) && !File.Exists(FileOf(core, "seals/000"));
 
         string FileOf(string core, string name) => Path.Combine(it.DataOf(core), "ledger", name);
     }
