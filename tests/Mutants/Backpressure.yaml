@@ -58,7 +58,7 @@
   scenario: Overload
   replicas: 4
   violates: [NoFalseStall]
-  seed: 0
+  seed: 19
 
 - name: A core reports a hold as a stall (R15)
   patches:
@@ -68,7 +68,7 @@
   scenario: Overload
   replicas: 4
   violates: [NoFalseStall]
-  seed: 0
+  seed: 19
 
 - name: A restart resets the lag (R15)
   patches:
@@ -78,4 +78,4 @@
   scenario: Overload
   replicas: 4
   violates: [EventsSearchable]
-  seed: 0
+  seed: 12

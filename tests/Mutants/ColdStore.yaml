@@ -89,7 +89,7 @@
   scenario: ColdStore
   replicas: 4
   violates: [Searchable, Recovered, Restored]
-  seed: 10014
+  seed: 10023
 
 - name: The catalog never expires
   patches:

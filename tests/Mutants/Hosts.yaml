@@ -85,7 +85,7 @@
       replace: 'var digest = Digest.Of(headerBytes.Span);'
   replicas: 4
   violates: [Agreement]
-  seed: 64
+  seed: 152
 
 - name: Deliveries that are not durable are not in the snapshot (R11)
   patches:
