@@ -36,10 +36,8 @@
     - file: src/Archive/Cold/ColdWriter.cs
       find: 'IsLocked(await Store.LockAsync(entry.Name, entry.Version, until, cancel))'
       replace: 'await Store.LockAsync(entry.Name, entry.Version, until, cancel) is not null'
-  scenario: ColdStore
-  replicas: 4
-  violates: [Locked]
-  seed: 10012
+  test: ColdTierTests.Nothing_is_dropped_while_the_store_fails
+  arguments: [has ignored the lock]
 
 - name: An object is deleted once any core no longer needs it
   patches:
@@ -136,10 +134,7 @@
     - file: src/Archive/ColdTier.cs
       find: 'Damages.Marks.Save();'
       replace: ''
-  scenario: ColdStore
-  replicas: 4
-  violates: [LossStaysReported]
-  seed: 10000
+  test: ColdLossTests.A_loss_is_found_within_an_hour_outlasts_a_restart_and_clears_when_the_object_is_back
 
 - name: A search skips a lost object that is not written off
   patches:
