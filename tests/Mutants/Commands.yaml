@@ -26,10 +26,7 @@
     - file: src/Mis.Edge.Enforcement/CommandHost.cs
       find: 'if (_options.IsLarge(range))'
       replace: 'if (range.Prefix == 0)'
-  scenario: Commands
-  replicas: 4
-  violates: [OwnLimits]
-  seed: 0
+  test: CommandHostTests.A_network_that_is_larger_than_the_edge_allows_is_not_blocked
 
 - name: The cores order blocks of addresses that edges have named (K9)
   patches:

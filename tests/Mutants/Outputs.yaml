@@ -95,20 +95,14 @@
     - file: src/Mis.Core/Feeds/OutputSession.cs
       find: 'out var item) is false) break;'
       replace: 'out var item) is false) item = null;'
-  scenario: Outputs
-  replicas: 4
-  violates: [OnlyAgreed]
-  seed: 27
+  test: OutputSessionTests.Digests_end_before_a_deleted_batch
 
 - name: Of what a replica has deleted only the border is looked for (F7)
   patches:
     - file: src/Mis.Core/Feeds/OutputSession.cs
       find: "            if (Has(below)) here = below;\n"
       replace: "            if (Has(below)) break;\n"
-  scenario: Outputs
-  replicas: 4
-  violates: [NoGap]
-  seed: 110
+  test: OutputSessionTests.The_lowest_position_is_found_below_a_hole
 
 - name: An output begins before the cut of its definition
   patches:
@@ -125,20 +119,14 @@
     - file: src/Replicated/Feeds/AgreedFeed.cs
       find: '_state.NumberNext++'
       replace: '(uint)named.Count + 1'
-  scenario: Outputs
-  replicas: 4
-  violates: [OnlyAgreed]
-  seed: 3
+  test: AgreedFeedTests.A_new_output_does_not_get_the_number_of_a_removed_one
 
 - name: A snapshot leaves out the cut under way
   patches:
     - file: src/Replicated/Feeds/AgreedFeed.cs
       find: '_state.Cut = _cut.Count > 0 ?'
       replace: '_state.Cut = _cut.Count < 0 ?'
-  scenario: Outputs
-  replicas: 4
-  violates: [EqualFeed]
-  seed: 59
+  test: AgreedFeedTests.A_snapshot_within_a_cut_keeps_the_entries_of_that_cut
 
 - name: The events of a selection lose their places in the batch
   patches:

@@ -25,10 +25,7 @@
     - file: src/Mis.Edge/Pairs/PairedStream.cs
       find: 'new(_copy.Incarnation, _copy.Durable)'
       replace: 'new(_copy.Incarnation, _copy.Newest)'
-  scenario: Pair
-  replicas: 4
-  violates: [NoLoss]
-  seed: 0
+  test: PairWorldTests.A_copy_that_is_not_durable_is_not_confirmed
 
 - name: Both machines use the same numbers (P4)
   patches:
@@ -75,10 +72,7 @@
     - file: src/Reb/Source/SourceHost.cs
       find: 'Math.Min(_spool.Newest, _spool.HeldAfter)'
       replace: '_spool.Newest'
-  scenario: Pair
-  replicas: 4
-  violates: [Validity, NoLoss, NoDuplicate]
-  seed: 0
+  test: PairWorldTests.What_an_old_copy_of_a_disk_has_held_back_gets_a_new_number_also_after_a_crash
 
 - name: An event is acknowledged when it is on one machine (P5)
   patches:
@@ -105,7 +99,4 @@
     - file: src/Mis.Edge/Pairs/PairedStream.cs
       find: "if (_copy is { Waiting: > 0 }) Rests.Add(new(_copy));\n        else _copy?.Delete(_parts.Disk);"
       replace: '_copy?.Delete(_parts.Disk);'
-  scenario: Pair
-  replicas: 4
-  violates: [NoLoss]
-  seed: 0
+  test: PairWorldTests.A_machine_that_gets_an_old_copy_of_its_disk_does_not_use_a_number_twice
