@@ -34,8 +34,13 @@ public sealed class RegressionTests
         AssertReaches(Marks.SnapshotWithheld, CalmLinesWith(world => new LostBatches(world), seconds: 60), replicas: 4, seed: 0);
 
     [Fact]
-    public void A_core_starts_again_after_its_journal_has_turned_over_since_the_end_of_its_epoch() =>
-        AssertReaches(TurnOverAfterEnd.Mark, EpochsWith(world => new TurnOverAfterEnd(world)), replicas: 4, seed: 0);
+    public void A_core_starts_again_after_its_journal_has_turned_over_since_the_end_of_its_epoch()
+    {
+        var scenario = EpochsWith(world => new TurnOverAfterEnd(world));
+        var outcome = scenario.Run(new(0, 4), null);
+        Assert.False(outcome.Property == Runs.Crash, outcome.Detail); // The defect was a crash in the first turn after the start.
+        AssertReaches(TurnOverAfterEnd.Mark, scenario, replicas: 4, seed: 0);
+    }
 
     [Fact]
     public void A_start_cuts_the_torn_ends_of_all_logs_before_it_writes_the_index_of_a_past_journal() =>

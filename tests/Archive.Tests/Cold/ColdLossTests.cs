@@ -331,7 +331,9 @@ public sealed class ColdLossTests : IDisposable
         Assert.Equal(("payments", 1UL, 10UL, TestArchive.Received / 100), (gap.Channel, gap.First, gap.Last, gap.Until / 100));
         Assert.Equal(TimeSpan.FromMinutes(2).Ticks, (gap.Until - gap.Since) / 100);
 
-        added.Archive.Time.Pass(TimeSpan.FromDays(45));
+        added.Archive.Time.Pass(TimeSpan.FromDays(45)); // Into the last tenth of the channel's 90 days.
+        Assert.Single(added.Open.Losses.ListGaps([(1, 10)], added.Now, MaxSpans));
+        added.Archive.Time.Pass(TimeSpan.FromDays(6));
         Assert.Empty(added.Open.Losses.ListGaps([(1, 10)], added.Now, MaxSpans));
     }
 
