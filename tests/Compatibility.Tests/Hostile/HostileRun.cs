@@ -53,7 +53,15 @@ internal sealed partial class HostileRun
     /// <summary>Gets the types of the applications whose state has changed.</summary>
     public HashSet<Type> Changed { get; } = [];
 
-    public static string AtLevel(string description, int level) => Level().Replace(description, $"feature_level: {level}");
+    public static string AtLevel(string description, int level)
+    {
+        var text = Level().Replace(description, $"feature_level: {level}");
+
+        // The keys that a lower level does not know become comments.
+        if (!Feature.LastingProposals.IsAt(level)) text = text.Replace("\nconsecutive_renewals:", "\n#", StringComparison.Ordinal);
+        if (!Feature.TimeReset.IsAt(level)) text = text.Replace("\nreset_time:", "\n#", StringComparison.Ordinal);
+        return text;
+    }
 
     /// <summary>Plays a log, the examples, and cuts in which time jumps and every kind of decision gets the text of another.</summary>
     public void Play(string name, bool mustBeEqual = true)
