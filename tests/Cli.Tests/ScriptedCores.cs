@@ -24,7 +24,7 @@ public abstract class ScriptedCores : IAsyncLifetime, IDisposable, ITerminal
     /// <summary>Gets how long the sessions have paused.</summary>
     protected TimeSpan Waited => _time.GetElapsedTime(0);
 
-    /// <summary>Gets what the operator was told.</summary>
+    /// <summary>Gets the messages for the operator.</summary>
     protected ConcurrentQueue<string> Said { get; } = new();
 
     /// <summary>Gets the path and query of every request.</summary>

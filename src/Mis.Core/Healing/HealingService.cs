@@ -51,7 +51,7 @@ internal sealed partial class HealingService(
     /// <summary>Gets or sets the cold tier for the next <see cref="Run"/>.</summary>
     public ColdService? Cold { get; set; }
 
-    /// <summary>Gets or sets what runs after each pass of back-fill, before the remaining gaps count as given up.</summary>
+    /// <summary>Gets or sets the action that runs after each back-fill pass, before the remaining gaps are abandoned.</summary>
     public Action AfterPass { get; set; } = static () => { };
 
     /// <summary>Gets the core's old instance, whose archive is asked before all other sources.</summary>
