@@ -7,8 +7,8 @@ namespace Massif.Tests.Support;
 public static class Wait
 {
     /// <summary>Time limit that only a hanging test reaches, even on a busy machine.</summary>
-    /// <remarks>A run that expects failures, such as that of the mutants, sets fewer seconds in MASSIF_TEST_PATIENCE.</remarks>
-    public static readonly TimeSpan Hang = int.TryParse(Environment.GetEnvironmentVariable("MASSIF_TEST_PATIENCE"), out var seconds)
+    /// <remarks>A run that expects failures, such as that of the mutants, sets fewer seconds in MASSIF_TEST_WAIT_TIMEOUT.</remarks>
+    public static readonly TimeSpan Hang = int.TryParse(Environment.GetEnvironmentVariable("MASSIF_TEST_WAIT_TIMEOUT"), out var seconds)
         ? TimeSpan.FromSeconds(seconds)
         : TimeSpan.FromMinutes(5);
 

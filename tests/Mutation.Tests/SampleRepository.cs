@@ -59,8 +59,8 @@ internal sealed class SampleRepository : IDisposable
             {
                 if (_hasStalled || Sample.Clamp(11) == 10) return;
                 _hasStalled = true;
-                var patience = int.Parse(System.Environment.GetEnvironmentVariable("MASSIF_TEST_PATIENCE"));
-                Assert.True(new System.Threading.Tasks.Task(Sample.Count).Wait(1100 * patience));
+                var timeout = int.Parse(System.Environment.GetEnvironmentVariable("MASSIF_TEST_WAIT_TIMEOUT"));
+                Assert.True(new System.Threading.Tasks.Task(Sample.Count).Wait(1100 * timeout));
             }
 
             [Theory, InlineData(3, 3), InlineData(11, 10)]

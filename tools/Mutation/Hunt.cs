@@ -61,7 +61,7 @@ internal sealed class Hunt(Trial trial, TimeSpan searchBudget)
     {
         var began = Stopwatch.GetTimestamp();
         var reply = await RunAsync(worker, mutantSwitch);
-        var mayBeTimeout = IsKill(reply) && Stopwatch.GetElapsedTime(began) >= worker.Patience;
+        var mayBeTimeout = IsKill(reply) && Stopwatch.GetElapsedTime(began) >= worker.WaitTimeout;
         return mayBeTimeout ? await RunAsync(worker, mutantSwitch) : reply;
     }
 

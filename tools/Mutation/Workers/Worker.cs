@@ -33,7 +33,7 @@ internal sealed class Worker(string host, IReadOnlyList<string> replacements, Ti
     private Process? _process;
 
     /// <summary>Gets the time after which a wait in a test gives up, which kills many mutants: 20 s with the default limit.</summary>
-    public TimeSpan Patience { get; } = TimeSpan.FromSeconds(Math.Ceiling(timeLimit.TotalSeconds / 15));
+    public TimeSpan WaitTimeout { get; } = TimeSpan.FromSeconds(Math.Ceiling(timeLimit.TotalSeconds / 15));
 
     public async Task<Reply> RunAsync(Request request)
     {
@@ -104,7 +104,7 @@ internal sealed class Worker(string host, IReadOnlyList<string> replacements, Ti
             RedirectStandardError = true,
         };
         foreach (var (name, value) in Settings) start.Environment[name] = value;
-        start.Environment["MASSIF_TEST_PATIENCE"] = Patience.TotalSeconds.ToString(CultureInfo.InvariantCulture);
+        start.Environment["MASSIF_TEST_WAIT_TIMEOUT"] = WaitTimeout.TotalSeconds.ToString(CultureInfo.InvariantCulture);
         start.Environment["TMPDIR"] = scratch;
 
         var process = Process.Start(start)!;
