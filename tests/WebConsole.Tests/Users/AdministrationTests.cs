@@ -53,6 +53,32 @@ public sealed class AdministrationTests : IAsyncLifetime, IDisposable
         Assert.Equal(("assets", "console1/ada", "operator"), (entry.Kind, entry.Operator, entry.Proof!.Approvals![0].Operator));
     }
 
+    [ToolFact("chromium")]
+    public async Task A_change_that_reaches_the_console_after_the_editor_has_closed_is_no_error()
+    {
+        await using var ada = await _team.OpenAsync("ada", PersonRole.Administrator, "/edit/assets");
+        var page = ada.Page;
+        await page.RunAsync(
+            """
+            () => {
+              const send = WebSocket.prototype.send;
+              WebSocket.prototype.send = function (message) {
+                if (!new TextDecoder().decode(message).includes("ChangedAsync")) return send.call(this, message);
+                window.sendChange = () => send.call(this, message);
+              };
+            }
+            """);
+        await CopyExampleAsync(page);
+        await page.WaitForFunctionAsync("() => window.sendChange !== undefined");
+        await ClickAsync(page, "Review changes", "Propose", "Open the proposals");
+        await Expect(page.GetByLabel("YAML")).ToHaveCountAsync(0);
+
+        await page.RunAsync("() => window.sendChange()");
+        await ClickAsync(page, "Review"); // The console replies in order, so it has then rejected the change.
+        await page.GetByText("Full text").WaitForAsync();
+        Assert.Empty(ada.Complaints);
+    }
+
     [Fact]
     public void Only_personal_keys_approve_and_the_folder_merges_within_its_bounds()
     {

@@ -14,6 +14,15 @@ function paint(area) {
   }));
 }
 
+async function reportChange(area, owner) {
+  try {
+    if (area.isConnected) await owner.invokeMethodAsync("ChangedAsync");
+  } catch (error) {
+    // The console rejects a call that crosses its removal of the editor.
+    if (area.isConnected) throw error;
+  }
+}
+
 export function attach(area, text, owner) {
   let timer;
   area.value = text;
@@ -22,7 +31,7 @@ export function attach(area, text, owner) {
   area.addEventListener("input", () => {
     paint(area);
     clearTimeout(timer);
-    timer = setTimeout(() => area.isConnected && owner.invokeMethodAsync("ChangedAsync"), 300);
+    timer = setTimeout(() => reportChange(area, owner), 300);
   });
   area.addEventListener("keydown", event => {
     if (event.key !== "Enter" || event.isComposing || area.readOnly) return;
