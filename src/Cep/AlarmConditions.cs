@@ -5,8 +5,8 @@ namespace Massif.Cep;
 
 /// <summary>Creates conditions on the alarms of some rules, which have their own fields and those of their keys.</summary>
 /// <param name="keyNames">The key fields of these rules; null if they are not known, which allows any.</param>
-/// <param name="isTyped">False for the language of feature level 2.</param>
-internal sealed class AlarmConditions(IReadOnlyList<string>? keyNames, bool isTyped) : RecordTests<Alarm>([], isTyped)
+/// <param name="dialect">What the text means.</param>
+internal sealed class AlarmConditions(IReadOnlyList<string>? keyNames, Dialect dialect) : RecordTests<Alarm>([], dialect)
 {
     // Only first revisions are counted.
     private static readonly RecordField<Alarm>[] Own = [.. AlarmFields.Own.Where(one => one.Name != AlarmFields.Revision)];
@@ -16,23 +16,23 @@ internal sealed class AlarmConditions(IReadOnlyList<string>? keyNames, bool isTy
         keyNames is null ? "" : $"; these alarms have {RuleError.Join(keyNames.Union(Own.Select(one => one.Name)))}";
 
     /// <summary>Returns the name that alarms use for an entry of a rule's key.</summary>
-    public static string NameOf(string written, bool isTyped)
+    public static string NameOf(string written, Dialect dialect)
     {
         var name = written.EndsWith('?') ? written[..^1] : written;
-        return ConditionField.TryParse(name, isTyped, out var field) ? field.Name : name;
+        return ConditionField.TryParse(name, dialect, out var field) ? field.Name : name;
     }
 
     /// <summary>Returns whether every alarm has a field. It hides a key field of the same name.</summary>
     public static bool IsOwn(RecordField<Alarm> field) => Own.Contains(field);
 
     /// <summary>Returns whether a field can be used as a number.</summary>
-    public static bool IsNumber(RecordField<Alarm> field, bool isTyped) =>
-        field.Kind == FieldKind.Number || (ConditionField.TryParse(field.Name, isTyped, out var known) && known.IsLabel);
+    public static bool IsNumber(RecordField<Alarm> field, Dialect dialect) =>
+        field.Kind == FieldKind.Number || (ConditionField.TryParse(field.Name, dialect, out var known) && known.IsLabel);
 
     /// <inheritdoc />
     public override bool TryFind(string name, [MaybeNullWhen(false)] out RecordField<Alarm> field)
     {
-        var isOfEvent = ConditionField.TryParse(name, IsTyped, out var known);
+        var isOfEvent = ConditionField.TryParse(name, Dialect, out var known);
         if (isOfEvent) name = known.Name;
         field = Array.Find(Own, one => one.Name == name);
         if (field is not null) return true;
@@ -50,5 +50,5 @@ internal sealed class AlarmConditions(IReadOnlyList<string>? keyNames, bool isTy
 
     /// <inheritdoc />
     public override Predicate<Alarm> Compare(RecordField<Alarm> field, Token op, Token value) =>
-        base.Compare(!IsTyped && IsNumber(field, isTyped: false) ? field with { Kind = FieldKind.Number } : field, op, value);
+        base.Compare(Dialect == Dialect.Untyped && IsNumber(field, Dialect.Untyped) ? field with { Kind = FieldKind.Number } : field, op, value);
 }

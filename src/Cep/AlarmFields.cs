@@ -31,17 +31,17 @@ public static class AlarmFields
 
     /// <summary>Reads a condition on alarms. With types, it can also test the labels and ECS names in their keys.</summary>
     public static bool TryParse(
-        string text, [NotNullWhen(true)] out Predicate<Alarm>? holds, [NotNullWhen(false)] out string? error, bool isTyped = true,
-        PatternBudget? budget = null)
+        string text, [NotNullWhen(true)] out Predicate<Alarm>? holds, [NotNullWhen(false)] out string? error,
+        Dialect dialect = Dialect.Decoded, PatternBudget? budget = null)
     {
-        var tests = isTyped ? new WithLabels() : new RecordTests<Alarm>(All, isTyped: false);
+        var tests = dialect >= Dialect.Typed ? new WithLabels(dialect) : new RecordTests<Alarm>(All, Dialect.Untyped);
         var read = ConditionReader.Read(text, tests, budget: budget ?? new(PatternCost.OfQuery));
         (holds, error) = (read.Condition, read.Error?.ToString());
         return holds is not null;
     }
 
-    /// <inheritdoc cref="EventFilter.Expand"/>
-    public static string Expand(string condition) => ConditionReader.Read(condition, new WithLabels()).Text;
+    /// <inheritdoc cref="EventFilter.Expand(string)"/>
+    public static string Expand(string condition, Dialect dialect) => ConditionReader.Read(condition, new WithLabels(dialect)).Text;
 
     private static RecordField<Alarm> OfKey(EventField field) =>
         new(FieldNames.NameOf(field), FieldNames.KindOf(field), alarm => alarm.Key
@@ -53,9 +53,9 @@ public static class AlarmFields
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
 
-    private sealed class WithLabels() : RecordTests<Alarm>(AlarmFields.All, isTyped: true)
+    private sealed class WithLabels(Dialect dialect) : RecordTests<Alarm>(AlarmFields.All, dialect)
     {
         public override bool TryFind(string name, [MaybeNullWhen(false)] out RecordField<Alarm> field) =>
-            base.TryFind(name, out field) || new AlarmConditions(null, isTyped: true).TryFind(name, out field);
+            base.TryFind(name, out field) || new AlarmConditions(null, Dialect).TryFind(name, out field);
     }
 }

@@ -9,8 +9,8 @@ namespace Massif.Cep;
 /// <param name="rule">The rule.</param>
 /// <param name="chains">Finds the rules that it counts.</param>
 /// <param name="errors">Gets the errors.</param>
-/// <param name="isTyped">False for the language of feature level 2.</param>
-internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChains? chains, List<RuleError> errors, bool isTyped)
+/// <param name="dialect">What the text means.</param>
+internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChains? chains, List<RuleError> errors, Dialect dialect)
 {
     /// <inheritdoc cref="RuleCompiler.Budget"/>
     public required PatternBudget Budget { get; init; }
@@ -26,7 +26,7 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
     {
         var (where, key) = (Read(rule.AlarmsOf, rule.Where, 0), KeyOf(rule.AlarmsOf, [], 0));
         var field = property.Length == 0 ? null : Find(rule.AlarmsOf, name, isOptional: false, property, 0);
-        if (isNumber && field is not null && !AlarmConditions.IsNumber(field, isTyped))
+        if (isNumber && field is not null && !AlarmConditions.IsNumber(field, dialect))
             Report(property, $"'{name}' is not a number", 0);
         return [new([.. rule.AlarmsOf.Distinct()], key, alarm => where(alarm) ? ValueOf(alarm, field, isNumber) : null)];
     }
@@ -61,7 +61,7 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
         var text = AlarmPart.BytesOf(alarm, field);
         if (text.IsEmpty) return null;
         if (!isNumber) return TextNumbers.Compute(text);
-        if (isTyped) return Amount.TryPack(text, out var packed, out _) ? packed : null;
+        if (dialect >= Dialect.Typed) return Amount.TryPack(text, out var packed, out _) ? packed : null;
         return Utf8Parser.TryParse(text, out long number, out var read) && read == text.Length
             ? Math.Clamp(number, 0, RuleDefinition.AmountMax)
             : null;
@@ -86,7 +86,7 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
     {
         if (text.Length == 0) return _ => true;
         Budget.HasFuel = false;
-        var (condition, _, error) = ConditionReader.Read(text, ConditionsOf(ids), budget: Budget);
+        var (condition, error) = ConditionReader.Read(text, ConditionsOf(ids), budget: Budget);
         if (error is null) return condition!;
         errors.Add(new(index, "where", error.Column, error.Message, step));
         return _ => false;
@@ -100,7 +100,7 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
         var key = new List<(RecordField<Alarm> Field, bool IsOptional)>();
         foreach (var written in names)
         {
-            var (name, isOptional) = (AlarmConditions.NameOf(written, isTyped), written.EndsWith('?'));
+            var (name, isOptional) = (AlarmConditions.NameOf(written, dialect), written.EndsWith('?'));
             if (key.Exists(one => one.Field.Name == name)) Report("key", $"'{name}' is listed twice", step);
             else if (Find(ids, name, isOptional, "key", step) is { } field) key.Add((field, isOptional));
         }
@@ -111,7 +111,7 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
     /// <summary>Finds a field of a key or an aggregation. A rule whose alarms lack a required one could never be counted.</summary>
     private RecordField<Alarm>? Find(IReadOnlyList<string> ids, string name, bool isOptional, string property, int step)
     {
-        if (!new AlarmConditions(null, isTyped).TryFind(name, out var field) || field.Kind == FieldKind.Set)
+        if (!new AlarmConditions(null, dialect).TryFind(name, out var field) || field.Kind == FieldKind.Set)
         {
             Report(property, $"'{name}' is not a text, keyword, address or number field", step);
             return null;
@@ -126,7 +126,7 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
     private AlarmConditions ConditionsOf(IReadOnlyList<string> ids)
     {
         var counted = ids.Distinct().Select(id => chains?.Find(id)).ToList();
-        return new(counted.Contains(null) ? null : [.. counted.SelectMany(one => chains!.KeyNamesOf(one!))], isTyped);
+        return new(counted.Contains(null) ? null : [.. counted.SelectMany(one => chains!.KeyNamesOf(one!))], dialect);
     }
 
     private void Report(string property, string message, int step) => errors.Add(new(index, property, 0, message, step));

@@ -6,7 +6,7 @@ internal sealed class RuleChains
     private const int NamesShown = 10;
 
     private readonly IReadOnlyList<RuleDefinition> _rules;
-    private readonly bool _isTyped;
+    private readonly Dialect _dialect;
     private readonly Dictionary<string, int> _indexes = new(StringComparer.Ordinal);
     private readonly Dictionary<RuleDefinition, IReadOnlyList<string>> _keyNames = new(ReferenceEqualityComparer.Instance);
     private readonly int[][] _counted; // By rule: the rules that it counts, once for each pattern that names them.
@@ -14,9 +14,9 @@ internal sealed class RuleChains
     private readonly List<int> _sorted = []; // Each rule after those that it counts. Rules in or after a cycle are missing.
     private readonly int[] _depths; // -1 for the missing ones.
 
-    public RuleChains(IReadOnlyList<RuleDefinition> rules, bool isTyped)
+    public RuleChains(IReadOnlyList<RuleDefinition> rules, Dialect dialect)
     {
-        (_rules, _isTyped) = (rules, isTyped);
+        (_rules, _dialect) = (rules, dialect);
         for (var i = 0; i < rules.Count; i++) _indexes.TryAdd(rules[i].Id, i);
         _counted = [.. rules.Select(rule => rule.CountedRules().Where(_indexes.ContainsKey).Select(id => _indexes[id]).ToArray())];
         _counting = _counted.SelectMany((counted, rule) => counted.Select(one => (one, rule)))
@@ -51,8 +51,8 @@ internal sealed class RuleChains
         var shown = 0; // A name that is not a field only appears in messages.
         return _keyNames[rule] =
         [
-            .. rule.Key.Select(name => AlarmConditions.NameOf(name, _isTyped)).Distinct()
-                .Select(name => ConditionField.TryParse(name, _isTyped, out _) ? name
+            .. rule.Key.Select(name => AlarmConditions.NameOf(name, _dialect)).Distinct()
+                .Select(name => ConditionField.TryParse(name, _dialect, out _) ? name
                     : (shown += name.Length) - name.Length > RuleError.QuotedMax ? null
                     : RuleError.Join([name]))
                 .OfType<string>(),

@@ -5,7 +5,7 @@ using Massif.Events;
 namespace Massif.Cep;
 
 /// <summary>Checks one definition and makes a <see cref="Rule"/> of it. All mistakes are reported.</summary>
-internal sealed class RuleCompiler(int index, RuleDefinition definition, List<RuleError> errors, bool isTyped)
+internal sealed class RuleCompiler(int index, RuleDefinition definition, List<RuleError> errors, Dialect dialect)
 {
     /// <summary>The step of an answer in a rule that waits for one.</summary>
     public const int AnswerStep = 1;
@@ -81,7 +81,7 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
             return new(definition, kind, where, keyNames, [], Alarms.OfMeasure(property, name, isNumber), test);
         EventValue? value = property.Length == 0 ? new CountOfEvent()
             : Find(property, name, isNumber) is not { } field ? null
-            : isNumber && isTyped ? new AmountOfField(field)
+            : isNumber && dialect >= Dialect.Typed ? new AmountOfField(field)
             : isNumber ? new NumberOfField(field)
             : new TextOfField(field);
         return value is null ? null : new(definition, kind, where, keyNames, [new(EventKey, value)], [], test);
@@ -154,15 +154,17 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
 
     // In a sequence, "unless" is an additional step that must not occur between the others.
     private RuleStep? Reset =>
-        isTyped && definition is { InOrder: true, Steps.Count: > 0, AlarmsOf: [], Unless: { AlarmsOf: [], Count: 1 } step } ? step : null;
+        dialect >= Dialect.Typed && definition is { InOrder: true, Steps.Count: > 0, AlarmsOf: [], Unless: { AlarmsOf: [], Count: 1 } step }
+            ? step
+            : null;
 
     private string NameOfSteps => definition.InOrder ? "sequence" : "all_of";
 
-    private AlarmPartCompiler Alarms => new(index, definition, Chains, errors, isTyped) { Budget = Budget };
+    private AlarmPartCompiler Alarms => new(index, definition, Chains, errors, dialect) { Budget = Budget };
 
     // Parsed on first use, because a key that only alarms fill can have fields that events lack.
     private RuleKey EventKey => field ??=
-        RuleKey.Parse(definition.Key, isTyped, message => Report(definition.Process is null ? "key" : "process.case", 0, message));
+        RuleKey.Parse(definition.Key, dialect, message => Report(definition.Process is null ? "key" : "process.case", 0, message));
 
     private void CheckStep(RuleStep step, int number)
     {
@@ -173,12 +175,12 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
     }
 
     private RuleKey KeyOf(RuleStep step, int number) =>
-        step.Key.Count == 0 ? EventKey : RuleKey.Parse(step.Key, isTyped, message => errors.Add(new(index, "key", 0, message, number)));
+        step.Key.Count == 0 ? EventKey : RuleKey.Parse(step.Key, dialect, message => errors.Add(new(index, "key", 0, message, number)));
 
     private Condition? Read(string property, string text, int step = 0)
     {
         Budget.HasFuel = true;
-        var (condition, _, error) = ConditionReader.Read(text, Tests.At(isTyped), RuleDefinition.SearchesMax, budget: Budget);
+        var (condition, error) = ConditionReader.Read(text, Tests.At(dialect), RuleDefinition.SearchesMax, budget: Budget);
         if (error is null) return condition;
         errors.Add(new(index, property, error.Column, error.Message, step));
         return null;
@@ -186,7 +188,7 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
 
     private ConditionField? Find(string property, string name, bool isNumber = false)
     {
-        if (!ConditionField.TryParse(name, isTyped, out var field))
+        if (!ConditionField.TryParse(name, dialect, out var field))
             Report(property, 0, $"there is no field '{name}'");
         else if (isNumber && field is { IsLabel: false, Kind: not FieldKind.Number })
             Report(property, 0, $"'{name}' is not a number");
@@ -211,7 +213,7 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
         var most = used.Length == 0 ? RuleDefinition.ThresholdMax
             : used[0] == "distinct" ? RuleDefinition.DistinctMax
             : RuleDefinition.AmountMax;
-        var places = isTyped && used is ["sum" or "average" or "percentile", ..] ? Amount.Places : 0;
+        var places = dialect >= Dialect.Typed && used is ["sum" or "average" or "percentile", ..] ? Amount.Places : 0;
         if (decimal.Round(definition.Threshold, places) != definition.Threshold)
             Report("threshold", 0, places == 0 ? "must be a whole number" : $"can have at most {Amount.Places} decimal places");
         else

@@ -9,16 +9,16 @@ namespace Massif.Cep;
 /// <summary>The rules of a replica, checked and compiled. Replicas with different rules raise different alarms.</summary>
 public sealed class RuleSet
 {
-    private RuleSet? _counterpart;
+    private readonly RuleSet?[] _counterparts = new RuleSet?[Enum.GetValues<Dialect>().Length];
 
-    internal RuleSet(ImmutableArray<Rule> rules, bool isTyped = true)
+    internal RuleSet(ImmutableArray<Rule> rules, Dialect dialect = Dialect.Decoded)
     {
-        (Rules, IsTyped) = (rules, isTyped);
+        (Rules, Dialect) = (rules, dialect);
         ReadsTexts = rules.Any(rule => rule.ReadsTexts);
         Lists = [.. rules.SelectMany(rule => rule.Lists).Distinct()];
         HaveAbsence = rules.Any(rule => rule.Kind is RuleKind.Absence or RuleKind.Process);
         HaveChains = rules.Any(rule => rule.CountsAlarms);
-        var chains = new RuleChains([.. rules.Select(rule => rule.Definition)], isTyped);
+        var chains = new RuleChains([.. rules.Select(rule => rule.Definition)], dialect);
         (IsComplete, ChainOrder) = (chains.IsComplete, [.. chains.Order]);
         Counting = (from rule in rules.Index() from part in rule.Item.AlarmParts from id in part.Rules select (id, rule.Index, part))
             .ToLookup(one => one.id, one => (one.Index, one.part), StringComparer.Ordinal);
@@ -32,8 +32,11 @@ public sealed class RuleSet
     /// <summary>Gets the rules in the order of the file, which is also the order of alarms for one event.</summary>
     public ImmutableArray<Rule> Rules { get; }
 
-    /// <inheritdoc cref="EventFilter.IsTyped"/>
-    public bool IsTyped { get; }
+    /// <summary>Gets what the conditions mean.</summary>
+    public Dialect Dialect { get; }
+
+    /// <summary>Gets whether labels have types. At feature levels 1 and 2, they are text or integers.</summary>
+    public bool IsTyped => Dialect >= Dialect.Typed;
 
     /// <summary>Gets what compiling the rules has cost.</summary>
     public PatternCost Cost => PatternCost.Sum(Rules.Select(rule => rule.Cost));
@@ -105,7 +108,8 @@ public sealed class RuleSet
     /// <param name="ids">The rules.</param>
     /// <param name="where">The condition.</param>
     /// <param name="hasFuel">False for feature level 3, which lacks <see cref="BuiltInRule.RuleCost"/>.</param>
-    public string? TuningError(IReadOnlyList<string> ids, string? where, bool hasFuel)
+    /// <param name="dialect">What the condition means.</param>
+    public string? TuningError(IReadOnlyList<string> ids, string? where, bool hasFuel, Dialect dialect)
     {
         if ((hasFuel ? BuiltInRule.All : BuiltInRule.WithoutFuel).FirstOrDefault(rule => ids.Contains(rule.Id)) is { } own)
             return $"{own.Id} is part of the cores; it takes only exceptions for the key of an alarm";
@@ -115,23 +119,30 @@ public sealed class RuleSet
             return $"{ids[0]} counts alarms, not events; add the exception to {RuleError.Join(only.Definition.CountedRules().Distinct())}";
         if (only.Kind == RuleKind.Process)
             return $"{ids[0]} is a process, in which a missing event raises alarms; add an exception for the key of an alarm";
-        return EventFilter.TryParse(where, out _, out var error, budget: PatternBudget.Unlimited()) ? null : $"where: {error}";
+        return EventFilter.TryParse(where, out _, out var error, dialect, PatternBudget.Unlimited()) ? null : $"where: {error}";
     }
 
     /// <summary>Returns the same rules with <see cref="Indicators"/>, for tests outside of a core.</summary>
-    public RuleSet With(ImmutableArray<IndicatorList> lists) => new(Rules, IsTyped) { Indicators = lists };
+    public RuleSet With(ImmutableArray<IndicatorList> lists) => new(Rules, Dialect) { Indicators = lists };
 
-    /// <summary>Returns the same rules and digests with or without types; this set if they are not valid that way.</summary>
-    public RuleSet At(bool isTyped) => isTyped == IsTyped ? this : _counterpart ??=
-        TryCreate([.. Rules.Select(rule => rule.Definition)], out var other, out _, !IsComplete, isTyped) ? other.With(Indicators) : this;
+    /// <summary>Returns the same rules and digests in a dialect, or else in the latest earlier one that accepts them.</summary>
+    /// <returns>This set if they are invalid in a dialect before its own.</returns>
+    public RuleSet At(Dialect dialect) => dialect == Dialect ? this : _counterparts[(int)dialect] ??= Compile(dialect);
 
     /// <summary>Returns the same rules, reading the lists of a source.</summary>
     internal RuleSet Reading(IndicatorSource source)
     {
         if (Lists.IsEmpty) return this;
-        var (tests, chains) = (FieldTests.ForRules(source), new RuleChains([.. Rules.Select(rule => rule.Definition)], IsTyped));
+        var (tests, chains) = (FieldTests.ForRules(source), new RuleChains([.. Rules.Select(rule => rule.Definition)], Dialect));
         return new([.. Rules.Select((rule, i) => rule.Lists.IsEmpty ? rule
-            : new RuleCompiler(i, rule.Definition, [], IsTyped) { Tests = tests, Chains = chains }.Compile()!)], IsTyped);
+            : new RuleCompiler(i, rule.Definition, [], Dialect) { Tests = tests, Chains = chains }.Compile()!)], Dialect);
+    }
+
+    private RuleSet Compile(Dialect dialect)
+    {
+        if (TryCreate([.. Rules.Select(rule => rule.Definition)], out var other, out _, !IsComplete, dialect))
+            return other.With(Indicators);
+        return dialect > Dialect ? At(dialect - 1) : this;
     }
 
     /// <summary>Checks and compiles rules; all mistakes are reported together.</summary>
@@ -139,7 +150,7 @@ public sealed class RuleSet
     /// <param name="rules">Gets the set.</param>
     /// <param name="errors">Gets the mistakes.</param>
     /// <param name="isPartial">Whether they may count the alarms of rules that are not among them.</param>
-    /// <param name="isTyped">False for the language of feature levels 1 and 2.</param>
+    /// <param name="dialect">What the text means.</param>
     /// <param name="budget">Limits the cost of all rules together; null for no limit.</param>
     /// <returns>Whether there were no mistakes.</returns>
     public static bool TryCreate(
@@ -147,7 +158,7 @@ public sealed class RuleSet
         [NotNullWhen(true)] out RuleSet? rules,
         out ImmutableArray<RuleError> errors,
         bool isPartial = false,
-        bool isTyped = true,
+        Dialect dialect = Dialect.Decoded,
         PatternBudget? budget = null)
     {
         ArgumentNullException.ThrowIfNull(definitions);
@@ -155,7 +166,7 @@ public sealed class RuleSet
         var found = new List<RuleError>();
         var compiled = ImmutableArray.CreateBuilder<Rule>();
         var ids = new HashSet<string>(StringComparer.Ordinal);
-        var chains = new RuleChains(definitions, isTyped);
+        var chains = new RuleChains(definitions, dialect);
         for (int i = 0, processes = 0; i < definitions.Count && found.Count < RuleError.ErrorsMax && !budget.IsExceeded; i++)
         {
             if (definitions[i].Process is not null && ++processes > ProcessDefinition.ProcessesMax)
@@ -164,7 +175,7 @@ public sealed class RuleSet
                 continue;
             }
 
-            var compiler = new RuleCompiler(i, definitions[i], found, isTyped) { Chains = chains, Budget = budget };
+            var compiler = new RuleCompiler(i, definitions[i], found, dialect) { Chains = chains, Budget = budget };
             if (compiler.Compile() is { } rule) compiled.Add(rule);
             if (!ids.Add(definitions[i].Id)) found.Add(new(i, "id", 0, $"'{definitions[i].Id}' is a duplicate rule ID"));
         }
@@ -172,7 +183,7 @@ public sealed class RuleSet
         if (!isPartial) chains.CheckIds(found);
         chains.CheckLimits(found);
         errors = [.. found.Distinct()]; // Several steps can use the rule's key.
-        rules = errors.IsEmpty ? new(compiled.ToImmutable(), isTyped) : null;
+        rules = errors.IsEmpty ? new(compiled.ToImmutable(), dialect) : null;
         return rules is not null;
     }
 

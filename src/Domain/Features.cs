@@ -230,6 +230,9 @@ public enum Feature
 
     /// <summary>While one user has more than half of the cases or the workspace, the other users get a reserve beyond the limit.</summary>
     StoreReserves,
+
+    /// <summary>Words search every decoded value, names can be short, values have their natural order, and ranges have a clock.</summary>
+    DecodedValues,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

@@ -14,13 +14,15 @@ public static class RuleFile
     public const int RulesMax = 5_000;
 
     // A decision is read where it is checked, noted and applied. To compile thousands of rules takes seconds.
-    private static readonly ConditionalWeakTable<string, RuleSet> Typed = [], Untyped = [];
+    private static readonly ConditionalWeakTable<string, RuleSet>[] Caches =
+        [.. Enum.GetValues<Dialect>().Select(_ => new ConditionalWeakTable<string, RuleSet>())];
 
-    /// <summary>Reads a text; <paramref name="file"/> is its name in messages. Feature levels 1 and 2 are not typed.</summary>
-    public static RuleSet? Parse(string file, string text, ConfigErrors errors, bool isTyped = true, PatternCost? limit = null)
+    /// <summary>Reads a text; <paramref name="file"/> is its name in messages.</summary>
+    public static RuleSet? Parse(
+        string file, string text, ConfigErrors errors, Dialect dialect = Dialect.Decoded, PatternCost? limit = null)
     {
         ArgumentNullException.ThrowIfNull(text);
-        var cache = isTyped ? Typed : Untyped;
+        var cache = Caches[(int)dialect];
         if (cache.TryGetValue(text, out var known) && (limit is null || known.Cost.ExcessOver(limit.Value) is null)) return known;
         if (PackedText.Unpack(text, out var error) is not { } plain)
         {
@@ -28,7 +30,7 @@ public static class RuleFile
             return null;
         }
 
-        var rules = Read(YamlDocument.Parse(file, plain, errors), errors, isTyped: isTyped, limit: limit);
+        var rules = Read(YamlDocument.Parse(file, plain, errors), errors, dialect: dialect, limit: limit);
         if (rules is not null) cache.AddOrUpdate(text, rules);
         return rules;
     }
@@ -43,15 +45,18 @@ public static class RuleFile
         ArgumentNullException.ThrowIfNull(rules);
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(errors);
-        if (!domain.Has(Feature.TypedFields) && rules.At(isTyped: false).IsTyped)
+        var dialect = Dialects.Of(domain);
+        if (rules.Dialect > dialect && rules.At(dialect).Dialect > dialect)
         {
-            _ = RuleSet.TryCreate([.. rules.Rules.Select(rule => rule.Definition)], out _, out var found, isPartial: true, isTyped: false);
+            var needed = rules.At(Dialect.Typed).Dialect > Dialect.Typed ? Feature.DecodedValues : Feature.TypedFields;
+            _ = RuleSet.TryCreate([.. rules.Rules.Select(rule => rule.Definition)], out _, out var found, isPartial: true, dialect);
             foreach (var (index, property) in found.Select(error => (error.Rule, error.Property)).Distinct())
             {
                 var rule = rules.Rules[index].Definition;
                 var what = property != "where" ? "this value"
+                    : needed == Feature.DecodedValues ? "this condition"
                     : rule.EventConditions().Select(EventFilter.UntypedRefusal).FirstOrDefault(one => one is not null) ?? "this condition";
-                errors.Add(file, 0, $"{rule.Id}.{property}", Feature.TypedFields.UpgradeMessage($"{what} requires"));
+                errors.Add(file, 0, $"{rule.Id}.{property}", needed.UpgradeMessage($"{what} requires"));
             }
 
             return false;
@@ -75,15 +80,16 @@ public static class RuleFile
     };
 
     /// <summary>Reads a parsed document; null if there is none, or if it has errors.</summary>
-    public static RuleSet? Read(YamlMap? root, ConfigErrors errors, bool isPartial = false, bool isTyped = true, PatternCost? limit = null)
+    public static RuleSet? Read(
+        YamlMap? root, ConfigErrors errors, bool isPartial = false, Dialect dialect = Dialect.Decoded, PatternCost? limit = null)
     {
         if (root is null) return null;
         var before = errors.Count;
         var maps = root.Maps("rules", 1, RulesMax);
         root.End();
-        var definitions = maps.Select(map => RuleReader.Read(map, isTyped)).ToList();
+        var definitions = maps.Select(map => RuleReader.Read(map, dialect)).ToList();
         var budget = limit is null ? null : new PatternBudget(limit.Value);
-        if (RuleSet.TryCreate(definitions, out var rules, out var failures, isPartial, isTyped, budget) && errors.Count == before)
+        if (RuleSet.TryCreate(definitions, out var rules, out var failures, isPartial, dialect, budget) && errors.Count == before)
             return rules;
 
         // A key that is missing or malformed is already reported. Its default value must not cause a second message.

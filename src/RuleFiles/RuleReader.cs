@@ -12,7 +12,7 @@ internal static class RuleReader
     private const int ExamplesMax = 50, LinesMax = 200, AttackMax = 32;
 
     /// <summary>Reads the rule and its examples.</summary>
-    public static RuleDefinition Read(YamlMap map, bool isTyped)
+    public static RuleDefinition Read(YamlMap map, Dialect dialect)
     {
         var sequence = map.Maps("sequence", 0, RuleDefinition.StepsMax);
         var all = map.Maps("all_of", 0, RuleDefinition.StepsMax);
@@ -33,7 +33,7 @@ internal static class RuleReader
             Where = map.Text("where", steps.Count + alarmsOf.Count > 0 || process is not null ? "" : null),
             Key = TextsOf(process ?? map, process is null ? "key" : "case", 1, RuleDefinition.KeyFieldsMax, "the name of a field"),
             Process = process is null ? null : ProcessReader.Read(process),
-            Threshold = isTyped && HasAmount(map) ? AmountOf(map)
+            Threshold = dialect >= Dialect.Typed && HasAmount(map) ? AmountOf(map)
                 : map.Integer("threshold", 1, HasAmount(map) ? RuleDefinition.AmountMax : RuleDefinition.ThresholdMax, 1),
             Distinct = map.Text("distinct", ""),
             Sum = map.Text("sum", ""),

@@ -25,7 +25,7 @@ internal static class UntypedRules
                select rule.Id;
 
         static IEnumerable<RuleDefinition> DefinitionsIn(string text) =>
-            RuleFile.Parse("rules", text, new(), isTyped: false)?.Rules.Select(rule => rule.Definition) ?? [];
+            RuleFile.Parse("rules", text, new(), Dialect.Untyped)?.Rules.Select(rule => rule.Definition) ?? [];
 
         static bool Excludes(ConditionPart part) => part.Text.Split(' ')[0] == "not"
             ? part.AllFields.Any(name => name.StartsWith("labels.", StringComparison.Ordinal))

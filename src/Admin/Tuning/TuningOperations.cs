@@ -21,7 +21,8 @@ internal static class TuningOperations
     {
         context.Require(Feature.Tuning, "Disabled rules and exceptions with a condition require");
         var hasFuel = context.Has(Feature.BoundedPatterns);
-        var error = edit.Check() ?? rules.TuningError(edit.Rules, edit.Where, hasFuel)
+        var dialect = context.Has(Feature.DecodedValues) ? Dialect.Decoded : Dialect.Typed;
+        var error = edit.Check() ?? rules.TuningError(edit.Rules, edit.Where, hasFuel, dialect)
             ?? (hasFuel ? null : CostlyExpressions.ErrorInException(edit.Where));
         if (error is not null) throw Failure.Invalid($"Error: {error}.");
     }

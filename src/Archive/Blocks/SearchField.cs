@@ -50,11 +50,12 @@ public sealed class SearchField
     /// <summary>Converts a field of the schema.</summary>
     public static implicit operator SearchField(EventField field) => new(field, FieldNames.NameOf(field), null);
 
-    /// <summary>Finds a field by its name; null if there is none. With types, it can be quoted, or an ECS name.</summary>
-    public static SearchField? Find(string name, bool isTyped = true)
+    /// <summary>Finds a field by its name; null if there is none. Later dialects accept quotes, ECS names and aliases.</summary>
+    public static SearchField? Find(string name, Dialect dialect = Dialect.Decoded)
     {
-        if (isTyped) name = FieldSyntax.Unquote(name);
-        if (isTyped && FieldSyntax.PlacesOf(name) is [var first, ..] places && (places.Count > 1 || first.Label == name))
+        if (dialect >= Dialect.Typed) name = FieldSyntax.Unquote(name);
+        if (dialect >= Dialect.Typed && FieldSyntax.PlacesOf(name, dialect) is [var first, ..] places
+            && (places.Count > 1 || first.Label == name))
         {
             return new(EventField.Attributes, name, [])
             {
@@ -69,7 +70,7 @@ public sealed class SearchField
     }
 
     /// <summary>Finds a field by its <see cref="Key"/>.</summary>
-    internal static SearchField? FromKey(string key) => key is [TypedMark, .. var name] ? Find(name) : Find(key, isTyped: false);
+    internal static SearchField? FromKey(string key) => key is [TypedMark, .. var name] ? Find(name) : Find(key, Dialect.Untyped);
 
     /// <summary>Truncates a text and replaces invalid UTF-8, so that texts that are displayed alike are counted together.</summary>
     internal static ReadOnlySpan<byte> Normalize(ReadOnlySpan<byte> text)

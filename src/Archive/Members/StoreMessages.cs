@@ -101,7 +101,8 @@ internal static class StoreMessages
             writer.Write(channel.Key);
             writer.Write(channel.Value);
         });
-        writer.WriteList(question.Where is { IsTyped: true } typed ? ["", .. typed.Sources] : question.Where?.Sources ?? [], writer.Write);
+        writer.Write((byte)(question.Where?.Dialect ?? default));
+        writer.WriteList(question.Where?.Sources ?? [], writer.Write);
         writer.Write(question.Since);
         writer.Write(question.Until);
         writer.Write(question.NewestFirst);
@@ -123,13 +124,14 @@ internal static class StoreMessages
         writer.Write(stages.Text);
         writer.Write(stages.Context.Now ?? 0);
         writer.Write(stages.Context.Span);
+        writer.Write((byte)stages.Context.Dialect);
     }
 
     public static SearchQuestion ReadQuestion(this BinaryReader reader) => new(reader.ReadUInt64(), reader.ReadUInt64())
     {
         Result = (SearchResult)reader.ReadByte(),
         Channels = reader.ReadList(() => (reader.ReadString(), reader.ReadUInt64())).ToDictionary(),
-        Where = Parse([.. reader.ReadList(reader.ReadString)]),
+        Where = Parse((Dialect)reader.ReadByte(), [.. reader.ReadList(reader.ReadString)]),
         Since = reader.ReadInt64(),
         Until = reader.ReadInt64(),
         NewestFirst = reader.ReadBoolean(),
@@ -140,12 +142,14 @@ internal static class StoreMessages
         Step = reader.ReadInt64(),
         Limit = reader.ReadInt32(),
         Cursor = reader.ReadString() is [_, ..] cursor ? cursor : null,
-        Stages = reader.ReadBoolean() ? StagePlan.Parse(reader.ReadString(), new(reader.ReadInt64(), reader.ReadInt64())) : null,
+        Stages = reader.ReadBoolean() ? ReadStages(reader) : null,
     };
 
-    // An empty first text marks typed conditions.
-    private static EventFilter? Parse(string[] conditions) => conditions.SkipWhile(text => text.Length == 0)
-        .Select(text => EventFilter.TryParseSearch(text, out var filter, out var error, isTyped: conditions[0].Length == 0)
+    private static StagePlan ReadStages(BinaryReader reader) =>
+        StagePlan.Parse(reader.ReadString(), new(reader.ReadInt64(), reader.ReadInt64()) { Dialect = (Dialect)reader.ReadByte() });
+
+    private static EventFilter? Parse(Dialect dialect, string[] conditions) => conditions
+        .Select(text => EventFilter.TryParseSearch(text, out var filter, out var error, dialect)
             ? filter
             : throw new InvalidDataException($"where: {error}"))
         .Aggregate(default(EventFilter), (all, one) => all?.And(one) ?? one);

@@ -26,7 +26,7 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
 
     private readonly string _key = Digest(
     [
-        Invariant($"{question.Result} {question.Step} {question.CountedField?.Key} {question.Where?.IsTyped}"),
+        Invariant($"{question.Result} {question.Step} {question.CountedField?.Key} {question.Where?.Dialect}"),
         .. question.Where?.Sources ?? [],
     ]);
 

@@ -8,11 +8,11 @@ public static class CaselessCondition
     /// <summary>Returns a condition for which upper and lower case of texts are equal; null if the condition compares no letters.</summary>
     public static string? Of(string condition)
     {
-        if (!PredicateScanner.TryScan(condition, out var tokens, out _, isTyped: true)) return null;
+        if (!PredicateScanner.TryScan(condition, out var tokens, out _, Dialect.Decoded)) return null;
         var (parts, isOther) = (new List<string>(), false);
         for (var at = 0; tokens[at].Kind != TokenKind.End; at++)
         {
-            parts.Add(tokens[at].ForLabel);
+            parts.Add(tokens[at].ForLabel is { Kind: TokenKind.Quoted } quoted ? Token.InQuotes(quoted.Text) : tokens[at].InCondition);
             if (tokens[at].Kind is not (TokenKind.Word or TokenKind.Name) || !ConditionField.TryResolve(tokens[at].Text, out var field)
                 || field.Kind != FieldKind.Text || AffixesOf(tokens[at + 1]) is not var (before, after)) continue;
             var (first, last) = (at + 2, at + 2);
@@ -23,7 +23,7 @@ public static class CaselessCondition
             if (!values.Any(value => value.Text.Any(char.IsLetter))) continue;
             parts.Add("like");
             parts.AddRange(values.Select(value =>
-                value.Kind == TokenKind.Symbol ? value.Text : Token.Quote($"{before}{Escape(value.Text)}{after}")));
+                value.Kind == TokenKind.Symbol ? value.Text : Token.Quote($"{before}{LikePattern.Escape(value.Text)}{after}")));
             (at, isOther) = (last, true);
         }
 
@@ -38,9 +38,4 @@ public static class CaselessCondition
         "contains" => ("*", "*"),
         _ => null,
     };
-
-    private static string Escape(string text) => text
-        .Replace("\\", "\\\\", StringComparison.Ordinal)
-        .Replace("*", "\\*", StringComparison.Ordinal)
-        .Replace("?", "\\?", StringComparison.Ordinal);
 }

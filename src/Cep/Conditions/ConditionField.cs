@@ -11,11 +11,26 @@ internal readonly record struct ConditionField(EventField Field, string Label)
     /// <summary>What precedes the name of a label.</summary>
     public const string LabelPrefix = "labels.";
 
+    /// <summary>The name that stands for the line and all values of an event.</summary>
+    public const string AllValuesName = "_all";
+
+    /// <summary>Gets the field <see cref="AllValuesName"/>.</summary>
+    public static ConditionField AllValues { get; } = new(EventField.Original, "") { IsAllValues = true };
+
+    /// <summary>Gets whether it is <see cref="AllValues"/>.</summary>
+    public bool IsAllValues { get; private init; }
+
     /// <summary>Gets the places of a name that stands for others. It is tested like a label, and <see cref="Label"/> is the name.</summary>
     public FieldSources? Sources { get; private init; }
 
     /// <summary>Gets the name as in rules.</summary>
-    public string Name => Sources is not null ? Label : IsLabel ? LabelPrefix + Label : FieldNames.NameOf(Field);
+    public string Name => this switch
+    {
+        { IsAllValues: true } => AllValuesName,
+        { Sources: not null } => Label,
+        { IsLabel: true } => LabelPrefix + Label,
+        _ => FieldNames.NameOf(Field),
+    };
 
     /// <summary>Gets how to read its values.</summary>
     public FieldKind Kind => IsLabel ? FieldKind.Text : FieldNames.KindOf(Field);
@@ -33,9 +48,11 @@ internal readonly record struct ConditionField(EventField Field, string Label)
     public static bool TryParse(string name, out ConditionField field) =>
         TryParseInSearch(name, out field) && field.Field != EventField.Late;
 
-    /// <summary>Finds the field of a rule's key or aggregation. With types, it can be quoted, or an ECS name.</summary>
-    public static bool TryParse(string written, bool isTyped, out ConditionField field) =>
-        (isTyped && TryResolve(FieldSyntax.Unquote(written), out field)) || TryParse(written, out field);
+    /// <summary>Finds the field of a rule's key or aggregation. Later dialects accept quotes, ECS names and aliases.</summary>
+    public static bool TryParse(string written, Dialect dialect, out ConditionField field) =>
+        (dialect >= Dialect.Typed && TryResolve(FieldSyntax.Unquote(written), out field))
+        || TryParse(written, out field)
+        || (dialect >= Dialect.Decoded && TryResolveAlias(written, out field));
 
     /// <summary>Finds a field of the schema other than the late mark, a label or an ECS name.</summary>
     public static bool TryResolve(string name, out ConditionField field)
@@ -59,5 +76,11 @@ internal readonly record struct ConditionField(EventField Field, string Label)
         if (!name.StartsWith(LabelPrefix, StringComparison.Ordinal) || name.Length == LabelPrefix.Length) return false;
         field = new(EventField.Attributes, name[LabelPrefix.Length..]);
         return true;
+    }
+
+    private static bool TryResolveAlias(string name, out ConditionField field)
+    {
+        field = new(EventField.Attributes, name) { Sources = FieldAliases.SourcesOf(name) };
+        return field.Sources is not null;
     }
 }

@@ -120,6 +120,9 @@ internal static class EcsNames
     /// <summary>Returns whether ECS or Beats define a name.</summary>
     public static bool Has(string name) => name.Length <= LengthMax && (IsOpen(name) || Has("", name));
 
+    /// <summary>Returns whether a name begins with that of an object of ECS, such as <c>process.</c>.</summary>
+    public static bool HasObject(string name) => name.Split('.', 2) is [var root, _] && Sets[""].Any(member => member[0] == root);
+
     // kubernetes.io/name=web and kubernetes.default.svc:443 are text that people search for.
     private static bool IsOpen(string name) =>
         Array.Exists(Open, prefix => name.Length > prefix.Length && name.StartsWith(prefix, StringComparison.Ordinal))

@@ -27,8 +27,10 @@ public static class FieldSyntax
     public static bool IsField(string name) => FieldSources.Of(name) is not null;
 
     /// <summary>Returns where an unquoted name is read, in order of precedence; empty for a union, or if it is no field.</summary>
-    public static IReadOnlyList<(EventField Field, string Label)> PlacesOf(string name) =>
-        FieldSources.Of(name) is { IsUnion: false } sources ? [.. sources.Fields.Select(place => (place.Field, place.Label))] : [];
+    public static IReadOnlyList<(EventField Field, string Label)> PlacesOf(string name, Dialect dialect = Dialect.Typed) =>
+        (FieldSources.Of(name) ?? (dialect >= Dialect.Decoded ? FieldAliases.SourcesOf(name) : null)) is { IsUnion: false } sources
+            ? [.. sources.Fields.Select(place => (place.Field, place.Label))]
+            : [];
 
     /// <summary>Reads a name in any spelling, and moves behind it; empty if there is none.</summary>
     internal static string Read(string text, ref int at)

@@ -31,9 +31,6 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
     /// <summary>Returns an instance for searches that read the given lists.</summary>
     public static FieldTests ForSearch(IndicatorSource lists) => new(ExpressionNeedle.Of) { Source = lists, IsForSearch = true };
 
-    /// <summary>Returns these tests with types, or as feature levels 1 and 2 have them.</summary>
-    public IConditionMaker<Condition, ConditionField> At(bool isTyped) => isTyped ? new TypedTests(this) : this;
-
     /// <inheritdoc />
     public FieldShape ShapeOf(ConditionField field) =>
         new(field.Kind, field.IsLabel, field.Kind == FieldKind.Word ? WordsOf(field.Field) : []);
@@ -85,21 +82,20 @@ internal sealed class FieldTests(Func<string, byte[]> needleOf) : IConditionMake
         : new TextContains(field.Field, Bytes(value));
 
     /// <inheritdoc />
-    public Condition Like(ConditionField field, Token op, List<Token> patterns, PatternBudget budget)
-    {
-        if (field.Kind is FieldKind.Set or FieldKind.Attributes) throw NotComparable(field, op);
-        return new TextPasses(field, new IsLike(patterns, budget));
-    }
+    public Condition Like(ConditionField field, Token op, List<Token> patterns, PatternBudget budget) =>
+        new TextPasses(WithText(field, op), new IsLike(patterns, budget, Dialect.Untyped));
 
     /// <inheritdoc />
-    public Condition Matches(ConditionField field, Token op, Token expression, PatternBudget budget)
-    {
-        if (field.Kind is FieldKind.Set or FieldKind.Attributes) throw NotComparable(field, op);
-        return new TextPasses(field, Expression(expression, budget));
-    }
+    public Condition Matches(ConditionField field, Token op, Token expression, PatternBudget budget) =>
+        new TextPasses(WithText(field, op), Expression(expression, budget, Dialect.Untyped));
+
+    /// <summary>Returns a field after checking that it can be read as one text.</summary>
+    public static ConditionField WithText(ConditionField field, Token op) =>
+        field.Kind is FieldKind.Set or FieldKind.Attributes ? throw NotComparable(field, op) : field;
 
     /// <summary>Returns the test for a regular expression.</summary>
-    public TextTest Expression(Token expression, PatternBudget budget) => MatchesExpression.Parse(expression, budget, needleOf);
+    public TextTest Expression(Token expression, PatternBudget budget, Dialect dialect) =>
+        MatchesExpression.Parse(expression, budget, dialect, needleOf);
 
     /// <inheritdoc />
     public Condition SameAs(ConditionField field, Token op, ConditionField other)

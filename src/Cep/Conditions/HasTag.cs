@@ -30,20 +30,8 @@ internal sealed class HasTag(EventWord word) : Condition
 
     // Many good words are one letter away from a short flag, such as kvm from kv.
     private static string? FlagLike(string word) => FlagNames.NamesOf(FlagNames.All)
-        .Where(flag => flag.StartsWith(word + "_", StringComparison.Ordinal) || IsNear(word, flag, Math.Min(flag.Length / 4, 2)))
-        .OrderBy(flag => IsNear(word, flag, 1) ? 0 : 1)
+        .Where(flag => flag.StartsWith(word + "_", StringComparison.Ordinal)
+            || TypingErrors.AreNear(word, flag, Math.Min(flag.Length / 4, 2)))
+        .OrderBy(flag => TypingErrors.AreNear(word, flag, 1) ? 0 : 1)
         .FirstOrDefault();
-
-    /// <summary>Returns whether texts differ in so many slips at most: a letter that is wrong, missing or added, or two swapped.</summary>
-    private static bool IsNear(ReadOnlySpan<char> one, ReadOnlySpan<char> other, int slips)
-    {
-        var same = one.CommonPrefixLength(other);
-        one = one[same..];
-        other = other[same..];
-        if (one.IsEmpty || other.IsEmpty) return one.Length + other.Length <= slips;
-        if (slips-- == 0) return false;
-        var isSwapped = one.Length > 1 && other.Length > 1 && one[0] == other[1] && one[1] == other[0];
-        return IsNear(one[1..], other[1..], slips) || IsNear(one[1..], other, slips) || IsNear(one, other[1..], slips)
-            || (isSwapped && IsNear(one[2..], other[2..], slips));
-    }
 }

@@ -10,7 +10,7 @@ namespace Massif.Cep;
 /// <param name="Words">The values of an enum.</param>
 internal sealed record FieldShape(FieldKind Kind, bool IsLabel, ImmutableArray<string> Words);
 
-/// <summary>Makes the conditions that <see cref="PredicateParser{TCondition, TField}"/> reads, for one kind of record.</summary>
+/// <summary>Makes the conditions to which a syntax tree is bound, for one kind of record.</summary>
 /// <remarks>A test throws <see cref="PredicateException"/> if the field cannot be tested like that, or never has the value.</remarks>
 /// <typeparam name="TCondition">What it makes.</typeparam>
 /// <typeparam name="TField">How the conditions name a field.</typeparam>
@@ -19,8 +19,8 @@ internal interface IConditionMaker<TCondition, TField>
     /// <summary>Gets what follows in the message when there is no field of a name; empty for nothing.</summary>
     string Hint { get; }
 
-    /// <summary>Gets whether quoted names and the search syntax are accepted, unlike at feature levels 1 and 2.</summary>
-    bool IsTyped => false;
+    /// <summary>Gets what the conditions mean.</summary>
+    Dialect Dialect => Dialect.Untyped;
 
     /// <summary>Describes a field.</summary>
     FieldShape ShapeOf(TField field);

@@ -3,50 +3,6 @@ using System.Text;
 
 namespace Massif.Cep;
 
-/// <summary>A mistake in a predicate.</summary>
-/// <param name="Column">Its column, from 1.</param>
-/// <param name="Message">The mistake, and how to correct it.</param>
-internal sealed record PredicateError(int Column, string Message)
-{
-    public override string ToString() => FormattableString.Invariant($"column {Column}: {Message}");
-}
-
-internal enum TokenKind : byte
-{
-    /// <summary>A name, a number or an unquoted value: letters, digits and <c>_ . : @ / -</c>.</summary>
-    Word,
-
-    /// <summary>A value in quotes; <see cref="Token.Text"/> does not contain them.</summary>
-    Quoted,
-
-    /// <summary>A field name in a spelling that no value has, such as <c>labels."a b"</c>.</summary>
-    Name,
-
-    /// <summary>One of <c>( ) , == != &lt; &lt;= &gt; &gt;=</c>.</summary>
-    Symbol,
-
-    /// <summary>The end of the text.</summary>
-    End,
-}
-
-internal readonly record struct Token(TokenKind Kind, string Text, int Column)
-{
-    /// <summary>Gets the token as a condition has it.</summary>
-    public string InCondition => Kind == TokenKind.Symbol ? Text : Quote(Text);
-
-    /// <summary>Gets the same for the value of a label, where quotes make text of a number, a boolean or an address.</summary>
-    public string ForLabel => Kind == TokenKind.Quoted && IsValue.HasType(Text) ? InQuotes(Text) : InCondition;
-
-    /// <summary>Returns a value with quotes if it needs them.</summary>
-    public static string Quote(string value) => value.Length > 0 && value.All(PredicateScanner.IsWordPart) ? value : InQuotes(value);
-
-    /// <summary>Returns a value with quotes.</summary>
-    public static string InQuotes(string value) =>
-        $"\"{value.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"";
-
-    public override string ToString() => Kind == TokenKind.End ? "the end" : $"'{Text}'";
-}
-
 /// <summary>Splits a predicate into tokens.</summary>
 internal static class PredicateScanner
 {
@@ -54,7 +10,7 @@ internal static class PredicateScanner
 
     /// <summary>Returns the tokens, the last of which is <see cref="TokenKind.End"/>. It stops after the most that are wanted.</summary>
     public static bool TryScan(
-        string text, out List<Token> tokens, [NotNullWhen(false)] out PredicateError? error, bool isTyped = false,
+        string text, out List<Token> tokens, [NotNullWhen(false)] out PredicateError? error, Dialect dialect = Dialect.Untyped,
         long maxTokens = long.MaxValue)
     {
         tokens = [];
@@ -78,7 +34,11 @@ internal static class PredicateScanner
 
                 tokens.Add(new(TokenKind.Quoted, value, column));
             }
-            else if (isTyped && ReadName(text, ref at) is { } name)
+            else if (dialect >= Dialect.Decoded && ReadSubsearch(text, ref at) is { } query)
+            {
+                tokens.Add(new(TokenKind.Subsearch, query, column));
+            }
+            else if (dialect >= Dialect.Typed && ReadName(text, ref at) is { } name)
             {
                 tokens.Add(new(TokenKind.Name, name, column));
             }
@@ -119,6 +79,31 @@ internal static class PredicateScanner
 
         value = result.ToString();
         return at++ < text.Length;
+    }
+
+    /// <summary>Reads what is between a pair of brackets, and moves behind it; null if there is no such pair.</summary>
+    internal static string? ReadSubsearch(string text, ref int at)
+    {
+        if (!text.AsSpan(at).StartsWith('[')) return null;
+        var (end, depth) = (at, 0);
+        while (end < text.Length)
+        {
+            var isQuote = text[end] is '"' or '\'' && !char.IsLetterOrDigit(text[end - 1]); // Not in "can't".
+            if (isQuote)
+            {
+                _ = TryQuoted(text, ref end, out _);
+                continue;
+            }
+
+            depth += text[end] switch { '[' => 1, ']' => -1, _ => 0 };
+            end++;
+            if (depth > 0) continue;
+            var query = text[(at + 1)..(end - 1)];
+            at = end;
+            return query;
+        }
+
+        return null;
     }
 
     private static string? ReadName(string text, ref int at)

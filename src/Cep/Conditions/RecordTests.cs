@@ -7,7 +7,7 @@ using Massif.Events;
 namespace Massif.Cep;
 
 /// <summary>Creates conditions on records with these fields.</summary>
-internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields, bool isTyped) : IConditionMaker<Predicate<T>, RecordField<T>>
+internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields, Dialect dialect) : IConditionMaker<Predicate<T>, RecordField<T>>
 {
     private const int NamesShown = 8;
 
@@ -16,7 +16,7 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields, bool isTyped
         + (fields.Count > NamesShown ? " and others" : "");
 
     /// <inheritdoc />
-    public bool IsTyped => isTyped;
+    public Dialect Dialect => dialect;
 
     /// <inheritdoc />
     public FieldShape ShapeOf(RecordField<T> field) => new(field.Kind, field.IsLabel, field.Words);
@@ -42,15 +42,15 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields, bool isTyped
     {
         switch (field.Kind)
         {
-            case FieldKind.Text when isTyped && field.IsLabel:
-                return Passes(field, new IsValue(field.Name, values));
-            case FieldKind.Address when isTyped:
+            case FieldKind.Text when dialect >= Dialect.Typed && field.IsLabel:
+                return Passes(field, new IsValue(field.Name, values, dialect));
+            case FieldKind.Address when dialect >= Dialect.Typed:
                 return InNetworks(field, values);
             case FieldKind.Address:
                 var addresses = values.Select(TokenValues.Address).ToList();
                 return Test(field, text => IpAddress.TryParse(text, out var address) && addresses.Contains(address));
             case FieldKind.Number:
-                var numbers = values.Select(value => TokenValues.Number(isTyped ? TokenValues.Whole(value) : value)).ToList();
+                var numbers = (dialect >= Dialect.Typed ? values.ConvertAll(TokenValues.Whole) : values).ConvertAll(TokenValues.Number);
                 return Test(field, text => TryReadNumber(text, out var number) && numbers.Contains(number));
             case FieldKind.Set:
                 throw new PredicateException(values[0], $"'{field.Name}' is a set: write '{field.Name} has {values[0].Text}'");
@@ -72,11 +72,11 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields, bool isTyped
 
     /// <inheritdoc />
     public Predicate<T> Like(RecordField<T> field, Token op, List<Token> patterns, PatternBudget budget) =>
-        Passes(field, new IsLike(patterns, budget));
+        Passes(field, new IsLike(patterns, budget, dialect));
 
     /// <inheritdoc />
     public Predicate<T> Matches(RecordField<T> field, Token op, Token expression, PatternBudget budget) =>
-        Passes(field, MatchesExpression.Parse(expression, budget));
+        Passes(field, MatchesExpression.Parse(expression, budget, dialect));
 
     /// <inheritdoc />
     public Predicate<T> SameAs(RecordField<T> field, Token op, RecordField<T> other) => record =>
@@ -89,13 +89,14 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields, bool isTyped
     /// <inheritdoc />
     public Predicate<T> Has(RecordField<T> field, Token op, Token value) => field.Kind == FieldKind.Set
         ? Test(field, text => text == value.Text)
-        : isTyped && field.IsLabel ? Equal(field, [value])
+        : dialect >= Dialect.Typed && field.IsLabel ? Equal(field, [value])
         : throw new PredicateException(op, $"'has' works only with sets; '{field.Name}' is not a set");
 
     /// <inheritdoc />
     public virtual Predicate<T> Compare(RecordField<T> field, Token op, Token value)
     {
-        if (isTyped && (field.Kind == FieldKind.Number || field.IsLabel)) return Passes(field, new ComparesTo(op, value));
+        if (dialect >= Dialect.Typed && (field.Kind == FieldKind.Number || field.IsLabel))
+            return Passes(field, new ComparesTo(op, value));
         if (field.Kind != FieldKind.Number)
             throw new PredicateException(op, $"'{op.Text}' works only with numbers; '{field.Name}' is not a number");
         var limit = TokenValues.Number(value);
@@ -118,7 +119,7 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields, bool isTyped
 
     private Predicate<T> Passes(RecordField<T> field, TextTest test) => Test(field, text => test.Holds(Encoding.UTF8.GetBytes(text)));
 
-    private Predicate<T> Test(RecordField<T> field, Func<string, bool> test) => isTyped && field.IsLabel
+    private Predicate<T> Test(RecordField<T> field, Func<string, bool> test) => dialect >= Dialect.Typed && field.IsLabel
         ? record => field.Read(record).SelectMany(WithItems).Any(test)
         : record => field.Read(record).Any(test);
 

@@ -96,9 +96,9 @@ internal sealed class IsLike : TextTest
     private readonly ImmutableArray<LikePattern> _patterns;
     private readonly NeedleIndex? _index;
 
-    public IsLike(List<Token> patterns, PatternBudget budget)
+    public IsLike(List<Token> patterns, PatternBudget budget, Dialect dialect)
     {
-        _patterns = [.. patterns.Select(pattern => Compile(pattern, budget))];
+        _patterns = [.. patterns.Select(pattern => Compile(pattern, budget, dialect))];
         if (_patterns.Length > 4) _index = new([.. _patterns.Select(pattern => pattern.Needle)]);
     }
 
@@ -137,10 +137,10 @@ internal sealed class IsLike : TextTest
         return _index is null ? patterns : _index.Steps(length) + (2 * patterns);
     }
 
-    private static LikePattern Compile(Token text, PatternBudget budget)
+    private static LikePattern Compile(Token text, PatternBudget budget, Dialect dialect)
     {
         Charge(budget, text, LikePattern.BytesOf(text.Text));
-        var pattern = LikePattern.Parse(text.Text);
+        var pattern = LikePattern.Parse(text.Text, dialect);
         Charge(budget, text, bytes: 0, pattern.StepsPerByte);
         return pattern;
     }
@@ -155,10 +155,10 @@ internal sealed class IsLike : TextTest
     }
 }
 
-/// <summary>A regular expression matches in the first 8 KiB of the text.</summary>
-internal sealed class MatchesExpression(Pattern expression, byte[] needle, NeedleIndex? alternatives) : TextTest
+/// <summary>A regular expression matches in the text, of which it reads at most some bytes.</summary>
+internal sealed class MatchesExpression(Pattern expression, byte[] needle, NeedleIndex? alternatives, int bytesMax) : TextTest
 {
-    private const int BytesMax = 8192;
+    private const int EarlierBytesMax = 8192; // Before Dialect.Decoded, where rules have no fuel.
     private const int LengthMax = 1024;
 
     // Parsing and checking a character of an expression takes as long as building so many bytes of its tables.
@@ -166,13 +166,14 @@ internal sealed class MatchesExpression(Pattern expression, byte[] needle, Needl
 
     /// <summary>Reads an expression.</summary>
     /// <exception cref="PredicateException">It cannot be used.</exception>
-    public static MatchesExpression Parse(Token text, PatternBudget budget, Func<string, byte[]>? needleOf = null)
+    public static MatchesExpression Parse(Token text, PatternBudget budget, Dialect dialect, Func<string, byte[]>? needleOf = null)
     {
         Charge(budget, text, BytesPerCharacter * Math.Min(text.Text.Length, LengthMax));
         var expression = Compile(text.Text, out var error) ?? throw new PredicateException(text, error);
         Charge(budget, text, expression.Bytes, expression.StepsPerChar);
         var needle = (needleOf ?? ExpressionNeedle.Of)(text.Text);
-        return new(expression, needle, ExpressionNeedle.AlternativesOf(text.Text) is [_, ..] words ? new(words) : null);
+        NeedleIndex? alternatives = ExpressionNeedle.AlternativesOf(text.Text) is [_, ..] words ? new(words) : null;
+        return new(expression, needle, alternatives, dialect >= Dialect.Decoded ? int.MaxValue : EarlierBytesMax);
     }
 
     /// <summary>Compiles an expression of a condition or a stage; null with the reason if it cannot be used.</summary>
@@ -187,7 +188,7 @@ internal sealed class MatchesExpression(Pattern expression, byte[] needle, Needl
 
     public override bool Holds(ReadOnlySpan<byte> text)
     {
-        text = text[..Math.Min(text.Length, BytesMax)];
+        text = text[..Math.Min(text.Length, bytesMax)];
         // Only ASCII text can be excluded, because an expression that ignores case also matches the Kelvin sign with k.
         if (alternatives?.Any(text, 0, static (_, _, _) => true, out _) == false && Ascii.IsValid(text)) return false;
         return expression.IsMatch(text);
@@ -196,14 +197,14 @@ internal sealed class MatchesExpression(Pattern expression, byte[] needle, Needl
     // Most texts lack the literals of the expression. The others pay its worst case, because the real cost depends on the cache.
     public override bool Holds(ReadOnlySpan<byte> text, Fuel fuel)
     {
-        text = text[..Math.Min(text.Length, BytesMax)];
+        text = text[..Math.Min(text.Length, bytesMax)];
         if (!fuel.TrySpend(LiteralSteps(text.Length)) || expression.Excludes(text)) return false;
         return fuel.TrySpend(MatchSteps(text.Length)) && expression.IsMatch(text);
     }
 
     public override long Steps(int length)
     {
-        length = Math.Min(length, BytesMax);
+        length = Math.Min(length, bytesMax);
         return LiteralSteps(length) + MatchSteps(length) + (alternatives?.Steps(length) ?? 0);
     }
 

@@ -6,11 +6,12 @@ namespace Massif.Cep;
 
 /// <summary>Creates conditions that know ECS names, and read labels as numbers, booleans, addresses and arrays.</summary>
 /// <param name="plain">Creates the tests of the schema's fields.</param>
-internal sealed class TypedTests(FieldTests plain) : IConditionMaker<Condition, ConditionField>
+/// <param name="dialect">How texts and values are compared.</param>
+internal sealed class TypedTests(FieldTests plain, Dialect dialect) : IConditionMaker<Condition, ConditionField>
 {
     public string Hint => "";
 
-    public bool IsTyped => true;
+    public Dialect Dialect => dialect;
 
     public bool TryFind(string name, out ConditionField field) =>
         ConditionField.TryResolve(name, out field) || plain.TryFind(name, out field);
@@ -32,7 +33,7 @@ internal sealed class TypedTests(FieldTests plain) : IConditionMaker<Condition, 
     public Condition Equal(ConditionField field, List<Token> values)
     {
         if (!field.IsLabel) return plain.Equal(field, field.Kind == FieldKind.Number ? values.ConvertAll(TokenValues.Whole) : values);
-        var test = new AnyItem(new IsValue(field.Name, values));
+        var test = new AnyItem(new IsValue(field.Name, values, dialect));
         var equal = InPlaces(field, place => place.Kind switch
         {
             _ when place.IsLabel => new TextPasses(place, test),
@@ -55,13 +56,11 @@ internal sealed class TypedTests(FieldTests plain) : IConditionMaker<Condition, 
     public Condition Contains(ConditionField field, Token op, Token value) =>
         field.IsLabel ? Passes(field, new ContainsText(Encoding.UTF8.GetBytes(value.Text))) : plain.Contains(field, op, value);
 
-    public Condition Like(ConditionField field, Token op, List<Token> patterns, PatternBudget budget) => field.IsLabel
-        ? Passes(field, new IsLike(patterns, budget))
-        : plain.Like(field, op, patterns, budget);
+    public Condition Like(ConditionField field, Token op, List<Token> patterns, PatternBudget budget) =>
+        Passes(FieldTests.WithText(field, op), new IsLike(patterns, budget, dialect));
 
-    public Condition Matches(ConditionField field, Token op, Token expression, PatternBudget budget) => field.IsLabel
-        ? Passes(field, plain.Expression(expression, budget))
-        : plain.Matches(field, op, expression, budget);
+    public Condition Matches(ConditionField field, Token op, Token expression, PatternBudget budget) =>
+        Passes(FieldTests.WithText(field, op), plain.Expression(expression, budget, dialect));
 
     public Condition SameAs(ConditionField field, Token op, ConditionField other) =>
         InPlaces(field, one => InPlaces(other, two => plain.SameAs(one, op, two)));
@@ -81,10 +80,12 @@ internal sealed class TypedTests(FieldTests plain) : IConditionMaker<Condition, 
             : new TextPasses(place, limit));
     }
 
-    private Condition Passes(ConditionField field, TextTest test) =>
+    /// <summary>Returns the test of a field's text, or of each item of a label.</summary>
+    public Condition Passes(ConditionField field, TextTest test) =>
         InPlaces(field, place => new TextPasses(place, place.IsLabel ? new AnyItem(test) : test));
 
-    private Condition InPlaces(ConditionField field, Func<ConditionField, Condition> test)
+    /// <summary>Returns a test of the first place that an event has of a name, or of all places of a union.</summary>
+    public Condition InPlaces(ConditionField field, Func<ConditionField, Condition> test)
     {
         if (field.Sources is not var (places, isUnion)) return test(field);
         if (places is [var only]) return test(only);

@@ -109,10 +109,12 @@ internal sealed class IsValue : TextTest
     private readonly List<byte[]> _booleans = [];
     private readonly List<(IpAddress First, IpAddress Last)> _networks = [];
     private readonly IsOneOf? _ipv4;
+    private readonly bool _readsPaddedNumbers;
 
     /// <summary>Creates the test for the field with a name.</summary>
-    public IsValue(string name, List<Token> values)
+    public IsValue(string name, List<Token> values, Dialect dialect)
     {
+        _readsPaddedNumbers = dialect >= Dialect.Decoded;
         var (needles, integers, ipv4) = (new List<byte[]>(), new List<byte[]>(), new List<byte[]>());
         var isVersion = IsVersion(name);
         foreach (var value in values)
@@ -158,7 +160,9 @@ internal sealed class IsValue : TextTest
     {
         if (_texts.Holds(text) || (_ipv4 is not null && text.StartsWith("::ffff:"u8) && _ipv4.Holds(text[7..]))) return true;
         // Integers of a usual length were compared as text.
-        if (_numbers.Count > 0 && (text.Length > 30 || text.ContainsAny(".eE"u8)) && TryReadNumber(text, out var number))
+        var digits = _readsPaddedNumbers && _numbers.Count > 0 ? WithoutPadding(text) : text;
+        var needsParsing = digits.Length < text.Length || text.Length > 30 || text.ContainsAny(".eE"u8);
+        if (_numbers.Count > 0 && needsParsing && TryReadNumber(digits, out var number))
         {
             foreach (var one in _numbers)
                 if (one.Exponent == number.Exponent && one.Mantissa == number.Mantissa) return true;
@@ -170,6 +174,14 @@ internal sealed class IsValue : TextTest
         foreach (var (first, last) in _networks)
             if (address.Value >= first.Value && address.Value <= last.Value) return true;
         return false;
+    }
+
+    // 08 is 8, but 08e1 may be hexadecimal.
+    private static ReadOnlySpan<byte> WithoutPadding(ReadOnlySpan<byte> text)
+    {
+        if (text is not [(byte)'0', ..] || text.ContainsAny("eE"u8)) return text;
+        while (text is [(byte)'0', >= (byte)'0' and <= (byte)'9', ..]) text = text[1..];
+        return text;
     }
 
     private static bool IsBoolean(ReadOnlySpan<byte> text) =>

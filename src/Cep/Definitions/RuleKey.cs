@@ -28,9 +28,9 @@ public sealed class RuleKey
 
     /// <summary>Reads the names; a name that ends with <c>?</c> is of a field that an event need not have.</summary>
     /// <param name="names">The names.</param>
-    /// <param name="isTyped">False for the names of feature levels 1 and 2.</param>
+    /// <param name="dialect">What the text means.</param>
     /// <param name="report">Takes each mistake.</param>
-    public static RuleKey Parse(IReadOnlyList<string> names, bool isTyped, Action<string> report)
+    public static RuleKey Parse(IReadOnlyList<string> names, Dialect dialect, Action<string> report)
     {
         if (names.Count is 0 or > RuleDefinition.KeyFieldsMax) report($"must have 1 to {RuleDefinition.KeyFieldsMax} fields");
         var parts = ImmutableArray.CreateBuilder<Part>(names.Count);
@@ -38,7 +38,7 @@ public sealed class RuleKey
         {
             var isOptional = written.EndsWith('?');
             var name = isOptional ? written[..^1] : written;
-            if (!ConditionField.TryParse(name, isTyped, out var field))
+            if (!ConditionField.TryParse(name, dialect, out var field))
                 report($"there is no field '{name}'");
             else if (field.IsLabel ? field.Sources is { IsUnion: true } : !KeyReader.CanRead(field.Field))
                 report($"'{name}' cannot be part of a key; use a text, keyword, address or number field");

@@ -17,11 +17,11 @@ public static class Level1Needles
     {
         ArgumentNullException.ThrowIfNull(rules);
         return rules.Rules.Any(IsAffected)
-            ? new([.. rules.Rules.Select(rule => IsAffected(rule) ? Compile(rule) : rule)], isTyped: false)
+            ? new([.. rules.Rules.Select(rule => IsAffected(rule) ? Compile(rule) : rule)], Dialect.Untyped)
             : rules;
     }
 
-    private static Rule Compile(Rule rule) => new RuleCompiler(0, rule.Definition, [], isTyped: false) { Tests = Tests }.Compile()!;
+    private static Rule Compile(Rule rule) => new RuleCompiler(0, rule.Definition, [], Dialect.Untyped) { Tests = Tests }.Compile()!;
 
     private static bool IsAffected(Rule rule) =>
         rule.Definition.Steps.Append(rule.Definition.Unless).Select(step => step?.Where).Append(rule.Definition.Where).Any(IsAffected);

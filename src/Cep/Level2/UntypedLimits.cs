@@ -6,9 +6,7 @@ namespace Massif.Cep.Level2;
 internal static class UntypedLimits
 {
     /// <summary>Returns what they cannot evaluate; null if there is nothing.</summary>
-    public static string? Refusal(string condition, List<FieldUse> uses) => uses.Select(Refusal).FirstOrDefault(one => one is not null)
-        ?? (PredicateParser.TryParse(condition, out _, out _, int.MaxValue, FieldTests.SearchMaker) ? null
-            : "the search syntax or a quoted name in this condition");
+    public static string? Refusal(List<FieldUse> uses) => uses.Select(Refusal).FirstOrDefault(one => one is not null);
 
     /// <summary>Returns which values they miss; null if there are none.</summary>
     public static string? Warning(List<FieldUse> uses, bool foundNothing) => uses.Select(use => use switch

@@ -8,7 +8,7 @@ public static class CostlyExpressions
 
     /// <summary>Returns the error for the valid condition of an exception; null if it has none, or no such expression.</summary>
     public static string? ErrorInException(string? where) =>
-        where is not null && EventFilter.TryParse(where, out var filter, out _, budget: PatternBudget.Unlimited())
+        where is not null && EventFilter.TryParse(where, out var filter, out _, Dialect.Typed, PatternBudget.Unlimited())
             ? ErrorIn(filter.Sources[0])
             : null;
 
@@ -25,14 +25,15 @@ public static class CostlyExpressions
     {
         var ofAlarms = rule.Steps.Where(step => rule.AlarmsOfStep(step).Count > 0).Select(step => step.Where)
             .Append(rule.AlarmsOf.Count > 0 ? rule.Where : "").Append(rule.Unless is { AlarmsOf.Count: > 0 } unless ? unless.Where : "");
-        return ofAlarms.Where(MayHave).Select(text => ConditionReader.Read(text, new AlarmConditions(null, true), int.MaxValue).Text)
-            .Concat(rule.EventConditions().Where(MayHave).Select(EventFilter.Expand)).SelectMany(In);
+        var alarmTests = new AlarmConditions(null, Dialect.Typed);
+        return ofAlarms.Where(MayHave).Select(text => ConditionReader.Read(text, alarmTests, int.MaxValue).Text)
+            .Concat(rule.EventConditions().Where(MayHave).Select(text => EventFilter.Expand(text, Dialect.Typed))).SelectMany(In);
 
         static bool MayHave(string text) =>
             text.Contains('/', StringComparison.Ordinal) || text.Contains("matches", StringComparison.OrdinalIgnoreCase);
     }
 
-    private static IEnumerable<string> In(string condition) => PredicateScanner.TryScan(condition, out var tokens, out _, isTyped: true)
+    private static IEnumerable<string> In(string condition) => PredicateScanner.TryScan(condition, out var tokens, out _, Dialect.Typed)
         ? tokens.Zip(tokens.Skip(1)).Where(pair => pair is ({ Kind: TokenKind.Word, Text: "matches" }, { Kind: TokenKind.Quoted }))
             .Select(pair => pair.Second.Text)
         : [];

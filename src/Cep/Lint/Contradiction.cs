@@ -67,7 +67,7 @@ internal sealed class Contradiction
             && Exclude(ends, ends.Select(test => test.Values[0].Text));
 
         static IEnumerable<(string, string)> Alternatives(NormalTest test) =>
-            test.Values.Select(value => (test.Operator, test.Field.IsLabel ? value.ForLabel : value.Text));
+            test.Values.Select(value => (test.Operator, test.Field.IsLabel ? new ValueNode(value.ForLabel).ToString() : value.Text));
     }
 
     // If a number passes, so does a limit or one of its neighbors.
@@ -89,7 +89,7 @@ internal sealed class Contradiction
         "starts_with" => text.StartsWith(test.Values[0].Text, StringComparison.Ordinal),
         "ends_with" => text.EndsWith(test.Values[0].Text, StringComparison.Ordinal),
         "contains" => text.Contains(test.Values[0].Text, StringComparison.Ordinal),
-        "like" => test.Values.Exists(value => LikePattern.Parse(value.Text).Matches(Encoding.UTF8.GetBytes(text))),
+        "like" => test.Values.Exists(value => LikePattern.Parse(value.Text, Dialect.Decoded).Matches(Encoding.UTF8.GetBytes(text))),
         ['<' or '>', ..] => new ComparesTo(new(TokenKind.Symbol, test.Operator, 0), test.Values[0]).Holds(Encoding.UTF8.GetBytes(text)),
         _ => null,
     };

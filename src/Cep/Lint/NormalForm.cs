@@ -10,9 +10,8 @@ internal abstract record NormalForm
 
     /// <summary>Reads a condition on events. An empty or invalid one always holds.</summary>
     public static NormalForm Parse(string text) =>
-        ConditionReader.Read(text, NormalFormMaker.Fields, int.MaxValue) is (not null, var expanded, _)
-        && PredicateParser<NormalForm, ConditionField>.TryParse(expanded, new NormalFormMaker(), out var form, out _, int.MaxValue)
-            ? form
+        ConditionReader.Read(text, NormalFormMaker.Fields, int.MaxValue) is { Tree: { } tree }
+            ? new ConditionBinder<NormalForm, ConditionField>(new NormalFormMaker()).Bind(tree)
             : All();
 
     public static NormalForm All(params IEnumerable<NormalForm> parts) => new NormalGroup(IsAll: true, [.. parts]);
@@ -61,11 +60,11 @@ internal sealed record NormalTest(ConditionField Field, string Operator, List<To
 /// <summary>Makes the normal form of a valid condition.</summary>
 internal sealed class NormalFormMaker : IConditionMaker<NormalForm, ConditionField>
 {
-    public static TypedTests Fields { get; } = new(FieldTests.SearchMaker);
+    public static IConditionMaker<Condition, ConditionField> Fields { get; } = FieldTests.SearchMaker.At(Dialect.Decoded);
 
     public string Hint => "";
 
-    public bool IsTyped => true;
+    public Dialect Dialect => Fields.Dialect;
 
     public FieldShape ShapeOf(ConditionField field) => Fields.ShapeOf(field);
 

@@ -136,5 +136,5 @@ public static class RuleLint
     private static bool Excludes(NormalForm form, ConditionField field) =>
         Contradiction.In(NormalForm.All(form, NormalTest.Of(field, NormalTest.Existence))) is not null;
 
-    private static ConditionField? FieldOf(string name) => ConditionField.TryParse(name, isTyped: true, out var field) ? field : null;
+    private static ConditionField? FieldOf(string name) => ConditionField.TryParse(name, Dialect.Decoded, out var field) ? field : null;
 }

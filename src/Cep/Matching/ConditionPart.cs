@@ -35,7 +35,7 @@ public sealed class ConditionPart
     /// <summary>Returns a field of an event as text; null if the event lacks it, or if there is no such field.</summary>
     public static string? ValueOf(in EventView view, string name)
     {
-        if (!ConditionField.TryParse(name, isTyped: true, out var field)) return null;
+        if (!ConditionField.TryParse(name, Dialect.Decoded, out var field)) return null;
         if (field.Kind == FieldKind.Set) return EventTags.Any(view) ? string.Join(", ", EventTags.NamesOf(view)) : null;
         Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
         return FieldText.TryRead(view, field, Encoding.UTF8.GetBytes(field.Label), buffer, out var text) && text.Length > 0
@@ -50,10 +50,10 @@ public sealed class ConditionPart
 internal sealed class ConditionPartMaker(RuleSet? rules) : IConditionMaker<ConditionPart, ConditionField>
 {
     private IConditionMaker<Condition, ConditionField> Tests { get; } =
-        FieldTests.ForRules(new() { Lists = rules?.Indicators ?? [] }).At(rules?.IsTyped != false);
+        FieldTests.ForRules(new() { Lists = rules?.Indicators ?? [] }).At(rules?.Dialect ?? Dialect.Decoded);
 
     /// <inheritdoc />
-    public bool IsTyped => Tests.IsTyped;
+    public Dialect Dialect => Tests.Dialect;
 
     /// <inheritdoc />
     public FieldShape ShapeOf(ConditionField field) => Tests.ShapeOf(field);

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Collections.Immutable;
 using System.Text;
 
@@ -5,17 +6,18 @@ namespace Massif.Cep;
 
 /// <summary>
 /// A text in which <c>*</c> stands for any characters and <c>?</c> for one. A backslash before them, or before another backslash, makes
-/// them ordinary characters. Upper and lower case of a to z are equal.
+/// them ordinary characters. Upper and lower case are equal; before <see cref="Dialect.Decoded"/>, only those of a to z.
 /// </summary>
 internal sealed class LikePattern
 {
-    private const int FixedSteps = 4;
+    private const int FixedSteps = 4, FoldStepsPerByte = 4;
 
     private readonly ImmutableArray<Part> _parts;
-    private readonly bool _isOpenAtStart, _isOpenAtEnd;
+    private readonly bool _isOpenAtStart, _isOpenAtEnd, _foldsText;
 
-    private LikePattern(ImmutableArray<Part> parts, bool isOpenAtStart, bool isOpenAtEnd)
+    private LikePattern(ImmutableArray<Part> parts, bool isOpenAtStart, bool isOpenAtEnd, bool foldsText)
     {
+        _foldsText = foldsText;
         _parts = parts;
         _isOpenAtStart = isOpenAtStart;
         _isOpenAtEnd = isOpenAtEnd;
@@ -25,6 +27,7 @@ internal sealed class LikePattern
         var hasLast = !isOpenAtEnd && parts.Length > (isOpenAtStart ? 0 : 1);
         StepsPerByte = (isOpenAtStart ? 0 : 1) + (hasLast ? parts[^1].Lengths : 0)
             + searched.Select(part => part.FindStepsPerByte).DefaultIfEmpty().Max();
+        if (foldsText) StepsPerByte = FoldStepsPerByte + (2 * StepsPerByte); // The folded text can be longer.
     }
 
     /// <summary>Gets the most steps that it takes for each byte of a text. Only parts with a <c>?</c> make them many.</summary>
@@ -34,13 +37,32 @@ internal sealed class LikePattern
     public required byte[] Needle { get; init; }
 
     /// <summary>Gets whether it is just its <see cref="Needle"/> between two <c>*</c>.</summary>
-    public bool IsNeedleAnywhere => _isOpenAtStart && _isOpenAtEnd && _parts is [var only] && only.Length == only.Longest().Length;
+    public bool IsNeedleAnywhere => _isOpenAtStart && _isOpenAtEnd && _parts is [var only] && only.Length == Needle.Length;
 
     /// <summary>Returns about how much memory a pattern takes, with its needle in an index.</summary>
     public static long BytesOf(string text) => 160 + (8L * Encoding.UTF8.GetByteCount(text)) + (64L * text.AsSpan().Count('*'));
 
     /// <summary>Reads a pattern.</summary>
-    public static LikePattern Parse(string text)
+    public static LikePattern Parse(string text, Dialect dialect)
+    {
+        var folds = dialect >= Dialect.Decoded && !Ascii.IsValid(text) && text.EnumerateRunes().Any(CaseFolding.HasCases);
+        var parts = PartsOf(folds ? CaseFolding.Fold(text) : text);
+
+        // Indexes ignore only the case of a to z, so the needle has no other letter with a case.
+        var certain = folds ? PartsOf(text, CaseFolding.HasCases) : parts;
+        return new(parts, text.StartsWith('*'), EndsOpen(text), folds)
+        {
+            Needle = certain.Select(one => one.Longest()).MaxBy(run => run.Length) ?? [],
+        };
+    }
+
+    /// <summary>Returns the pattern that matches only a text.</summary>
+    public static string Escape(string text) => text
+        .Replace("\\", "\\\\", StringComparison.Ordinal)
+        .Replace("*", "\\*", StringComparison.Ordinal)
+        .Replace("?", "\\?", StringComparison.Ordinal);
+
+    private static ImmutableArray<Part> PartsOf(string text, Predicate<Rune>? isUnknown = null)
     {
         var (parts, part) = (ImmutableArray.CreateBuilder<Part>(), new List<Piece>());
         for (var at = 0; at < text.Length; at++)
@@ -53,6 +75,11 @@ internal sealed class LikePattern
             {
                 part.Add(Piece.Any);
             }
+            else if (isUnknown is not null && Rune.TryGetRuneAt(text, at, out var letter) && isUnknown(letter))
+            {
+                part.Add(Piece.Any);
+                at += letter.Utf16SequenceLength - 1;
+            }
             else
             {
                 if (text[at] == '\\' && at + 1 < text.Length && text[at + 1] is '*' or '?' or '\\') at++;
@@ -63,8 +90,7 @@ internal sealed class LikePattern
         }
 
         Close();
-        var all = parts.ToImmutable();
-        return new(all, text.StartsWith('*'), EndsOpen(text)) { Needle = all.Select(one => one.Longest()).MaxBy(run => run.Length) ?? [] };
+        return parts.ToImmutable();
 
         void Close()
         {
@@ -81,6 +107,18 @@ internal sealed class LikePattern
 
     /// <summary>Returns whether a text matches, and the steps that this took.</summary>
     public bool Matches(ReadOnlySpan<byte> text, out long steps)
+    {
+        if (!_foldsText) return MatchesAsItIs(text, out steps);
+        steps = FixedSteps + (text.Length / 16);
+        if (Ascii.IsValid(text)) return false;
+        var buffer = ArrayPool<byte>.Shared.Rent(CaseFolding.BytesMaxFor(text.Length));
+        var isMatch = MatchesAsItIs(buffer.AsSpan(0, CaseFolding.Fold(text, buffer)), out steps);
+        ArrayPool<byte>.Shared.Return(buffer);
+        steps += (long)FoldStepsPerByte * text.Length;
+        return isMatch;
+    }
+
+    private bool MatchesAsItIs(ReadOnlySpan<byte> text, out long steps)
     {
         steps = FixedSteps;
         if (_parts.IsEmpty) return _isOpenAtStart || text.IsEmpty;

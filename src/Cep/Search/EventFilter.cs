@@ -10,8 +10,10 @@ namespace Massif.Cep;
 /// <summary>A condition on events, for users other than rules.</summary>
 public sealed class EventFilter
 {
-    private EventFilter(Condition condition, IReadOnlyList<string> sources, IEnumerable<string> fields, bool isTyped) =>
-        (Condition, Sources, Fields, IsTyped) = (condition, sources, [.. fields.Distinct()], isTyped);
+    private readonly Node _tree;
+
+    private EventFilter(Condition condition, Node tree, IReadOnlyList<string> sources, IEnumerable<string> fields, Dialect dialect) =>
+        (Condition, _tree, Sources, Fields, Dialect) = (condition, tree, sources, [.. fields.Distinct()], dialect);
 
     internal Condition Condition { get; }
 
@@ -21,8 +23,8 @@ public sealed class EventFilter
     /// <summary>Gets the names of the fields that it tests, without quotes.</summary>
     public IReadOnlyList<string> Fields { get; }
 
-    /// <summary>Gets whether labels have types. At feature levels 1 and 2, they are text or integers.</summary>
-    public bool IsTyped { get; }
+    /// <summary>Gets what its <see cref="Sources"/> mean.</summary>
+    public Dialect Dialect { get; }
 
     /// <summary>Gets the words in <c>tags</c> that it tests, without the flags.</summary>
     public IEnumerable<string> Tags => Condition.Tags;
@@ -38,54 +40,65 @@ public sealed class EventFilter
 
     /// <summary>Reads a condition, by default within <see cref="PatternCost.OfQuery"/>. An error has its column.</summary>
     public static bool TryParse(
-        string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error, bool isTyped = true,
-        PatternBudget? budget = null) =>
-        TryParse(text, FieldTests.Maker.At(isTyped), budget ?? new(PatternCost.OfQuery), out filter, out error);
+        string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error,
+        Dialect dialect = Dialect.Decoded, PatternBudget? budget = null) =>
+        TryParse(text, FieldTests.Maker.At(dialect), budget ?? new(PatternCost.OfQuery), out filter, out error);
 
     /// <summary>Reads the condition of a search, which may also test <see cref="EventField.Late"/>.</summary>
     public static bool TryParseSearch(
-        string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error, bool isTyped = true) =>
-        TryParse(text, FieldTests.SearchMaker.At(isTyped), new(PatternCost.OfQuery), out filter, out error);
+        string text, [NotNullWhen(true)] out EventFilter? filter, [NotNullWhen(false)] out string? error,
+        Dialect dialect = Dialect.Decoded) =>
+        TryParse(text, FieldTests.SearchMaker.At(dialect), new(PatternCost.OfQuery), out filter, out error);
 
     /// <summary>Returns a valid condition in the rule language, in which conditions can be joined; any other text as it is.</summary>
-    public static string Expand(string condition) => Inspect(condition, null).Text;
+    public static string Expand(string condition) => Expand(condition, Dialect.Decoded);
+
+    /// <inheritdoc cref="Expand(string)"/>
+    public static string Expand(string condition, Dialect dialect) => Inspect(condition, dialect).Text;
+
+    /// <summary>Returns a condition for cores below feature level 4, which search words in the line; null if they cannot evaluate it.</summary>
+    public static string? ForEarlierLevels(string condition)
+    {
+        if (Inspect(condition, Dialect.Decoded).Tree is not { } tree) return condition;
+        if (Inspect(condition, Dialect.Typed).Tree?.ToString() == tree.ToString()) return condition;
+        var lowered = LineWords.Lower(tree);
+        return ConditionReader.Bind(lowered, FieldTests.SearchMaker.At(Dialect.Typed), int.MaxValue).Error is null ? lowered.ToString() : null;
+    }
 
     /// <summary>Returns the fields outside the schema that a condition compares with a numeric limit.</summary>
-    public static IEnumerable<string> ComparedLabels(string condition)
-    {
-        var uses = new List<FieldUse>();
-        _ = Inspect(condition, uses);
-        return uses.Where(use => use.Operator is ['<' or '>', ..] && !FieldNames.TryParse(use.Name, out _))
-            .Select(use => use.Name).Distinct();
-    }
+    public static IEnumerable<string> ComparedLabels(string condition) => Inspect(condition, Dialect.Decoded).Uses
+        .Where(use => use.Operator is ['<' or '>', ..] && !FieldNames.TryParse(use.Name, out _))
+        .Where(use => ExactNumber.Parse(use.Values[0].Text, out _) != NumberForm.None)
+        .Select(use => use.Name).Distinct();
 
     /// <summary>Returns what in a condition feature levels 1 and 2 cannot evaluate, as the subject of a sentence; or null.</summary>
     public static string? UntypedRefusal(string condition)
     {
-        var uses = new List<FieldUse>();
-        return Inspect(condition, uses).Error is null ? UntypedLimits.Refusal(condition, uses) : null;
+        if (Inspect(condition, Dialect.Typed) is not { Error: null } read) return null;
+        var isRule = ConditionReader.ReadRule(condition, FieldTests.SearchMaker, int.MaxValue).Error is null;
+        return UntypedLimits.Refusal(read.Uses) ?? (isRule ? null : "the search syntax or a quoted name in this condition");
     }
 
     /// <summary>Returns a sentence on the events that feature levels 1 and 2 miss with a condition; null if the levels agree.</summary>
     /// <param name="condition">The condition.</param>
     /// <param name="foundNothing">Whether to mention arrays too, which any label can hold.</param>
-    public static string? UntypedWarning(string condition, bool foundNothing = false)
-    {
-        var uses = new List<FieldUse>();
-        return Inspect(condition, uses).Error is null ? UntypedLimits.Warning(uses, foundNothing) : null;
-    }
+    public static string? UntypedWarning(string condition, bool foundNothing = false) =>
+        UntypedLimits.Warning(Inspect(ForEarlierLevels(condition) ?? condition, Dialect.Typed).Uses, foundNothing);
 
     /// <summary>Returns the same search condition, reading these indicator lists.</summary>
-    public EventFilter With(ImmutableArray<IndicatorList> lists) => Sources
-        .Select(text =>
-            TryParse(text, FieldTests.ForSearch(new() { Lists = lists }).At(IsTyped), PatternBudget.Unlimited(), out var part, out var why)
-                ? part
-                : throw new InvalidOperationException(why))
-        .Aggregate((all, part) => all.And(part));
+    public EventFilter With(ImmutableArray<IndicatorList> lists)
+    {
+        var binder = new ConditionBinder<Condition, ConditionField>(FieldTests.ForSearch(new() { Lists = lists }).At(Dialect));
+        return new(binder.Bind(_tree), _tree, Sources, Fields, Dialect);
+    }
 
-    /// <summary>Returns a condition that is true if both are. If only one is typed, the other must not test labels.</summary>
+    /// <summary>Returns a condition that is true if both are. The one in an earlier dialect must mean the same in the later.</summary>
     public EventFilter And(EventFilter other) => new(
-        new AllOf([Condition, other.Condition]), [.. Sources, .. other.Sources], Fields.Concat(other.Fields), IsTyped || other.IsTyped);
+        new AllOf([Condition, other.Condition]),
+        new AllNode([new ParenthesesNode(_tree), new ParenthesesNode(other._tree)]),
+        [.. Sources, .. other.Sources],
+        Fields.Concat(other.Fields),
+        Dialect > other.Dialect ? Dialect : other.Dialect);
 
     /// <summary>Returns whether the condition is true for a valid event.</summary>
     public bool Holds(in EventView view) => Condition.Holds(view);
@@ -105,8 +118,14 @@ public sealed class EventFilter
     /// <summary>Translates the condition into another form, for example into SQL.</summary>
     public T Translate<T>(IFilterTranslator<T> translator) => Condition.Translate(translator);
 
-    private static (Condition? Condition, string Text, PredicateError? Error) Inspect(string condition, List<FieldUse>? uses) =>
-        ConditionReader.Read(condition, FieldTests.SearchMaker.At(isTyped: true), int.MaxValue, uses);
+    /// <summary>Returns the filter for a condition that was read; null if it has an error.</summary>
+    internal static EventFilter? Of(ReadCondition<Condition> read, Dialect dialect, PatternCost cost = default) =>
+        read is { Condition: { } condition, Tree: { } tree }
+            ? new(condition, tree, [read.Text], read.Uses.Select(use => use.Name), dialect) { Cost = cost }
+            : null;
+
+    private static ReadCondition<Condition> Inspect(string condition, Dialect dialect) =>
+        ConditionReader.Read(condition, FieldTests.SearchMaker.At(dialect), int.MaxValue);
 
     private static bool TryParse(
         string text,
@@ -115,12 +134,9 @@ public sealed class EventFilter
         [NotNullWhen(true)] out EventFilter? filter,
         [NotNullWhen(false)] out string? error)
     {
-        var uses = new List<FieldUse>();
         var before = budget.Spent;
-        var read = ConditionReader.Read(text, maker, uses: uses, budget: budget);
-        filter = read.Condition is null
-            ? null
-            : new(read.Condition, [read.Text], uses.Select(use => use.Name), maker.IsTyped) { Cost = budget.Since(before) };
+        var read = ConditionReader.Read(text, maker, budget: budget);
+        filter = Of(read, maker.Dialect, budget.Since(before));
         error = read.Error?.ToString();
         return filter is not null;
     }

@@ -8,15 +8,24 @@ namespace Massif.Cep;
 /// <param name="Token">Its text without quotes and escapes.</param>
 /// <param name="Pattern">The same as a pattern for <c>like</c>.</param>
 /// <param name="HasWildcard">Whether it is a word with an unescaped <c>*</c> or <c>?</c>.</param>
-internal readonly record struct SearchValue(Token Token, string Pattern, bool HasWildcard = false);
+internal readonly record struct SearchValue(Token Token, string Pattern, bool HasWildcard = false)
+{
+    /// <summary>Gets whether it has an unescaped <c>*</c>, even in quotes.</summary>
+    public bool HasAsterisk => Pattern.Replace(@"\\", "", StringComparison.Ordinal).Replace(@"\*", "", StringComparison.Ordinal).Contains('*');
+}
 
 /// <summary>Reads the parts of a search on demand, because what a character means depends on what precedes it.</summary>
-internal sealed class UserSearchScanner(string text)
+internal sealed class UserSearchScanner(string text, Dialect dialect)
 {
+    /// <summary>The expression for the end of a word of the language.</summary>
+    public const string WordEnd = """(?![^\s()"'])""";
+
     private const string Escapable = "+-=&|><!(){}[]^\"~*?:\\/ ,";
 
     private static readonly Regex Symbol = Form("[=!<>]=|[<>(),]");
     private static readonly Regex WindowsPath = Form(@"[A-Za-z]:\\[^\\]");
+
+    private static readonly Regex LoneBackslash = new(@"(?<!\\)(\\\\)*\\[\p{L}0-9]", RegexOptions.CultureInvariant);
 
     /// <summary>Gets the form of Lucene's boost, which ends a word.</summary>
     public static Regex Boost { get; } = Form(@"(?<=\S)\^[0-9]+(\.[0-9]+)?(?![^\s)])");
@@ -32,12 +41,27 @@ internal sealed class UserSearchScanner(string text)
         }
     }
 
+    /// <summary>Gets the whole text.</summary>
+    public string Source => text;
+
+    /// <summary>Gets how the parts that were read are interpreted.</summary>
+    public List<SearchWord> Words { get; } = [];
+
     /// <summary>Gets whether everything has been read.</summary>
     public bool IsAtEnd => At >= text.Length;
 
     /// <summary>Creates an expression that matches only at the current offset.</summary>
     public static Regex Form([ConstantExpected] string pattern) =>
         new($@"\G({pattern})", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture);
+
+    /// <summary>Returns an error at an offset.</summary>
+    public static PredicateException Error(int at, string message) => new(new(TokenKind.Word, "", at + 1), message);
+
+    /// <summary>Records how the text from an offset up to the current one is interpreted.</summary>
+    public void Note(int at, WordRole role, string? field = null) => Words.Add(new(at, text[at..At].TrimEnd(), role, field));
+
+    /// <summary>Returns whether a character is next.</summary>
+    public bool Peek(char symbol) => !IsAtEnd && text[At] == symbol;
 
     /// <summary>Returns the next part if it has this form, without consuming it.</summary>
     public Match? Peek(Regex form) => form.Match(text, At) is { Success: true } match ? match : null;
@@ -53,7 +77,7 @@ internal sealed class UserSearchScanner(string text)
     /// <summary>Consumes a character if it is next.</summary>
     public bool Take(char symbol)
     {
-        if (IsAtEnd || text[At] != symbol) return false;
+        if (!Peek(symbol)) return false;
         At++;
         return true;
     }
@@ -67,9 +91,31 @@ internal sealed class UserSearchScanner(string text)
         return name;
     }
 
+    /// <summary>Consumes a query in brackets; null if none is next.</summary>
+    public Token? TakeSubsearch()
+    {
+        var (start, end) = (At, At);
+        if (PredicateScanner.ReadSubsearch(text, ref end) is not { } query) return null;
+        At = end;
+        Note(start, WordRole.Subsearch);
+        return new(TokenKind.Subsearch, query, start + 1);
+    }
+
+    /// <summary>Consumes a word or a quoted text.</summary>
+    /// <exception cref="PredicateException">Something else is next.</exception>
+    public SearchValue NextValue(bool isStrict)
+    {
+        var value = Next();
+        if (isStrict) StrictSyntax.CheckValue(value.Token);
+        return value.Token.Kind is TokenKind.Word or TokenKind.Quoted
+            ? value
+            : throw new PredicateException(value.Token, $"a value was expected instead of {value.Token}");
+    }
+
     /// <summary>Consumes a word, a quoted text or a symbol.</summary>
+    /// <param name="isInRule">Whether it follows an operator of the rule language, where a backslash in quotes is always an escape.</param>
     /// <exception cref="PredicateException">A quote is not closed.</exception>
-    public SearchValue Next()
+    public SearchValue Next(bool isInRule = false)
     {
         var (column, end) = (At + 1, At);
         if (IsAtEnd) return new(new(TokenKind.End, "", column), "");
@@ -78,7 +124,25 @@ internal sealed class UserSearchScanner(string text)
         var isClosed = PredicateScanner.TryQuoted(text, ref end, out var value);
         var token = new Token(TokenKind.Quoted, value, column);
         At = isClosed ? end : throw new PredicateException(token, "the quote is not closed");
+        if (dialect >= Dialect.Decoded && !isInRule) return Phrase(text.AsSpan(column, end - column - 1), text[column - 1], column);
         return new(token, value.Replace("\\", "\\\\", StringComparison.Ordinal));
+    }
+
+    // A backslash before a letter or digit shows that it is a path, as in "C:\Program Files\*". Those may still be doubled.
+    private static SearchValue Phrase(ReadOnlySpan<char> written, char quote, int column)
+    {
+        var (value, pattern, isPath) = (new StringBuilder(), new StringBuilder(), LoneBackslash.IsMatch(written));
+        for (var at = 0; at < written.Length; at++)
+        {
+            var next = at + 1 < written.Length ? written[at + 1] : '\0';
+            var isEscape = written[at] == '\\' && (!isPath || next == quote || (next == '\\' && at > 0));
+            if (isEscape) at++;
+            if (written[at] == '\\' || (isEscape && written[at] is '*' or '?')) pattern.Append('\\');
+            value.Append(written[at]);
+            pattern.Append(written[at]);
+        }
+
+        return new(new(TokenKind.Quoted, value.ToString(), column), pattern.ToString());
     }
 
     // Backslashes are escapes only if all of them can be, so that CORP\alice and \\server\share need no doubling.

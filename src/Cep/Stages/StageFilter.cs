@@ -1,85 +1,67 @@
-using System.Text.RegularExpressions;
-
 namespace Massif.Cep.Stages;
 
-/// <summary>Translates a <c>where</c> stage that reads unchanged events into the rule language.</summary>
-public static partial class StageFilter
+/// <summary>Finds the condition of a rule that means the same as a <c>where</c> stage on unchanged events.</summary>
+public static class StageFilter
 {
-    private static readonly string[] Connectives = ["(", ")", "and", "or", "not"];
     private static readonly string[] TextOperators = ["contains", "starts_with", "ends_with", "like", "matches"];
-    private static readonly string[] Operators = ["==", "!=", "<=", ">=", "<", ">", "=", .. TextOperators];
 
     /// <summary>Returns the condition for what follows <c>where</c>; null if no condition is known to mean the same.</summary>
     public static string? ConditionOf(string text)
     {
+        var input = new StageScanner(text) { At = 0 };
+        var parser = new ExpressionParser(input, new(new()));
+        Node? tree;
         try
         {
-            return AsFilter(text) ?? (AsTests(new(text) { At = 0 }) is { } tests && EventFilter.TryParseSearch(tests, out _, out _)
-                ? tests
-                : null);
+            tree = parser.ReadAny();
         }
         catch (PredicateException)
         {
-            return null;
+            tree = null; // Ranges and other forms are valid only as filters.
         }
+
+        if (!parser.HasComputed && WhereParser.FilterOf(text, new(new())) is { } filter) return filter.Sources[0];
+        var condition = tree is not null && input.IsAtEnd ? ConditionOf(tree) : null;
+        return condition is not null && UserSearch.RulesOf(Dialect.Decoded).IsValid(condition) ? condition.ToString() : null;
     }
 
-    internal static ExactNumber? TakeSigned(StageScanner input) => input.Take("-") ? -input.TakeNumber() : input.TakeNumber();
-
-    internal static string TakeName(StageScanner input) => input.Name(at => StageScanner.IsNamePart(input.Source[at]));
-
-    // What the stage itself evaluates as a filter.
-    private static string? AsFilter(string text)
+    private static Node? ConditionOf(Node node) => node switch
     {
-        var parser = new ExpressionParser(new(text) { At = 0 }, new(new()));
-        try
-        {
-            _ = parser.Any();
-        }
-        catch (PredicateException)
-        {
-            // Ranges and other forms are valid only as filters.
-        }
+        AllNode all => ConditionsOf(all.Parts) is { } parts ? new AllNode([.. parts]) : null,
+        AnyNode any => ConditionsOf(any.Parts) is { } parts ? new AnyNode([.. parts]) : null,
+        NotNode not => ConditionOf(not.Part) is { } part ? new NotNode(part) : null,
+        ParenthesesNode group => ConditionOf(group.Inner) is { } inner ? new ParenthesesNode(inner) : null,
+        CallNode { Function.Text: "isnotnull", Arguments: [NameNode name] } => TestOf(name, TestNode.Existence, []),
+        CallNode { Function.Text: "isnull", Arguments: [NameNode name] } => new NotNode(TestOf(name, TestNode.Existence, [])),
+        TestNode { Subject: NameNode name, Operator.Text: var op and not (":" or "has" or "listed_in") } test =>
+            test.Values.Select(value => LiteralOf(op, value)).ToList() is var values && !values.Contains(null)
+                ? TestOf(name, op, [.. values.OfType<Token>()])
+                : null,
+        _ => null,
+    };
 
-        return parser.HasComputed ? null : StageParser.FilterOf(text, new(new()))?.Sources[0];
-    }
+    private static List<Node>? ConditionsOf(IReadOnlyCollection<Node> parts) =>
+        parts.Select(ConditionOf).OfType<Node>().ToList() is var all && all.Count == parts.Count ? all : null;
 
-    // Comparisons of a field with a literal, which can use short names, durations and the escapes of stages.
-    private static string? AsTests(StageScanner input)
+    private static Node TestOf(NameNode name, string op, List<Token> values)
     {
-        var parts = new List<string>();
-        while (!input.IsAtEnd)
-        {
-            if ((Array.Find(Connectives, input.Take) ?? TakeTest(input)) is not { } part) return null;
-            parts.Add(part);
-        }
-
-        return string.Join(' ', parts);
+        var fields = FieldAliases.FieldsOf(name.Name.Text) ?? [EventInputs.FullName(name.Name.Text)];
+        return ShortNames.Compare(fields, op, UserSearch.RulesOf(Dialect.Decoded), (field, meant) => TestNode.Of(1, field, meant, values));
     }
 
-    private static string? TakeTest(StageScanner input)
+    private static Token? LiteralOf(string op, Node value)
     {
-        var call = input.Take(ExpressionParser.CallStart())?.Groups[1].Value.ToUpperInvariant();
-        if (!char.IsLetter(input.Next) && input.Next is not ('`' or '_')) return null;
-        var field = FieldSyntax.Quote(EventInputs.FullName(TakeName(input)));
-        if (call is not null)
-            return call is "ISNULL" or "ISNOTNULL" && input.Take(")") ? $"{(call == "ISNULL" ? "not " : "")}exists {field}" : null;
-        if (Array.Find(Operators, input.Take) is not { } op) return null;
-        var isInSingleQuotes = input.Next == '\'';
-        var value = input.Next is '"' or '\'' ? input.Quoted()
-            : input.Peek(PlainWord()) is { } word && !EventInputs.IsField(word.Value) ? input.Take(PlainWord())!.Value
-            : null;
-        if (isInSingleQuotes && EventInputs.IsField(value!)) return null;
-        if (op == "like" && Comparisons.IsSqlPattern(value ?? "")) value = Comparisons.WildcardsOf(value!);
-        if (TextOperators.Contains(op)) return value is null ? null : $"{field} {op} {Token.InQuotes(value)}";
-        if (value is not null && (op[0] is '<' or '>' || IsValue.HasType(value))) return null;
-        value = value is not null ? Token.InQuotes(value) : input.Peek(LeadingZero()) is null ? TakeSigned(input)?.ToString() : null;
-        return value is null ? null : $"{field} {(op == "=" ? "==" : op)} {value}";
+        if (value is not ValueNode { Value: { Kind: TokenKind.Quoted or TokenKind.Word, Text: var text } })
+            return TextOperators.Contains(op) ? null : NumberOf(value) is { } number ? Token.OfValue(number.ToString()) : null;
+        var isSame = TextOperators.Contains(op) || (op[0] is not ('<' or '>') && !IsValue.HasType(text));
+        return isSame ? new Token(TokenKind.Quoted, op == "like" ? SqlPatterns.Read(text) : text, 0) : null;
     }
 
-    [GeneratedRegex(@"\G[A-Za-z/][\w/-]*(?![^\s)])")]
-    private static partial Regex PlainWord();
-
-    [GeneratedRegex(@"\G0[0-9]")]
-    private static partial Regex LeadingZero();
+    /// <summary>Returns a literal number, which can have a sign or the unit of a duration; null for anything else.</summary>
+    internal static ExactNumber? NumberOf(Node node) => node.Unwrapped switch
+    {
+        ValueNode { Value: { Kind: TokenKind.Number } number } => new StageScanner(number.Text).TakeNumber(),
+        CallNode { Function.Text: "-", Text: ['-', ..], Arguments: [ValueNode, var positive] } => -NumberOf(positive),
+        _ => null,
+    };
 }

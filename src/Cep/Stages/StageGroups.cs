@@ -23,7 +23,7 @@ public sealed partial class StageGroups
         _stage = stage;
 
         // A key keeps the slot of its field under any alias.
-        var fields = StagePlan.Parse($"{stage.Name} {stage.Text}", new()).Fields.Select(EventInputs.FullName).Distinct()
+        var fields = StagePlan.Parse($"{stage.Name} {stage.Text}", new()).Fields.Select(StageSyntax.NameInRules).Distinct()
             .ToDictionary(name => _scope.Resolve(name, 0).Slot);
         var parser = new GroupParser(new(stage.Text) { At = 0 }, _scope, stage.Name);
         parser.Stats(isOverTime: stage.Name == "timechart");
@@ -59,27 +59,25 @@ public sealed partial class StageGroups
     /// <summary>Reads the text of a valid <c>where</c> that follows; null if it is anything but one threshold.</summary>
     public StageThreshold? ThresholdOf(string text)
     {
-        while (text is ['(', .. var inner, ')']) text = inner.Trim();
         var input = new StageScanner(text) { At = 0 };
         try
         {
-            var left = input.TakeNumber();
-            var column = left is null ? TakeColumn() : null;
-            input.Take(":");
-            if (Array.Find(Operators, input.Take) is not { } op) return null;
-            if (left is not null) (column, op) = (TakeColumn(), (op[0] == '<' ? ">" : "<") + op[1..]);
-            return ToDecimal(left ?? StageFilter.TakeSigned(input)) is { } limit && input.IsAtEnd
-                && Aggregates.FirstOrDefault(one => one.Column == column?.Name) is { } aggregate
-                    ? new(aggregate, op, limit)
-                    : null;
+            var tree = new ExpressionParser(input, _scope).ReadAny().Unwrapped;
+            if (!input.IsAtEnd || tree is not TestNode { Values: [var right], Operator.Text: var op } test || !Operators.Contains(op))
+                return null;
+            return ThresholdOf(test.Subject, op, right) ?? ThresholdOf(right, (op[0] == '<' ? ">" : "<") + op[1..], test.Subject);
         }
         catch (PredicateException)
         {
             return null;
         }
+    }
 
-        StageColumn? TakeColumn() =>
-            new ExpressionParser(input, _scope).TakeAggregateColumn() ?? _scope.FindColumn(StageFilter.TakeName(input));
+    private StageThreshold? ThresholdOf(Node left, string op, Node right)
+    {
+        var column = left is NameNode name ? _scope.FindColumn(name.Name.Text) : null;
+        var aggregate = Aggregates.FirstOrDefault(one => one.Column == column?.Name);
+        return aggregate is not null && ToDecimal(StageFilter.NumberOf(right)) is { } limit ? new(aggregate, op, limit) : null;
     }
 
     private static decimal? ToDecimal(ExactNumber? number) =>

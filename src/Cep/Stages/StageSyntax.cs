@@ -21,7 +21,7 @@ public static class StageSyntax
     {
         if (!query.Contains('|', StringComparison.Ordinal)) return -1;
         var masked = query.ToCharArray();
-        foreach (var word in UserSearch.WordsOf(query).Where(word => word.Role == WordRole.Expression))
+        foreach (var word in UserSearch.WordsOf(query).Where(word => word.Role is WordRole.Expression or WordRole.Subsearch))
             Array.Fill(masked, '/', word.Index, word.Text.Length);
         return StageScanner.PipesIn(new(masked), 0).FirstOrDefault(BeginsStage, -1);
 
@@ -36,6 +36,9 @@ public static class StageSyntax
 
     /// <summary>Returns the name that a field of a stage has in a filter. In a stage, any other name is short for a label.</summary>
     public static string FullName(string name) => EventInputs.FullName(name);
+
+    /// <summary>Returns the name that a field of a stage has in a rule's key and in a count by value. An alias stays as it is.</summary>
+    public static string NameInRules(string name) => FieldAliases.SourcesOf(name) is null ? FullName(name) : name;
 
     /// <summary>Returns the seconds per interval that suit a time range in nanoseconds; an hour if it is open.</summary>
     public static long SpanFor(long since, long until) => since == long.MinValue || until == long.MaxValue

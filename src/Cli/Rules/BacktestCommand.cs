@@ -107,12 +107,12 @@ internal static class BacktestCommand
     /// <summary>Returns the rules as the domain would evaluate them.</summary>
     private static RuleSet AtLevel(RuleSet rules, DomainDescription domain, ParseResult parse)
     {
-        if (domain.Has(Feature.TypedFields)) return rules;
-        var (untyped, errors) = (rules.At(isTyped: false), new ConfigErrors());
-        if (untyped.IsTyped && !RuleFile.CheckLevel("rules", rules, domain, errors)) throw Failure.Of(errors.Items);
+        var (atLevel, errors) = (rules.At(Dialects.Of(domain)), new ConfigErrors());
+        if (atLevel.Dialect > Dialects.Of(domain) && !RuleFile.CheckLevel("rules", rules, domain, errors))
+            throw Failure.Of(errors.Items);
         foreach (var warning in UntypedRules.Warnings(LoadedRules.DefinitionsOf(rules), domain))
             parse.InvocationConfiguration.Error.WriteLine(warning);
-        return untyped;
+        return atLevel;
     }
 
     private static async Task<BacktestResult?> ResultOfAsync(

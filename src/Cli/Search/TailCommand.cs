@@ -90,8 +90,10 @@ internal static class TailCommand
     {
         using var client = await OperatorAccess.ConnectAsync(parse, cancel);
         var (output, error) = (PipeOutput.Of(parse), parse.InvocationConfiguration.Error);
-        if (await client.CheckLevelAsync(request.Where, cancel) is { } refusal) throw Failure.NotDone(Output.Printable(refusal));
-        if (request.Where is { } where && EventFilter.UntypedWarning(where) is { } warning && await client.IsUntypedAsync(cancel))
+        var (where, refusal) = await client.AdaptAsync(request.Where, cancel);
+        if (refusal is not null) throw Failure.NotDone(Output.Printable(refusal));
+        request = request with { Where = where };
+        if (where is not null && EventFilter.UntypedWarning(where) is { } warning && await client.IsUntypedAsync(cancel))
             await error.WriteLineAsync($"Warning: {Output.Printable(warning)} Run: {Features.UpgradeCommand}");
         var tail = client.OpenTail(request);
         long printed = 0;

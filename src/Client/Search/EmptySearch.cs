@@ -21,7 +21,7 @@ internal static class EmptySearch
     // A count of no events still has a row.
     private static JsonElement TableOf(SearchRequest request)
     {
-        var plan = StagePlan.Parse(request.Stages!, new((request.Now - DateTimeOffset.UnixEpoch)?.Ticks * 100));
+        var plan = StagePlan.Parse(request.Stages!, request.StageContext);
         var bytes = new ArrayBufferWriter<byte>();
         using (var json = new Utf8JsonWriter(bytes))
         {

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
+using Massif.Cep;
+using Massif.Cep.Stages;
 using Massif.Contracts;
 using Massif.Events;
 
@@ -155,6 +157,22 @@ public sealed record SearchRequest
 
     /// <summary>Gets the time for the stages.</summary>
     internal DateTimeOffset? Now { get; init; }
+
+    /// <summary>Gets what the stages mean in the domain.</summary>
+    internal Dialect Dialect { get; init; } = Dialect.Decoded;
+
+    /// <summary>Gets the context in which the cores read the stages, without the assets and lists.</summary>
+    internal StageContext StageContext
+    {
+        get
+        {
+            var sent = ParametersFor(new(1, 1));
+            var until = Math.Min(Nanoseconds(sent.Until) ?? long.MaxValue, Nanoseconds(sent.Now) ?? long.MaxValue);
+            return new(Nanoseconds(sent.Now) ?? 0, StageSyntax.SpanFor(Nanoseconds(sent.Since) ?? long.MinValue, until)) { Dialect = Dialect };
+
+            static long? Nanoseconds(string? text) => text is not null && Rfc3339.TryParse(text, out var time) ? time : null;
+        }
+    }
 
     /// <summary>Returns the parameters of the request.</summary>
     internal SearchParameters ParametersFor(SearchScope scope)

@@ -16,21 +16,17 @@ public static class SearchClient
     public static async Task<SearchAnswer> SearchAsync(this VotingClient client, SearchRequest request, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(request);
-        var error = await client.CheckLevelAsync(request.Where, cancel);
+        var (where, error) = await client.AdaptAsync(request.Where, cancel);
         if (request is { Kind: SearchKind.Values, Field: { } field } && !field.StartsWith("labels.", StringComparison.Ordinal))
-            error ??= await client.CheckLevelAsync($"exists {field}", cancel);
+            error ??= (await client.AdaptAsync($"exists {field}", cancel)).Error;
         if (error is not null) return new(null, new(0, 0), [], error);
+        request = request with { Where = where };
+        if (request.Kind == SearchKind.Table) request = request with { Dialect = await client.GetDialectAsync(cancel) };
         var answer = await client.InSearchSlotAsync(() => AskAsync(client, request, cancel), cancel);
-        var dependsOnLevel = request.Where is { } where && EventFilter.UntypedWarning(where, foundNothing: true) is not null;
+        var dependsOnLevel = where is not null && EventFilter.UntypedWarning(where, foundNothing: true) is not null;
         var isUntyped = dependsOnLevel && await client.IsUntypedAsync(cancel);
         return answer with { IsUntyped = isUntyped, Since = request.Since, Until = request.Until };
     }
-
-    /// <summary>Returns an error if the domain's feature level cannot evaluate a condition; otherwise null.</summary>
-    public static async Task<string?> CheckLevelAsync(this VotingClient client, string? where, CancellationToken cancel) =>
-        where is not null && EventFilter.UntypedRefusal(where) is { } what && await client.IsUntypedAsync(cancel)
-            ? Feature.TypedFields.UpgradeMessage($"{what} requires")
-            : null;
 
     /// <summary>Returns whether the domain is known to lack typed fields. The local description may be older than an upgrade.</summary>
     public static async Task<bool> IsUntypedAsync(this VotingClient client, CancellationToken cancel) =>
@@ -120,7 +116,7 @@ public static class SearchClient
     private static async Task<SearchAnswer> AskAsync(VotingClient client, SearchRequest request, CancellationToken cancel)
     {
         var (intel, plan) = (new IntelClient(client), default(StagePlan));
-        if (request.Kind == SearchKind.Table && !StagePlan.TryParse(request.Stages ?? "", new(), out plan, out var error))
+        if (request.Kind == SearchKind.Table && !StagePlan.TryParse(request.Stages ?? "", request.StageContext, out plan, out var error))
             return Invalid(error);
         if (plan is not null) request = request with { Now = request.Scope?.Now ?? TimeProvider.System.GetUtcNow() };
         if (plan is { ReadsAssets: true })
@@ -131,9 +127,7 @@ public static class SearchClient
         }
 
         var lists = plan?.Lists.ToList() ?? [];
-        if (request.Where?.Contains("listed_in", StringComparison.Ordinal) == true
-            && EventFilter.TryParseSearch(request.Where, out var filter, out _))
-            lists.AddRange(filter.Lists);
+        if (request.Where is { } where && EventFilter.TryParseSearch(where, out var filter, out _)) lists.AddRange(filter.Lists);
         if (lists.Count > 0)
         {
             if (await intel.ListAsync(cancel) is not { } current) return Failed(IntelClient.Unavailable);

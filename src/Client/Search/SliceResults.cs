@@ -60,15 +60,11 @@ internal static class SliceResults
 
     private static StageTable? TableFor(SearchRequest request, CancellationToken cancel)
     {
-        var sent = request.ParametersFor(new(1, 1));
-        var until = Math.Min(TimeOf(sent.Until) ?? long.MaxValue, TimeOf(sent.Now) ?? long.MaxValue);
-        var plan = StagePlan.Parse(request.Stages!, new(TimeOf(sent.Now), StageSyntax.SpanFor(TimeOf(sent.Since) ?? long.MinValue, until)));
+        var plan = StagePlan.Parse(request.Stages!, request.StageContext);
         return plan.ReadsAssets || plan.Lists.Any() ? null : new(plan, request.Limit, request.From, bytes =>
         {
             cancel.ThrowIfCancellationRequested();
             if (bytes > MaxStageBytes) throw new InsufficientMemoryException();
         });
-
-        static long? TimeOf(string? text) => text is not null && Rfc3339.TryParse(text, out var time) ? time : null;
     }
 }

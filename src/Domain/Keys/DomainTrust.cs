@@ -55,6 +55,9 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     /// <summary>Returns whether an operator stands in the domain description.</summary>
     public bool HasOperator(string id) => domain.Operators.Any(known => known.Id == id);
 
+    /// <summary>Gets the feature level of this epoch.</summary>
+    public int FeatureLevel => domain.FeatureLevel;
+
     /// <summary>Returns whether a feature is in effect in this epoch.</summary>
     public bool Has(Feature feature) => domain.Has(feature);
 

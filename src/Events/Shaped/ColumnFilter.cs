@@ -25,6 +25,16 @@ public sealed class ColumnFilter
         if (!test(shape.Template.Header)) rows.Clear();
     });
 
+    /// <summary>Returns the filter for rows in which any of the <see cref="EventValues"/> passes a test.</summary>
+    public static ColumnFilter InAnyValue(ValueNeedles needles, ValueTest test) =>
+        new(EventValues.Reads, new AnyValueFilter(needles.Texts.Count > AlternativesMax ? new([], false) : needles, test).Narrow);
+
+    /// <summary>Returns the filter for rows with a label whose name passes a test.</summary>
+    public static ColumnFilter OfLabelNames(Func<ReadOnlySpan<byte>, bool> isWanted) => new(FieldSet.Of(EventField.Attributes), (shape, rows) =>
+    {
+        if (!shape.Template.Slots.Skip(shape.Template.Values).Take(shape.Template.Labels).Any(label => isWanted(label.Name))) rows.Clear();
+    });
+
     /// <summary>Returns the filter for rows that pass all of some.</summary>
     public static ColumnFilter All(ColumnFilter[] parts) => new(FieldSet.Union(parts.Select(part => part.Reads)), (shape, rows) =>
     {

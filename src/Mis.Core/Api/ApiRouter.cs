@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Massif.Archive.Search;
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated;
 using Massif.Replicated.Tokens;
+using Massif.RuleFiles;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -18,8 +20,8 @@ namespace Massif.Mis.Core.Api;
 /// <param name="Cancel">Cancelled when the client is gone or the response timeout has passed.</param>
 internal sealed record ApiCall<TRequest>(HttpContext Context, TRequest Request, ReadScope Scope, CancellationToken Cancel)
 {
-    /// <summary>Gets whether the domain has <see cref="Feature.TypedFields"/>.</summary>
-    public bool IsTyped { get; init; }
+    /// <summary>Gets what conditions and stages mean at the domain's level.</summary>
+    public Dialect Dialect { get; init; }
 }
 
 /// <summary>Connects endpoints to their handlers. It binds parameters, enforces read limits and applies the timeout.</summary>
@@ -95,7 +97,7 @@ internal sealed class ApiRouter(
         {
             if (ApiParameter.Bind<TRequest>(name => TextOf(context.Request, name), out var error) is { } request)
             {
-                await handle(new(context, request, scope, cancel) { IsTyped = Trust.Has(Feature.TypedFields) });
+                await handle(new(context, request, scope, cancel) { Dialect = Dialects.At(Trust.FeatureLevel) });
                 return;
             }
 

@@ -17,7 +17,7 @@ internal sealed class ReadScope
         if (channels is null) return;
         var names = string.Join(", ", channels.Select(name => $"\"{name}\""));
         var condition = channels.Count == 0 ? "not exists massif.channel" : $"massif.channel in ({names})"; // Every event has one.
-        if (!EventFilter.TryParse(condition, out _filter, out var error, isTyped: false))
+        if (!EventFilter.TryParse(condition, out _filter, out var error, Dialect.Untyped))
             throw new ArgumentException(error, nameof(channels));
     }
 

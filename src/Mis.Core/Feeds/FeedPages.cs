@@ -16,7 +16,7 @@ internal sealed class FeedPages(ICoreReadModel model, ResponseLimiter desk)
     public async Task AnswerAsync(ApiCall<FeedRequest> call)
     {
         var (from, what, where, limit) = call.Request;
-        if (FeedQuestion.Read(new(from, what, where), call.Scope, call.IsTyped, out var error) is not { } question)
+        if (FeedQuestion.Read(new(from, what, where), call.Scope, call.Dialect, out var error) is not { } question)
         {
             await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status400BadRequest, error);
             return;

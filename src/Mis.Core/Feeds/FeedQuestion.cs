@@ -18,13 +18,13 @@ internal sealed record FeedQuestion(OutputContent Content, EventFilter? Where, R
     public long? Time { get; private init; }
 
     /// <summary>Parses a request. Returns null and an error if it is invalid.</summary>
-    public static FeedQuestion? Read(FollowRequest request, ReadScope scope, bool isTyped, out string error)
+    public static FeedQuestion? Read(FollowRequest request, ReadScope scope, Dialect dialect, out string error)
     {
         var content = Enum.Parse<OutputContent>(request.What, ignoreCase: true);
         EventFilter? filter = null;
         error = request.Where is null ? ""
             : content != OutputContent.Events ? "where applies to events only"
-            : EventFilter.TryParseSearch(request.Where, out filter, out var invalid, isTyped) ? "" : $"where: {invalid}";
+            : EventFilter.TryParseSearch(request.Where, out filter, out var invalid, dialect) ? "" : $"where: {invalid}";
         if (filter?.Lists.Any() == true) error = "where: 'listed_in' works in rules and searches, but not in the live feed";
         var question = new FeedQuestion(content, filter, scope).From(request.From);
         if (question is null) error = "from must be a cursor such as 1234.17, a time such as 2026-12-01T08:00:00Z, beginning or now";

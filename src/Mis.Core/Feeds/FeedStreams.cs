@@ -17,7 +17,7 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Us
     public async Task AnswerAsync(ApiCall<FollowRequest> call)
     {
         var context = call.Context;
-        if (FeedQuestion.Read(call.Request, call.Scope, call.IsTyped, out var error) is not { } question)
+        if (FeedQuestion.Read(call.Request, call.Scope, call.Dialect, out var error) is not { } question)
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, error);
             return;

@@ -10,8 +10,6 @@ namespace Massif.Mis.Core.Members;
 /// <summary>A member's part of correlation: it finds the matches of the batches that its core sends. Its only state is the rules.</summary>
 internal sealed class MatchWork : IMemberWork
 {
-    private const string TypedMark = " typed";
-
     /// <summary>Returns the setup for a set of rules: a line with their digest, a line with the channels, and their text.</summary>
     public static byte[] SetupOf(RuleSet rules, string text, IEnumerable<string> channels) =>
         Encoding.UTF8.GetBytes($"{DigestOf(rules)}\n{string.Join(' ', channels)}\n{text}");
@@ -30,14 +28,14 @@ internal sealed class MatchWork : IMemberWork
     {
         if (Encoding.UTF8.GetString(setup.Span).Split('\n', 3) is not [var digest, var channels, var text])
             throw new InvalidDataException("the rules are incomplete");
-        var rules = text.Length == 0 ? RuleSet.Empty : RuleFile.Parse("rules", text, new());
-        rules = rules?.At(isTyped: digest.EndsWith(TypedMark, StringComparison.Ordinal));
+        _ = Enum.TryParse<Dialect>(digest.Split(' ')[^1], out var dialect); // The digests below differ if it is none.
+        var rules = text.Length == 0 ? RuleSet.Empty.At(dialect) : RuleFile.Parse("rules", text, new(), dialect);
         if (rules is null || DigestOf(rules) != digest)
             throw new InvalidDataException("the text of the rules differs from the rules of the core");
         return () => new Worker(new(rules, [.. channels.Split(' ')]));
     }
 
-    private static string DigestOf(RuleSet rules) => Convert.ToHexString(rules.Digest.AsSpan()) + (rules.IsTyped ? TypedMark : "");
+    private static string DigestOf(RuleSet rules) => $"{Convert.ToHexString(rules.Digest.AsSpan())} {rules.Dialect}";
 
     private sealed class Worker(EventMatcher matcher) : IMemberWorker
     {

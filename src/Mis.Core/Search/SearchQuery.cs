@@ -16,7 +16,7 @@ internal static class SearchQuery
     private const int ChannelsMax = 64; // More than a domain has, because removed ones may still have events.
 
     /// <summary>Parses a request. Returns null and an error if it is invalid.</summary>
-    public static SearchQuestion? Read(SearchParameters request, ReadScope scope, bool isTyped, out string error)
+    public static SearchQuestion? Read(SearchParameters request, ReadScope scope, Dialect dialect, out string error)
     {
         error = "";
         if (!TryChannels(request.Channels ?? "", out var channels)) error = "channels must be names and positions: debug:8000,payments:1";
@@ -37,7 +37,7 @@ internal static class SearchQuery
             NewestFirst = request.Order == "newest",
             MayEstimate = request.Accuracy == "bounded",
         };
-        question = ReadWhere(request, ReadResult(request, question, isTyped, ref error), isTyped, ref error);
+        question = ReadWhere(request, ReadResult(request, question, dialect, ref error), dialect, ref error);
         if (request.Slice is not (null or SearchApi.WholeSlice)) question = ReadSlice(request, question, ref error);
         return error.Length > 0 ? null : question with { Where = scope.Narrow(question.Where) };
     }
@@ -52,10 +52,10 @@ internal static class SearchQuery
         return question;
     }
 
-    private static SearchQuestion ReadResult(SearchParameters request, SearchQuestion question, bool isTyped, ref string error)
+    private static SearchQuestion ReadResult(SearchParameters request, SearchQuestion question, Dialect dialect, ref string error)
     {
         var result = Enum.Parse<SearchResult>(request.Result, ignoreCase: true);
-        var field = result == SearchResult.Values ? SearchField.Find(request.Field ?? "", isTyped) : question.Field;
+        var field = result == SearchResult.Values ? SearchField.Find(request.Field ?? "", dialect) : question.Field;
         if (field is null) error = $"there is no field '{request.Field}'";
         if (request.SplitBy is not null && result != SearchResult.Times) error = "split_by requires result=times";
         if (request.SortBy is not null && (result != SearchResult.Events || question.From is not null))
@@ -69,30 +69,30 @@ internal static class SearchQuery
         {
             Result = result,
             Field = field ?? question.Field,
-            SplitBy = ReadField(request.SplitBy, "split", isTyped, ref error),
-            SortBy = ReadField(request.SortBy, "sort", isTyped, ref error),
+            SplitBy = ReadField(request.SplitBy, "split", dialect, ref error),
+            SortBy = ReadField(request.SortBy, "sort", dialect, ref error),
             Sql = request.Sql ?? "",
             Step = step * 1_000_000_000,
         };
     }
 
-    private static SearchField? ReadField(string? name, string verb, bool isTyped, ref string error)
+    private static SearchField? ReadField(string? name, string verb, Dialect dialect, ref string error)
     {
         if (name is null) return null;
-        var field = SearchField.Find(name, isTyped);
+        var field = SearchField.Find(name, dialect);
         if (field is null) error = $"there is no field '{name}'";
         else if (!field.IsSingleValued) error = $"cannot {verb} by '{name}', because it has several values";
         return field;
     }
 
-    private static SearchQuestion ReadWhere(SearchParameters request, SearchQuestion question, bool isTyped, ref string error)
+    private static SearchQuestion ReadWhere(SearchParameters request, SearchQuestion question, Dialect dialect, ref string error)
     {
         var (since, until) = (question.Since, question.Until);
         if ((request.Since is { } from && !Rfc3339.TryParse(from, out since))
             || (request.Until is { } to && !Rfc3339.TryParse(to, out until)))
             error = "since and until must be times such as 2026-12-01T08:00:00Z";
         EventFilter? filter = null;
-        if (request.Where is { } where && !EventFilter.TryParseSearch(where, out filter, out var invalid, isTyped))
+        if (request.Where is { } where && !EventFilter.TryParseSearch(where, out filter, out var invalid, dialect))
             error = $"where: {invalid}";
         return question with { Since = since, Until = until, Where = filter };
     }

@@ -94,7 +94,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
 
         if (await ArchiveAsync(context) is not { } archive) return;
         var request = api.Trust.Has(Feature.Slices) ? call.Request : call.Request with { Slice = null };
-        if (SearchQuery.Read(request, call.Scope, call.IsTyped, out var error) is not { } parsed)
+        if (SearchQuery.Read(request, call.Scope, call.Dialect, out var error) is not { } parsed)
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status400BadRequest, error);
             return;

@@ -11,7 +11,7 @@ internal sealed class EventKey(string[] fields, bool withKind = false)
 {
     private const int KindBytesMax = 4 + (2 * EventWord.LengthMax) + EventTags.BytesMax;
 
-    private readonly RuleKey _fields = RuleKey.Parse(fields, isTyped: true, _ => { }); // Each was checked, and there may be none.
+    private readonly RuleKey _fields = RuleKey.Parse(fields, Dialect.Decoded, _ => { }); // Each was checked, and there may be none.
     private readonly byte[] _bytes = new byte[(fields.Length * (1 + KeyReader.ValueBytesMax)) + KindBytesMax];
 
     /// <summary>Reads the key <c>key</c> of a map: a list of fields or labels; empty if it is missing.</summary>
@@ -32,7 +32,7 @@ internal sealed class EventKey(string[] fields, bool withKind = false)
     private static IEnumerable<T> Read<T>(YamlMap map, Func<string, T?> parse)
         where T : struct => map.Values("key", parse, "text, keyword, address or number fields", 0, RuleDefinition.KeyFieldsMax).Distinct();
 
-    private static KeyName? ParseName(string name) => RuleKey.Parse([name], isTyped: true, _ => { }).Names.IsEmpty ? null : new(name);
+    private static KeyName? ParseName(string name) => RuleKey.Parse([name], Dialect.Decoded, _ => { }).Names.IsEmpty ? null : new(name);
 
     private static EventField? Parse(string name) => FieldNames.TryParse(name, out var field) && KeyReader.CanRead(field) ? field : null;
 

@@ -4,6 +4,7 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Decisions;
+using Massif.RuleFiles;
 
 namespace Massif.Replicated.Commands;
 
@@ -90,7 +91,7 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
     /// <summary>Each edge has parsers of its own, so only the edge knows their names.</summary>
     private string? ValueRefusal(string setting, string value) => EdgeSetting.RefusalOf(setting, value)
         ?? (setting == EdgeSetting.Filter
-            && !EventFilter.TryParse(value, out _, out var error, domain.Has(Feature.TypedFields), PatternBudget.Unlimited())
+            && !EventFilter.TryParse(value, out _, out var error, Dialects.Of(domain), PatternBudget.Unlimited())
             ? $"{setting}: {error}"
             : null);
 }

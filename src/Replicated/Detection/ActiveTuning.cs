@@ -2,11 +2,12 @@ using System.Collections.Immutable;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Replicated.Alarms;
+using Massif.RuleFiles;
 
 namespace Massif.Replicated.Detection;
 
 /// <summary>The switches and conditions that are in effect, compiled. It is only a cache of the replicated state.</summary>
-internal sealed class ActiveTuning(RuleSwitches switches, AlarmTriage triage, bool hasFuel)
+internal sealed class ActiveTuning(RuleSwitches switches, AlarmTriage triage, bool hasFuel, Dialect dialect)
 {
     private (RuleSet, DisabledRules, long Change) _source;
     private (DateTimeOffset From, DateTimeOffset? Until) _valid;
@@ -42,7 +43,9 @@ internal sealed class ActiveTuning(RuleSwitches switches, AlarmTriage triage, bo
 
     /// <summary>Returns the condition of an exception, which was checked when it was decided.</summary>
     public EventFilter Compile(string where) => _compiled.GetValueOrDefault(where)
-        ?? (EventFilter.TryParse(where, out var filter, out var error, budget: PatternBudget.Unlimited())
-            ? filter
-            : throw new FormatException(error));
+        ?? Dialects.DownFrom(dialect).Select(one => TryCompile(where, one)).FirstOrDefault(filter => filter is not null)
+        ?? throw new FormatException("This version cannot read the condition of an exception.");
+
+    private static EventFilter? TryCompile(string where, Dialect dialect) =>
+        EventFilter.TryParse(where, out var filter, out _, dialect, PatternBudget.Unlimited()) ? filter : null;
 }

@@ -56,10 +56,10 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         (_domain, _triage, _raised) = (domain, triage ?? new(counters), raised);
         (Clocks, _inTime) = (new(domain), new(domain));
         Switches = new(domain);
-        _tuning = new(Switches, _triage, HasFuel);
+        _tuning = new(Switches, _triage, HasFuel, Dialect);
         _costAlarms = new(Store, counters, this);
         _channels = [.. domain.Channels.Select(channel => channel.Name)];
-        rules = rules.At(domain.Has(Feature.TypedFields));
+        rules = rules.At(Dialect);
         _engine = new(AtLevel(rules)) { Channels = _channels, Matcher = { HasFuel = HasFuel } };
         Rules = rules;
         _compiled = ("", rules);
@@ -190,6 +190,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <summary>Returns what the condition of an active exception costs.</summary>
     internal PatternCost CostOfException(string where) => _tuning.Compile(where).Cost;
 
+    /// <summary>Gets what conditions mean in this epoch.</summary>
+    internal Dialect Dialect => Dialects.Of(_domain);
+
     /// <summary>Replaces the indicator lists, also for the batches that are waiting.</summary>
     internal void ReplaceLists(ImmutableArray<IndicatorList> lists)
     {
@@ -271,8 +274,8 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         if (_rulesText.Length > 0)
         {
             Use(_compiled.Text == _rulesText ? _compiled.Rules
-                : RuleFile.Parse("rules", _rulesText, new(), _domain.Has(Feature.TypedFields))
-                ?? RuleFile.Parse("rules", _rulesText, new(), isTyped: false) // As RuleSet.At, if types make the rules invalid.
+                : Dialects.DownFrom(Dialect) // As RuleSet.At.
+                    .Select(dialect => RuleFile.Parse("rules", _rulesText, new(), dialect)).FirstOrDefault(rules => rules is not null)
                 ?? throw new FormatException("This version cannot read the rules of the domain."));
         }
         else
@@ -345,7 +348,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
     private void Use(RuleSet rules)
     {
-        rules = rules.At(_domain.Has(Feature.TypedFields));
+        rules = rules.At(Dialect);
         _early.Clear();
         _eventsBefore += _engine.Counters.Events;
         _forgottenBefore += _engine.ForgottenKeys;

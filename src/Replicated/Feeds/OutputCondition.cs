@@ -6,6 +6,7 @@ using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.RuleFiles;
 
 namespace Massif.Replicated.Feeds;
 
@@ -42,11 +43,11 @@ public sealed class OutputCondition
     /// <summary>Returns the mistake in the condition of an output; null if there is none.</summary>
     public static string? ErrorIn(OutputDefinition output, int featureLevel = FeatureLevels.Newest)
     {
-        var isTyped = Feature.TypedFields.IsAt(featureLevel);
+        var dialect = Dialects.At(featureLevel);
         var budget = PatternBudget.Unlimited();
         if (output is { Content: OutputContent.Changes, Where: { } where })
-            return RecordFilter.TryParse(where, ChangeFieldsAt(featureLevel), out _, out var error, isTyped, budget) ? null : error;
-        TryRead(output, isTyped, budget, out var failure);
+            return RecordFilter.TryParse(where, ChangeFieldsAt(featureLevel), out _, out var error, dialect, budget) ? null : error;
+        TryRead(output, dialect, budget, out var failure);
         return failure;
     }
 
@@ -55,7 +56,7 @@ public sealed class OutputCondition
     {
         var isOfEvents = output.Content is OutputContent.Events or OutputContent.Gaps;
         var budget = new PatternBudget(PatternCost.OfFilter) { HasFuel = isOfEvents && Feature.BoundedPatterns.IsAt(featureLevel) };
-        TryRead(output, Feature.TypedFields.IsAt(featureLevel), budget, out var error);
+        TryRead(output, Dialects.At(featureLevel), budget, out var error);
         return budget.IsExceeded ? error : null;
     }
 
@@ -63,17 +64,18 @@ public sealed class OutputCondition
     internal static string? CostErrorIn(OutputDefinition output) => CostlyExpressions.ErrorIn(output switch
     {
         { Where: null } => "",
-        { Content: OutputContent.Events or OutputContent.Gaps } => EventFilter.Expand(output.Where),
-        { Content: OutputContent.Alarms or OutputContent.Incidents } => AlarmFields.Expand(output.Where),
-        { Content: OutputContent.Changes } => RecordFilter.Expand(output.Where, ChangeFields),
-        _ => RecordFilter.Expand(output.Where, FaultFields),
+        { Content: OutputContent.Events or OutputContent.Gaps } => EventFilter.Expand(output.Where, Dialect.Typed),
+        { Content: OutputContent.Alarms or OutputContent.Incidents } => AlarmFields.Expand(output.Where, Dialect.Typed),
+        { Content: OutputContent.Changes } => RecordFilter.Expand(output.Where, ChangeFields, Dialect.Typed),
+        _ => RecordFilter.Expand(output.Where, FaultFields, Dialect.Typed),
     });
 
     /// <summary>Returns the condition of an output, which was checked when it was decided.</summary>
     internal static OutputCondition Of(OutputDefinition output, int featureLevel)
     {
-        var condition = TryRead(output, Feature.TypedFields.IsAt(featureLevel), PatternBudget.Unlimited(), out _)
-            ?? TryRead(output, isTyped: false, PatternBudget.Unlimited(), out _); // It may have been checked at an earlier level.
+        var condition = Dialects.DownFrom(Dialects.At(featureLevel))
+            .Select(dialect => TryRead(output, dialect, PatternBudget.Unlimited(), out _))
+            .FirstOrDefault(one => one is not null);
         Invariant.Holds(condition is not null);
         return condition!;
     }
@@ -86,7 +88,7 @@ public sealed class OutputCondition
     // A reset of time moves the times at which alarms were closed.
     private static bool IsAlarmWork(PastDecision decision) => decision.Kind == DecisionKind.Alarms || PastDecision.ResetsTime(decision);
 
-    private static OutputCondition? TryRead(OutputDefinition output, bool isTyped, PatternBudget budget, out string? error)
+    private static OutputCondition? TryRead(OutputDefinition output, Dialect dialect, PatternBudget budget, out string? error)
     {
         ArgumentNullException.ThrowIfNull(output);
         error = null;
@@ -94,27 +96,27 @@ public sealed class OutputCondition
         if (content is OutputContent.Events or OutputContent.Gaps)
         {
             var filter = default(EventFilter);
-            if (where is not null && !EventFilter.TryParse(where, out filter, out error, isTyped, budget)) return null;
+            if (where is not null && !EventFilter.TryParse(where, out filter, out error, dialect, budget)) return null;
             return new(content, content == OutputContent.Events ? filter : filter is null ? Losses : Losses.And(filter), null);
         }
 
         if (content is OutputContent.Alarms or OutputContent.Incidents)
-            return OfAlarms(where, isForPeople: content == OutputContent.Incidents, isTyped, budget, out error);
+            return OfAlarms(where, isForPeople: content == OutputContent.Incidents, dialect, budget, out error);
         if (where is null) return new(content, null, null);
         Predicate<ReadOnlyMemory<byte>>? holds = content switch
         {
-            OutputContent.Changes => On(where, ChangeFields, data => PastDecision.FromJson(data.Span), isTyped, budget, out error),
-            _ => On(where, FaultFields, data => NodeFault.FromJson(data.Span), isTyped, budget, out error),
+            OutputContent.Changes => On(where, ChangeFields, data => PastDecision.FromJson(data.Span), dialect, budget, out error),
+            _ => On(where, FaultFields, data => NodeFault.FromJson(data.Span), dialect, budget, out error),
         };
         return holds is null ? null : new(content, null, holds);
     }
 
     /// <summary>An output gets each alarm once, when it is raised. One whose condition names the revision gets the changes too.</summary>
-    private static OutputCondition? OfAlarms(string? where, bool isForPeople, bool isTyped, PatternBudget budget, out string? error)
+    private static OutputCondition? OfAlarms(string? where, bool isForPeople, Dialect dialect, PatternBudget budget, out string? error)
     {
         error = null;
         var holds = new Predicate<Alarm>(_ => true);
-        if (where is not null && !AlarmFields.TryParse(where, out holds, out error, isTyped, budget)) return null;
+        if (where is not null && !AlarmFields.TryParse(where, out holds, out error, dialect, budget)) return null;
         var changes = isForPeople || where?.Contains(AlarmFields.Revision, StringComparison.Ordinal) == true;
         return new(OutputContent.Alarms, null, Holds) { HasAlarmWork = isForPeople };
 
@@ -122,9 +124,9 @@ public sealed class OutputCondition
     }
 
     private static Predicate<ReadOnlyMemory<byte>>? On<T>(
-        string where, IReadOnlyList<RecordField<T>> fields, Func<ReadOnlyMemory<byte>, T> read, bool isTyped, PatternBudget budget,
+        string where, IReadOnlyList<RecordField<T>> fields, Func<ReadOnlyMemory<byte>, T> read, Dialect dialect, PatternBudget budget,
         out string? error) =>
-        RecordFilter.TryParse(where, fields, out var holds, out error, isTyped, budget) ? data => holds(read(data)) : null;
+        RecordFilter.TryParse(where, fields, out var holds, out error, dialect, budget) ? data => holds(read(data)) : null;
 
     private static IReadOnlyList<RecordField<PastDecision>> ChangeFieldsAt(int level) =>
     [
@@ -140,7 +142,7 @@ public sealed class OutputCondition
 
     private static EventFilter FilterOf(string condition)
     {
-        var isRead = EventFilter.TryParse(condition, out var filter, out _);
+        var isRead = EventFilter.TryParse(condition, out var filter, out _, Dialect.Typed);
         Invariant.Holds(isRead);
         return filter!;
     }

@@ -23,11 +23,11 @@ internal sealed class RulesHandler(
     protected override Request? Parse(string text, ConfigErrors errors)
     {
         var (file, replaces) = !domain.Has(Feature.Receipts) ? new(text, null) : RulesDecision.Parse(text);
-        var isTyped = domain.Has(Feature.TypedFields);
+        var dialect = Dialects.Of(domain);
 
         // Rules from an earlier level can be above the limit, and it must be possible to remove them one by one.
         PatternCost? limit = errors.LimitsPatterns ? PatternCost.OfRules.AtLeast(correlation.Rules.Cost) : null;
-        return RuleFile.Parse("rules", file, errors, isTyped, limit) is { } rules && RuleFile.CheckLevel("rules", rules, domain, errors)
+        return RuleFile.Parse("rules", file, errors, dialect, limit) is { } rules && RuleFile.CheckLevel("rules", rules, domain, errors)
             ? new(file, rules, replaces)
             : null;
     }

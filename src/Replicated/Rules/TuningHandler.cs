@@ -51,7 +51,7 @@ internal sealed class TuningHandler(Correlation correlation, AlarmTriage triage,
         }
 
         if (limitsPatterns && edit.Where is { } where && ExcessIn(where, now) is { } excess) return excess;
-        if (correlation.Rules.TuningError(edit.Rules, edit.Where, correlation.HasFuel) is { } error) return error;
+        if (correlation.Rules.TuningError(edit.Rules, edit.Where, correlation.HasFuel, correlation.Dialect) is { } error) return error;
         if (!correlation.HasFuel && CostlyExpressions.ErrorInException(edit.Where) is { } cost) return cost;
         var used = triage.ConditionsAt(now).Where(one => one.Rule == edit.Rules[0]).Sum(one => one.Where!.Length);
         if (used + edit.Where?.Length > CharactersPerRule)
@@ -67,6 +67,6 @@ internal sealed class TuningHandler(Correlation correlation, AlarmTriage triage,
     {
         var used = PatternCost.Sum(triage.ConditionsAt(now).Select(one => correlation.CostOfException(one.Where!)));
         var budget = new PatternBudget(PatternCost.OfExceptions, used);
-        return !EventFilter.TryParse(where, out _, out var error, budget: budget) && budget.IsExceeded ? $"where: {error}" : null;
+        return !EventFilter.TryParse(where, out _, out var error, correlation.Dialect, budget) && budget.IsExceeded ? $"where: {error}" : null;
     }
 }

@@ -16,22 +16,17 @@ internal static class Comparisons
         "contains" => Pairs(left, right, (x, y, _) => x.Text.Contains(y.Text, StringComparison.Ordinal)),
         "starts_with" => Pairs(left, right, (x, y, _) => x.Text.StartsWith(y.Text, StringComparison.Ordinal)),
         "ends_with" => Pairs(left, right, (x, y, _) => x.Text.EndsWith(y.Text, StringComparison.Ordinal)),
-        "like" => Like(left, IsSqlPattern(right.FixedText()) ? WildcardsOf(right.FixedText()) : right.FixedText()),
+        "like" => Like(left, SqlPatterns.Read(right.FixedText()), scope),
         "matches" => Matches(left, new(right, scope)),
         "listed_in" => Listed(left, IndicatorFinder(right.FixedText(), right.At, scope)),
-        ":" when SearchTerms.IsFullText(left.Field ?? "") => Like(left, $"*{right.FixedText()}*"),
-        ":" when right.FixedText().AsSpan().ContainsAny('*', '?') => Like(left, right.FixedText()),
+        ":" when SearchTerms.IsFullText(left.Field ?? "") => Like(left, $"*{right.FixedText()}*", scope),
+        ":" when right.FixedText().AsSpan().ContainsAny('*', '?') => Like(left, right.FixedText(), scope),
         _ => Equal(left, right, scope),
     };
 
-    public static bool IsSqlPattern(string pattern) => pattern.AsSpan().Contains('%') && !pattern.AsSpan().Contains('*');
-
-    public static string WildcardsOf(string sql) =>
-        string.Concat(sql.Select(c => c switch { '%' => "*", '_' => "?", '?' or '\\' => $"\\{c}", _ => c.ToString() }));
-
-    public static Operand Like(Operand left, string pattern)
+    public static Operand Like(Operand left, string pattern, StageScope scope)
     {
-        var compiled = LikePattern.Parse(pattern);
+        var compiled = LikePattern.Parse(pattern, scope.Context.Dialect);
         return left.Passes((value, _) => compiled.Matches(Encoding.UTF8.GetBytes(value.Text)));
     }
 
@@ -57,11 +52,12 @@ internal static class Comparisons
     private static Operand Equal(Operand left, Operand right, StageScope scope)
     {
         var (name, written) = (left.Field ?? "", right.Written ?? right.Literal?.Text);
+        if (written is "" && scope.Context.Dialect >= Dialect.Decoded) return left.Passes((value, _) => value.Text.Length > 0).Negated();
         if (written is null) return Pairs(left, right, (x, y, _) => ValueOrder.AreEqual(x, y));
         if (FieldNames.TryParse(name, out var field) && FieldNames.KindOf(field) == FieldKind.Word && scope.IsOfEvent(name))
         {
             var (words, token) = (FieldTests.WordsOf(field), new Token(TokenKind.Word, written, right.At + 1));
-            var word = SearchTerms.Literal(new(FieldKind.Word, IsLabel: false, words), token);
+            var word = SearchTerms.Literal(new(FieldKind.Word, IsLabel: false, words), token).Text;
             written = words[TokenValues.Word(token with { Text = word }, name, words)];
         }
 

@@ -1,23 +1,22 @@
+using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using static Massif.Cep.Stages.StageScanner;
 
 namespace Massif.Cep.Stages;
 
-/// <summary>Reads the expressions of <c>where</c>, <c>eval</c> and aggregates.</summary>
+/// <summary>Reads the expressions of <c>where</c>, <c>eval</c> and aggregates into a syntax tree.</summary>
 /// <remarks>
 /// <code>
-/// any     = all { "or" all }
-/// all     = test { "and" test }
-/// test    = "not" test | "exists" primary | sum [ [ "not" ] operator values ]
+/// part    = "not" part | "exists" primary | sum [ [ "not" ] operator values ]
 /// sum     = product { ( "+" | "-" | "." ) product }
 /// product = primary { ( "*" | "/" | "%" ) primary }
 /// primary = "-" primary | "(" any ")" | number | text | name | function "(" [ any { "," any } ] ")"
 /// </code>
-/// As in a filter, a test of a missing value is false, and <c>a != b</c> means <c>not a == b</c>.
+/// The scope tells a name from a bare value.
 /// </remarks>
-internal sealed partial class ExpressionParser(StageScanner input, StageScope scope)
+internal sealed partial class ExpressionParser(StageScanner input, StageScope scope) : ConditionGrammar
 {
-    private const int DepthMax = 50, OperandsMax = 500;
+    private const int OperandsMax = 500;
 
     private static readonly string[] Operators =
     [
@@ -30,12 +29,14 @@ internal sealed partial class ExpressionParser(StageScanner input, StageScope sc
     /// <summary>Gets whether it has read something that a filter would take for a name or a text.</summary>
     public bool HasComputed { get; private set; }
 
-    public Operand Any()
-    {
-        var left = All();
-        while (input.Take("or") || input.Take("||")) left = Join(left, All(), decisive: true);
-        return left;
-    }
+    /// <summary>Gets the comparisons that it has read whole.</summary>
+    public List<TestNode> Tests { get; } = [];
+
+    [GeneratedRegex(@"\G([A-Za-z_]\w*)\(")]
+    public static partial Regex CallStart();
+
+    /// <summary>Reads an expression, and binds it to the columns of the scope.</summary>
+    public Operand Any() => new ExpressionBinder(scope).Bind(ReadAny());
 
     /// <summary>Consumes the name of a column such as <c>avg(labels.took)</c>, if one is next.</summary>
     public StageColumn? TakeAggregateColumn()
@@ -45,50 +46,46 @@ internal sealed partial class ExpressionParser(StageScanner input, StageScope sc
         return column;
     }
 
-    [GeneratedRegex(@"\G([A-Za-z_]\w*)\(")]
-    public static partial Regex CallStart();
+    protected override bool TakeOr() => input.Take("or") || input.Take("||");
 
-    private static Operand Join(Operand left, Operand right, bool decisive) =>
-        new(row => FieldValue.Of(left.Of(row).IsTrue == decisive ? decisive : right.Of(row).IsTrue), left.At);
+    protected override bool TakeAnd() => input.Take("and") || input.Take("&&");
 
-    private Operand All()
+    protected override Node ReadPart()
     {
-        var left = Test();
-        while (input.Take("and") || input.Take("&&")) left = Join(left, Test(), decisive: false);
-        return left;
-    }
-
-    private Operand Test()
-    {
-        if (input.Take("not") || input.Take("!")) return Nested(Test).Negated();
-        if (input.Take("exists")) return Primary().Passes((_, _) => true);
+        if (input.Take("not") || input.Take("!")) return new NotNode(Nested(ReadPart));
+        if (input.Take(TestNode.Existence)) return Exists(Primary());
         var left = Sum();
-        if (input.Take(NullTest()) is { } test)
-            return test.Groups[1].Success ? left.Passes((_, _) => true) : left.Passes((_, _) => true).Negated();
+        if (input.Take(NullTest()) is { } nullTest) return nullTest.Groups[1].Success ? Exists(left) : new NotNode(Exists(left));
         var isNegated = input.Take("not");
+        var at = input.At;
         if (Array.Find(Operators, input.Take) is not { } name) return isNegated ? throw input.Expected("in or like") : left;
         if (name == ":") name = Array.Find(Operators[..7], input.Take) ?? name;
-        var values = Values(name, isAfterShortName: left.Field is { } field && !scope.Knows(field));
-        HasComputed |= name == "like" && values.Exists(value => Comparisons.IsSqlPattern(value.FixedText()));
-        if (left.Literal is { Type: FieldType.Text, Text: var quoted } && values.TrueForAll(value => value.Literal is not null))
-            left = Operand.Column(scope.Resolve(quoted, left.At), left.At);
-        var any = values.Select(right => Comparisons.Create(name, left, right, scope))
-            .Aggregate((x, y) => Join(x, y, decisive: true));
-        return isNegated != name is "!=" or "<>" ? any.Negated() : any;
+
+        var values = Values(name, isAfterShortName: left.Unwrapped is NameNode field && !scope.Knows(field.Name.Text));
+        HasComputed |= name == "like" && values.Any(value => value.Unwrapped is ValueNode pattern && SqlPatterns.IsMeant(pattern.Value.Text));
+        Tests.Add(new(left, TokenAt(at, TokenKind.Symbol, name switch { "=" => "==", "<>" => "!=", _ => name }), values));
+        return isNegated ? new NotNode(Tests[^1]) : Tests[^1];
     }
 
-    private List<Operand> Values(string name, bool isAfterShortName)
+    private static Token TokenAt(int at, TokenKind kind, string text) => new(kind, text, at + 1);
+
+    private static ValueNode Literal(int at, TokenKind kind, string text) => new(TokenAt(at, kind, text));
+
+    private static TestNode Exists(Node subject) => new(subject, new(TokenKind.Word, TestNode.Existence, 0), []);
+
+    private ImmutableArray<Node> Values(string name, bool isAfterShortName)
     {
+        if (name == "in" && input.Next == '[') throw Error(input.At, "a subsearch belongs in the filter, before the first '|'");
         if (name is not ("in" or ":" or "like") || !input.Take("(")) return [Value(name, isAfterShortName)];
-        var values = new List<Operand>();
+        var values = ImmutableArray.CreateBuilder<Node>();
         do values.Add(Value(name, isAfterShortName));
         while (input.Take(",") || input.Take("or"));
         input.Require(")");
-        return values;
+        return values.DrainToImmutable();
     }
 
     // On the right side, a word that names no field is a value, as in a filter.
-    private Operand Value(string name, bool isAfterShortName)
+    private Node Value(string name, bool isAfterShortName)
     {
         var at = input.At;
         if (input.Peek(BareWord())?.Value is { } word && IsValue(word))
@@ -97,12 +94,13 @@ internal sealed partial class ExpressionParser(StageScanner input, StageScope sc
             if (isName && isAfterShortName && name is "==" or "=" or "!=" or "<>")
                 throw Error(at, $"write \"{word}\" for the text, or labels.{word} for the field");
             input.At += word.Length;
-            return Operand.Constant(FieldValue.InferScalar(word), at);
+            return Literal(at, TokenKind.Word, word);
         }
 
         var right = Sum();
-        HasComputed |= right.Literal is null or { IsNull: true };
-        if (right.Literal is { IsNull: true }) throw Error(at, "nothing equals null. Use isnull(FIELD) or isnotnull(FIELD)");
+        HasComputed |= right.Unwrapped is not ValueNode { Value.Kind: not TokenKind.Symbol };
+        if (right.Unwrapped is ValueNode { Value.Kind: TokenKind.Symbol })
+            throw Error(at, "nothing equals null. Use isnull(FIELD) or isnotnull(FIELD)");
         return right;
 
         bool IsValue(string word)
@@ -118,71 +116,70 @@ internal sealed partial class ExpressionParser(StageScanner input, StageScope sc
         }
     }
 
-    private Operand Sum() => Chain("+-.", () => Chain("*/%", Primary));
+    private Node Sum() => Chain("+-.", () => Chain("*/%", Primary));
 
-    private Operand Chain(string operators, Func<Operand> read)
+    private Node Chain(string operators, Func<Node> read)
     {
+        var start = input.At;
         var left = read();
         while (input.Next is var sign && operators.Contains(sign, StringComparison.Ordinal))
         {
             input.At++;
-            var right = read();
-            var isText = sign == '.' || (sign == '+' && (left.IsText || right.IsText));
-            left = Call(isText ? "concat" : sign.ToString(), [left, right], left.At) with { IsText = isText };
+            left = Call(sign.ToString(), [left, read()], start);
         }
 
         return left;
     }
 
-    private Operand Call(string name, List<Operand> arguments, int at)
+    private CallNode Call(string name, ImmutableArray<Node> arguments, int at)
     {
         HasComputed = true;
-        return new(StageFunctions.Create(new(name, arguments, input.Since(at), at, scope)), at);
+        return new(TokenAt(at, TokenKind.Word, name), arguments, input.Since(at));
     }
 
-    private Operand Nested(Func<Operand> read)
+    private Node Nested(Func<Node> read)
     {
-        if (++_depth > DepthMax) throw Error(input.At, $"more than {DepthMax} nested levels");
+        if (++_depth > DepthMax) throw Error(input.At, TooDeep);
         var inner = read();
         _depth--;
         return inner;
     }
 
-    private Operand Primary()
+    private Node Primary()
     {
         var at = input.At;
         if (++_operands > OperandsMax) throw Error(at, $"an expression can have at most {OperandsMax} operands");
-        if (input.TakeNumber() is { } number)
+        if (input.TakeNumber() is not null)
         {
             HasComputed |= char.IsLetter(input.Since(at)[^1]);
-            return Operand.Constant(FieldValue.Of(number), at) with { Written = input.Since(at) };
+            return Literal(at, TokenKind.Number, input.Since(at));
         }
 
         if (input.Next is '"' or '\'') return Quoted(mayBeName: input.Next == '\'', at);
-        if (input.Take("-")) return Call("-", [Operand.Constant(FieldValue.Of(0), at), Nested(Primary)], at);
+        if (input.Take("-")) return Call("-", [Literal(at, TokenKind.Number, "0"), Nested(Primary)], at);
         if (input.Take("("))
         {
-            var inner = Nested(Any);
+            var inner = Nested(ReadAny);
             input.Require(")");
-            return inner with { At = at };
+            return new ParenthesesNode(inner, at + 1);
         }
 
-        if (TakeAggregateColumn() is { } column) return Operand.Column(column, at);
+        if (TakeAggregateColumn() is { } column) return new NameNode(TokenAt(at, TokenKind.Name, column.Name));
         HasComputed |= input.Peek(CallStart()) is not null;
         if (input.Take(CallStart()) is { } call) return Call(call.Groups[1].Value.ToLowerInvariant(), Arguments(), at);
-        if (input.Take("true")) return Operand.Constant(FieldValue.Of(true), at);
-        if (input.Take("false")) return Operand.Constant(FieldValue.Of(false), at);
-        if (input.Take("null")) return Operand.Constant(default, at);
+        if (input.Take("true")) return Literal(at, TokenKind.Word, "true");
+        if (input.Take("false")) return Literal(at, TokenKind.Word, "false");
+        if (input.Take("null")) return Literal(at, TokenKind.Symbol, "null");
         if (!IsNamePart(input.Next) && input.Next != '`') throw input.Expected("a field, a number or a text in quotes");
         if (input.Next is '“' or '„' or '‘') throw Error(at, "typographic quotes do not delimit text. Use \"");
-        return Operand.Column(scope.Resolve(input.Name(offset => ContinuesName(at, offset)), at), at);
+        return new NameNode(TokenAt(at, TokenKind.Name, input.Name(offset => ContinuesName(at, offset))));
     }
 
     // Single quotes are for text in PPL and in filters, but SPL needs them around every name with a dot.
-    private Operand Quoted(bool mayBeName, int at) =>
+    private Node Quoted(bool mayBeName, int at) =>
         input.Quoted() is var text && mayBeName && text.AsSpan().ContainsAny('.', '(') && scope.Knows(text)
-            ? Operand.Column(scope.Resolve(text, at), at)
-            : Operand.Constant(FieldValue.Of(text), at);
+            ? new NameNode(TokenAt(at, TokenKind.Name, text))
+            : Literal(at, TokenKind.Quoted, text);
 
     // labels.x-request-id is a name, whereas labels.sent-labels.read and labels.size/1024 are arithmetic, and a."b" concatenates.
     private bool ContinuesName(int start, int at)
@@ -197,14 +194,14 @@ internal sealed partial class ExpressionParser(StageScanner input, StageScope sc
             && !(next.Contains('.', StringComparison.Ordinal) && (next == "labels." || scope.Knows(next)));
     }
 
-    private List<Operand> Arguments()
+    private ImmutableArray<Node> Arguments()
     {
-        var arguments = new List<Operand>();
-        if (input.Take(")")) return arguments;
-        do arguments.Add(Nested(Any));
+        if (input.Take(")")) return [];
+        var arguments = ImmutableArray.CreateBuilder<Node>();
+        do arguments.Add(Nested(ReadAny));
         while (input.Take(","));
         input.Require(")");
-        return arguments;
+        return arguments.DrainToImmutable();
     }
 
     [GeneratedRegex(@"\G[\w.]+\([^()]*\)")]

@@ -30,7 +30,7 @@ internal static partial class StageFunctions
         ("isnull", 1, 1, call => row => FieldValue.Of(call[0].Of(row).IsNull)),
         ("isnotnull", 1, 1, call => row => FieldValue.Of(!call[0].Of(row).IsNull)),
         ("isnum", 1, 1, call => row => FieldValue.Of(NumberIn(call[0].Of(row)) is not null)),
-        ("like", 2, 2, call => Comparisons.Like(call[0], Comparisons.WildcardsOf(call[1].FixedText())).Of),
+        ("like", 2, 2, call => Comparisons.Like(call[0], SqlPatterns.ToWildcards(call[1].FixedText()), call.Scope).Of),
         ("match", 2, 2, call => Comparisons.Create("matches", call[0], call[1], call.Scope).Of),
         ("cidrmatch cidr_match", 2, Many, InNetwork),
         ("abs", 1, 1, call => call.OfNumber(x => x.Sign < 0 ? -x : x)),

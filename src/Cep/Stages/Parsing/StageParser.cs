@@ -35,7 +35,7 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
         var groups = new GroupParser(input, scope, title);
         switch (name)
         {
-            case "where": Where(); break;
+            case "where": new WhereParser(input, scope).Read(); break;
             case "eval": Eval(); break;
             case "rex": Rex(); break;
             case "fields" or "table": Fields(); break;
@@ -58,48 +58,6 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
     }
 
     private string ColumnName() => new ExpressionParser(input, scope).TakeAggregateColumn()?.Name ?? input.Name();
-
-    // What is also a filter on the event's own fields is evaluated as one, so that it means the same on both sides of the first pipe.
-    private void Where()
-    {
-        var (start, inputs, fields, parser) = (input.At, scope.Inputs.Count, scope.Fields.Count, new ExpressionParser(input, scope));
-        var end = PipesIn(input.Source, start).FirstOrDefault(input.Source.Length);
-        var filter = FilterOf(input.Source[start..end], scope);
-        try
-        {
-            var condition = parser.Any();
-            if (!input.IsAtStageEnd) throw input.Expected("an operator, AND, OR, '|' or the end");
-            if (condition.Literal is { Type: not FieldType.Boolean })
-                throw Error(start, "where needs a condition. Text to search for belongs before the first '|'");
-            if (filter is null || parser.HasComputed)
-            {
-                scope.Steps.Add(row => condition.Of(row).IsTrue);
-                return;
-            }
-        }
-        catch (PredicateException) when (filter is not null && !parser.HasComputed)
-        {
-            input.At = end;
-            scope.CountExpressions(filter.Sources.Sum(source => source.AsSpan().Count(" matches ")), start);
-        }
-
-        scope.Forget(inputs, fields);
-        scope.Fields.AddRange(filter.Fields);
-        scope.Lists.AddRange(filter.Lists);
-        var bound = filter.Lists.Any() ? filter.With(scope.Context.Lists) : filter;
-        var slot = scope.AddInput((in view, in _) => FieldValue.Of(bound.Holds(view)), bound.OnColumns().Reads, start);
-        scope.Steps.Add(row => row.Slots[slot].IsTrue);
-    }
-
-    // In a filter, a backslash escapes every character, and message=x matches any part of the message.
-    internal static EventFilter? FilterOf(string text, StageScope scope) =>
-        scope.HasEvents && !text.Contains('\\', StringComparison.Ordinal)
-        && UserSearch.WordsOf(text) is [_, ..] words && words.All(word => word.Role != WordRole.Text)
-        && UserSearch.TryRead(text, out var condition, out _) && EventFilter.TryParseSearch(condition, out var filter, out _)
-        && filter.Fields.All(name => scope.FindColumn(name) is null && scope.IsUnchanged(name))
-        && !(filter.Fields.Any(SearchTerms.IsFullText) && text.Contains('=', StringComparison.Ordinal))
-            ? filter
-            : null;
 
     private void Eval()
     {
@@ -149,7 +107,7 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
                 return;
             }
 
-            var pattern = LikePattern.Parse(name);
+            var pattern = LikePattern.Parse(name, Dialect.Typed);
             patterns.Add(one => pattern.Matches(Encoding.UTF8.GetBytes(one)));
             chosen.AddRange(scope.Columns.Where(column => patterns[^1](column.Name)));
         });

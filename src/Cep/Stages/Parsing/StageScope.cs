@@ -9,6 +9,9 @@ namespace Massif.Cep.Stages;
 /// <param name="Span">The interval of a <c>timechart</c> that names none, in seconds.</param>
 public sealed record StageContext(long? Now = 0, long Span = 3_600)
 {
+    /// <summary>Gets what the stages mean.</summary>
+    public Dialect Dialect { get; init; } = Dialect.Decoded;
+
     /// <summary>Gets the assets.</summary>
     public Assets Assets { get; init; } = Assets.None;
 
@@ -96,7 +99,10 @@ internal sealed class StageScope(StageContext context)
         if (!IsUnchanged(fullName) || !IsUnchanged(name)) throw StageScanner.Error(at, $"an earlier stage has removed or renamed '{name}'");
         if (name == "labels" || !EventInputs.IsField(fullName)) throw StageScanner.Error(at, "name one field, as in labels.route");
         if (fullName is not ("event.id" or "@timestamp")) Fields.Add(name);
-        if (!_inputSlots.TryGetValue(fullName, out var slot)) _inputSlots[fullName] = slot = AddInput(fullName, at);
+        var alias = context.Dialect >= Dialect.Decoded ? FieldAliases.SourcesOf(name) : null;
+        var key = alias is null ? fullName : name;
+        if (!_inputSlots.TryGetValue(key, out var slot))
+            _inputSlots[key] = slot = alias is null ? AddInput(fullName, at) : AddInput(EventInputs.Of(alias), alias.Reads, at);
         return new(name, slot);
     }
 
@@ -107,6 +113,13 @@ internal sealed class StageScope(StageContext context)
     {
         Inputs.Add((NewSlot(at), read, fields));
         return Slots - 1;
+    }
+
+    /// <summary>Returns the result of a filter's condition for the event of a row.</summary>
+    public Operand TestOf(Condition condition, int at)
+    {
+        var slot = AddInput((in view, in _) => FieldValue.Of(condition.Holds(view)), condition.OnColumns().Reads, at);
+        return new(row => row.Slots[slot], at);
     }
 
     /// <summary>Stops reading what was added after the given numbers of inputs and fields.</summary>

@@ -22,10 +22,11 @@ internal static class EventInputs
         _ => IsField(name) ? name : LabelPrefix + name,
     };
 
-    public static EventInput Of(string fullName)
+    public static EventInput Of(string fullName) =>
+        fullName == "event.id" ? (in _, in id) => FieldValue.Of(id.ToString()) : Of(FieldSources.Of(fullName)!);
+
+    public static EventInput Of(FieldSources sources)
     {
-        if (fullName == "event.id") return (in _, in id) => FieldValue.Of(id.ToString());
-        var sources = FieldSources.Of(fullName)!;
         EventInput[] inputs = [.. sources.Fields.Select(Of)];
         if (inputs is [var only]) return only;
         return (in view, in id) =>

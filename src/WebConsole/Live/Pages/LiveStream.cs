@@ -20,7 +20,7 @@ internal sealed class LiveStream : IAsyncDisposable
     {
         Where = where;
         // Not in the context of the page that opens it: every event would go through there, and the page would answer late.
-        _reading = Task.Run(() => ReadAsync(client.OpenTail(new(TailKind.Events) { Where = where.Length == 0 ? null : where })));
+        _reading = Task.Run(() => ReadAsync(client));
     }
 
     /// <summary>Gets the condition; empty for all events.</summary>
@@ -45,10 +45,18 @@ internal sealed class LiveStream : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private async Task ReadAsync(Tail tail)
+    private async Task ReadAsync(VotingClient client)
     {
         try
         {
+            var (where, refusal) = await client.AdaptAsync(Where.Length == 0 ? null : Where, _stop.Token);
+            if (refusal is not null)
+            {
+                lock (_gate) _news = refusal;
+                return;
+            }
+
+            var tail = client.OpenTail(new(TailKind.Events) { Where = where });
             await foreach (var entry in tail.RunAsync(_stop.Token)) Take(entry);
         }
         catch (OperationCanceledException)

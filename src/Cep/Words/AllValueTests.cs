@@ -1,0 +1,51 @@
+using System.Text;
+using Massif.Events;
+
+namespace Massif.Cep;
+
+/// <summary>Creates the conditions on <see cref="ConditionField.AllValues"/>, which is what a term without a field searches.</summary>
+internal static class AllValueTests
+{
+    /// <summary>Returns the error for an operator that it does not have.</summary>
+    public static PredicateException Unsupported(Token at) =>
+        new(at, $"'{ConditionField.AllValuesName}' is followed by like, contains, matches, or has and an address or network");
+
+    /// <summary>Returns the test of patterns.</summary>
+    public static Condition Like(List<Token> patterns, PatternBudget budget)
+    {
+        var literal = patterns is [var only] ? only.Text : "";
+        var inValues = new AnyValuePasses(new IsLike(patterns, budget, Dialect.Decoded), literal);
+        var levels = patterns.Aggregate(0UL, (all, pattern) => all | LevelNamedBy(pattern.Text));
+        return levels == 0 ? inValues : new AnyOf([inValues, OfShipper(levels)]);
+    }
+
+    /// <summary>Returns the test of a text, in which upper and lower case differ.</summary>
+    public static Condition Contains(Token value) => new AnyValuePasses(new ContainsText(Encoding.UTF8.GetBytes(value.Text)), value.Text);
+
+    /// <summary>Returns the test of a regular expression. An anchor also applies to a message that is only a part of the line.</summary>
+    public static Condition Matches(Token expression, TextTest test) => expression.Text.AsSpan().ContainsAny('^', '$')
+        ? new AnyOf([new AnyValuePasses(test), new TextPasses(new(EventField.Message, ""), test)])
+        : new AnyValuePasses(test);
+
+    /// <summary>Returns the test of an address or a network.</summary>
+    public static Condition HasAddress(Token value)
+    {
+        var (first, last) = TokenValues.Network(value);
+        return new AnyValuePasses(new ContainsAddress(first, last));
+    }
+
+    // Only the whole name counts, because "informational" contains "format".
+    private static ulong LevelNamedBy(string pattern) =>
+        pattern is ['*', .. var word, '*'] && Ascii.IsValid(word)
+        && FieldTests.WordsOf(EventField.Level).IndexOf(LevelNames.MainNameOf(word.ToLowerInvariant())) is >= 0 and var severity
+            ? 1UL << severity
+            : 0;
+
+    // A shipper sends the level beside the message, so it is in no stored text.
+    private static AllOf OfShipper(ulong levels) => new(
+    [
+        new WordIn(EventField.Parser, 1UL << (int)EventParser.Input),
+        new Not(new HasFlag(EventFlags.NoPri)),
+        new WordIn(EventField.Level, levels),
+    ]);
+}
