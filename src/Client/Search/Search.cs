@@ -91,7 +91,10 @@ public sealed record SearchRequest
     /// <summary>Gets the condition in the language of rules; null for all events.</summary>
     public string? Where { get; init; }
 
-    /// <summary>Gets the earliest time of an event, as rules use it; null for no limit.</summary>
+    /// <summary>Gets the clock of <see cref="Since"/>, <see cref="Until"/> and <see cref="SearchKind.Times"/>.</summary>
+    public SearchClock Clock { get; init; }
+
+    /// <summary>Gets the earliest time of an event; null for no limit.</summary>
     public DateTimeOffset? Since { get; init; }
 
     /// <summary>Gets the time before which events are; null for no limit.</summary>
