@@ -90,7 +90,7 @@ public sealed class RuleKindTests
     [Fact]
     public void Released_levels_reject_unless_in_a_sequence()
     {
-        Assert.False(RuleSet.TryCreate([Sequence() with { Unless = new() { Where = Failures } }], out _, out var errors, isTyped: false));
+        Assert.False(RuleSet.TryCreate([Sequence() with { Unless = new() { Where = Failures } }], out _, out var errors, false, Dialect.Untyped));
         Assert.Equal("cannot be combined with 'sequence'", Assert.Single(errors).Message);
     }
 
@@ -231,7 +231,7 @@ public sealed class RuleKindTests
         {
             Sum = "user.name",
             Attack = ["1110"],
-            Steps = [new() { Where = "a == 1" }, new() { Where = Failures, Count = 0 }],
+            Steps = [new() { Where = "user.nmae == 1" }, new() { Where = Failures, Count = 0 }],
         };
         Assert.False(RuleSet.TryCreate([wrong], out _, out var errors));
         Assert.Equal(

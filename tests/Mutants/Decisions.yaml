@@ -146,29 +146,29 @@
 - name: Level 2 reads rules with types
   patches:
     - file: src/Replicated/Rules/RulesHandler.cs
-      find: 'errors, isTyped, limit)'
-      replace: 'errors, true, limit)'
+      find: 'errors, dialect, limit)'
+      replace: 'errors, Dialect.Typed, limit)'
   test: TypedRuleTests.Level_2_rejects_rules_with_the_released_errors
 
 - name: A core's own rules have types at level 2
   patches:
     - file: src/Replicated/Detection/Correlation.cs
-      find: 'rules.At(domain.Has(Feature.TypedFields))'
-      replace: 'rules.At(true)'
+      find: "rules.At(Dialect);\n        _engine"
+      replace: "rules.At(Cep.Dialect.Typed);\n        _engine"
   test: TypedRuleTests.Rules_get_types_at_the_upgrade
 
 - name: Rules stay untyped after an upgrade
   patches:
     - file: src/Replicated/Detection/Correlation.cs
-      find: 'rules = rules.At(_domain.Has(Feature.TypedFields));'
-      replace: ''
+      find: "rules = rules.At(Dialect);\n        _early"
+      replace: '_early'
   test: TypedRuleTests.Rules_get_types_at_the_upgrade
 
 - name: Outputs have types at level 2
   patches:
     - file: src/Replicated/Feeds/OutputCondition.cs
-      find: 'Feature.TypedFields.IsAt(featureLevel), PatternBudget.Unlimited()'
-      replace: 'true, PatternBudget.Unlimited()'
+      find: 'DownFrom(Dialects.At(featureLevel))'
+      replace: 'DownFrom(Dialect.Typed)'
   test: TypedRuleTests.Outputs_have_types_from_level_3_on
 
 - name: Rules count alarms at level 1

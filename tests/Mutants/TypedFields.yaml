@@ -38,13 +38,13 @@
 - name: Level 2 adds decimals
   patches:
     - file: src/Cep/RuleCompiler.cs
-      find: 'isNumber && isTyped'
+      find: 'isNumber && dialect >= Dialect.Typed'
       replace: 'isNumber'
   test: TypedFieldTests.An_upgrade_keeps_the_sums_of_integers
 
 - name: Chained rules skip decimals
   patches:
     - file: src/Cep/AlarmPartCompiler.cs
-      find: 'if (isTyped)'
-      replace: 'if (!isTyped)'
+      find: 'if (dialect >= Dialect.Typed)'
+      replace: 'if (dialect < Dialect.Typed)'
   test: TypedFieldTests.Conditions_on_alarms_have_types

@@ -137,5 +137,5 @@ public sealed class ExpressionNeedleTests
     }
 
     private static MatchesExpression TestOf(string expression) =>
-        MatchesExpression.Parse(new(TokenKind.Quoted, expression, 1), PatternBudget.Unlimited());
+        MatchesExpression.Parse(new(TokenKind.Quoted, expression, 1), PatternBudget.Unlimited(), Dialect.Typed);
 }

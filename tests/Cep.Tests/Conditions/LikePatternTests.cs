@@ -32,7 +32,7 @@ public sealed class LikePatternTests
     [InlineData("C:\\Temp\\x", "c:\\temp\\X", true)]
     public void A_pattern_matches_or_not(string pattern, string text, bool expected)
     {
-        var read = LikePattern.Parse(pattern);
+        var read = LikePattern.Parse(pattern, Dialect.Typed);
         var bytes = Encoding.UTF8.GetBytes(text);
         Assert.Equal(expected, read.Matches(bytes));
         if (expected) Assert.Contains(Encoding.UTF8.GetString(read.Needle), text, StringComparison.OrdinalIgnoreCase);
@@ -48,8 +48,8 @@ public sealed class LikePatternTests
         {
             var patterns = Enumerable.Range(0, 6).Select(_ => new Token(TokenKind.Quoted, $"*{Text(7)}*{Text(3)}", 1)).ToList();
             var text = Encoding.UTF8.GetBytes(Text(12));
-            var expected = patterns.Exists(pattern => LikePattern.Parse(pattern.Text).Matches(text));
-            Assert.Equal(expected, new IsLike(patterns, PatternBudget.Unlimited()).Holds(text));
+            var expected = patterns.Exists(pattern => LikePattern.Parse(pattern.Text, Dialect.Typed).Matches(text));
+            Assert.Equal(expected, new IsLike(patterns, PatternBudget.Unlimited(), Dialect.Typed).Holds(text));
         }
     }
 
@@ -63,7 +63,7 @@ public sealed class LikePatternTests
             var written = Text("aaab**?", 10);
             var text = Text("aaAb", 40);
             var expression = written.Replace("*", ".*", StringComparison.Ordinal).Replace('?', '.');
-            var pattern = LikePattern.Parse(written);
+            var pattern = LikePattern.Parse(written, Dialect.Typed);
             Assert.Equal(Regex.IsMatch(text, $"(?i)^{expression}$"), pattern.Matches(Encoding.UTF8.GetBytes(text), out var steps));
             Assert.InRange(steps, 0, pattern.Steps(text.Length));
         }

@@ -8,7 +8,7 @@ public sealed class LuceneSyntaxTests
     [InlineData("user.name:(a* -ab)", "(user.name:a* and not user.name:ab)")]
     [InlineData("user.name:(NOT (a Or b))", "(not (user.name:a or user.name:b))")]
     [InlineData("message:(a b)", "(message:a and message:b)")]
-    [InlineData("tags:(dmz and lab)", "( tags has dmz and tags has lab )")]
+    [InlineData("tags:(dmz and lab)", "(tags has dmz and tags has lab)")]
     [InlineData("source.port:[1 TO 5]", "(source.port >= 1 and source.port <= 5)")]
     [InlineData("-source.port:[ 1 to 5}", "not (source.port >= 1 and source.port <= 4)")]
     [InlineData("source.port:{1 TO *}", "source.port >= 2")]
@@ -18,7 +18,7 @@ public sealed class LuceneSyntaxTests
     [InlineData("source.ip:[0.0.0.0 TO 255.255.255.255]", "source.ip in (0.0.0.0/0)")]
     [InlineData("source.port:>5", "source.port > 5")]
     [InlineData("labels.size:>5", "labels.size > 5")]
-    [InlineData("source.port:(+>=10 +<20)", "( source.port >= 10 and source.port < 20 )")]
+    [InlineData("source.port:(+>=10 +<20)", "(source.port >= 10 and source.port < 20)")]
     [InlineData("+a -b !c -\"d e\" !(f) -user.name:g", "a not b not c not \"d e\" not (f) not user.name:g")]
     [InlineData("--force -0500 - \\-x *:80", "'--force' '-0500' '-' '-x' ':80'")]
     [InlineData("404 Not Found", "404 'Not' Found")]
@@ -33,12 +33,12 @@ public sealed class LuceneSyntaxTests
     [InlineData("/fail(ed|ure) for/", "event.original matches \"(?i)fail(ed|ure) for\"")]
     [InlineData("url.path:/admin/", "url.path == /admin/")]
     [InlineData("a^2 \"b c\"^0.5 (d)^4", "a \"b c\" (d)")]
-    [InlineData("user.name NOT IN (a, b)", "not user.name in ( a , b )")]
+    [InlineData("user.name NOT IN (a, b)", "not user.name in (a, b)")]
     [InlineData("user.name:a -source.ip listed_in any", "user.name == a and not source.ip listed_in any")]
     public void A_form_means_the_same_as_its_plain_spelling(string typed, string plain)
     {
-        Assert.True(UserSearch.TryRead(typed, out var actual, out var error), error);
-        Assert.True(UserSearch.TryRead(plain, out var expected, out error), error);
+        Assert.True(UserSearch.TryRead(typed, out var actual, out var error, Dialect.Typed), error);
+        Assert.True(UserSearch.TryRead(plain, out var expected, out error, Dialect.Typed), error);
         Assert.Equal(expected, actual);
     }
 
@@ -53,7 +53,7 @@ public sealed class LuceneSyntaxTests
     [InlineData("a AND OR b", "column 7: OR needs a term before it")]
     public void An_unsupported_form_is_an_error_at_its_column(string typed, string expected)
     {
-        Assert.False(UserSearch.TryRead(typed, out _, out var error));
+        Assert.False(UserSearch.TryRead(typed, out _, out var error, Dialect.Typed));
         Assert.StartsWith(expected, error, StringComparison.Ordinal);
     }
 }

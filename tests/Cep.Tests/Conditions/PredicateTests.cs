@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using Massif.Events;
 
@@ -69,7 +70,7 @@ public sealed class PredicateTests
     [InlineData("labels.door == front", false)]
     public void Conditions_hold_or_not(string text, bool expected)
     {
-        Assert.True(PredicateParser.TryParse(text, out var condition, out var error), error?.Message);
+        Assert.True(TryParse(text, out var condition, out var error), error?.Message);
         var payload = TestBatches.Of(new TestEvent(1) { ReplayedAt = 2 });
         Assert.True(BatchReader.TryOpen(payload, out var batch, out _));
         Assert.Equal(expected, condition.Holds(batch[0]));
@@ -87,7 +88,7 @@ public sealed class PredicateTests
     [InlineData("not user.name == root", true)]
     public void The_header_alone_excludes_most_events(string text, bool expected)
     {
-        Assert.True(PredicateParser.TryParse(text, out var condition, out _));
+        Assert.True(TryParse(text, out var condition, out _));
         Assert.True(BatchReader.TryOpen(TestBatches.Of(new TestEvent(1) { ReplayedAt = 2 }), out var batch, out _));
         Assert.Equal(expected, condition.OfHeader().Holds(batch[0]));
     }
@@ -125,7 +126,7 @@ public sealed class PredicateTests
     [InlineData("labels. == x", 1, "there is no field 'labels.'")]
     public void Errors_are_told_with_their_column(string text, int column, string message)
     {
-        Assert.False(PredicateParser.TryParse(text, out _, out var error));
+        Assert.False(TryParse(text, out _, out var error));
         Assert.Equal(column, error.Column);
         Assert.Contains(message, error.Message, StringComparison.Ordinal);
     }
@@ -135,18 +136,18 @@ public sealed class PredicateTests
     public void A_condition_searches_in_texts_only_so_often()
     {
         static string With(int count) => string.Join(" or ", Enumerable.Repeat("message contains x", count));
-        Assert.True(PredicateParser.TryParse(With(64), out _, out _));
-        Assert.False(PredicateParser.TryParse(With(65), out _, out var error));
+        Assert.True(TryParse(With(64), out _, out _));
+        Assert.False(TryParse(With(65), out _, out var error));
         Assert.Contains("'contains', 'like' and 'matches' can have 64 values", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public void No_text_exhausts_the_stack()
     {
-        Assert.False(PredicateParser.TryParse(new string('(', 100_000), out _, out var error));
+        Assert.False(TryParse(new string('(', 100_000), out _, out var error));
         Assert.Equal(51, error.Column);
         var deep = new StringBuilder().Insert(0, "not ", 100_000).Append("exists user.name").ToString();
-        Assert.False(PredicateParser.TryParse(deep, out _, out _));
+        Assert.False(TryParse(deep, out _, out _));
     }
 
     [Fact]
@@ -160,11 +161,17 @@ public sealed class PredicateTests
             WindowSeconds = 0,
             CloseSeconds = -1,
             Key = ["nothing", "tags"],
-            Where = "x == 1",
+            Where = "user.nmae == 1",
         };
         Assert.False(RuleSet.TryCreate([TestBatches.Rule(), bad, TestBatches.Rule()], out _, out var errors));
         Assert.Equal(
             ["1 id", "1 title", "1 threshold", "1 window_seconds", "1 close_seconds", "1 key", "1 key", "1 where", "2 id"],
             errors.Select(error => $"{error.Rule} {error.Property}"));
+    }
+
+    private static bool TryParse(string text, [NotNullWhen(true)] out Condition? condition, [NotNullWhen(false)] out PredicateError? error)
+    {
+        (condition, error) = ConditionReader.ReadRule(text, FieldTests.Maker);
+        return condition is not null;
     }
 }

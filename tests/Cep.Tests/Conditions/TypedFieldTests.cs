@@ -17,7 +17,9 @@ public sealed class TypedFieldTests
     [InlineData("labels.v:{1 TO 2}", "1.5", "2.0")]
     [InlineData("labels.v:[400 TO 499]", "[200,404]", "[200,500]")]
     [InlineData("labels.v >= 400 and labels.v <= 499", "[200,500]", "[200]")]
-    [InlineData("labels.v == 1500", "1500.0", "01500")]
+    [InlineData("labels.v == 1500", "1500.0", "15000")]
+    [InlineData("labels.v == 1500", "01500", "0150")]
+    [InlineData("labels.v == \"1500\"", "1500", "01500")]
     [InlineData("labels.v in (1500, abc)", "1.5e3", "1500.5")]
     [InlineData("labels.v:1500.0", "1500", "150")]
     [InlineData("labels.v:1500", "[1,15e2]", "[15000]")]
@@ -156,7 +158,7 @@ public sealed class TypedFieldTests
     [Fact]
     public void An_upgrade_keeps_the_sums_of_integers()
     {
-        var (before, after) = (new CorrelationEngine(Summing(10).At(isTyped: false)), new CorrelationEngine(Summing(10)));
+        var (before, after) = (new CorrelationEngine(Summing(10).At(Dialect.Untyped)), new CorrelationEngine(Summing(10)));
         Assert.Empty(Run(before, BatchOf("v", "9", "5.5")));
         after.Restore(TestBatches.SnapshotOf(before));
         Assert.Equal(10, Assert.Single(Run(after, BatchOf("v", "0.5", "0.5"))).Count);

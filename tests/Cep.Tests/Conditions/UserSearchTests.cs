@@ -23,12 +23,12 @@ public sealed class UserSearchTests
     [InlineData("host.name:web-* && NOT event.outcome:failure", "host.name like \"web-*\" and not event.outcome == failure")]
     [InlineData("message:\"for root\"", "message like \"*for root*\"")]
     [InlineData("source.ip==10.0.0.2 AND (root || admin)",
-        "source.ip == 10.0.0.2 and ( event.original like \"*root*\" or event.original like \"*admin*\" )")]
+        "source.ip == 10.0.0.2 and (event.original like \"*root*\" or event.original like \"*admin*\")")]
     [InlineData("user.name in (root, 'a b') exists source.ip x",
-        "user.name in ( root , \"a b\" ) and exists source.ip and event.original like \"*x*\"")]
-    public void What_people_type_becomes_a_condition(string typed, string condition)
+        "user.name in (root, \"a b\") and exists source.ip and event.original like \"*x*\"")]
+    public void What_people_type_becomes_a_condition_of_level_3(string typed, string condition)
     {
-        Assert.True(UserSearch.TryRead(typed, out var read, out var error), error);
+        Assert.True(UserSearch.TryRead(typed, out var read, out var error, Dialect.Typed), error);
         Assert.Equal(condition, read);
     }
 
@@ -42,7 +42,7 @@ public sealed class UserSearchTests
     [InlineData("(root", "column 6: ')' was expected instead of the end")]
     public void An_error_has_the_column_that_was_typed(string typed, string failure)
     {
-        Assert.False(UserSearch.TryRead(typed, out _, out var error));
+        Assert.False(UserSearch.TryRead(typed, out _, out var error, Dialect.Typed));
         Assert.StartsWith(failure, error, StringComparison.Ordinal);
     }
 

@@ -40,7 +40,7 @@ public sealed class RuleUpgradeTests : OperatorCommands
     [Fact]
     public void Earlier_levels_get_only_rules_in_their_language()
     {
-        Assert.NotNull(RuleFile.Parse("rules", ShippedRules.At(2), new(), isTyped: false));
+        Assert.NotNull(RuleFile.Parse("rules", ShippedRules.At(2), new(), Dialect.Untyped));
         Assert.Contains(new RuleUpgrade(ShippedRules.At(2), ShippedRules.Text).Added, rule => rule.Id == "login-from-guessing-address");
     }
 

@@ -178,7 +178,7 @@ internal static class Decoders
         return
         [
             OfText(text => Evaluate(EventFilter.TryParse(text, out var filter, out _) ? filter : null)),
-            OfText(text => Evaluate(EventFilter.TryParse(text, out var untyped, out _, isTyped: false) ? untyped : null)),
+            OfText(text => Evaluate(EventFilter.TryParse(text, out var untyped, out _, Dialect.Untyped) ? untyped : null)),
             OfText(text => Evaluate(
                 UserSearch.TryRead(text, out var condition, out _) && EventFilter.TryParseSearch(condition, out var filter, out _)
                     ? filter

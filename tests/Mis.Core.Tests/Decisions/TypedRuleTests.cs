@@ -1,3 +1,4 @@
+using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Detection;
@@ -49,11 +50,11 @@ public sealed class TypedRuleTests
             "outputs", $"outputs: [{{name: a, gateway: g, send: events, where: '{where}', to: {{kind: file}}}}]", new())!.Outputs[0];
         Assert.Null(OutputCondition.ErrorIn(With("labels.v > 0.5"), 3));
         Assert.Equal("column 12: '0.5' is not a number", OutputCondition.ErrorIn(With("labels.v > 0.5"), 2));
-        Assert.False(OutputCondition.Of(With("labels.v > 1"), 2).Events!.IsTyped);
-        Assert.True(OutputCondition.Of(With("labels.v > 1"), 3).Events!.IsTyped);
+        Assert.Equal(Dialect.Untyped, OutputCondition.Of(With("labels.v > 1"), 2).Events!.Dialect);
+        Assert.Equal(Dialect.Typed, OutputCondition.Of(With("labels.v > 1"), 3).Events!.Dialect);
 
         // Levels 1 and 2 ignore a NUL after a number, so an upgraded domain can have one.
         var released = With("labels.v:>1") with { Where = "labels.v > '1\0'" };
-        Assert.True(OutputCondition.Of(released, 3).Events!.IsTyped);
+        Assert.Equal(Dialect.Typed, OutputCondition.Of(released, 3).Events!.Dialect);
     }
 }
