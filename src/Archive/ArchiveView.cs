@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Massif.Archive.Blocks;
 using Massif.Archive.Copies;
 using Massif.Archive.Search;
+using Massif.Events;
 using Massif.Cep.Results;
 
 namespace Massif.Archive;
@@ -137,13 +138,16 @@ public sealed class ArchiveView
 
     /// <summary>Returns the stored pieces that may have events at some positions and times, by descending last position.</summary>
     /// <remarks>Pieces of different channels overlap. They only guide how a search is cut, so one may stand for many blocks.</remarks>
-    public IEnumerable<(ulong First, ulong Last, long Events)> Extents(ulong first, ulong last, long since, long until)
+    public IEnumerable<(ulong First, ulong Last, long Events)> Extents(
+        ulong first, ulong last, long since, long until, EventClock clock = EventClock.Arrival)
     {
-        var local = from head in LocalAt(first, last).Select(block => block.Head)
-                    where head.Events > 0 && head.LastTime >= since && head.FirstTime < until
+        var question = new SearchQuestion(first, last) { Since = since, Until = until, Clock = clock };
+        var local = from block in LocalAt(first, last)
+                    let head = block.Head
+                    where head.Events > 0 && question.ArrivalTimes.Overlaps(head.Times) && question.OwnTimes.Overlaps(block.KnownOwnTimes)
                     orderby head.Last descending
                     select (head.First, head.Last, Events: (long)head.Events);
-        var cold = Cold.FindEvents(first, last, since, until).Where(entry => LocalCopyOf(entry) is null);
+        var cold = FindCold(first, question).Where(entry => LocalCopyOf(entry) is null);
         return ColdCatalog.MergeDescending([local, cold.Select(entry => (entry.First, entry.Last, entry.Events))], piece => piece.Last);
     }
 
@@ -188,7 +192,7 @@ public sealed class ArchiveView
     internal ImmutableArray<ArchiveBlock> BlocksFor(SearchQuestion question, CancellationToken cancel)
     {
         var (first, entries, count) = (question.Channels.Values.Append(question.First).Min(), new List<ColdObject>(), 0);
-        foreach (var entry in Cold.FindEvents(first, question.Last, question.Since, question.Until))
+        foreach (var entry in FindCold(first, question))
         {
             entries.Add(entry);
             if ((count += entry.Blocks) > MaxColdBlocks)
@@ -246,6 +250,16 @@ public sealed class ArchiveView
         }
 
         return reaches;
+    }
+
+    /// <summary>Returns the objects that may have events for a question, from a position on, newest first.</summary>
+    private IEnumerable<ColdObject> FindCold(ulong first, SearchQuestion question)
+    {
+        var ownTimes = question.OwnTimes;
+        var entries = question.Clock == EventClock.Arrival
+            ? Cold.FindEvents(first, question.Last, question.Since, question.Until)
+            : Cold.FindEvents(first, question.Last);
+        return entries.Where(entry => ownTimes.Overlaps(_reader?.OwnTimes.Of(entry.Hash) ?? TimeBounds.All));
     }
 
     private bool IsWrittenOffAndFalse(ColdObject entry) =>

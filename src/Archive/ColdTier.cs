@@ -352,6 +352,7 @@ public sealed class ColdTier
     {
         Damages.Marks.Save();
         Reader.Verified.Save();
+        Reader.OwnTimes.Save(_archive.View.Cold.First ?? 0);
         return false;
     }
 

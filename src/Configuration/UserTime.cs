@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Massif.Configuration;
 
-/// <summary>Parses times and durations as people type them and as Massif prints them. Times without a zone are UTC.</summary>
+/// <summary>Parses times and durations as people type them and as Massif prints them. Times without a zone are UTC by default.</summary>
 /// <remarks>Texts that cores parse use <see cref="YamlMap.ParseDuration"/> instead, whose syntax must not change.</remarks>
 public static class UserTime
 {
@@ -21,7 +21,7 @@ public static class UserTime
     private static readonly Regex AbsoluteForm = new(
         @"\A(?<day>[0-9]{4}[-/][0-9]{1,2}[-/][0-9]{1,2}|today|yesterday)?" +
         @"((\A|[T ] ?)(?<hour>[0-9]{1,2}):(?<minute>[0-9]{2})(:(?<second>[0-9]{2})([.,](?<fraction>[0-9]{0,9}))?)?)?" +
-        @"( ?(Z|UTC|GMT))?( ?(?<sign>[+-])(?<hours>[0-9]{1,2})(:?(?<minutes>[0-5][0-9]))?)?\z",
+        @"( ?(?<utc>Z|UTC|GMT))?( ?(?<sign>[+-])(?<hours>[0-9]{1,2})(:?(?<minutes>[0-5][0-9]))?)?\z",
         Options);
 
     /// <summary>Parses a duration such as <c>90s</c>, <c>1h30m</c>, <c>1.5h</c> or <c>2 days</c>; null if it has another form.</summary>
@@ -44,7 +44,8 @@ public static class UserTime
     /// <summary>Parses a time; null if it has another form or does not exist. A duration means that long ago.</summary>
     /// <param name="text">The text. See <see cref="Examples"/>.</param>
     /// <param name="now">The current time.</param>
-    public static DateTimeOffset? Parse(string? text, DateTimeOffset now)
+    /// <param name="zone">The zone of dates and times that name none; null for UTC.</param>
+    public static DateTimeOffset? Parse(string? text, DateTimeOffset now, TimeZoneInfo? zone = null)
     {
         text = text?.Trim();
         if (text is not { Length: > 0 and <= LengthMax }) return null;
@@ -52,10 +53,10 @@ public static class UserTime
         if (text.Equals("now", StringComparison.OrdinalIgnoreCase)) return now;
         if (EpochForm.Match(text) is { Success: true } epoch) return OfEpoch(epoch);
         if (RelativeForm.Match(text) is { Success: true } relative && ParseDuration(relative.Groups["length"].Value) is { } length)
-            return Add(Parse(relative.Groups["day"].Value, now)!.Value, relative.Groups["sign"].Value == "-" ? -length : length);
+            return Add(Parse(relative.Groups["day"].Value, now, zone)!.Value, relative.Groups["sign"].Value == "-" ? -length : length);
         var ago = text.EndsWith(" ago", StringComparison.OrdinalIgnoreCase) ? text[..^4] : text.StartsWith('-') ? text[1..] : text;
         if (ParseDuration(ago) is { } age) return Add(now, -age);
-        return AbsoluteForm.Match(text) is { Success: true } absolute ? OfAbsolute(absolute, now) : null;
+        return AbsoluteForm.Match(text) is { Success: true } absolute ? OfAbsolute(absolute, now, zone) : null;
     }
 
     // Units are case-sensitive, because other tools use M for months.
@@ -84,7 +85,7 @@ public static class UserTime
         return DateTimeOffset.UnixEpoch.AddTicks((long)(seconds * TimeSpan.TicksPerSecond));
     }
 
-    private static DateTimeOffset? OfAbsolute(Match match, DateTimeOffset now)
+    private static DateTimeOffset? OfAbsolute(Match match, DateTimeOffset now, TimeZoneInfo? zone)
     {
         int Number(string name) => match.Groups[name].Success ? int.Parse(match.Groups[name].ValueSpan, CultureInfo.InvariantCulture) : 0;
 
@@ -92,13 +93,23 @@ public static class UserTime
         var offset = new TimeSpan(Number("hours"), Number("minutes"), 0) * (match.Groups["sign"].Value == "-" ? -1 : 1);
         if (!hasTime && (day.Length == 0 || match.Groups["sign"].Success)) return null;
         if (Number("hour") > 23 || Number("minute") > 59 || Number("second") > 59 || offset.Duration().TotalHours > 14) return null;
-        var date = DateOnly.FromDateTime(now.UtcDateTime + offset).AddDays(day == "YESTERDAY" ? -1 : 0);
+        if (zone is null || match.Groups["utc"].Success || match.Groups["sign"].Success) zone = TimeZoneInfo.Utc;
+        var date = DateOnly.FromDateTime(now.UtcDateTime + offset + zone.GetUtcOffset(now)).AddDays(day == "YESTERDAY" ? -1 : 0);
         if (day is [>= '0' and <= '9', ..]
             && !DateOnly.TryParseExact(day.Replace('/', '-'), "yyyy-M-d", CultureInfo.InvariantCulture, DateTimeStyles.None, out date))
             return null;
         var fraction = long.Parse(match.Groups["fraction"].Value.PadRight(7, '0').AsSpan(0, 7), CultureInfo.InvariantCulture);
         var ticks = date.ToDateTime(new(Number("hour"), Number("minute"), Number("second"))).Ticks + fraction - offset.Ticks;
-        if (day.Length == 0 && ticks > now.UtcTicks) ticks -= TimeSpan.TicksPerDay; // A time of day is its latest occurrence.
+        if (day.Length == 0 && ToUtc(ticks, zone) > now) ticks -= TimeSpan.TicksPerDay; // A time of day is its latest occurrence.
+        return ToUtc(ticks, zone);
+    }
+
+    /// <summary>Returns the first moment at which the clocks of a zone show a time; null if that is beyond the calendar.</summary>
+    private static DateTimeOffset? ToUtc(long ticks, TimeZoneInfo zone)
+    {
+        if (ticks < 0 || ticks > DateTime.MaxValue.Ticks) return null;
+        var local = new DateTime(ticks);
+        ticks -= (zone.IsAmbiguousTime(local) ? zone.GetAmbiguousTimeOffsets(local).Max() : zone.GetUtcOffset(local)).Ticks;
         return ticks < 0 || ticks > DateTime.MaxValue.Ticks ? null : new(ticks, TimeSpan.Zero);
     }
 }

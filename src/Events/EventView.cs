@@ -51,6 +51,9 @@ public readonly ref struct EventView
     /// </summary>
     public long EventTime => (Flags & EventFlags.Replayed) != 0 ? Time ?? TimeObserved : TimeObserved;
 
+    /// <summary>Gets <c>@timestamp</c> as its JSON has it: the time in the line, or else the trusted time.</summary>
+    public long OwnTime => Time ?? TimeObserved;
+
     /// <summary>Gets the time for windows: the event time, as it was before <see cref="FutureTime"/> limited it.</summary>
     public long WindowTime => (Flags & EventFlags.Replayed) == 0 ? TimeObserved
         : (Flags & EventFlags.Future) == 0 ? EventTime
@@ -206,6 +209,9 @@ public readonly ref struct EventView
         address = default;
         return FieldNames.KindOf(field) == FieldKind.Address && IpAddress.TryRead(Stored(field), out address);
     }
+
+    /// <summary>Returns its time on a clock.</summary>
+    public long TimeOn(EventClock clock) => clock == EventClock.Own ? OwnTime : EventTime;
 
     /// <summary>Reads a number or time field; false when absent.</summary>
     public bool TryGetNumber(EventField field, out long number)

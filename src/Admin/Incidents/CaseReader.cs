@@ -11,7 +11,8 @@ namespace Massif.Admin;
 /// <summary>Reads cases and what they refer to.</summary>
 internal sealed class CaseReader(VotingClient cores)
 {
-    public static readonly QueryAdvice Advice = new("Select the time range with --since and --until.", "Only events can be attached.");
+    public static readonly QueryAdvice Advice =
+        new("Select the time range with --since and --until.", "Only events can be attached.", IsStored: true);
 
     private const int MaxMessages = 50;
 

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Massif.Events;
 using Massif.Storage;
 
 namespace Massif.Archive.Blocks;
@@ -56,6 +57,9 @@ internal sealed record BlockHead(
 
     private const uint Magic = 0x4B4C_424D; // "MBLK"
     private const uint EarlierVersion = 2;
+
+    /// <summary>Gets the earliest and the latest time of an event.</summary>
+    public TimeBounds Times => new(FirstTime, LastTime);
 
     /// <summary>Gets the length of the whole block in the file.</summary>
     public long TotalLength => (long)Length + IndexLength + BodyLength;

@@ -2,6 +2,7 @@ using System.Collections;
 using System.Diagnostics;
 using Massif.Archive.Blocks;
 using Massif.Archive.Search;
+using Massif.Events;
 
 namespace Massif.Archive;
 
@@ -78,6 +79,12 @@ internal sealed class ColdFile : ArchiveFile
     public override void Charge(long bytes) => ReadMeter.Current?.Charge(bytes);
 
     public override bool IsPermanent(IOException failure) => false; // The reader has recorded a loss.
+
+    public override void NoteOwnTimes(long offset, TimeBounds times)
+    {
+        base.NoteOwnTimes(offset, times);
+        if (OwnTimesOfAll() is { } all) _reader.OwnTimes.Add(Entry.Hash, Entry.Last, all);
+    }
 
     /// <summary>Records that its events contradict the ledger or the other cores.</summary>
     public void MarkFalse() => _reader.Damages.AddFalse(Entry);
@@ -174,7 +181,7 @@ internal sealed class ColdFile : ArchiveFile
         if (_question is not { } wanted || Interlocked.Exchange(ref _prefetched, group) == group) return;
         foreach (var (head, front) in _rows.Skip(group * Concurrency).Take(Concurrency))
         {
-            if (head.Last >= wanted.First && head.First <= wanted.Last && head.LastTime >= wanted.Since && head.FirstTime < wanted.Until)
+            if (head.Last >= wanted.First && head.First <= wanted.Last && wanted.ArrivalTimes.Overlaps(head.Times))
                 _ = _reader.ReadCachedAsync(Entry, front);
         }
     }

@@ -32,6 +32,9 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null)
     public VerifiedObjects Verified { get; init; } =
         new(options is null || directory is null ? null : Path.Combine(directory, VerifiedObjects.FileName));
 
+    /// <summary>Gets the bounds of the events' own times in the objects.</summary>
+    public OwnTimesIndex OwnTimes { get; } = new(directory);
+
     /// <summary>Gets which blocks of altered objects can still be read.</summary>
     public ReadableBlocks Readable { get; } = new();
 

@@ -1,4 +1,5 @@
 using Massif.Archive.Blocks;
+using Massif.Events;
 
 namespace Massif.Archive;
 
@@ -34,6 +35,7 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     public async Task<ColdObject> UploadAsync(IReadOnlyList<ArchiveBlock> blocks, DateTimeOffset now, CancellationToken cancel)
     {
         using var content = new ObjectStream(blocks, reader.Keys[0], reader.Options.Domain);
+        var ownTimes = blocks.Aggregate(TimeBounds.None, (all, block) => all.Union(block.ReadOwnTimes()));
         await RequireLocksAsync(cancel);
         var damage = "";
         foreach (var copy in Copies.For(content.Entry.Stem, now).Select(content.Entry.AsCopy))
@@ -42,7 +44,9 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
             var stored = await Store.FindAsync(copy.Name, null, cancel)
                 ?? await Store.CreateAsync(copy.Name, content, LockOf(copy, now), cancel);
             var entry = copy with { Version = stored.Version };
-            if ((damage = await FindDamageAsync(entry, ColdDepth.Whole, now, cancel)) is null) return entry;
+            if ((damage = await FindDamageAsync(entry, ColdDepth.Whole, now, cancel)) is not null) continue;
+            reader.OwnTimes.Add(entry.Hash, entry.Last, ownTimes);
+            return entry;
         }
 
         throw new ColdStoreException($"{content.Entry.Describe()} could not be read back after its upload: {damage}");

@@ -103,6 +103,7 @@ internal static class StoreMessages
         });
         writer.Write((byte)(question.Where?.Dialect ?? default));
         writer.WriteList(question.Where?.Sources ?? [], writer.Write);
+        writer.Write((byte)question.Clock);
         writer.Write(question.Since);
         writer.Write(question.Until);
         writer.Write(question.NewestFirst);
@@ -125,6 +126,7 @@ internal static class StoreMessages
         writer.Write(stages.Context.Now ?? 0);
         writer.Write(stages.Context.Span);
         writer.Write((byte)stages.Context.Dialect);
+        writer.Write(stages.Context.Zone.ToString());
     }
 
     public static SearchQuestion ReadQuestion(this BinaryReader reader) => new(reader.ReadUInt64(), reader.ReadUInt64())
@@ -132,6 +134,7 @@ internal static class StoreMessages
         Result = (SearchResult)reader.ReadByte(),
         Channels = reader.ReadList(() => (reader.ReadString(), reader.ReadUInt64())).ToDictionary(),
         Where = Parse((Dialect)reader.ReadByte(), [.. reader.ReadList(reader.ReadString)]),
+        Clock = (EventClock)reader.ReadByte(),
         Since = reader.ReadInt64(),
         Until = reader.ReadInt64(),
         NewestFirst = reader.ReadBoolean(),
@@ -145,8 +148,11 @@ internal static class StoreMessages
         Stages = reader.ReadBoolean() ? ReadStages(reader) : null,
     };
 
-    private static StagePlan ReadStages(BinaryReader reader) =>
-        StagePlan.Parse(reader.ReadString(), new(reader.ReadInt64(), reader.ReadInt64()) { Dialect = (Dialect)reader.ReadByte() });
+    private static StagePlan ReadStages(BinaryReader reader) => StagePlan.Parse(reader.ReadString(), new(reader.ReadInt64(), reader.ReadInt64())
+    {
+        Dialect = (Dialect)reader.ReadByte(),
+        Zone = ZoneOffsets.Parse(reader.ReadString()) ?? throw new InvalidDataException("invalid time zone"),
+    });
 
     private static EventFilter? Parse(Dialect dialect, string[] conditions) => conditions
         .Select(text => EventFilter.TryParseSearch(text, out var filter, out var error, dialect)

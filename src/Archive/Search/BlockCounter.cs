@@ -26,7 +26,7 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
 
     private readonly string _key = Digest(
     [
-        Invariant($"{question.Result} {question.Step} {question.CountedField?.Key} {question.Where?.Dialect}"),
+        Invariant($"{question.Result} {question.Clock} {question.Step} {question.CountedField?.Key} {question.Where?.Dialect}"),
         .. question.Where?.Sources ?? [],
     ]);
 
@@ -36,6 +36,7 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
     /// <exception cref="IOException">The disk cannot be read, or the block is damaged.</exception>
     public byte[] Count(ArchiveBlock block, CancellationToken cancel)
     {
+        block = question.OnClock(block);
         if (_field is null && question.Where is null && IsOneInterval(block.Head) && scan.Covers(block.Head))
         {
             var all = new TallyBuilder();
@@ -43,7 +44,8 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
             return all.Build();
         }
 
-        if ((IsNew(block) ? Summarize(block, cancel) : block.ReadSummary()) is { } summary)
+        // A summary groups events by their arrival.
+        if (question.Clock == EventClock.Arrival && (IsNew(block) ? Summarize(block, cancel) : block.ReadSummary()) is { } summary)
         {
             if (!_counters.TryPop(out var counter)) counter = new(question, scan.Kinds);
             var counted = counter.Count(summary, block.Head);
@@ -123,7 +125,7 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
 
         bool Take(in EventView view, in PlacedBatch batch, int index)
         {
-            var time = question.IntervalOf(view.EventTime);
+            var time = question.IntervalOf(view.TimeOn(question.Clock));
             tally.AddEvents(time, 1);
             if (_field is not null && _field.TryRead(view, buffer, out var value)) tally.AddValue(time, value, 1);
             return true;

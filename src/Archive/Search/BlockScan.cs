@@ -39,6 +39,7 @@ internal sealed class BlockScan
     private readonly (byte[] Name, ulong First)[] _channels; // Those with a first position of their own.
     private readonly ulong _earliest; // The first of all first positions.
     private readonly ulong _latest; // From here on, events of all channels are looked at.
+    private readonly TimeBounds _ownTimes;
     private readonly bool _isBackwards; // Only events have an order, and batches are slower to read from the end.
 
     /// <summary>Prepares a search.</summary>
@@ -55,7 +56,8 @@ internal sealed class BlockScan
         _channels = [.. question.Channels.Select(one => (Encoding.UTF8.GetBytes(one.Key), one.Value))];
         var firsts = question.Channels.Values.Append(question.First).ToList();
         (_earliest, _latest) = (firsts.Min(), firsts.Max());
-        var wanted = blocks.Where(block => MayHave(block.Head));
+        _ownTimes = question.OwnTimes;
+        var wanted = blocks.Where(block => MayHave(block.Head) && _ownTimes.Overlaps(block.KnownOwnTimes));
         _isBackwards = question is { NewestFirst: true, Result: SearchResult.Events };
         Blocks = _isBackwards ? [.. wanted.OrderByDescending(block => block.Head.Last)] : [.. wanted];
     }
@@ -67,6 +69,7 @@ internal sealed class BlockScan
     public KindTest? Kinds { get; }
 
     /// <summary>Returns whether all events of a block are within the positions and times of the question.</summary>
+    /// <param name="head">Its head, after <see cref="SearchQuestion.OnClock"/>.</param>
     public bool Covers(BlockHead head) => head.First >= _latest && IsWhole(head);
 
     /// <summary>
@@ -75,7 +78,7 @@ internal sealed class BlockScan
     /// <exception cref="IOException">The disk cannot be read, or the index is damaged.</exception>
     public bool TakeKinds(ArchiveBlock block, TakeKind take)
     {
-        if (!IsWhole(block.Head) || block.ReadIndex() is not { } index || !HasOnlyAsked(block.Head, index)) return false;
+        if (!IsWhole(_question.OnClock(block).Head) || block.ReadIndex() is not { } index || !HasOnlyAsked(block.Head, index)) return false;
         if (_chance?.In(index) is false) return true;
         return TakeKinds(index.ReadKinds(withMessages: false), take) ?? TakeKinds(index.ReadKinds(withMessages: true), take) ?? false;
     }
@@ -106,6 +109,8 @@ internal sealed class BlockScan
     /// <exception cref="IOException">The disk cannot be read, or the block is damaged.</exception>
     public void Read(ArchiveBlock block, TakeEvent take, CancellationToken cancel, TakeKind? takeKind = null, Needs needs = default)
     {
+        if (_ownTimes != TimeBounds.All && !_ownTimes.Overlaps(block.ReadOwnTimes())) return;
+
         // The late mark depends on the batch, which a shape does not know.
         var testsLate = _onColumns?.Reads.Has(EventField.Late) is true;
         if (testsLate || needs.Fields?.Has(EventField.Late) is true)
@@ -157,7 +162,8 @@ internal sealed class BlockScan
         if (index is not null && (_chance?.In(index) is false || HasNothingAsked(block.Head, index))) return;
         if (index is ColumnIndex columns)
         {
-            ReadColumns(block, columns, take, IsWhole(block.Head) && HasOnlyAsked(block.Head, index) ? takeKind : null, cancel);
+            var isWhole = IsWhole(_question.OnClock(block).Head) && HasOnlyAsked(block.Head, index);
+            ReadColumns(block, columns, take, isWhole ? takeKind : null, cancel);
             return;
         }
 
@@ -244,7 +250,7 @@ internal sealed class BlockScan
         index.Channels?.All(channel => head.Last < _question.FirstOf(channel)) == true;
 
     private bool MayHave(BlockHead head) => head.Events > 0 && head.Last >= _earliest && head.First <= _question.Last
-        && head.LastTime >= _question.Since && head.FirstTime < _question.Until;
+        && _question.ArrivalTimes.Overlaps(head.Times);
 
     private bool ReadForwards(in PlacedBatch placed, BatchReader batch, TakeEvent take, CancellationToken cancel)
     {
@@ -283,8 +289,8 @@ internal sealed class BlockScan
     }
 
     private bool Matches(in PlacedBatch placed, in EventView view) =>
-        view.EventTime >= _question.Since && view.EventTime < _question.Until && IsAsked(placed.Position, view)
-        && _question.Where?.Holds(view) is not false;
+        view.TimeOn(_question.Clock) is var time && time >= _question.Since && time < _question.Until
+        && IsAsked(placed.Position, view) && _question.Where?.Holds(view) is not false;
 
     private bool IsAsked(ulong position, in EventView view)
     {

@@ -46,7 +46,10 @@ public sealed record SearchQuestion(ulong First, ulong Last)
     /// <summary>Gets the condition for events; null for all.</summary>
     public EventFilter? Where { get; init; }
 
-    /// <summary>Gets the earliest time of an event, as rules use it, in nanoseconds since 1970 UTC.</summary>
+    /// <summary>Gets the clock of <see cref="Since"/>, <see cref="Until"/> and the intervals of <see cref="SearchResult.Times"/>.</summary>
+    public EventClock Clock { get; init; }
+
+    /// <summary>Gets the earliest time of an event, in nanoseconds since 1970 UTC.</summary>
     public long Since { get; init; } = long.MinValue;
 
     /// <summary>Gets the time before which events are.</summary>
@@ -100,6 +103,12 @@ public sealed record SearchQuestion(ulong First, ulong Last)
     /// <summary>Gets the pass for which a slice returns its part, which is empty for the first; null for a whole search.</summary>
     internal byte[]? Pass { get; private init; }
 
+    /// <summary>Gets bounds of the arrival of matching events.</summary>
+    internal TimeBounds ArrivalTimes => TimesOn(EventClock.Arrival);
+
+    /// <summary>Gets bounds of the own time of matching events, from the range and the condition.</summary>
+    internal TimeBounds OwnTimes => TimesOn(EventClock.Own).Intersect(Where?.OwnTimes ?? TimeBounds.All);
+
     /// <summary>Gets the field whose values are counted; null for none.</summary>
     internal SearchField? CountedField => Result == SearchResult.Values ? Field : Result == SearchResult.Times ? SplitBy : null;
 
@@ -129,4 +138,15 @@ public sealed record SearchQuestion(ulong First, ulong Last)
 
     /// <summary>Returns the start of the interval that contains a time; 0 if the result has no intervals.</summary>
     internal long IntervalOf(long time) => Result == SearchResult.Times ? time - (((time % Step) + Step) % Step) : 0;
+
+    /// <summary>Returns a block whose head has the bounds of its times on the question's clock.</summary>
+    /// <exception cref="IOException">The index cannot be read, or is damaged.</exception>
+    internal ArchiveBlock OnClock(ArchiveBlock block)
+    {
+        if (Clock == EventClock.Arrival) return block;
+        var times = block.ReadOwnTimes();
+        return block with { Head = block.Head with { FirstTime = times.First, LastTime = times.Last } };
+    }
+
+    private TimeBounds TimesOn(EventClock clock) => clock == Clock ? TimeBounds.Between(Since, Until) : TimeBounds.All;
 }

@@ -30,7 +30,7 @@ internal sealed class TableScan
     /// <param name="places">Its batches; null if the question is about all their positions.</param>
     public bool Select(List<(PlacedBatch Placed, int Number)>? places)
     {
-        _rows = [.. Table.Shapes.Select(shape => shape.Between(_question.Since, _question.Until))];
+        _rows = [.. Table.Shapes.Select(shape => shape.Between(_question.Since, _question.Until, _question.Clock))];
         if (places is not null) RemoveUnasked(places);
         for (var shape = 0; shape < _rows.Length; shape++) _filter?.Narrow(Table.Shapes[shape], _rows[shape]);
         return Array.Exists(_rows, rows => !rows.IsEmpty);
@@ -43,8 +43,8 @@ internal sealed class TableScan
         for (var shape = 0; shape < _rows.Length; shape++)
         {
             Pace();
-            if (takeValue is not null && Table.Shapes[shape].TryList(_rows[shape], fields, step, takeValue)) continue;
-            if (!Table.Shapes[shape].Group(_rows[shape], fields, step, take)) return false;
+            if (takeValue is not null && Table.Shapes[shape].TryList(_rows[shape], fields, step, takeValue, _question.Clock)) continue;
+            if (!Table.Shapes[shape].Group(_rows[shape], fields, step, take, _question.Clock)) return false;
         }
 
         return true;

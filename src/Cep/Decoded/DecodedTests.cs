@@ -30,6 +30,7 @@ internal sealed class DecodedTests(TypedTests typed) : IConditionMaker<Condition
 
     public Condition Equal(ConditionField field, List<Token> values)
     {
+        if (field.Kind == FieldKind.Time) return TimeTests.Equal(field, values);
         var exact = typed.Equal(One(field, values[0]), values);
         var hasOthers = false;
         var others = typed.InPlaces(field, place =>

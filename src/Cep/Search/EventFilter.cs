@@ -32,6 +32,9 @@ public sealed class EventFilter
     /// <summary>Gets the names of the indicator lists that it reads. They count as empty, except after <see cref="With"/>.</summary>
     public IEnumerable<string> Lists => Condition.Lists;
 
+    /// <summary>Gets bounds of the own time of all events for which it is true.</summary>
+    public TimeBounds OwnTimes => TimeTests.OwnTimesOf(Condition);
+
     /// <summary>Gets what compiling it has cost.</summary>
     public PatternCost Cost { get; private init; }
 

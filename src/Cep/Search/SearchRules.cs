@@ -12,6 +12,9 @@ internal sealed record SearchRules(Dialect Dialect, Func<string, FieldShape?> Sh
     /// <summary>Gets whether a name that is no field can be an alias or a label. Only events have those.</summary>
     public bool HasShortNames { get; init; } = Dialect >= Dialect.Decoded && ShapeOf(SearchTerms.Line) is not null;
 
+    /// <summary>Gets what resolves relative times and those without a zone; null if they are errors.</summary>
+    public SearchMoment? Moment { get; init; }
+
     /// <summary>Returns the rules for the records of a maker.</summary>
     public static SearchRules For<TCondition, TField>(IConditionMaker<TCondition, TField> make)
         where TCondition : class => new(

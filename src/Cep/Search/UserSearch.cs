@@ -11,14 +11,20 @@ public static class UserSearch
     /// <param name="condition">The same in the rule language.</param>
     /// <param name="error">The first error, with its column in the typed text.</param>
     /// <param name="dialect">What the search means.</param>
+    /// <param name="moment">Resolves relative times and those without a zone. Without it, they are errors.</param>
     public static bool TryRead(
-        string typed, [NotNullWhen(true)] out string? condition, [NotNullWhen(false)] out string? error, Dialect dialect = Dialect.Decoded)
+        string typed, [NotNullWhen(true)] out string? condition, [NotNullWhen(false)] out string? error, Dialect dialect = Dialect.Decoded,
+        SearchMoment? moment = null)
     {
-        var read = Read(typed, RulesOf(dialect));
+        var read = Read(typed, RulesOf(dialect) with { Moment = moment });
         error = read.Error?.ToString();
         condition = error is null ? read.Text : null;
         return error is null;
     }
+
+    /// <summary>Returns the condition of a request with absolute times in place of the others; null if it has an error even so.</summary>
+    public static string? ResolveTimes(string condition, SearchMoment moment) =>
+        Read(condition, RulesOf(Dialect.Decoded) with { IsStrict = true, Moment = moment }) is { Error: null } read ? read.Text : null;
 
     /// <summary>Returns how the parts of a search are interpreted, whether or not the search is valid.</summary>
     public static IReadOnlyList<SearchWord> WordsOf(string typed, Dialect dialect = Dialect.Decoded) => WordsOf(typed, RulesOf(dialect));
@@ -38,6 +44,7 @@ public static class UserSearch
         var rule = ConditionReader.ReadRule(typed, tests, budget: new(PatternCost.OfQuery));
         if (rule.Tree is { } parsed && !parsed.Descendants().Any(HasColon)) return rule;
         var tree = new SearchReader(typed, rules).Read();
+        if (rules is { Dialect: >= Dialect.Decoded, Moment: { } moment }) tree = moment.Resolve(tree);
         return ConditionReader.Bind(tree, tests, budget: new(PatternCost.OfQuery)) with { Text = tree.ToString() };
     }
 

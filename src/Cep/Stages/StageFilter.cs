@@ -20,7 +20,7 @@ public static class StageFilter
             tree = null; // Ranges and other forms are valid only as filters.
         }
 
-        if (!parser.HasComputed && WhereParser.FilterOf(text, new(new())) is { } filter) return filter.Sources[0];
+        if (!parser.HasComputed && WhereParser.FilterOf(text, new(new(Now: null))) is { } filter) return filter.Sources[0];
         var condition = tree is not null && input.IsAtEnd ? ConditionOf(tree) : null;
         return condition is not null && UserSearch.RulesOf(Dialect.Decoded).IsValid(condition) ? condition.ToString() : null;
     }

@@ -41,6 +41,9 @@ public sealed class StagePlan
     /// <summary>Gets the interval of its last <c>timechart</c>; null if it has none.</summary>
     public TimeSpan? Span => Scope.Span is { } span ? TimeSpan.FromTicks((long)(span * new ExactNumber(1, 7)).Floor()) : null;
 
+    /// <summary>Gets the field whose times its last <c>timechart</c> reads; null if it has none.</summary>
+    public string? TimeField => Scope.TimeField;
+
     internal StageScope Scope { get; }
 
     /// <summary>Returns the full name of the field that a column shows or aggregates: empty for a count of events, or else null.</summary>

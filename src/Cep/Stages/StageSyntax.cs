@@ -40,6 +40,13 @@ public static class StageSyntax
     /// <summary>Returns the name that a field of a stage has in a rule's key and in a count by value. An alias stays as it is.</summary>
     public static string NameInRules(string name) => FieldAliases.SourcesOf(name) is null ? FullName(name) : name;
 
+    /// <summary>Returns the seconds per interval that suit the part of a time range that a filter on <c>@timestamp</c> leaves.</summary>
+    public static long SpanFor(long since, long until, EventFilter? filter)
+    {
+        if (filter?.OwnTimes is not { } allowed || allowed.First > allowed.Last) return SpanFor(since, until);
+        return SpanFor(Math.Max(since, allowed.First), Math.Min(until, allowed.Last));
+    }
+
     /// <summary>Returns the seconds per interval that suit a time range in nanoseconds; an hour if it is open.</summary>
     public static long SpanFor(long since, long until) => since == long.MinValue || until == long.MaxValue
         ? 3_600

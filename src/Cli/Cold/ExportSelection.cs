@@ -1,7 +1,9 @@
 using System.CommandLine;
 using Massif.Archive.Search;
 using Massif.Cep;
+using Massif.Client;
 using Massif.Client.Queries;
+using Massif.Events;
 
 namespace Massif.Cli;
 
@@ -17,10 +19,15 @@ internal sealed class ExportSelection
         Arity = ArgumentArity.ZeroOrOne,
     };
 
-    private readonly Option<DateTimeOffset?> _since = PastTime.Option(
-        "--since", "Match events from this time on: 7d, 12h, 30m, or a timestamp such as 2026-12-01T08:00:00Z.");
+    private readonly ClockOptions _times = new();
+    private readonly Option<DateTimeOffset?> _since;
+    private readonly Option<DateTimeOffset?> _until;
 
-    private readonly Option<DateTimeOffset?> _until = PastTime.Option("--until", "Match events before this time.");
+    public ExportSelection()
+    {
+        _since = _times.Time("--since", "Match events from this time on: 7d, 12h, 30m, or a timestamp such as 2026-12-01T08:00:00Z.");
+        _until = _times.Time("--until", "Match events before this time.");
+    }
 
     public void AddTo(Command command)
     {
@@ -32,13 +39,15 @@ internal sealed class ExportSelection
         command.Add(_where);
         command.Add(_since);
         command.Add(_until);
+        command.Add(_times.Clock);
+        command.Add(_times.Zone);
     }
 
     /// <summary>Returns the question about all positions.</summary>
     public SearchQuestion Read(ParseResult parse)
     {
         var filter = default(EventFilter);
-        if (QueryArgument.Of(parse.GetValue(_where), Advice, parse) is { } condition
+        if (QueryArgument.Read(parse.GetValue(_where), Advice, parse, parse.GetValue(_times.Zone)).Condition is { } condition
             && !EventFilter.TryParseSearch(condition, out filter, out var error))
         {
             throw new ArgumentException(error);
@@ -48,6 +57,7 @@ internal sealed class ExportSelection
         return new(1, long.MaxValue)
         {
             Where = filter,
+            Clock = parse.GetValue(_times.Clock) == SearchClock.Event ? EventClock.Own : EventClock.Arrival,
             Since = NanosecondsOf(parse.GetValue(_since)) ?? long.MinValue,
             Until = NanosecondsOf(parse.GetValue(_until)) ?? long.MaxValue,
         };

@@ -18,8 +18,9 @@ internal static class FieldsCommand
     public static Command Create()
     {
         var where = QueryArgument.Argument(Advice, "A filter, as in \"massif search\". Default: all events.");
-        var since = PastTime.Option("--since", "Read events from this time on: 7d, 12h, 30m, or a timestamp such as 2026-12-01T08:00:00Z.");
-        var until = PastTime.Option("--until", "Read events before this time.");
+        var times = new ClockOptions();
+        var since = times.Time("--since", "Read events from this time on: 7d, 12h, 30m, or a timestamp such as 2026-12-01T08:00:00Z.");
+        var until = times.Time("--until", "Read events before this time.");
         var top = Number("--top", 20, "Show this many values of each field. Default: 3, or 10 with --json.");
         var sample = Number("--sample", 100_000, "Read only the newest N matching events, which is faster.");
         var json = new Option<bool>("--json") { Description = "Print one JSON object per field." };
@@ -28,22 +29,23 @@ internal static class FieldsCommand
             "List the fields that stored events have, with their types and most frequent values. If a field has more than 500 values, " +
             "those come from a sample and have no counts. Requires feature level 3.")
         {
-            where, since, until, top, sample, json, OperatorAccess.DomainOption(), OperatorAccess.TimeoutOption(),
+            where, since, until, times.Clock, times.Zone, top, sample, json, OperatorAccess.DomainOption(), OperatorAccess.TimeoutOption(),
         };
-        command.SetAction((parse, cancel) => RunAsync(
-            parse,
-            UserQuery.Parse(parse.GetValue(where), Advice),
-            new()
+        command.SetAction((parse, cancel) =>
+        {
+            var query = QueryArgument.Read(parse.GetValue(where), Advice, parse, parse.GetValue(times.Zone));
+            var request = new SearchRequest
             {
                 Kind = SearchKind.Fields,
-                Where = QueryArgument.Of(parse.GetValue(where), Advice, parse),
+                Where = query.Condition,
+                Clock = parse.GetValue(times.Clock),
                 Since = parse.GetValue(since),
                 Until = parse.GetValue(until),
                 Sample = parse.GetValue(sample),
                 Limit = parse.GetValue(top) ?? (parse.GetValue(json) ? 10 : 3),
-            },
-            parse.GetValue(json),
-            cancel));
+            };
+            return RunAsync(parse, query, request, parse.GetValue(json), cancel);
+        });
         return command.WithExamples("massif fields --since 1h", "massif fields process.name:api --top 10");
     }
 

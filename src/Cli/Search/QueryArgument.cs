@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Massif.Cep;
 using Massif.Cep.Stages;
 using Massif.Client.Queries;
 using Massif.Events;
@@ -36,11 +37,14 @@ internal static class QueryArgument
     }
 
     /// <summary>Prints the hints for a valid query on standard error, and returns its condition; null for all events.</summary>
-    public static string? Of(string? typed, QueryAdvice advice, ParseResult parse)
+    public static string? Of(string? typed, QueryAdvice advice, ParseResult parse) => Read(typed, advice, parse, zone: null).Condition;
+
+    /// <summary>Prints the hints for a valid query on standard error, and returns it with its times read in a zone.</summary>
+    public static UserQuery Read(string? typed, QueryAdvice advice, ParseResult parse, TimeZoneInfo? zone)
     {
-        var query = UserQuery.Parse(typed, advice);
+        var query = UserQuery.Parse(typed, advice, SearchMoment.At(TimeProvider.System.GetUtcNow(), zone));
         foreach (var hint in query.Hints) parse.InvocationConfiguration.Error.WriteLine($"Warning: {EventText.Printable(hint.Message)}");
-        return query.Condition;
+        return query;
     }
 
     /// <summary>Returns the error in a query; null if it is valid.</summary>

@@ -15,10 +15,7 @@ internal static class SearchCommand
 {
     private const int LimitMax = 1_000_000;
 
-    private static readonly QueryAdvice Advice = new(
-        "Select the time range with --since and --until.",
-        null,
-        range => $"Select the time range with{OptionText("--since", range.Since)}{OptionText("--until", range.Until)}.");
+    private static readonly QueryAdvice Advice = new("Select the time range with --since and --until.", null);
 
     /// <summary>Makes the command.</summary>
     public static Command Create()
@@ -28,10 +25,11 @@ internal static class SearchCommand
             "A filter of words, addresses, KQL or Lucene terms or rule conditions (docs/detect/search.md), optionally followed by " +
             "stages such as \"| stats count() by host.name\" (docs/detect/stages.md). Several arguments form one query. Put -- before " +
             "text that starts with two hyphens. Default: all events.");
-        var since = PastTime.Option(
+        var times = new ClockOptions();
+        var since = times.Time(
             "--since",
             "Match events from this time on: 7d, 12h, 30m, or a timestamp such as 2026-12-01T08:00:00Z.");
-        var until = PastTime.Option("--until", "Match events before this time.");
+        var until = times.Time("--until", "Match events before this time.");
         var count = new Option<bool>("--count") { Description = "Print only the number of matching events." };
         var countBy = FieldOption();
         var sql = new Option<string?>("--sql")
@@ -59,13 +57,13 @@ internal static class SearchCommand
         var command = new Command(
             "search",
             "Search stored events. A result is accepted only if f + 1 cores return it identically; a core that differs is " +
-            "reported on standard error. Times are the event times that rules use. Events become searchable a few seconds after " +
+            "reported on standard error. Events become searchable a few seconds after " +
             "consensus. Warnings on standard error report terms that look like mistyped fields, and results that are truncated or " +
             "may be incomplete.\n\n" +
             "Exit status:\n0: The search completed, with or without matches.\n1: Fewer than f + 1 cores returned the same result, or " +
             "too few responded for part of the time range. Matches from the rest of the range are still printed.")
         {
-            where, since, until, count, countBy, sql, limit, json, csv, parquet, domain, timeout,
+            where, since, until, times.Clock, times.Zone, count, countBy, sql, limit, json, csv, parquet, domain, timeout,
         };
         command.Validators.Add(result =>
         {
@@ -75,21 +73,24 @@ internal static class SearchCommand
             if (hasStages && Array.Find<Option>([count, countBy, sql], one => result.GetResult(one) is { Implicit: false }) is { } other)
                 result.AddError($"{other.Name} cannot be used with stages. Add a stage such as: | stats count()");
         });
-        command.SetAction((parse, cancel) => SearchPrinter.RunAsync(
-            parse,
-            new SearchRequest
+        command.SetAction((parse, cancel) =>
+        {
+            var query = QueryArgument.Read(parse.GetValue(where), Advice, parse, parse.GetValue(times.Zone));
+            var request = new SearchRequest
             {
                 Kind = KindOf(parse.GetValue(count), parse.GetValue(countBy), parse.GetValue(sql)),
-                Where = QueryArgument.Of(parse.GetValue(where), Advice, parse),
+                Where = query.Condition,
+                Clock = parse.GetValue(times.Clock),
+                Zone = parse.GetValue(times.Zone),
                 Since = parse.GetValue(since),
                 Until = parse.GetValue(until),
                 Field = parse.GetValue(countBy),
                 IsExact = true,
                 Sql = parse.GetValue(sql),
-            },
-            parse.GetValue(limit),
-            new(parse.GetValue(json), parse.GetValue(csv), parse.GetValue(parquet), UserQuery.Parse(parse.GetValue(where), Advice)),
-            cancel));
+            };
+            var form = new SearchForm(parse.GetValue(json), parse.GetValue(csv), parse.GetValue(parquet), query);
+            return SearchPrinter.RunAsync(parse, request, parse.GetValue(limit), form, cancel);
+        });
         return command.WithExamples(
             "massif search \"source.ip == 10.0.0.5 and event.action == login\" --since 7d",
             "massif search \"198.51.100.77 AND failed\"",
@@ -98,12 +99,10 @@ internal static class SearchCommand
             "massif search segfault --count",
             "massif search \"event.action:login event.outcome:failure NOT tags has same_attempt\" --count-by user.name",
             "massif search \"process.name:api | stats p99(labels.took_ms) by labels.route\"",
-            "massif search \"user.name:deploy | sort @timestamp\"",
+            "massif search \"user.name:deploy | sort @timestamp\" --clock event --since yesterday --timezone Europe/Berlin",
             "massif search --since 1h --sql \"SELECT host_name, count(*) FROM events GROUP BY ALL\"",
             "massif search \"host.name == web-1\" --since 2026-12-01T00:00:00Z --parquet web-1.parquet");
     }
-
-    private static string OptionText(string name, string? value) => value is null ? "" : $" {name} {QueryArgument.Quote(value)}";
 
     private static SearchKind KindOf(bool count, string? countBy, string? sql)
     {

@@ -79,9 +79,11 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
             // After Ctrl-C, these are the newest matches.
             newest.Reverse();
             foreach (var one in newest)
-                await Text.WriteLineAsync(form.Json ? Output.Json(parse, PodLabels.AddTo(one)) : EventLine.Of(one, asRulesSeeIt: true));
+                await Text.WriteLineAsync(form.Json ? Output.Json(parse, PodLabels.AddTo(one)) : LineOf(one));
         }
     }
+
+    private string LineOf(string json) => EventLine.Of(json, asRulesSeeIt: request.Clock == SearchClock.Arrival, request.Zone);
 
     private async Task<int> PrintStagesAsync(TablePrinter table, CancellationToken cancel)
     {

@@ -49,20 +49,20 @@ internal sealed class TablePrinter(ParseResult parse, StagePlan plan, SearchForm
 
         if (form.Parquet is { } path) file!.WriteParquet(path);
         else if (file is not null) await file.WriteCsvAsync(line => _output.WriteLineAsync(Output.Json(parse, line)));
-        else if (_shown.Count > 0) PrintTable();
+        else if (_shown.Count > 0) PrintTable(request.Zone);
         foreach (var note in notes.Distinct()) await _error.WriteLineAsync(note);
         return null;
     }
 
-    private static string TextOf(JsonElement value) => value.ValueKind switch
+    private static string TextOf(JsonElement value, TimeZoneInfo? zone) => value.ValueKind switch
     {
         JsonValueKind.Null or JsonValueKind.Undefined => "-",
-        JsonValueKind.String => value.GetString() is [_, ..] text ? text : "\"\"",
-        JsonValueKind.Array => string.Join(", ", value.EnumerateArray().Select(TextOf)),
+        JsonValueKind.String => value.GetString() is [_, ..] text ? EventLine.InZone(text, zone) : "\"\"",
+        JsonValueKind.Array => string.Join(", ", value.EnumerateArray().Select(item => TextOf(item, zone))),
         _ => value.GetRawText(),
     };
 
-    private void PrintTable()
+    private void PrintTable(TimeZoneInfo? zone)
     {
         const int ColumnsMax = 50;
         var hasLines = plan.ReturnsEvents && _shown.TrueForAll(row => row.TryGetProperty("event.id", out _));
@@ -70,7 +70,7 @@ internal sealed class TablePrinter(ParseResult parse, StagePlan plan, SearchForm
         var all = (hasLines ? plan.Columns : keys).Distinct().ToList();
         if (hasLines && all is [])
         {
-            foreach (var row in _shown) _output.WriteLine(EventLine.Of(row.GetRawText()));
+            foreach (var row in _shown) _output.WriteLine(EventLine.Of(row.GetRawText(), zone: zone));
             return;
         }
 
@@ -78,8 +78,8 @@ internal sealed class TablePrinter(ParseResult parse, StagePlan plan, SearchForm
         var table = new TextTable([.. names.Select(name => Output.Printable(name)), "event"]);
         foreach (var row in _shown)
         {
-            var cells = names.Select(name => new Cell(TextOf(row.TryGetProperty(name, out var value) ? value : default)));
-            table.Row([.. cells, hasLines ? EventLine.Of(row.GetRawText()) : ""]);
+            var cells = names.Select(name => new Cell(TextOf(row.TryGetProperty(name, out var value) ? value : default, zone)));
+            table.Row([.. cells, hasLines ? EventLine.Of(row.GetRawText(), zone: zone) : ""]);
         }
 
         table.Print(parse);

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using Massif.Events;
 
@@ -12,7 +13,8 @@ internal static class EventLine
     /// True for the time that the rules use: the time of the edge, or for a replayed event the time in the line. False always gives
     /// the time in the line.
     /// </param>
-    public static string Of(string json, bool asRulesSeeIt = false)
+    /// <param name="zone">The zone in which to show the time; null for UTC.</param>
+    public static string Of(string json, bool asRulesSeeIt = false, TimeZoneInfo? zone = null)
     {
         using var document = JsonDocument.Parse(json);
         var fields = document.RootElement;
@@ -23,7 +25,7 @@ internal static class EventLine
         var isReplayed = fields.TryGetProperty("tags", out var tags) && tags.ValueKind == JsonValueKind.Array
             && tags.EnumerateArray().Any(tag => tag.ValueEquals("replayed"));
         var time = asRulesSeeIt && !isReplayed ? "event.created" : "@timestamp";
-        var origin = $"{Text(time)} {Text("event.id").Split('/')[0]} {Text("host.name")}";
+        var origin = $"{InZone(Text(time), zone)} {Text("event.id").Split('/')[0]} {Text("host.name")}";
         if (Text("event.dataset") == ProbeFinding.Dataset)
         {
             var trigger = Text("process.name") is not "-" and var program ? $", triggered by {program}" : "";
@@ -32,5 +34,14 @@ internal static class EventLine
 
         var process = Text("log.syslog.procid") is { } id and not "-" ? $"[{id}]" : "";
         return $"{origin} {Text("process.name")}{process}: {Text("message")}";
+    }
+
+    /// <summary>Returns an RFC 3339 time in UTC with the offset of a zone instead; any other text as it is.</summary>
+    public static string InZone(string text, TimeZoneInfo? zone)
+    {
+        if (zone is null || !Rfc3339.TryParse(text, out _)) return text;
+        var seconds = "yyyy-MM-ddTHH:mm:ss".Length;
+        var local = TimeZoneInfo.ConvertTime(DateTimeOffset.Parse($"{text[..seconds]}Z", CultureInfo.InvariantCulture), zone);
+        return string.Create(CultureInfo.InvariantCulture, $"{local:s}{text[seconds..^1]}{local:zzz}");
     }
 }

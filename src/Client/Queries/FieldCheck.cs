@@ -31,7 +31,10 @@ public sealed partial class FieldCheck(Func<SearchRequest, CancellationToken, Ta
         var doubtful = Doubtful(query, request, result).ToList();
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         timeout.CancelAfter(Timeout);
-        var range = new SearchRequest { Since = request.Since, Until = request.Until, Scope = answer.Scope, Limit = 1, IsUrgent = true };
+        var range = new SearchRequest
+        {
+            Clock = request.Clock, Since = request.Since, Until = request.Until, Scope = answer.Scope, Limit = 1, IsUrgent = true,
+        };
         var compared = EventFilter.ComparedLabels(query.Condition ?? "").Take(FieldsMax).ToList();
         if (!answer.IsUntyped && (doubtful.Count > 1 || compared.Count > 0))
         {

@@ -95,11 +95,9 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
     public string? ErrorIn(SearchWord field)
     {
         var after = field.Index + field.Text.Length;
-        var isKnown = FieldNames.TryParse(FieldSyntax.Unquote(field.Text), out var known);
+        var isKnown = FieldNames.TryParse(FieldSyntax.Unquote(field.Text), out _);
         if (!isKnown && !IsField(field.Text))
             return $"there is no field '{field.Text.TrimEnd(':')}'. Did you mean {FieldFor(field.Text) ?? $"labels.{field.Text}"}?";
-        if (isKnown && FieldNames.KindOf(known) == FieldKind.Time && TimeComparison().IsMatch(query, after))
-            return $"a query cannot compare times. {TimeAdvice()}";
         if (Group().Match(query, after) is not { Success: true } group) return null;
         var values = group.Groups["values"].Value.Split([" OR ", " or ", ","], StringSplitOptions.TrimEntries);
         return $"to match one of several values, write {field.Text} in ({string.Join(", ", values)})";
@@ -146,8 +144,6 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
     }
 
     private static bool IsField(string name) => FieldSyntax.IsField(FieldSyntax.Unquote(name));
-
-    private string TimeAdvice() => QueryTimeRange.In(query) is { } range && advice.ForRange is { } exact ? exact(range) : advice.TimeRange;
 
     // As in "pam_unix(sshd:auth)".
     private bool IsInCall(SearchWord word) => word.Index > 1 && query[word.Index - 1] == '(' && char.IsLower(query[word.Index - 2]);
@@ -202,9 +198,6 @@ internal sealed partial class QueryHints(string query, QueryAdvice advice)
 
     [GeneratedRegex("""\G\s*(?<operator>[=!]=)\s*(?<value>[^\s"'()]*\*[^\s()]*)""")]
     private static partial Regex Wildcard();
-
-    [GeneratedRegex(@"\G""?\s*[:=<>!](?!\s*\*)")]
-    private static partial Regex TimeComparison();
 
     [GeneratedRegex(@"\G\s*==\s*\((?<values>[^()]*)\)")]
     private static partial Regex Group();

@@ -12,8 +12,8 @@ public sealed record QueryHint(string Message, string? Corrected = null);
 /// <summary>How the calling command or page offers what the query language lacks.</summary>
 /// <param name="TimeRange">A sentence on how to select a time range.</param>
 /// <param name="Statistics">A sentence on how to aggregate where stages are not accepted; null where they are.</param>
-/// <param name="ForRange">Returns a sentence on how to select one particular range; null to use the general one.</param>
-public sealed record QueryAdvice(string TimeRange, string? Statistics, Func<QueryTimeRange, string>? ForRange = null);
+/// <param name="IsStored">Whether the query is kept and evaluated later, so that times such as <c>now-1h</c> are errors.</param>
+public sealed record QueryAdvice(string TimeRange, string? Statistics, bool IsStored = false);
 
 /// <summary>A query as a user typed it, checked for errors and for syntax of other search tools.</summary>
 /// <param name="Condition">The condition to send to the cores; null for all events, or if there is an error.</param>
@@ -25,9 +25,6 @@ public sealed record UserQuery(string? Condition, string? Error, IReadOnlyList<Q
 
     /// <summary>Gets explanations of ambiguous terms, to show if the query finds nothing.</summary>
     public IReadOnlyList<string> HintsIfEmpty { get; private init; } = [];
-
-    /// <summary>Gets the time range that an invalid query tries to select; null if there is none.</summary>
-    public QueryTimeRange? TimeRange { get; private init; }
 
     /// <summary>Gets the filter as it was typed, without the stages.</summary>
     public string Filter { get; private init; } = "";
@@ -41,22 +38,23 @@ public sealed record UserQuery(string? Condition, string? Error, IReadOnlyList<Q
     /// <summary>Gets the stages, whose text is for <see cref="SearchRequest.Stages"/>; null if there are none.</summary>
     public StagePlan? Plan { get; private init; }
 
-    /// <summary>Parses a query; null or blank selects all events.</summary>
-    public static UserQuery Parse(string? typed, QueryAdvice advice)
+    /// <summary>Parses a query; null or blank selects all events. Times in its filter become absolute, by default now and in UTC.</summary>
+    public static UserQuery Parse(string? typed, QueryAdvice advice, SearchMoment? moment = null)
     {
         typed ??= "";
+        moment = advice.IsStored ? null : moment ?? SearchMoment.At(TimeProvider.System.GetUtcNow());
         var pipe = StageSyntax.IndexOfStages(typed);
-        if (pipe < 0) return ParseFilter(typed, advice) with { Filter = typed };
+        if (pipe < 0) return ParseFilter(typed, advice, moment) with { Filter = typed };
         if (advice.Statistics is { } instead) return Invalid(new(pipe, "|", WordRole.Text), $"stages are not accepted here. {instead}");
-        var query = ParseFilter(typed[..pipe], advice) with { Filter = typed[..pipe].TrimEnd() };
-        if (query.Error is not null) return query with { TimeRange = null }; // Moving the range out of the filter would drop the stages.
+        var query = ParseFilter(typed[..pipe], advice, moment) with { Filter = typed[..pipe].TrimEnd() };
+        if (query.Error is not null) return query;
         if (query.StrictError is { } mistyped) return new(null, mistyped, []);
         if (!StagePlan.TryParse(typed, new(), out var plan, out var error, pipe)) return new(null, $"{error.TrimEnd('.')}.", []);
         var hints = query.Hints.Select(hint => hint.Corrected is null ? hint : hint with { Corrected = hint.Corrected + plan.Text });
         return query with { Plan = plan, Hints = [.. hints] };
     }
 
-    private static UserQuery ParseFilter(string typed, QueryAdvice advice)
+    private static UserQuery ParseFilter(string typed, QueryAdvice advice, SearchMoment? moment)
     {
         var stages = advice.Statistics ?? $"The stages are {string.Join(", ", StageSyntax.Stages)}.";
         if (string.IsNullOrWhiteSpace(typed)) return new(null, null, []);
@@ -64,7 +62,7 @@ public sealed record UserQuery(string? Condition, string? Error, IReadOnlyList<Q
         var pipe = words.FirstOrDefault(hints.IsPipe);
         var noStage = pipe is null ? null : Invalid(pipe, $"no stage follows '|'. {stages}");
         words = [.. words.TakeWhile(word => word != pipe)];
-        if (UserSearch.TryRead(typed, out var condition, out var error))
+        if (UserSearch.TryRead(typed, out var condition, out var error, moment: moment))
         {
             var found = words.Select(hints.For).OfType<QueryHint>().Concat(hints.ForQuotes());
             if (pipe is not null) found = found.Append(new($"No stage follows '|', so it is searched as text. {stages}"));
@@ -80,7 +78,7 @@ public sealed record UserQuery(string? Condition, string? Error, IReadOnlyList<Q
         // The parser sees only the translated condition, so its error can name a token that the user never typed.
         foreach (var word in words.Where(word => word.Role == WordRole.Field))
         {
-            if (hints.ErrorIn(word) is { } better) return Invalid(word, better) with { TimeRange = QueryTimeRange.In(typed) };
+            if (hints.ErrorIn(word) is { } better) return Invalid(word, better);
         }
 
         return noStage ?? new(null, $"{error.TrimEnd('.')}.", []);

@@ -100,6 +100,9 @@ public sealed record SearchRequest
     /// <summary>Gets the time before which events are; null for no limit.</summary>
     public DateTimeOffset? Until { get; init; }
 
+    /// <summary>Gets the time zone of days, weeks and times in <see cref="Stages"/>; null for UTC. Requires feature level 4.</summary>
+    public TimeZoneInfo? Zone { get; init; }
+
     /// <summary>Gets the field for <see cref="SearchKind.Values"/>. From feature level 2 it may be <c>labels.NAME</c>.</summary>
     public string? Field { get; init; }
 
@@ -164,6 +167,9 @@ public sealed record SearchRequest
     /// <summary>Gets what the stages mean in the domain.</summary>
     internal Dialect Dialect { get; init; } = Dialect.Decoded;
 
+    /// <summary>Gets the zone that the cores need to know.</summary>
+    internal ZoneOffsets StageZone => ZoneOffsets.Of(Kind == SearchKind.Table ? Zone : null);
+
     /// <summary>Gets the context in which the cores read the stages, without the assets and lists.</summary>
     internal StageContext StageContext
     {
@@ -171,7 +177,9 @@ public sealed record SearchRequest
         {
             var sent = ParametersFor(new(1, 1));
             var until = Math.Min(Nanoseconds(sent.Until) ?? long.MaxValue, Nanoseconds(sent.Now) ?? long.MaxValue);
-            return new(Nanoseconds(sent.Now) ?? 0, StageSyntax.SpanFor(Nanoseconds(sent.Since) ?? long.MinValue, until)) { Dialect = Dialect };
+            var filter = Where is not null && EventFilter.TryParseSearch(Where, out var parsed, out _, Dialect) ? parsed : null;
+            var span = StageSyntax.SpanFor(Nanoseconds(sent.Since) ?? long.MinValue, until, filter);
+            return new(Nanoseconds(sent.Now) ?? 0, span) { Dialect = Dialect, Zone = StageZone };
 
             static long? Nanoseconds(string? text) => text is not null && Rfc3339.TryParse(text, out var time) ? time : null;
         }
@@ -188,6 +196,8 @@ public sealed record SearchRequest
             Where = Where,
             Since = Since is { } since ? TimeOf(since) : null,
             Until = Until is { } until ? TimeOf(until) : null,
+            Clock = Clock == SearchClock.Event ? SearchApi.EventClock : null,
+            Zone = StageZone.IsUtc ? null : StageZone.ToString(),
             Result = Word(Kind),
             Field = Kind == SearchKind.Values ? Field : null,
             Step = Kind == SearchKind.Times ? Step : null,
@@ -252,7 +262,10 @@ public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnl
     /// <inheritdoc cref="SearchRequest.Since"/>
     internal DateTimeOffset? Since { get; init; }
 
-    /// <inheritdoc cref="SearchRequest.Until"/>
+    /// <inheritdoc cref="SearchRequest.Clock"/>
+    internal SearchClock Clock { get; init; }
+
+    /// <summary>Gets the time before which its events arrived; null if any may match, as late ones do on the event's clock.</summary>
     internal DateTimeOffset? Until { get; init; }
 
     /// <summary>Gets when a search without a time limit chose its scope.</summary>

@@ -20,12 +20,14 @@ public static class SearchClient
         if (request is { Kind: SearchKind.Values, Field: { } field } && !field.StartsWith("labels.", StringComparison.Ordinal))
             error ??= (await client.AdaptAsync($"exists {field}", cancel)).Error;
         if (error is not null) return new(null, new(0, 0), [], error);
+        if (await client.CheckClockAsync(request, cancel) is { } refusal) return new(null, new(0, 0), [], refusal) { IsInvalid = true };
         request = request with { Where = where };
         if (request.Kind == SearchKind.Table) request = request with { Dialect = await client.GetDialectAsync(cancel) };
         var answer = await client.InSearchSlotAsync(() => AskAsync(client, request, cancel), cancel);
         var dependsOnLevel = where is not null && EventFilter.UntypedWarning(where, foundNothing: true) is not null;
         var isUntyped = dependsOnLevel && await client.IsUntypedAsync(cancel);
-        return answer with { IsUntyped = isUntyped, Since = request.Since, Until = request.Until };
+        var arrivedBefore = request.Clock == SearchClock.Arrival ? request.Until : null;
+        return answer with { IsUntyped = isUntyped, Clock = request.Clock, Since = request.Since, Until = arrivedBefore };
     }
 
     /// <summary>Returns whether the domain is known to lack typed fields. The local description may be older than an upgrade.</summary>
@@ -100,6 +102,14 @@ public static class SearchClient
     public static Task<SearchLag?> GetLagAsync(
         this VotingClient client, SearchAnswer answer, DateTimeOffset? until, CancellationToken cancel) =>
         new SearchLagCheck(client.Options, client.Connections).RunAsync(answer, until, cancel);
+
+    /// <summary>Returns why the domain's level does not allow the clock or the zone of a search. Its cores might ignore them.</summary>
+    private static async Task<string?> CheckClockAsync(this VotingClient client, SearchRequest request, CancellationToken cancel)
+    {
+        var isOnEventClock = request.Clock == SearchClock.Event;
+        if ((!isOnEventClock && request.StageZone.IsUtc) || await client.GetDialectAsync(cancel) >= Dialect.Decoded) return null;
+        return isOnEventClock ? SearchApi.ClockNeedsUpgrade : SearchApi.ZoneNeedsUpgrade;
+    }
 
     private static async Task<DateTimeOffset?> OldestAsync(
         this VotingClient client, SearchScope scope, string? where, CancellationToken cancel)

@@ -22,7 +22,7 @@ internal sealed class SearchLagCheck(ClientOptions options, ReplicaConnection[] 
     {
         if (answer.Json is null || answer.Ranges.Count < options.OneCorrect) return null;
         var settled = (answer.Began ?? TimeProvider.System.GetUtcNow()) - NormalDelay;
-        var isPast = until < settled - AgreementDelay;
+        var isPast = answer.Clock == SearchClock.Arrival && until < settled - AgreementDelay;
         var end = isPast ? until!.Value + AgreementDelay : settled;
         if (end < DateTimeOffset.UnixEpoch) return null;
         var last = answer.Scope.First <= answer.Scope.Last

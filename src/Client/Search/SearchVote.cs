@@ -198,7 +198,7 @@ internal sealed class SearchVote(ClientOptions options, ReplicaConnection[] repl
     {
         var timeout = new QuorumTimeout(options) { ShortestShare = options.SearchWaitsForAll ? null : ShortestShare };
         var (ranges, times) = (new List<RangeResponse>(), request.ParametersFor(new(1, 1)));
-        var path = SearchApi.Archive.PathFor(new(SlicePlan.Shares, times.Since, times.Until));
+        var path = SearchApi.Archive.PathFor(new(SlicePlan.Shares, times.Since, times.Until, times.Clock));
         foreach (var (replica, answer) in replicas.Zip(await Task.WhenAll(replicas.Select(AskOneAsync))))
         {
             using (answer.Document)

@@ -16,6 +16,9 @@ public static class SearchApi
     /// <summary>The <c>slice</c> that returns the ordinary response.</summary>
     public const string WholeSlice = "all";
 
+    /// <summary>The <c>clock</c> for the event's own time.</summary>
+    public const string EventClock = "event";
+
     /// <summary>The maximum length of <c>pass</c>.</summary>
     public const int MaxPassLength = 8_192;
 
@@ -24,6 +27,12 @@ public static class SearchApi
 
     /// <summary>Gets the error below the feature level of stages.</summary>
     public static string StagesNeedUpgrade => Feature.Stages.UpgradeMessage("stages and the list of fields require");
+
+    /// <summary>Gets the error for a search on the event's own time below the feature level that has it.</summary>
+    public static string ClockNeedsUpgrade => Feature.DecodedValues.UpgradeMessage("a search on the event's own time requires");
+
+    /// <summary>Gets the same for a time zone.</summary>
+    public static string ZoneNeedsUpgrade => Feature.DecodedValues.UpgradeMessage("a time zone for stages requires");
 
     /// <summary>Gets <c>GET /v1/archive</c>.</summary>
     public static ApiEndpoint<ArchiveRequest, ArchiveResponse> Archive { get; } =
@@ -62,7 +71,7 @@ public static class SearchApi
 /// <param name="Last">Last feed position to search. Must not be greater than <c>last</c> in <c>/v1/archive</c>.</param>
 /// <param name="Channels">First positions for individual channels, such as <c>debug:8000,payments:1</c>.</param>
 /// <param name="Where">An event filter in the rule language (docs/detect/rules.md).</param>
-/// <param name="Since">Only events at or after this RFC 3339 time. The time of an event is the one that rules use.</param>
+/// <param name="Since">Only events at or after this RFC 3339 time, on <c>clock</c>.</param>
 /// <param name="Until">Only events before this time.</param>
 /// <param name="Result">
 /// <c>events</c> returns the matching events; <c>count</c> their number; <c>values</c> the values of <c>field</c>, most frequent first;
@@ -86,7 +95,7 @@ public static class SearchApi
 /// </param>
 /// <param name="Intel">The version of the indicator lists that <c>listed_in</c> must use. A core with another one returns 409.</param>
 /// <param name="Stages">The stages for <c>table</c>, such as <c>stats count() by host.name | head 5</c> (docs/detect/stages.md).</param>
-/// <param name="Now">The RFC 3339 time that <c>now()</c> returns in stages.</param>
+/// <param name="Now">The RFC 3339 time that <c>now()</c> returns in stages, and that <c>now-15m</c> counts from.</param>
 /// <param name="Assets">The revision of the assets that <c>lookup</c> must use. A core with another one returns 409.</param>
 /// <param name="Sample">The number of the newest events that <c>fields</c> reads. Default: all.</param>
 /// <param name="Slice">
@@ -96,6 +105,14 @@ public static class SearchApi
 /// </param>
 /// <param name="Pass">What a slice counts in a further pass, in base64url.</param>
 /// <param name="SearchId">A random number that the slices of one search share, so that they get one audit record.</param>
+/// <param name="Clock">
+/// The clock of <c>since</c>, <c>until</c> and <c>times</c>. <c>arrival</c>, the default, is the time that rules use. <c>event</c> is
+/// <c>@timestamp</c>, and requires feature level 4.
+/// </param>
+/// <param name="Zone">
+/// The time zone of days, weeks and times without one, in minutes joined by underscores: the offset from UTC, then each change since 1970
+/// and the offset after it, as in <c>60_29579100_120</c>. Requires feature level 4.
+/// </param>
 public sealed record SearchParameters(
     [Range(1, int.MaxValue)] long First,
     [Range(1, int.MaxValue)] long Last,
@@ -120,13 +137,20 @@ public sealed record SearchParameters(
     [Range(1, 100_000)] int? Sample = null,
     [MaxLength(40)] string? Slice = null,
     [MaxLength(SearchApi.MaxPassLength)] string? Pass = null,
-    long? SearchId = null);
+    long? SearchId = null,
+    [AllowedValues("arrival", "event")] string? Clock = null,
+    [MaxLength(8_192)] string? Zone = null);
 
 /// <summary>Asks for hints on where to cut a search.</summary>
 /// <param name="Shares">The number of shares in <c>cuts</c>. Ignored below feature level 3.</param>
 /// <param name="Since">The RFC 3339 start of the search's time range.</param>
 /// <param name="Until">Its end.</param>
-public sealed record ArchiveRequest([Range(1, 1_024)] int? Shares = null, string? Since = null, string? Until = null);
+/// <param name="Clock">Its clock.</param>
+public sealed record ArchiveRequest(
+    [Range(1, 1_024)] int? Shares = null,
+    string? Since = null,
+    string? Until = null,
+    [AllowedValues("arrival", "event")] string? Clock = null);
 
 /// <summary>Where the events of a time range are stored. Cores can differ in it.</summary>
 /// <param name="Events">Number of events in the blocks that overlap the range.</param>

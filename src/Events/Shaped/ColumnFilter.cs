@@ -35,6 +35,15 @@ public sealed class ColumnFilter
         if (!shape.Template.Slots.Skip(shape.Template.Values).Take(shape.Template.Labels).Any(label => isWanted(label.Name))) rows.Clear();
     });
 
+    /// <summary>Returns the filter for rows whose <see cref="EventView.OwnTime"/> is within bounds.</summary>
+    public static ColumnFilter OfOwnTime(TimeBounds times) =>
+        new(FieldSet.Of(EventField.Time), (shape, rows) => rows.KeepBetween(shape.TimesOn(EventClock.Own), times.First, times.Last));
+
+    /// <summary>Returns the filter for rows whose <see cref="EventView.TimeObserved"/> is within bounds.</summary>
+    public static ColumnFilter OfTimeObserved(TimeBounds times) => new(
+        FieldSet.Of(EventField.TimeObserved),
+        (shape, rows) => rows.KeepBetween(shape.Columns[Template.ObservedColumn], times.First, times.Last));
+
     /// <summary>Returns the filter for rows that pass all of some.</summary>
     public static ColumnFilter All(ColumnFilter[] parts) => new(FieldSet.Union(parts.Select(part => part.Reads)), (shape, rows) =>
     {

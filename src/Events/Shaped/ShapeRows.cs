@@ -34,7 +34,10 @@ public sealed class ShapeRows
     public ReadOnlySpan<byte> Channel => Template.Channel;
 
     /// <summary>Gets the earliest and the latest <see cref="EventView.EventTime"/>.</summary>
-    public (long First, long Last) Times => Columns[Template.EventTimeColumn].Bounds;
+    public (long First, long Last) Times => TimesOn(EventClock.Arrival).Bounds;
+
+    /// <summary>Gets the earliest and the latest <see cref="EventView.OwnTime"/>.</summary>
+    public TimeBounds OwnTimes => new(TimesOn(EventClock.Own).Bounds.Min, TimesOn(EventClock.Own).Bounds.Max);
 
     internal ColumnTable Table { get; }
 
@@ -46,11 +49,11 @@ public sealed class ShapeRows
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public EventView Read(int row, FieldSet? fields) => Project(fields).Read(row);
 
-    /// <summary>Returns the rows whose event time is from one time up to, but not including, another.</summary>
-    public RowSet Between(long since, long until)
+    /// <summary>Returns the rows whose time is from one time up to, but not including, another.</summary>
+    public RowSet Between(long since, long until, EventClock clock = EventClock.Arrival)
     {
         var rows = new RowSet(Count);
-        if (since < until) rows.KeepBetween(Columns[Template.EventTimeColumn], since, until - 1);
+        if (since < until) rows.KeepBetween(TimesOn(clock), since, until - 1);
         else rows.Clear();
         return rows;
     }
@@ -58,14 +61,17 @@ public sealed class ShapeRows
     /// <summary>Emits some rows in groups. Equal events can be in several. Returns whether it got to the end.</summary>
     /// <param name="rows">The rows.</param>
     /// <param name="fields">The fields in which the events of a group are equal.</param>
-    /// <param name="step">The length of the intervals of event time that also divide groups; 0 for none.</param>
+    /// <param name="step">The length of the intervals of time that also divide groups; 0 for none.</param>
     /// <param name="take">Takes the groups.</param>
+    /// <param name="clock">The clock of the intervals.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public bool Group(RowSet rows, FieldSet fields, long step, TakeAlike take)
+    public bool Group(RowSet rows, FieldSet fields, long step, TakeAlike take, EventClock clock = EventClock.Arrival)
     {
         if (rows.IsEmpty) return true;
-        var (projection, interval) = (Project(fields), IntervalOf(Times.First, step));
-        var times = interval == IntervalOf(Times.Last, step) ? null : Columns[Template.EventTimeColumn].Load();
+        var projection = Project(fields);
+        var (first, last) = TimesOn(clock).Bounds;
+        var interval = IntervalOf(first, step);
+        var times = interval == IntervalOf(last, step) ? null : TimesOn(clock).Load();
         if (times is null && projection.Varying is []) return take(projection.Read(0), interval, rows.Count());
 
         using var scope = Table.Temporary.Enter();
@@ -86,10 +92,11 @@ public sealed class ShapeRows
 
     /// <summary>Emits the values of one field straight from its column, if they hardly repeat. False if groups are better.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public bool TryList(RowSet rows, FieldSet field, long step, TakeValue take)
+    public bool TryList(RowSet rows, FieldSet field, long step, TakeValue take, EventClock clock = EventClock.Arrival)
     {
-        var interval = IntervalOf(Times.First, step);
-        if (interval != IntervalOf(Times.Last, step) || rows.Count() < Samples || ColumnOf(field) is not var (column, isAddress))
+        var (first, last) = TimesOn(clock).Bounds;
+        var interval = IntervalOf(first, step);
+        if (interval != IntervalOf(last, step) || rows.Count() < Samples || ColumnOf(field) is not var (column, isAddress))
             return false;
         using var scope = Table.Temporary.Enter();
         var list = rows.List(Table.Temporary);
@@ -103,6 +110,8 @@ public sealed class ShapeRows
 
         return true;
     }
+
+    internal Column TimesOn(EventClock clock) => Columns[Template.ColumnOf(clock)];
 
     /// <summary>Returns a number that is equal for events of the table exactly if their headers are.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

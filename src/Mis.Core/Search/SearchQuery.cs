@@ -42,6 +42,12 @@ internal static class SearchQuery
         return error.Length > 0 ? null : question with { Where = scope.Narrow(question.Where) };
     }
 
+    /// <summary>Returns the clock that a request names.</summary>
+    public static EventClock ClockOf(string? name) => name == SearchApi.EventClock ? EventClock.Own : EventClock.Arrival;
+
+    /// <summary>Returns the zone of a request; null if it is invalid.</summary>
+    public static ZoneOffsets? ZoneOf(SearchParameters request) => request.Zone is { } zone ? ZoneOffsets.Parse(zone) : ZoneOffsets.Utc;
+
     private static SearchQuestion ReadSlice(SearchParameters request, SearchQuestion question, ref string error)
     {
         if (request.Slice!.Split('-') is not [var from, var to] || !TryPosition(from, out var first) || !TryPosition(to, out var last))
@@ -92,9 +98,30 @@ internal static class SearchQuery
             || (request.Until is { } to && !Rfc3339.TryParse(to, out until)))
             error = "since and until must be times such as 2026-12-01T08:00:00Z";
         EventFilter? filter = null;
+        var moment = ReadMoment(request, dialect, ref error);
         if (request.Where is { } where && !EventFilter.TryParseSearch(where, out filter, out var invalid, dialect))
-            error = $"where: {invalid}";
-        return question with { Since = since, Until = until, Where = filter };
+        {
+            var absolute = moment is null ? null : UserSearch.ResolveTimes(where, moment);
+            if (absolute is null || !EventFilter.TryParseSearch(absolute, out filter, out _, dialect)) error = $"where: {invalid}";
+        }
+
+        return question with { Since = since, Until = until, Where = filter, Clock = ClockOf(request.Clock) };
+    }
+
+    /// <summary>Checks the parameters that decide what times mean. Returns null if they are invalid, or the dialect has none.</summary>
+    private static SearchMoment? ReadMoment(SearchParameters request, Dialect dialect, ref string error)
+    {
+        if (dialect < Dialect.Decoded)
+        {
+            if (request.Zone is not null) error = SearchApi.ZoneNeedsUpgrade;
+            if (request.Clock == SearchApi.EventClock) error = SearchApi.ClockNeedsUpgrade;
+            return null;
+        }
+
+        var zone = ZoneOf(request);
+        if (zone is null) error = "zone must be an offset and its ascending changes in minutes, such as 60_29579100_120";
+        long? now = Rfc3339.TryParse(request.Now ?? "", out var time) ? time : null;
+        return zone is null ? null : new(now, zone);
     }
 
     private static bool TryChannels(string text, out Dictionary<string, ulong> channels)

@@ -44,7 +44,8 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
             if (!Rfc3339.TryParse(request.Since ?? "", out var since)) since = long.MinValue;
             if (!Rfc3339.TryParse(request.Until ?? "", out var until)) until = long.MaxValue;
             var first = range.Channels.Values.Append(range.First).Min();
-            var (events, cuts) = SliceCuts.Of(archive.View.Extents(first, range.Last, since, until), shares);
+            var extents = archive.View.Extents(first, range.Last, since, until, SearchQuery.ClockOf(request.Clock));
+            var (events, cuts) = SliceCuts.Of(extents, shares);
             response = response with { Cuts = new(events, cuts) };
         }
 

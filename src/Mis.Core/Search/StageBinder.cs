@@ -22,12 +22,13 @@ internal static class StageBinder
         if (question.Result == SearchResult.Fields) return question;
         if (request.Now is { } time && !Rfc3339.TryParse(time, out now))
             return await FailAsync("now must be a time such as 2026-12-01T08:00:00Z");
-        var span = StageSyntax.SpanFor(question.Since, Math.Min(question.Until, now));
+        var span = StageSyntax.SpanFor(question.Since, Math.Min(question.Until, now), question.Where);
         var context = new StageContext(request.Now is null ? null : now, span)
         {
             Assets = assets,
             Lists = intel.Lists,
             Dialect = call.Dialect,
+            Zone = SearchQuery.ZoneOf(request)!,
         };
         if (!StagePlan.TryParse(request.Stages ?? "", context, out var plan, out var error)) return await FailAsync($"stages: {error}");
         if (!plan.ReadsAssets && !plan.Lists.Any()) return question with { Stages = plan };

@@ -238,11 +238,14 @@
     #zoom(pixels) {
       const points = this.#data.series[0].points;
       const [first, last] = pixels.map(x => this.chart.convertFromPixel({ xAxisIndex: 0 }, x))
-        .map(index => points[Math.min(Math.max(index, 0), points.length - 1)].time);
+        .map(index => Math.min(Math.max(index, 0), points.length - 1));
+      const end = points[last + 1]?.time ?? points[last].time + this.#data.step; // A day can have 23 or 25 hours.
       const url = new URL(location.href);
       url.searchParams.delete("range");
-      url.searchParams.set("since", new Date(first).toISOString().replace(".000", ""));
-      url.searchParams.set("until", new Date(last + this.#data.step).toISOString().replace(".000", ""));
+      url.searchParams.set("since", new Date(points[first].time).toISOString().replace(".000", ""));
+      url.searchParams.set("until", new Date(end).toISOString().replace(".000", ""));
+      if (this.#data.clock === "Arrival") url.searchParams.delete("clock");
+      if (this.#data.clock === "Event" && document.querySelector(".time-picker[data-has-clocks]")) url.searchParams.set("clock", "event");
       window.Blazor?.navigateTo(url.pathname + url.search);
     }
   });

@@ -62,7 +62,7 @@ function timeOf(value) {
   const at = Date.parse(value.closest("[data-at]")?.dataset.at);
   if (!source && at) return { since: new Date(at - pivotMargin).toISOString(), until: new Date(at + pivotMargin).toISOString() };
   const all = source?.dataset ?? Object.fromEntries(new URLSearchParams(location.search));
-  return Object.fromEntries(["since", "until", "range"].filter(name => all[name]).map(name => [name, all[name]]));
+  return Object.fromEntries(["since", "until", "range", "clock"].filter(name => all[name]).map(name => [name, all[name]]));
 }
 
 function narrowed(condition) {

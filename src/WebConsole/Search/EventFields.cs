@@ -35,6 +35,9 @@ public sealed class EventFields(string json)
     /// <summary>Gets the time that rules use: that of the edge, or for a replayed event that of the line.</summary>
     public string Time => (_all.Any(one => one is { Name: "tags", Value: "replayed" }) ? this["@timestamp"] : this["event.created"]) ?? "";
 
+    /// <summary>Returns its time on a clock.</summary>
+    public string TimeOn(Client.SearchClock clock) => clock == Client.SearchClock.Event ? this["@timestamp"] ?? Time : Time;
+
     /// <summary>Gets a value; null if the event does not have the field.</summary>
     public string? this[string name] => _all.FirstOrDefault(one => one.Name == name)?.Value;
 

@@ -18,6 +18,10 @@ internal static class SearchLink
         return parts.Count == 0 ? "/search" : $"/search?{string.Join('&', parts)}";
     }
 
+    /// <summary>Returns the address of a search in a span, on its clock.</summary>
+    public static string In(string? where, SearchSpan span) =>
+        To(where, span.Since, span.Until) + (span.ClockName is { } clock ? $"&clock={clock}" : "");
+
     /// <summary>Returns the URL of the events around an event, on the same host if it has one.</summary>
     public static string Around(EventFields one, string? columns = null) => QueryHelpers.AddQueryString(
         "/search/around",

@@ -1,6 +1,7 @@
 using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Configuration;
+using Massif.Contracts;
 
 namespace Massif.WebConsole;
 
@@ -11,8 +12,19 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
 {
     private static readonly TimeSpan DefaultLength = TimeSpan.FromHours(1);
 
+    /// <summary>Gets the clock that it is on.</summary>
+    public SearchClock Clock { get; init; }
+
+    /// <summary>Gets the zone of days, weeks and times in queries; null for UTC.</summary>
+    public TimeZoneInfo? Zone { get; init; }
+
+    /// <summary>Gets the URL parameter <c>clock</c>; null for the default.</summary>
+    internal string? ClockName => Clock == SearchClock.Event ? SearchApi.EventClock : null;
+
     /// <summary>Gets it as the details of an audit record.</summary>
-    internal (string, string?)[] Details => [("since", $"{Since.UtcDateTime:O}"), ("until", $"{Until.UtcDateTime:O}")];
+    internal (string, string?)[] Details => ClockName is null ? Bounds : [.. Bounds, ("clock", ClockName)];
+
+    private (string, string?)[] Bounds => [("since", $"{Since.UtcDateTime:O}"), ("until", $"{Until.UtcDateTime:O}")];
 
     // No clock shows an earlier time, and times of events end in 2262. Without limits a reader could zoom out to before the year 1.
     private static readonly DateTimeOffset Earliest = DateTimeOffset.UnixEpoch;
@@ -51,6 +63,13 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
             : $"'{range}' is not a valid duration. Examples: 15m, 1h30m, 7d, 2w.";
     }
 
+    /// <summary>Returns it on the clock that the URL parameter <c>clock</c> names, and in a zone.</summary>
+    internal SearchSpan On(string? clock, TimeZoneInfo? zone) =>
+        this with { Clock = clock == SearchApi.EventClock ? SearchClock.Event : SearchClock.Arrival, Zone = zone };
+
+    /// <summary>Returns a request with this range and clock.</summary>
+    internal SearchRequest Select(SearchRequest request) => request with { Clock = Clock, Since = Since, Until = Until };
+
     /// <summary>Returns the preceding span of the same length.</summary>
     public SearchSpan Earlier()
     {
@@ -76,7 +95,7 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
 
     /// <summary>Returns the request for the first rows of a query with stages in this time.</summary>
     internal SearchRequest Table(string? where, StagePlan plan, int limit) =>
-        new() { Kind = SearchKind.Table, Where = where, Stages = plan.Text, Since = Since, Until = Until, Limit = limit };
+        Select(new() { Kind = SearchKind.Table, Where = where, Stages = plan.Text, Zone = Zone, Limit = limit });
 
     /// <summary>Returns it as text in a zone.</summary>
     internal string In(UserZone zone) => $"{zone.DateClock(Since)} to {zone.DateClock(Until)} {zone.Name}";

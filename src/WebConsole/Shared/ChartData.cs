@@ -25,6 +25,9 @@ public sealed record ChartData(ChartKind Kind, string Title, IReadOnlyList<Chart
     /// <summary>Gets the interval between points in time.</summary>
     public TimeSpan? Step { get; init; }
 
+    /// <summary>Gets the clock of its times, which a zoom keeps; null if that is the clock of the page's range.</summary>
+    public Client.SearchClock? Clock { get; init; }
+
     /// <summary>Gets the unit of the values.</summary>
     public string Unit { get; init; } = "events";
 

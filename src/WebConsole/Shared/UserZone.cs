@@ -31,6 +31,9 @@ internal sealed partial class UserZone
         IsUnknown = name != "UTC" && !(ZoneName().IsMatch(name) && TimeZoneInfo.TryFindSystemTimeZoneById(name, out _zone));
     }
 
+    /// <summary>Gets the zone; null for UTC.</summary>
+    public TimeZoneInfo? Info => _zone;
+
     public string Clock(DateTimeOffset time) => Format(time, "HH:mm:ss");
 
     public string Date(DateTimeOffset time) => Format(time, "yyyy-MM-dd");

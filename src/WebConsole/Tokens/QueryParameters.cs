@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
+using Massif.Client;
 using Massif.Configuration;
+using Massif.Get.Parsers;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using static System.FormattableString;
@@ -15,7 +17,11 @@ internal sealed record QueryParameters(string Query, DateTimeOffset? Since, Date
 
     private const int QueryLengthMax = 8_192;
 
-    private static readonly string[] Names = ["query", "since", "until", "limit", "partial"];
+    private static readonly string[] Names = ["query", "since", "until", "clock", "timezone", "limit", "partial"];
+
+    public SearchClock Clock { get; private init; }
+
+    public TimeZoneInfo? Zone { get; private init; }
 
     /// <exception cref="QueryException">One is invalid, repeated or unknown. Ignoring it would answer another question.</exception>
     public static async Task<QueryParameters> ReadAsync(HttpRequest request, DateTimeOffset now, CancellationToken cancel)
@@ -29,6 +35,15 @@ internal sealed record QueryParameters(string Query, DateTimeOffset? Since, Date
 
         var query = given.GetValueOrDefault("query") ?? throw BadRequest("query: is missing. An empty query selects all events.");
         if (query.Length > QueryLengthMax) throw BadRequest(Invariant($"query: is longer than {QueryLengthMax:N0} characters."));
+        var clock = given.GetValueOrDefault("clock") switch
+        {
+            null or "arrival" => SearchClock.Arrival,
+            "event" => SearchClock.Event,
+            _ => throw BadRequest("clock: must be arrival or event."),
+        };
+        var zone = given.GetValueOrDefault("timezone") is { } zoneName
+            ? TimeZones.Find(zoneName) ?? throw BadRequest($"timezone: must be {TimeZones.AllowedHere}.")
+            : null;
         var (since, until) = (Time("since"), Time("until"));
         if (since >= until) throw BadRequest("since: must be before until.");
         int? limit = given.GetValueOrDefault("limit") switch
@@ -38,7 +53,7 @@ internal sealed record QueryParameters(string Query, DateTimeOffset? Since, Date
             _ => throw BadRequest(Invariant($"limit: must be a number from 1 to {RowsMax}.")),
         };
         return bool.TryParse(given.GetValueOrDefault("partial") ?? "false", out var partial)
-            ? new(query, since, until, limit, partial)
+            ? new(query, since, until, limit, partial) { Clock = clock, Zone = zone }
             : throw BadRequest("partial: must be true or false.");
 
         DateTimeOffset? Time(string name) => given.GetValueOrDefault(name) switch
@@ -47,7 +62,7 @@ internal sealed record QueryParameters(string Query, DateTimeOffset? Since, Date
             // Milliseconds before September 2001, which UserTime does not accept.
             ("0" or { Length: 11 or 12 }) and var text when text.All(char.IsAsciiDigit) =>
                 DateTimeOffset.FromUnixTimeMilliseconds(long.Parse(text, CultureInfo.InvariantCulture)),
-            var text => UserTime.Parse(text, now)
+            var text => UserTime.Parse(text, now, zone)
                 ?? throw BadRequest($"{name}: '{text}' is not a time. Examples: {UserTime.Examples} or milliseconds."),
         };
     }

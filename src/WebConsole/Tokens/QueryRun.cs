@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using Massif.Cep;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
@@ -30,13 +31,15 @@ internal sealed class QueryRun(VotingClient client, QueryToken token, QueryParam
     /// <exception cref="QueryException">There is no result that the caller accepts.</exception>
     public async Task<QueryResult> RunAsync(CancellationToken cancel)
     {
-        var query = UserQuery.Parse(parameters.Query, Advice);
+        var query = UserQuery.Parse(parameters.Query, Advice, SearchMoment.At(TimeProvider.System.GetUtcNow(), parameters.Zone));
         if (query.StrictError is { } error) throw QueryException.BadRequest($"query: {error}");
         var request = new SearchRequest
         {
             Kind = query.Plan is null ? SearchKind.Events : SearchKind.Table,
             Where = query.Condition,
             Stages = query.Plan?.Text,
+            Clock = parameters.Clock,
+            Zone = parameters.Zone,
             Since = parameters.Since,
             Until = parameters.Until,
             NewestFirst = query.Plan is null,

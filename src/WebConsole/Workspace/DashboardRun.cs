@@ -77,7 +77,7 @@ public sealed class DashboardRun
         if (panel.Check() is var (key, message)) return new($"{key}: {message}", []);
         if (panel.Count == PanelCount.Alarms) return await CountAlarmsAsync(panel);
         if (panel.HasStages && !Feature.Stages.IsAt(_source.FeatureLevel)) return new(Dashboard.NeedsUpgrade, []);
-        var query = Condition.ParseWithStages(panel.Search);
+        var query = Condition.ParseWithStages(panel.Search, Span.Zone);
         var where = Conditions.And(query.Condition, _filter);
         if (HidesOwn) where = OwnEvents.Hide(where);
         var events = new EventTally(_source.Client, panel, where, Span, !Feature.ColumnarArchive.IsAt(_source.FeatureLevel), _cancel);

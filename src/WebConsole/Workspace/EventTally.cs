@@ -94,7 +94,7 @@ internal sealed class EventTally(UserClient client, Panel panel, string? where, 
     {
         var scope = First?.Scope is { First: > 0 } known && known.First <= known.Last ? known : null;
         var answer = await client.SearchAsync(
-            request with { Where = Conditions.And(where, also), Since = span.Since, Until = span.Until, Scope = scope, IsUrgent = true },
+            span.Select(request) with { Where = Conditions.And(where, also), Scope = scope, IsUrgent = true },
             cancel);
         First ??= answer;
         var response = answer.Read() ?? throw new IOException(answer.Error);

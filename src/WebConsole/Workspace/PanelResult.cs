@@ -84,7 +84,7 @@ public sealed record PanelResult(string? Error, IReadOnlyList<ChartSeries> Serie
 
         string LinkTo(string? also, SearchSpan part)
         {
-            var link = SearchLink.To(Conditions.And(where, also), part.Since, part.Until);
+            var link = SearchLink.In(Conditions.And(where, also), part with { Clock = span.Clock });
             return panel.Count == PanelCount.Alarms ? $"/dashboards/-/alarms{link["/search".Length..]}" : link + OwnEvents.Keep(where);
         }
     }

@@ -28,7 +28,7 @@ internal static class StagePanel
             Table = table,
             Chart = chart?.Data,
             Answer = answer,
-            Link = SearchLink.To($"{where} {plan.Text}".Trim(), span.Since, span.Until) + OwnEvents.Keep(where),
+            Link = SearchLink.In($"{where} {plan.Text}".Trim(), span) + OwnEvents.Keep(where),
             Warnings = [.. query.Hints.Select(hint => hint.Message), .. table.Notes, .. chart?.Notes ?? []],
             FieldCheck = new FieldCheck(client.SearchAsync).RunAsync(query, request, answer, cancel),
         };

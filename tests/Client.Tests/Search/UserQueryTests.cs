@@ -96,7 +96,7 @@ public sealed class UserQueryTests
     }
 
     [Theory]
-    [InlineData("x @timestamp>now-1h", "column 3: a query cannot compare times. TIME.")]
+    [InlineData("x @timestamp>soon", "column 14: 'soon' is not a time")]
     [InlineData("usr.name == root", "column 1: there is no field 'usr.name'. Did you mean user.name?")]
     [InlineData("user.name == (root OR admin)", "column 1: to match one of several values, write user.name in (root, admin)")]
     [InlineData("failed | where n > 5", "column 8: stages are not accepted here. STATISTICS.")]
@@ -123,16 +123,17 @@ public sealed class UserQueryTests
     }
 
     [Theory]
-    [InlineData("@timestamp:[now-1h TO *] AND (a OR b)", "now-1h", null, "(a OR b)")]
-    [InlineData("a and @timestamp >= \"2026-12-01 08:00\" and @timestamp <= 2026-12-02", "2026-12-01 08:00", "2026-12-03", "a")]
-    [InlineData("a OR @timestamp > now-1h", null, null, null)]
-    [InlineData("NOT @timestamp > now-1h", null, null, null)]
-    [InlineData("@timestamp > soon", null, null, null)]
-    public void A_time_range_is_suggested_if_it_applies_to_the_whole_query(string typed, string? since, string? until, string? rest)
+    [InlineData("@timestamp:[now-1h TO *] AND (tags:a OR tags:b)", "@timestamp >= '2026-12-03T09:00:00Z' and (tags has a or tags has b)")]
+    [InlineData("@timestamp >= \"2026-12-01 08:00\" and @timestamp <= 2026-12-02",
+        "@timestamp >= '2026-12-01T08:00:00Z' and @timestamp < '2026-12-03T00:00:00Z'")]
+    [InlineData("tags:a OR @timestamp > now-1h", "tags has a or @timestamp > '2026-12-03T09:00:00Z'")]
+    [InlineData("NOT @timestamp > now-1h | head 1", "not @timestamp > '2026-12-03T09:00:00Z'")]
+    public void Times_become_absolute_unless_the_query_is_stored(string typed, string condition)
     {
-        var query = UserQuery.Parse(typed, Advice);
-        Assert.EndsWith("TIME.", query.Error, StringComparison.Ordinal);
-        Assert.Equal(rest is null ? null : new QueryTimeRange(since, until, rest), query.TimeRange);
+        var advice = Advice with { Statistics = null };
+        var moment = Cep.SearchMoment.At(new(2026, 12, 3, 10, 0, 0, TimeSpan.Zero));
+        Assert.Equal(condition, UserQuery.Parse(typed, advice, moment).Condition?.Replace('"', '\''));
+        Assert.Contains("which only a search has", UserQuery.Parse(typed, advice with { IsStored = true }).Error, StringComparison.Ordinal);
     }
 
     [Fact]

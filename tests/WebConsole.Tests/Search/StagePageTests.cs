@@ -60,7 +60,7 @@ public sealed class StagePageTests(DashboardFixture domain) : IClassFixture<Dash
         await page.GetByTitle("Time zone").ClickAsync();
         await page.GetByLabel("Show times in").SelectOptionAsync("Asia/Tokyo");
         await page.GetByText("Set time zone").ClickAsync();
-        await Link(page, "Time (Asia/Tokyo), sorted descending").WaitForAsync();
+        await Link(page, "Arrival (Asia/Tokyo), sorted descending").WaitForAsync();
         await Link(page, "Order by @timestamp").ClickAsync();
         await Link(page, "@timestamp (Asia/Tokyo), sorted descending").WaitForAsync();
         await SearchAsync(page, "NOT labels.nothing:1");

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Buffers.Binary;
 using Massif.Archive.Level1;
 using Massif.Events;
+using Massif.Events.Shaped;
 using Massif.Storage;
 
 namespace Massif.Archive.Blocks;
@@ -21,6 +22,24 @@ internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Hea
 
     /// <summary>Gets whether it has been found damaged.</summary>
     public bool IsDamaged => File.DamagedBlocks.Contains(this);
+
+    /// <summary>Gets bounds of the own times of its events, as far as they are known without reading.</summary>
+    public TimeBounds KnownOwnTimes => File.OwnTimesAt(Offset) ?? TimeBounds.All;
+
+    /// <summary>Returns bounds of the own times of its events. Only a segment has them, in its index, which is read once.</summary>
+    /// <exception cref="IOException">The index cannot be read, or is damaged.</exception>
+    public TimeBounds ReadOwnTimes()
+    {
+        if (Head.Events == 0) return TimeBounds.None;
+        if (!IsSegment) return TimeBounds.All;
+        if (File.OwnTimesAt(Offset) is { } known) return known;
+        var table = new ColumnTable();
+        OpenSegment().OpenIn(table);
+        var hasOnlyShapes = table.Events == Head.Events; // The index says nothing about a batch that kept its bytes.
+        var times = hasOnlyShapes ? table.Shapes.Aggregate(TimeBounds.None, (all, shape) => all.Union(shape.OwnTimes)) : TimeBounds.All;
+        File.NoteOwnTimes(Offset, times);
+        return times;
+    }
 
     /// <inheritdoc cref="Segment(BlockHead, ISegmentSource)"/>
     public Segment OpenSegment() => new(Head, this);

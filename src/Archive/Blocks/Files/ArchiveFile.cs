@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Massif.Events;
 
 namespace Massif.Archive.Blocks;
 
@@ -7,6 +8,7 @@ namespace Massif.Archive.Blocks;
 internal abstract class ArchiveFile(string channel)
 {
     private ImmutableHashSet<long> _damaged = [];
+    private ImmutableDictionary<long, TimeBounds> _ownTimes = ImmutableDictionary<long, TimeBounds>.Empty; // By the offset of a block.
 
     /// <summary>Gets its location, as error messages name it.</summary>
     public abstract string Path { get; }
@@ -46,6 +48,18 @@ internal abstract class ArchiveFile(string channel)
 
     /// <summary>Gets or sets whether it has been removed from the archive.</summary>
     public bool IsRemoved { get; set; }
+
+    /// <summary>Returns the bounds of the events' own times in a block; null until they have been read.</summary>
+    public TimeBounds? OwnTimesAt(long offset) => _ownTimes.TryGetValue(offset, out var times) ? times : null;
+
+    /// <summary>Remembers the bounds of the events' own times in a block.</summary>
+    public virtual void NoteOwnTimes(long offset, TimeBounds times) => ImmutableInterlocked.TryAdd(ref _ownTimes, offset, times);
+
+    /// <summary>Returns those bounds for all its blocks; null until each block with events has been read.</summary>
+    public TimeBounds? OwnTimesOfAll() =>
+        _ownTimes is var known && Blocks.All(block => block.Head.Events == 0 || known.ContainsKey(block.Offset))
+            ? known.Values.Aggregate(TimeBounds.None, (all, one) => all.Union(one))
+            : null;
 
     /// <summary>Returns bytes of the file.</summary>
     /// <exception cref="IOException">They are not there.</exception>

@@ -15,6 +15,7 @@ internal sealed class ExpressionBinder(StageScope scope)
         NotNode not => Bind(not.Part).Negated(),
         ParenthesesNode group => Bind(group.Inner) with { At = group.Column - 1 },
         TestNode { Values.IsEmpty: true } exists => Bind(exists.Subject).Passes((_, _) => true),
+        TestNode test when StageTimes.Resolve(test, scope.Context) is { } absolute => Bind(absolute),
         TestNode { Operator.Text: "!=" } test => BindTest(test).Negated(),
         TestNode test => BindTest(test),
         CallNode call => BindCall(call),

@@ -61,7 +61,8 @@ internal sealed partial class ExpressionParser(StageScanner input, StageScope sc
         if (Array.Find(Operators, input.Take) is not { } name) return isNegated ? throw input.Expected("in or like") : left;
         if (name == ":") name = Array.Find(Operators[..7], input.Take) ?? name;
 
-        var values = Values(name, isAfterShortName: left.Unwrapped is NameNode field && !scope.Knows(field.Name.Text));
+        var values = StageTimes.TakeRelative(input, scope, left, name)
+            ?? Values(name, isAfterShortName: left.Unwrapped is NameNode field && !scope.Knows(field.Name.Text));
         HasComputed |= name == "like" && values.Any(value => value.Unwrapped is ValueNode pattern && SqlPatterns.IsMeant(pattern.Value.Text));
         Tests.Add(new(left, TokenAt(at, TokenKind.Symbol, name switch { "=" => "==", "<>" => "!=", _ => name }), values));
         return isNegated ? new NotNode(Tests[^1]) : Tests[^1];

@@ -118,14 +118,16 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
     private StageColumn Intervals(StageColumn time, ExactNumber span)
     {
         scope.Span = span;
+        scope.TimeField = time.Name;
         var (size, source) = ((long)(span * new ExactNumber(1, 9)).Floor(), time.Slot);
         var column = time with { Role = "time", Slot = scope.Compute(Start, _start) };
         RequireValues(scope, [column with { Name = $"a time in {time.Name}" }], title);
         return column;
 
-        FieldValue Start(StageRow row) => StageFunctions.ToTime(row.Slots[source]) is { Integer: var at } && at > long.MinValue + size
-            ? FieldValue.OfTime(at - (((at % size) + size) % size))
-            : default;
+        FieldValue Start(StageRow row) =>
+            StageFunctions.ToTime(row.Slots[source]) is { Integer: var at } && StageTimes.StartOf(at, size, scope.Context) is { } start
+                ? FieldValue.OfTime(start)
+                : default;
     }
 
     private Grouping Finish(StageColumn[] further)

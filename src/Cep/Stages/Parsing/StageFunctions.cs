@@ -39,7 +39,8 @@ internal static partial class StageFunctions
         ("sqrt", 1, 1, call => call.OfNumber(SquareRoot)),
         ("round", 1, 2, call => call.PerItem((x, _) =>
             (x.Length > 1 ? IntegerIn(x[1]) : 0) is >= -Many and var places ? NumberOf(NumberIn(x[0])?.Round(places)) : null)),
-        ("bin span", 2, 2, call => call.PerItem((x, _) => NumberIn(x[1]) is { Sign: > 0 } size ? Bin(x[0], size) : null)),
+        ("bin span", 2, 2, call => call.PerItem((x, _) =>
+            NumberIn(x[1]) is { Sign: > 0 } size ? StageTimes.Bin(x[0], size, call.Scope.Context) ?? Bin(x[0], size) : null)),
         ("tonumber", 1, 1, call => call.PerItem((x, _) => NumberOf(SecondsOf(x[0]) ?? NumberIn(x[0])))),
         ("tostring", 1, 1, call => call.OfText(x => x)),
         ("totime", 1, 1, call => call.PerItem((x, _) => ToTime(x[0]))),
@@ -150,7 +151,8 @@ internal static partial class StageFunctions
     {
         var format = call[1].FixedText();
         Format(DateTime.UnixEpoch);
-        return call.PerItem((x, _) => ToTime(x[0]) is { } time ? TextOf(Format(DateTime.UnixEpoch.AddTicks(time.Integer / 100))) : null);
+        return call.PerItem((x, _) =>
+            ToTime(x[0]) is { } time ? TextOf(Format(StageTimes.LocalOf(time.Integer, call.Scope.Context))) : null);
 
         string Format(DateTime time) => Directive().Replace(format, directive => time.ToString(
             directive.Value[^1] switch

@@ -12,6 +12,9 @@ public sealed record StageContext(long? Now = 0, long Span = 3_600)
     /// <summary>Gets what the stages mean.</summary>
     public Dialect Dialect { get; init; } = Dialect.Decoded;
 
+    /// <summary>Gets the time zone of days, weeks and times without one. It is UTC before <see cref="Dialect.Decoded"/>.</summary>
+    public ZoneOffsets Zone { get; init; } = ZoneOffsets.Utc;
+
     /// <summary>Gets the assets.</summary>
     public Assets Assets { get; init; } = Assets.None;
 
@@ -67,6 +70,8 @@ internal sealed class StageScope(StageContext context)
     public bool ReadsAssets { get; set; }
 
     public ExactNumber? Span { get; set; }
+
+    public string? TimeField { get; set; }
 
     /// <summary>Returns whether a name is a column, or certainly meant as a field.</summary>
     public bool Knows(string name) => FindColumn(name) is not null || EventInputs.IsField(name);

@@ -39,7 +39,7 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
     internal static EventFilter? FilterOf(string text, StageScope scope)
     {
         if (!scope.HasEvents || text.Contains('\\', StringComparison.Ordinal)) return null;
-        var rules = UserSearch.RulesOf(scope.Context.Dialect) with { HasShortNames = false };
+        var rules = UserSearch.RulesOf(scope.Context.Dialect) with { HasShortNames = false, Moment = StageTimes.MomentOf(scope.Context) };
         if (UserSearch.WordsOf(text, rules) is not [_, ..] words || words.Any(word => word.Role == WordRole.Text)) return null;
         if (EventFilter.Of(UserSearch.Read(text, rules), rules.Dialect) is not { } filter) return null;
         var readsEvent = filter.Fields.All(name => scope.FindColumn(name) is null && scope.IsUnchanged(name));

@@ -105,8 +105,9 @@ internal sealed class Template
 
     public ReadOnlySpan<byte> Channel => Find(EventField.Channel) is { } span ? Slots[span.Start].Name : EventChannel.Default;
 
-    /// <summary>Gets the column of <see cref="EventView.EventTime"/>.</summary>
-    public int EventTimeColumn => (Header.Flags & EventFlags.Replayed) != 0 && Header.Has(EventField.Time) ? TimeColumn : ObservedColumn;
+    /// <summary>Returns the column of <see cref="EventView.TimeOn"/>.</summary>
+    public int ColumnOf(EventClock clock) =>
+        (clock == EventClock.Own || (Header.Flags & EventFlags.Replayed) != 0) && Header.Has(EventField.Time) ? TimeColumn : ObservedColumn;
 
     /// <summary>Returns the place of a field of the table, or of the raw line; null for any other field.</summary>
     public FieldSpan? Find(EventField field) => field == EventField.Original ? new(field, 0, 0, Tokens, Gaps[Tokens].Count)

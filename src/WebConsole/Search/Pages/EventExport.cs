@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using Massif.Client;
 using Massif.Contracts;
 using Massif.Events;
 using Massif.WebConsole.Access;
@@ -23,10 +24,13 @@ internal static class EventExport
     public static int LimitFor(EventLayout layout) => layout.IsByTime ? MaxEvents : MaxSortedEvents;
 
     /// <summary>Answers <c>GET /export</c> with the parameters of a search and <c>format</c>.</summary>
-    public static async Task SendAsync(HttpContext context, UserClient client, TimeProvider clock, CurrentUser user, ConsoleAudit audit)
+    public static async Task SendAsync(
+        HttpContext context, UserClient client, TimeProvider clock, CurrentUser user, ConsoleAudit audit, ConsoleContext console)
     {
+        var zone = new UserZone();
+        zone.Choose(context.Request.Cookies[UserZone.Cookie]);
         var query = context.Request.Query;
-        var typed = Condition.ParseWithStages(query["where"]);
+        var typed = Condition.ParseWithStages(query["where"], zone.ForQueries(console));
         var (where, error, _) = typed;
         if (query["own"] == "hide") where = OwnEvents.Hide(where);
         var layout = EventLayout.Read(query["columns"], (string?)query["sort"] ?? EventLayout.Time);
@@ -41,7 +45,8 @@ internal static class EventExport
         }
 
         var (isTable, cancel) = (query["format"] == "csv", context.RequestAborted);
-        var span = SearchSpan.Read(query["since"], query["until"], query["range"], clock.GetUtcNow());
+        var span = SearchSpan.Read(query["since"], query["until"], query["range"], clock.GetUtcNow())
+            .On(query["clock"], zone.ForQueries(console));
         var format = isTable ? "csv" : "jsonl";
         audit.Record(user, AuditAction.Export, [("where", where), ("stages", typed.Plan?.Text), .. span.Details, ("format", format)]);
         if (typed.Plan is { } plan)
@@ -50,13 +55,7 @@ internal static class EventExport
             return;
         }
 
-        var request = layout.Order(new()
-        {
-            Where = where,
-            Since = span.Since,
-            Until = span.Until,
-            Limit = layout.IsByTime ? PageSize : MaxSortedEvents,
-        });
+        var request = layout.Order(span.Select(new() { Where = where, Limit = layout.IsByTime ? PageSize : MaxSortedEvents }));
         for (var sent = 0; sent < MaxEvents;)
         {
             var answer = await client.SearchAsync(request, cancel);
@@ -88,7 +87,8 @@ internal static class EventExport
             var text = new StringBuilder();
             foreach (var one in page.GetProperty("events").EnumerateArray())
             {
-                text.Append(isTable ? Row(new(one.GetRawText()), columns ?? DefaultColumns) : Json(one, columns)).Append('\n');
+                var line = isTable ? Row(new(one.GetRawText()), columns ?? DefaultColumns, span.Clock) : Json(one, columns, span.Clock);
+                text.Append(line).Append('\n');
                 sent++;
             }
 
@@ -98,16 +98,16 @@ internal static class EventExport
         }
     }
 
-    private static string Row(EventFields one, string[] columns) => string.Join(',', columns.Select(name => CsvText.Cell(
-        Derived(one, name, columns) ?? string.Join(' ', one.All.Where(value => value.Name == name).Select(value => value.Value)))));
+    private static string Row(EventFields one, string[] columns, SearchClock clock) => string.Join(',', columns.Select(name => CsvText.Cell(
+        Derived(one, name, columns, clock) ?? string.Join(' ', one.All.Where(value => value.Name == name).Select(value => value.Value)))));
 
-    private static string Json(JsonElement one, string[]? columns)
+    private static string Json(JsonElement one, string[]? columns, SearchClock clock)
     {
         if (columns is null) return one.GetRawText();
         var (fields, row) = (new EventFields(one.GetRawText()), new Dictionary<string, object>());
         foreach (var name in columns)
         {
-            if (Derived(fields, name, columns) is { } text) row[name] = text;
+            if (Derived(fields, name, columns, clock) is { } text) row[name] = text;
             else if (one.TryGetProperty(name, out var value)) row[name] = value;
         }
 
@@ -115,9 +115,9 @@ internal static class EventExport
     }
 
     // The cells in which the table shows something other than the field.
-    private static string? Derived(EventFields one, string name, string[] columns) => name switch
+    private static string? Derived(EventFields one, string name, string[] columns, SearchClock clock) => name switch
     {
-        EventLayout.Time => one.Time,
+        EventLayout.Time => one.TimeOn(clock),
         "message" => one[name] ?? one["event.original"],
         "process.name" when one.IsProbeFinding && !columns.Contains("event.dataset") => ProbeFinding.Program,
         _ => null,

@@ -17,7 +17,7 @@ internal sealed class SearchResults(UserClient client, UserQuery query, SearchSp
     private const int PageSize = 50;
 
     private readonly CancellationTokenSource _running = new();
-    private SearchRequest _request = new() { Where = query.Condition, Since = span.Since, Until = span.Until };
+    private SearchRequest _request = span.Select(new() { Where = query.Condition });
     private string? _next;
     private bool _isFull;
     private Action? _changed;

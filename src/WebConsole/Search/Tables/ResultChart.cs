@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Client;
 
 namespace Massif.WebConsole;
 
@@ -57,7 +58,7 @@ internal sealed record ResultChart(ChartData? Data, IReadOnlyList<string> Notes)
             return new(null, ["A chart over time needs the times of a timechart stage."]);
         var (rows, notes) = (table.Rows.Select(row => (Time: TimeOf(row), Row: row)).OrderBy(one => one.Time).ToList(), new List<string>());
 
-        // The range applies to the time of arrival, so one source with a wrong clock could stretch the axis by years.
+        // With a range on the time of arrival, one source with a wrong clock could stretch the axis by years.
         if (Intervals() > MaxIntervals && rows.RemoveAll(one => one.Time + step <= span.Since || one.Time >= span.Until) is > 0 and var far)
             notes.Add($"The chart leaves out {Text.Count(far, "row", "rows")} with a time outside the range.");
         if (rows is [] || Intervals() > MaxIntervals)
@@ -66,14 +67,15 @@ internal sealed record ResultChart(ChartData? Data, IReadOnlyList<string> Notes)
         var keys = table.Columns.Where(one => one.Role == "group").ToList();
         var groups = rows.GroupBy(one => string.Join(',', keys.Select(key => one.Row.GetProperty(key.Name).GetRawText()))).ToList();
         var times = Axis(rows[0].Time, Intervals(), step, table.HasMore ? null : span);
-        if (rows.Exists(one => (one.Time - times[0]).Ticks % step.Ticks != 0)
+        times = CalendarAxis.Of([.. rows.Select(one => one.Time)], times[0], times[^1], step, span.Zone) ?? times;
+        if (rows.Select(one => one.Time).Except(times).Any()
             || groups.Exists(same => same.DistinctBy(one => one.Time).Count() < same.Count()))
             return new(null, ["A chart over time needs one row for each interval and group."]);
         var series = groups
             .OrderByDescending(same => same.Select(one => Math.Abs(NumberOf(one.Row, values[0]))).Where(double.IsFinite).Sum())
             .SelectMany(same => values.Select(name => SeriesOf(same.ToDictionary(), name))).Take(limit);
         notes.AddRange(LeftOut(groups.Count * values.Count, limit, "series", keys is [] ? "first" : Largest(table)));
-        return new(Create(kind, values, keys, series) with { Step = step }, notes);
+        return new(Create(kind, values, keys, series) with { Step = step, Clock = ClockOf(table.Plan.TimeField) }, notes);
 
         long Intervals() => ((rows[^1].Time - rows[0].Time).Ticks / step.Ticks) + 1;
 
@@ -83,6 +85,13 @@ internal sealed record ResultChart(ChartData? Data, IReadOnlyList<string> Notes)
             keys is [] ? name : LabelOf(own.Values.First(), keys) + (values.Count > 1 ? $": {name}" : ""),
             [.. times.Select(at => new ChartPoint("", own.TryGetValue(at, out var row) ? NumberOf(row, name) : double.NaN, Time: at))]);
     }
+
+    private static SearchClock? ClockOf(string? timeField) => timeField switch
+    {
+        "@timestamp" or "_time" => SearchClock.Event,
+        "event.created" => SearchClock.Arrival,
+        _ => null,
+    };
 
     private static ChartData Create(ChartKind kind, List<string> values, List<ResultColumn> keys, IEnumerable<ChartSeries> series) =>
         new(kind, string.Join(", ", values) + (keys is [] ? "" : $" by {string.Join(", ", keys.Select(key => key.Name))}"), [.. series])
