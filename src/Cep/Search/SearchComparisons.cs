@@ -71,19 +71,22 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
     {
         var fields = ShortNames.FieldsOf(field.Text, rules);
         if (TakeOperator(field.Text, isShort: fields is not null) is not { } comparison) return false;
-        input.Words.Add(new(at, field.Text, WordRole.Field));
-        if (comparison.Groups["not"].Success) output.Modify(negates: true, at);
-
-        var (written, start) = (comparison.Groups["name"].Value, input.At);
+        var (written, start, noted) = (comparison.Groups["name"].Value, input.At, input.Words.Count);
         var canBuild = rules.Dialect >= Dialect.Decoded && (fields is not null || rules.IsField(field.Text));
-        if (canBuild && TakeTest(fields ?? [field.Text], written, at) is { } test)
+        var test = canBuild ? TakeTest(fields ?? [field.Text], written, at, isShort: fields is not null) : null;
+        if (test is null && fields is not null && !Operator.IsMatch(input.Source, comparison.Index)) return false;
+
+        input.Words.Insert(noted, new(at, field.Text, WordRole.Field));
+        if (comparison.Groups["not"].Success) output.Modify(negates: true, at);
+        if (test is not null)
         {
             output.AddTerm(test, at);
         }
         else
         {
             input.At = start;
-            CopyTokens(field, written, comparison.Index);
+            var isMalformed = fields is not null && written is not ("has" or "same_as"); // The error is then about the value.
+            CopyTokens(isMalformed ? field with { Text = fields![0] } : field, written, comparison.Index);
         }
 
         End = input.At;
@@ -108,7 +111,7 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
     }
 
     /// <summary>Returns the test for what the rule language cannot express token by token; null for anything else.</summary>
-    private Node? TakeTest(IReadOnlyList<string> fields, string written, int at)
+    private Node? TakeTest(IReadOnlyList<string> fields, string written, int at, bool isShort)
     {
         var op = written.ToLowerInvariant();
         if (op == "in" && input.TakeSubsearch() is { } query)
@@ -116,7 +119,6 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
 
         // Only the spellings of other tools have their wildcards, so that a condition of the rule language keeps its meaning.
         var isForeign = written is "IN" or "LIKE";
-        var isShort = !rules.IsField(input.Words[^1].Text);
         if (!(isShort || isForeign) || op is "same_as" or "has" || TakeValues(op, isForeign) is not { } values) return null;
         return ShortNames.Compare(fields, op, rules, (field, meant) => isForeign ? ForeignTest(field, meant, values) : TestOf(field, meant, values));
     }

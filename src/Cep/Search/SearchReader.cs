@@ -90,7 +90,7 @@ internal sealed class SearchReader
     {
         var at = _input.At;
         var name = _input.TakeName();
-        var isField = _rules.IsField(name) && name != ConditionField.AllValuesName;
+        var isField = _rules.IsField(name);
         if (_input.Peek(Colon) is null || !(isField || name is Existence or Absence))
         {
             _input.At = at;
@@ -176,7 +176,9 @@ internal sealed class SearchReader
         }
 
         if (_comparisons.IsAtOperator) return false; // The value is the field of a comparison.
-        _output.AddTerm(AsText(start, _input.At) is { } text ? Node.AnyOf(test.Unwrapped, text) : test, start);
+        var text = AsText(start, _input.At);
+        if (text is not null && !_rules.IsStrict && !_rules.IsValid(test)) return false;
+        _output.AddTerm(text is null ? test : Node.AnyOf(test.Unwrapped, text), start);
         return true;
     }
 

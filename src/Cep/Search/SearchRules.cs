@@ -22,6 +22,6 @@ internal sealed record SearchRules(Dialect Dialect, Func<string, FieldShape?> Sh
         name => make.TryFind(name, out var field) ? make.ShapeOf(field) : null,
         test => ConditionReader.Bind(test, make, int.MaxValue).Error is null);
 
-    /// <summary>Returns whether a name is that of a field.</summary>
-    public bool IsField(string name) => ShapeOf(name) is not null;
+    /// <summary>Returns whether a name is that of a field. Without an operator of the rule language, <c>_all</c> is text.</summary>
+    public bool IsField(string name) => name != ConditionField.AllValuesName && ShapeOf(name) is not null;
 }

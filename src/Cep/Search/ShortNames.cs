@@ -21,7 +21,7 @@ internal static class ShortNames
     /// <param name="isAlsoText">Whether the name is also searched as text, so that it is no error in a search.</param>
     public static IReadOnlyList<string>? FieldsOf(string name, SearchRules rules, bool isAlsoText = false)
     {
-        if (!rules.HasShortNames || !Name.IsMatch(name) || rules.IsField(name)) return null;
+        if (!rules.HasShortNames || !Name.IsMatch(name) || rules.ShapeOf(name) is not null) return null;
         if (FieldAliases.FieldsOf(name) is { } aliased) return aliased;
 
         // Nobody notices when a rule finds nothing, so there an unknown member of an ECS object is an error too.

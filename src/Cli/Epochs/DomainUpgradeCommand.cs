@@ -23,8 +23,9 @@ internal static class DomainUpgradeCommand
         var command = new Command(
             "upgrade",
             "Raise the domain to the newest feature level. Run it after installing this version on every node. The command lists the " +
-            "nodes whose support for the level is unconfirmed, and stops if there are any. The upgrade starts a new epoch and cannot " +
-            "be undone: older versions cannot join or manage the domain afterward. If the command is interrupted, run it again.\n\n" +
+            "nodes whose support for the level is unconfirmed, and stops if there are any. It also lists the rules and outputs that " +
+            "will match differently. The upgrade starts a new epoch and cannot be undone: older versions cannot join or manage the " +
+            "domain afterward. If the command is interrupted, run it again.\n\n" +
             "Exit status:\n0: The domain is at the newest feature level.\n1: The upgrade was not completed.\n2: Invalid arguments or " +
             "configuration.")
         {
@@ -44,7 +45,8 @@ internal static class DomainUpgradeCommand
             return new(Invariant($"Domain {domain.Name} is already at feature level {Target}, the newest of this version."));
 
         var features = await session.Cores.GetFeaturesAsync(cancel);
-        if (!MayProceed(session, features.Unconfirmed(domain, Target), force)) throw Failure.NotDone();
+        var mayProceed = MayProceed(session, features.Unconfirmed(domain, Target), force);
+        if (!mayProceed && !session.IsDryRun) throw Failure.NotDone();
         var consoles = domain.Operators.Where(one => one.Role == OperatorRole.Console).Select(one => one.Id).ToList();
         if (consoles.Count > 0)
             session.Say($"The version of consoles cannot be checked. Make sure that these are upgraded: {string.Join(", ", consoles)}");
@@ -53,6 +55,9 @@ internal static class DomainUpgradeCommand
         var rules = KnownRules.OrOwn(session.Directory, await session.Cores.GetRulesAsync(cancel));
         if (!domain.Has(Feature.TypedFields) && UntypedRules.Narrowed(rules).ToList() is [_, ..] narrowed)
             session.Say($"Warning: these rules exclude events by a label, and may exclude more afterward: {string.Join(", ", narrowed)}");
+        if (!domain.Has(Feature.DecodedValues)) (await MeaningReview.DescribeAsync(session, rules, cancel)).ForEach(session.Show);
+        if (!mayProceed) throw Failure.NotDone();
+
         var (next, notes) = await ArchiveUpgrade.PlanAsync(session, Target, force, cancel);
         foreach (var note in notes) session.Show(note);
         session.Show("The upgrade cannot be undone. Older versions of Massif cannot join or manage the domain afterward.");

@@ -58,6 +58,34 @@ public sealed class UpgradeCommandTests : OperatorCommands
     }
 
     [Fact]
+    public async Task A_dry_run_lists_the_rules_and_outputs_that_will_match_differently()
+    {
+        const string Rules = """
+            rules:
+              - {id: by-word, version: 1, title: A, severity: low, where: mimikatz, key: [host.name]}
+              - {id: by-port, version: 1, title: B, severity: low, where: source.port == 22, key: [host.name]}
+            """;
+        const string Outputs = """
+            outputs:
+              - {name: with-ref, gateway: gateway1, send: events, where: labels.ref != "", to: {file: {path: ref.jsonl}}}
+            """;
+        var before = Regex.Replace(File.ReadAllText(DescriptionFile), "(?m)^feature_level:.*", "feature_level: 3");
+        File.WriteAllText(DescriptionFile, before);
+        foreach (var replica in Replicas)
+        {
+            replica.Features = new(Newest, 3, 1, Relays, []);
+            replica.Rules = (Rules, 1);
+            replica.Outputs = (Outputs, 1);
+        }
+
+        var (_, output, _) = await DoAsync("domain", "upgrade", "--dry-run");
+        Assert.Contains("not only in the line: rule by-word\n", output, StringComparison.Ordinal);
+        Assert.Contains("equals a missing field: output with-ref\n", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("by-port", output, StringComparison.Ordinal);
+        Assert.Equal(before, File.ReadAllText(DescriptionFile));
+    }
+
+    [Fact]
     public async Task Apply_cannot_change_the_level()
     {
         var newest = Path.Combine(DirectoryPath, "newest.yaml");

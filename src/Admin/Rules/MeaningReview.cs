@@ -1,0 +1,51 @@
+using Massif.Cep;
+using Massif.Cep.Level3;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.RuleFiles;
+using static System.FormattableString;
+
+namespace Massif.Admin;
+
+/// <summary>Lists the rules, outputs and exceptions of a domain that match other events from feature level 4 on.</summary>
+internal static class MeaningReview
+{
+    /// <summary>Returns the lines of the list, which has each reason with the names that it applies to.</summary>
+    /// <param name="session">A domain below that level.</param>
+    /// <param name="rules">The text of its rules.</param>
+    /// <param name="cancel">Cancels the requests.</param>
+    public static async Task<List<string>> DescribeAsync(DomainSession session, string rules, CancellationToken cancel)
+    {
+        var deployed = Dialects.DownFrom(Dialects.Of(session.Domain))
+            .Select(dialect => RuleFile.Parse("rules", rules, new(), dialect)).FirstOrDefault(set => set is not null);
+        var outputs = await session.Cores.GetOutputsAsync(cancel) is { } text ? OutputList.Parse("outputs", text, new()) : null;
+        var exceptions = session.Domain.Has(Feature.Tuning) ? (await session.Cores.GetAlarmWorkAsync(null, cancel)).Exceptions : [];
+        var now = TimeProvider.System.GetUtcNow();
+        List<(string Name, IEnumerable<string> Reasons)> all =
+        [
+            .. from rule in deployed?.Rules ?? [] select ($"rule {rule.Definition.Id}", MeaningChanges.In(rule.Definition)),
+            .. from output in outputs?.Outputs ?? [] select ($"output {output.Name}", ReasonsFor(output)),
+            .. from exception in exceptions.Select(report => report.Exception)
+               where exception.Where is not null && exception.HoldsAt(now)
+               select (Invariant($"exception {exception.Number}"), MeaningChanges.InEvents(exception.Where!)),
+        ];
+
+        List<string> lines =
+        [
+            .. from one in all
+               from reason in one.Reasons
+               group one.Name by reason into names
+               select $"These may match differently, because {names.Key}: {string.Join(", ", names)}",
+        ];
+        if (outputs is null) lines.Add("The cores did not return the outputs, so their conditions were not checked.");
+        return lines;
+    }
+
+    private static IEnumerable<string> ReasonsFor(OutputDefinition output) => output switch
+    {
+        { Where: null } => [],
+        { Content: OutputContent.Events or OutputContent.Gaps } => MeaningChanges.InEvents(output.Where),
+        _ => MeaningChanges.InAlarms(output.Where),
+    };
+}
