@@ -1,6 +1,7 @@
 using Massif.Cep;
 using Massif.Cep.Level3;
 using Massif.Client;
+using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.RuleFiles;
@@ -38,6 +39,9 @@ internal static class MeaningReview
                group one.Name by reason into names
                select $"These may match differently, because {names.Key}: {string.Join(", ", names)}",
         ];
+        var errors = new ConfigErrors();
+        if (rules.Length > 0 && RuleFile.Parse("rules", rules, errors) is null)
+            lines.Add($"All rules keep their present meaning until this is corrected: {errors.Items[0].Explain()}");
         if (outputs is null) lines.Add("The cores did not return the outputs, so their conditions were not checked.");
         return lines;
     }

@@ -187,8 +187,9 @@ internal sealed class SearchReader
     {
         var rules = _rules with { HasShortNames = false, IsStrict = false };
         var tree = new SearchReader(_input.Source[..end], rules, start).Read();
-        var isValid = tree.Descendants().All(node => node is not ErrorNode && (node is not NameNode name || rules.IsField(name.Name.Text)));
-        return !isValid ? null : tree is AllNode or AnyNode ? new ParenthesesNode(tree) : tree;
+        if (tree.Descendants().Any(node => node is ErrorNode || (node is NameNode field && rules.ShapeOf(field.Name.Text) is null)))
+            return null;
+        return tree is AllNode or AnyNode ? new ParenthesesNode(tree) : tree;
     }
 
     private void ReadTerm(int at)
