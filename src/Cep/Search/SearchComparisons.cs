@@ -118,9 +118,12 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
             return Node.AnyOf([.. fields.Select(field => TestNode.Of(at + 1, field, op) with { Values = [new SubsearchNode(query)] })]);
 
         // Only the spellings of other tools have their wildcards, so that a condition of the rule language keeps its meaning.
-        var isForeign = written is "IN" or "LIKE";
+        var isForeign = written is "IN" or "LIKE" || (isShort && written == "!=");
         if (!(isShort || isForeign) || op is "same_as" or "has" || TakeValues(op, isForeign) is not { } values) return null;
-        return ShortNames.Compare(fields, op, rules, (field, meant) => isForeign ? ForeignTest(field, meant, values) : TestOf(field, meant, values));
+        if (op == "!=" && isForeign && values[0].HasAsterisk)
+            return new NotNode(ShortNames.InAny(fields, rules, field => ForeignTest(field, "in", values)));
+        return ShortNames.Compare(fields, op, rules, (field, meant) =>
+            meant is "in" or "like" && isForeign ? ForeignTest(field, meant, values) : TestOf(field, meant, values));
     }
 
     private TestNode TestOf(string field, string op, List<SearchValue> values)
@@ -147,7 +150,7 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
         var values = new List<SearchValue>();
         do
         {
-            values.Add(input.Next(isInRule: op != "in" || !hasWildcards));
+            values.Add(input.Next(isInRule: op == "like" || !hasWildcards));
             if (values[^1].Token.Kind is not (TokenKind.Word or TokenKind.Quoted)) return null;
             var isLiteral = !hasWildcards && op is "==" or "!=" or "in";
             if (rules.IsStrict) StrictSyntax.CheckValue(values[^1].Token, hasLiteralWildcard: isLiteral && values[^1].HasWildcard);
