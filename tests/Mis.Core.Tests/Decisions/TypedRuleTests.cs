@@ -44,6 +44,24 @@ public sealed class TypedRuleTests
     }
 
     [Fact]
+    public void Rules_and_outputs_keep_their_meaning_until_level_4()
+    {
+        var rules = RuleFile.Parse("rules", DecisionRig.Rules, new())!;
+        var output = OutputList.Parse("outputs", "outputs: [{name: a, gateway: g, where: deploy, to: {kind: file}}]", new())!.Outputs[0];
+        foreach (var (level, dialect) in new[] { (3, Dialect.Typed), (4, Dialect.Decoded) })
+        {
+            Assert.Equal(dialect, new Correlation(new DecisionRig(level).Domain, rules, new()).Rules.Dialect);
+            Assert.Equal(dialect, OutputCondition.Of(output, level).Events!.Dialect);
+        }
+
+        const string ShortName = "rules: [{id: a, version: 1, title: X, key: [source.ip], where: 'status >= 500'}]";
+        var rig = new DecisionRig(3);
+        var rejection = rig.Test.Order(rig.Sign(DecisionKind.Rules, "operator", ShortName), rig.Second);
+        Assert.Contains("column 1: there is no field 'status'", rejection?.Message, StringComparison.Ordinal);
+        Assert.Null(new DecisionRig(4).Order(DecisionKind.Rules, "operator", ShortName));
+    }
+
+    [Fact]
     public void Outputs_have_types_from_level_3_on()
     {
         static OutputDefinition With(string where) => OutputList.Parse(
