@@ -50,7 +50,8 @@ internal sealed partial class SearchTranslation(UserQuery query)
     public SearchRule ToRule(string typed)
     {
         var stages = query.Plan?.Stages.ToList() ?? [];
-        var last = stages.FindLastIndex(stage => stage.Name is "where" or "stats" or "timechart" or "top" or "rare");
+        var last = stages.FindLastIndex(stage =>
+            stage.Name is "where" or "stats" or "timechart" or "top" or "rare" || StageSyntax.RequiresDecoded(stage.Name));
         foreach (var stage in stages[..(last + 1)]) Read(stage);
         foreach (var stage in stages[(last + 1)..].Where(one => !KeepsRows(one)))
             if (_threshold is null || stage.Name is not ("sort" or "head")) _notes.Add($"'{stage.Name} {stage.Text}' is left out.");
@@ -109,7 +110,7 @@ internal sealed partial class SearchTranslation(UserQuery query)
                 break;
         }
 
-        InvalidDataException Refuse(string reason) => Refusal($"{stage.Name} {stage.Text}", reason);
+        InvalidDataException Refuse(string reason) => Refusal($"{stage.Name} {stage.Text}".TrimEnd(), reason);
     }
 
     private List<string> Key(string where)

@@ -81,7 +81,8 @@ internal ref struct LabelItems
         return 0;
     }
 
-    private static byte[] Unescape(ReadOnlySpan<byte> escaped)
+    /// <summary>Returns the text of a JSON string, given without its quotes.</summary>
+    public static byte[] Unescape(ReadOnlySpan<byte> escaped)
     {
         var (text, plain) = (Encoding.UTF8.GetString(escaped), new StringBuilder());
         for (var at = 0; at < text.Length; at++)

@@ -27,7 +27,7 @@ public sealed class StagePlan
     public bool ReturnsEvents => Scope.HasEvents;
 
     /// <summary>Gets whether each page reads only its own events. Otherwise each page repeats the search.</summary>
-    public bool IsStreaming => Scope.Phases is [] && Scope.Order == RowOrder.NewestFirst;
+    public bool IsStreaming => Scope.Phases is [] && Scope.Order.IsNewestFirst;
 
     /// <summary>Gets the fields of events that it reads, as they were typed.</summary>
     public IEnumerable<string> Fields => Scope.Fields.Distinct();

@@ -6,9 +6,6 @@ namespace Massif.Cep.Stages;
 /// <summary>Writes a page of rows, with its columns and notes.</summary>
 internal sealed class StageResult(StageScope scope, StageRow totals)
 {
-    /// <summary>Stands for an unknown number of omissions.</summary>
-    public const long Uncounted = -1;
-
     private const long RowBytesMax = 2 * 1024 * 1024;
 
     public void Write(Utf8JsonWriter json, FirstRows page, Func<bool> isFull)
@@ -31,7 +28,11 @@ internal sealed class StageResult(StageScope scope, StageRow totals)
         json.WriteStartArray("notes");
         foreach (var (column, error) in totals.Estimates) WriteNote(json, "estimate", $"{column} is an estimate, {error}.");
         foreach (var (reason, count) in scope.Omissions.Zip(totals.Omitted).Where(one => one.Second != 0).Distinct())
-            WriteNote(json, "omitted", $"{reason}: {(count == Uncounted ? "some" : count.ToString("N0", CultureInfo.InvariantCulture))}.");
+        {
+            var amount = count == StageRow.Uncounted ? "some" : count.ToString("N0", CultureInfo.InvariantCulture);
+            WriteNote(json, "omitted", $"{reason}: {amount}.");
+        }
+
         json.WriteEndArray();
     }
 
@@ -78,6 +79,6 @@ internal sealed class StageResult(StageScope scope, StageRow totals)
     {
         using var document = JsonDocument.Parse(stored);
         foreach (var field in document.RootElement.EnumerateObject())
-            if (scope.IsUnchanged(field.Name)) field.WriteTo(json);
+            if (scope.Shows(field.Name)) field.WriteTo(json);
     }
 }

@@ -26,8 +26,9 @@ public sealed class StageRun
     private readonly ArrayBufferWriter<byte> _json = new();
     private readonly long _bytesMax;
     private readonly (long Count, ulong Position)[] _newestOmissions;
+    private readonly List<FieldValue[]> _keptOfEvent = [];
     private RowCollector _collector;
-    private int _phase;
+    private int _phase, _step;
 
     /// <summary>Prepares a run.</summary>
     /// <param name="plan">The stages.</param>
@@ -42,7 +43,7 @@ public sealed class StageRun
         var (order, first) = (_scope.Order, from is null ? null : _scope.Order.RowOf(from, _scope.Slots));
         _phases = [.. _scope.Phases, new([.. _scope.Steps], Page, "the page", order)];
         _collector = _phases[0].Create(bytesMax);
-        _row = new(_scope.Slots, _scope.Omissions.Count) { Pace = () => _pace(Bytes) };
+        _row = new(_scope.Slots, _scope.Omissions.Count) { Pace = () => _pace(Bytes), Fork = () => Pass(_step + 1) };
         _newestOmissions = new (long, ulong)[NewestRows is null ? 0 : _scope.Omissions.Count];
         if (plan.IsStreaming && first is not null) LastPosition = (ulong)first[StageRow.PositionSlot].Integer;
 
@@ -72,7 +73,7 @@ public sealed class StageRun
 
     internal bool KeepsNewestRows => NewestRows is not null;
 
-    private FirstRows? NewestRows => _phases[0].Order == RowOrder.NewestFirst ? _collector as FirstRows : null;
+    private FirstRows? NewestRows => _phases[0].Order is { IsNewestFirst: true } ? _collector as FirstRows : null;
 
     /// <summary>Takes events that match the filter and are equal in what it reads, if it <see cref="TakesRepeats"/>.</summary>
     /// <exception cref="StageException">A stage exceeds the memory limit.</exception>
@@ -92,13 +93,15 @@ public sealed class StageRun
         slots[StageRow.IndexSlot] = FieldValue.OfTime(place.Index);
         if (_scope.HasEvents) slots[StageRow.EventSlot] = FieldValue.OfEvent(SizeOf(view), null);
         foreach (var (slot, read, _) in _scope.Inputs) slots[slot] = read(view, id);
-        var kept = Pass();
+        _keptOfEvent.Clear();
+        Pass(firstStep: 0);
         for (var i = 0; i < _newestOmissions.Length; i++)
             if (_newestOmissions[i].Count != _row.Omitted[i]) NoteOmission(i, place.Position);
-        if (kept is null || !_scope.HasEvents) return;
+        if (_keptOfEvent is []) return;
         _json.ResetWrittenCount();
         using (var json = new Utf8JsonWriter(_json, Readable)) EventJson.Write(json, view, id);
-        kept[StageRow.EventSlot] = FieldValue.OfEvent(slots[StageRow.EventSlot].Integer, _json.WrittenSpan.ToArray());
+        var whole = FieldValue.OfEvent(slots[StageRow.EventSlot].Integer, _json.WrittenSpan.ToArray());
+        foreach (var kept in _keptOfEvent) kept[StageRow.EventSlot] = whole;
     }
 
     /// <summary>Returns what it has made of its events, for <see cref="Merge"/>.</summary>
@@ -123,7 +126,7 @@ public sealed class StageRun
         foreach (ref var count in _row.Omitted.AsSpan(0, reader.ReadInt32())) count += (long)reader.ReadVariable();
         for (var i = 0; i < _newestOmissions.Length; i++) NoteOmission(i, reader.ReadVariable());
         _collector.Merge(ref reader);
-        if (_collector.IsOverfull) throw TooLarge(_phase);
+        if (_collector.IsOverfull) throw TooLarge(_phase, _collector);
         _pace(Bytes);
     }
 
@@ -133,12 +136,12 @@ public sealed class StageRun
     {
         // Cores skip different events outside of these positions, so they agree only on whether anything was left out within them.
         for (var i = 0; i < _newestOmissions.Length && (FirstPosition > 0 || LastPosition < ulong.MaxValue); i++)
-            _row.Omitted[i] = _newestOmissions[i].Position >= Math.Max(FirstPosition, 1) ? StageResult.Uncounted : 0;
+            _row.Omitted[i] = _newestOmissions[i].Position >= Math.Max(FirstPosition, 1) ? StageRow.Uncounted : 0;
         while (++_phase < _phases.Length)
         {
             var source = _collector;
             _collector = _phases[_phase].Create(Math.Max(_bytesMax - source.Weight, _bytesMax / 8));
-            if (!source.Drain(_row, () => Pass())) throw TooLarge(_phase - 1);
+            if (!source.Drain(_row, () => Pass(firstStep: 0))) throw TooLarge(_phase - 1, source);
         }
 
         new StageResult(_scope, _row).Write(json, (FirstRows)_collector, isFull);
@@ -151,16 +154,20 @@ public sealed class StageRun
     private void NoteOmission(int reason, ulong position) =>
         _newestOmissions[reason] = (_row.Omitted[reason], Math.Max(_newestOmissions[reason].Position, position));
 
-    private FieldValue[]? Pass()
+    private void Pass(int firstStep)
     {
         _pace(Bytes);
-        foreach (var step in _phases[_phase].Steps)
-            if (!step(_row)) return null;
-        var kept = _collector.Add(_row);
-        return _collector.IsOverfull ? throw TooLarge(_phase) : kept;
+        var steps = _phases[_phase].Steps;
+        var forkingStep = _step;
+        _step = firstStep;
+        while (_step < steps.Length && steps[_step](_row)) _step++;
+        var hasPassed = _step == steps.Length;
+        _step = forkingStep;
+        if (!hasPassed) return;
+        if (_collector.Add(_row) is { } kept && _phase == 0 && _scope.HasEvents) _keptOfEvent.Add(kept);
+        if (_collector.IsOverfull) throw TooLarge(_phase, _collector);
     }
 
-    private StageException TooLarge(int phase) => new(
-        $"{_phases[phase].Title} exceeds the memory limit of 256 MiB, which holds about a million groups with a count. " +
-        "Narrow the search, group by fields with fewer values, count those with dc(), or keep fewer fields");
+    private StageException TooLarge(int phase, RowCollector collector) =>
+        new($"{_phases[phase].Title} exceeds the memory limit of 256 MiB, which holds {collector.Advice}");
 }

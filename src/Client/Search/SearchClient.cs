@@ -127,7 +127,13 @@ public static class SearchClient
     {
         var (intel, plan) = (new IntelClient(client), default(StagePlan));
         if (request.Kind == SearchKind.Table && !StagePlan.TryParse(request.Stages ?? "", request.StageContext, out plan, out var error))
-            return Invalid(error);
+        {
+            return StagePlan.TryParse(request.Stages ?? "", request.StageContext with { Dialect = Dialect.Decoded }, out var later, out _)
+                && later.Stages.FirstOrDefault(one => StageSyntax.RequiresDecoded(one.Name)) is { } stage
+                ? Failed(Feature.DecodedValues.UpgradeMessage($"the stage {stage.Name} requires"))
+                : Invalid(error);
+        }
+
         if (plan is not null) request = request with { Now = request.Scope?.Now ?? TimeProvider.System.GetUtcNow() };
         if (plan is { ReadsAssets: true })
         {

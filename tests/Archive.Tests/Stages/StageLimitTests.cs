@@ -118,7 +118,8 @@ public sealed class StageLimitTests
         for (var i = 0; i < 6_000; i++)
         {
             var call = $"{random.GetItems(calls, 1)[0]}({string.Join(',', random.GetItems(operands, random.Next(4)))})";
-            var noise = $"{StageSyntax.Stages[random.Next(14)]} {string.Join(' ', random.GetItems([.. words, call], random.Next(5)))}";
+            var stage = StageSyntax.Stages[random.Next(StageSyntax.Stages.Count)];
+            var noise = $"{stage} {string.Join(' ', random.GetItems([.. words, call], random.Next(5)))}";
             var stages = (i % 3) switch { 0 => $"eval x = {call} | sort x", 1 => $"stats {call} by n", _ => noise };
             if (StagePlan.TryParse(stages, new(), out _, out var error)) valid += Run(stages, events).StartsWith('{') ? 1 : 0;
             else Assert.Matches(@"^column \d+: ", error);

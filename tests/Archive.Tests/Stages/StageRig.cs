@@ -63,7 +63,7 @@ internal static class StageRig
     public static string NotesOf(string response) =>
         string.Join(' ', JsonElement.Parse(response).GetProperty("notes").EnumerateArray().Select(note => note.GetProperty("text")));
 
-    private static StageRun Feed(StageRun run, (int Index, byte[] Bytes) stored)
+    public static StageRun Feed(StageRun run, (int Index, byte[] Bytes) stored)
     {
         Assert.True(BatchReader.TryOpen(stored.Bytes, out var batch, out _));
         var (position, index) = ((ulong)stored.Index + 1, 0);

@@ -197,6 +197,14 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
             Assert.EndsWith(error, (await _client.SearchAsync(request, default)).Error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_stage_of_a_later_level_asks_for_the_upgrade()
+    {
+        foreach (var replica in _replicas.Replicas) replica.Features = replica.Features with { FeatureLevel = 3 };
+        var answer = await _client.SearchAsync(new() { Kind = SearchKind.Table, Stages = "head 3 | mvexpand tags" }, default);
+        Assert.Equal("the stage mvexpand requires feature level 4; run: massif domain upgrade", answer.Error);
+    }
+
     /// <summary>Each has the positions that it claims, or is one liar.</summary>
     [Fact]
     public void A_scope_is_one_that_enough_replicas_have_whatever_one_claims()

@@ -37,6 +37,7 @@ public sealed class SlicedSearchTests : IAsyncLifetime, IDisposable
             new() { Kind = SearchKind.Values, Field = "source.ip", Limit = 3 }, new() { Kind = SearchKind.Values, Field = "none" },
             new() { Kind = SearchKind.Times, Step = 60, SplitBy = "source.ip", Limit = 2 }, new() { Kind = SearchKind.Fields },
             table with { Stages = "eval x = 1" }, table with { Stages = "stats dc(source.ip)" },
+            table with { Stages = "eval x = split(\"a b c\", \" \") | mvexpand x" }, table with { Stages = "streamstats count" },
             table with { Stages = "head 3", From = "?" },
             table with { Stages = "timechart count()", Since = DateTimeOffset.UnixEpoch, Until = DateTimeOffset.UnixEpoch.AddMinutes(5) },
         ];

@@ -80,6 +80,9 @@ public sealed class SearchRuleTests
     [InlineData("| stats count() by tags", "cannot be part of a key")]
     [InlineData("| timechart span=2w count()", "one week")]
     [InlineData("| top user.name", "rank")]
+    [InlineData("| transaction user.name", "'transaction user.name'")]
+    [InlineData("| spath | stats count() by a", "'spath'")]
+    [InlineData("| stats count() as n by a | where n > 3 | eventstats avg(n)", "'eventstats avg(n)'")]
     public void What_a_rule_cannot_express_is_refused(string typed, string reason) =>
         Assert.Contains(reason, SearchRule.From(typed).Error, StringComparison.Ordinal);
 

@@ -3,7 +3,11 @@ using System.Buffers;
 namespace Massif.Cep.Stages;
 
 /// <summary>The state of one or several aggregates, with the values that it takes and the reason for those that it refuses.</summary>
-internal sealed record AggregateInput(Func<AggregateState> Create, Formula Argument, int Refused);
+internal sealed record AggregateInput(Func<AggregateState> Create, Formula Argument, int Refused)
+{
+    /// <summary>Gets whether the state takes the number of a row for its time, as for <c>first</c> and <c>last</c>.</summary>
+    public bool IsByRow { get; init; }
+}
 
 /// <summary>A column that is computed from one of a group's states.</summary>
 internal sealed record AggregateOutput(int Slot, int State, Func<AggregateState, StageRow, FieldValue> Result);

@@ -14,6 +14,10 @@ internal abstract class RowCollector
     /// <summary>Gets whether it cannot give a complete result. That never ends, and is the same for any order of the rows.</summary>
     public virtual bool IsOverfull => Weight > WeightMax;
 
+    /// <summary>Gets how much fits in the memory limit, and what to do about it.</summary>
+    public virtual string Advice => "about a million groups with a count. " +
+        "Narrow the search, group by fields with fewer values, count those with dc(), or keep fewer fields";
+
     /// <summary>Takes a row. Returns the copy that it keeps, if any.</summary>
     public abstract FieldValue[]? Add(StageRow row);
 

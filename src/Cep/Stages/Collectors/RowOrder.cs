@@ -16,9 +16,20 @@ internal sealed class RowOrder(OrderKey[] keys) : IComparer<FieldValue[]>
 
     public bool BeginsDescending => keys is [{ IsDescending: true }, ..];
 
+    /// <summary>Gets whether rows follow the feed backward. One event can have several.</summary>
+    public bool IsNewestFirst => keys is [{ Slot: StageRow.PositionSlot }, ..];
+
+    public bool Reads(int slot) => Array.Exists(keys, key => key.Slot == slot);
+
+    /// <summary>Returns the order after one row has become several, which differ in a slot.</summary>
+    public RowOrder ThenBy(int slot) => new([.. keys, new(slot, IsDescending: false)]);
+
     /// <summary>Returns the order after a sort. Events that it leaves tied follow the feed in the direction of its first key.</summary>
-    public RowOrder SortedBy(IReadOnlyList<OrderKey> first) =>
-        new([.. first, .. keys.Select(key => this == NewestFirst ? key with { IsDescending = first[0].IsDescending } : key)]);
+    public RowOrder SortedBy(IReadOnlyList<OrderKey> first) => new(
+    [
+        .. first,
+        .. keys.Select(key => IsNewestFirst && key.Slot < StageRow.FixedSlots ? key with { IsDescending = first[0].IsDescending } : key),
+    ]);
 
     public int Compare(FieldValue[]? x, FieldValue[]? y)
     {

@@ -26,14 +26,22 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
 
     public List<StageColumn> Keys { get; } = [];
 
+    /// <summary>Gets whether the stage keeps its rows, so that it knows the <c>first</c> and the <c>last</c>.</summary>
+    public bool KeepsRows { get; init; }
+
+    /// <summary>Reads aggregates and keys, and adds the aggregates to the columns.</summary>
+    /// <param name="readOptions">Consumes the options that are next, and returns whether there were any.</param>
+    public Grouping Annotations(Func<bool> readOptions)
+    {
+        ReadGroups(readOptions);
+        foreach (var (aggregate, output) in Aggregates.Zip(_outputs)) scope.Set(aggregate.Column, output.Slot);
+        return new([.. Keys.Select(key => key.Slot)], [.. _states.Values], [.. _outputs], _timeSlot, TooManyItems: 0);
+    }
+
     public void Stats(bool isOverTime)
     {
         var (span, timeField) = (new ExactNumber(scope.Context.Span), "@timestamp");
-        ReadOptions();
-        do ReadAggregate();
-        while (input.Take(",") || !(ReadOptions() || input.IsAtStageEnd || input.Sees("by")));
-        if (input.Take("by")) Keys.AddRange(ReadKeys());
-        ReadOptions();
+        ReadGroups(ReadOptions);
         if (isOverTime) Keys.Insert(0, Intervals(scope.Resolve(timeField, _start), span));
         var grouping = Finish([]);
         scope.Order = new([.. Keys.Select(Ascending)]);
@@ -107,6 +115,15 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
 
     private static OrderKey Ascending(StageColumn key) => new(key.Slot, IsDescending: false, IsStrict: true);
 
+    private void ReadGroups(Func<bool> readOptions)
+    {
+        readOptions();
+        do ReadAggregate();
+        while (input.Take(",") || !(readOptions() || input.IsAtStageEnd || input.Sees("by")));
+        if (input.Take("by")) Keys.AddRange(ReadKeys());
+        readOptions();
+    }
+
     private ExactNumber ReadSpan()
     {
         var at = input.At;
@@ -149,7 +166,7 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
             "mean" or "average" => ("avg", null),
             "median" => ("percentile", new ExactNumber(50)),
             _ when name.Groups[1].Success => ("percentile", new StageScanner(name.Groups[1].Value).TakeNumber()),
-            var other when Functions.Contains(other) => (other, default(ExactNumber?)),
+            var other when Functions.Contains(other) || (KeepsRows && other is "first" or "last") => (other, default(ExactNumber?)),
             var other => throw Error(at, $"there is no aggregate '{other}'. The aggregates are {string.Join(", ", Functions)}"),
         };
         var (argument, text) = (default(Operand), "");
@@ -194,6 +211,7 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
                 Add(() => new PercentileState(), (state, row) =>
                     Mark(row, state.Result(percent, out var rough), rough, PercentileState.Error));
                 break;
+            case "first" or "last": Add(() => new ExtremeState(function == "last", isByTime: true), (state, _) => state.Best); break;
             case "values":
                 var cut = scope.Omission($"Groups in which {column} lists only the first 1,000 values or 262,144 characters");
                 Add(() => new ValuesState(), (state, row) => Count(row, state.Result(out var isCut), cut, isCut ? 1 : 0));
@@ -212,7 +230,8 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
         void Add<T>(Func<T> create, Func<T, StageRow, FieldValue> result)
             where T : AggregateState
         {
-            _states.TryAdd($"{function} {text}", new(create, values, scope.Omission(NotNumbers())), out var index);
+            var added = new AggregateInput(create, values, scope.Omission(NotNumbers())) { IsByRow = function is "first" or "last" };
+            _states.TryAdd($"{function} {text}", added, out var index);
             _outputs.Add(new(scope.NewSlot(at), index, (state, row) => result((T)state, row)));
             if (scope.HasEvents && aggregate.Field is { } name && (name is "" || scope.IsOfEvent(name)))
                 scope.Aggregated[_outputs[^1].Slot] = name is "" ? "" : EventInputs.FullName(name);

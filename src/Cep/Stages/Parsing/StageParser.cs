@@ -15,8 +15,13 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
 {
     public const int StagesMax = 32;
 
-    public static IReadOnlyList<string> Names { get; } =
+    private static readonly string[] TypedNames =
         ["where", "eval", "rex", "fields", "table", "rename", "stats", "timechart", "top", "rare", "sort", "head", "dedup", "lookup"];
+
+    private static readonly string[] DecodedNames =
+        [.. TypedNames, "eventstats", "streamstats", "transaction", "spath", "mvexpand", "fillnull"];
+
+    public static IReadOnlyList<string> NamesAt(Dialect dialect) => dialect >= Dialect.Decoded ? DecodedNames : TypedNames;
 
     public List<StageOutline> ReadAll()
     {
@@ -30,7 +35,8 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
     private StageOutline Read(int number)
     {
         if (number > StagesMax) throw Error(input.At, $"a query can have at most {StagesMax} stages");
-        var name = Names.FirstOrDefault(input.Take) ?? throw input.Expected($"a stage ({string.Join(", ", Names)})");
+        var stages = NamesAt(scope.Context.Dialect);
+        var name = stages.FirstOrDefault(input.Take) ?? throw input.Expected($"a stage ({string.Join(", ", stages)})");
         var (start, title) = (input.At, $"stage {number} ({name})");
         var groups = new GroupParser(input, scope, title);
         switch (name)
@@ -45,6 +51,11 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
             case "sort": Sort(title); break;
             case "head": Head(GroupParser.ReadLimit(input) ?? 10, title); break;
             case "dedup": Dedup(groups, title); break;
+            case "eventstats" or "streamstats": new AnnotationParser(input, scope, title).Read(isRunning: name == "streamstats"); break;
+            case "transaction": new TransactionParser(input, scope, title).Read(); break;
+            case "spath": new SpathParser(input, scope, title).Read(); break;
+            case "mvexpand": new ExpandParser(input, scope, title).Read(); break;
+            case "fillnull": new FillNullParser(input, scope).Read(); break;
             default: Lookup(); break;
         }
 

@@ -83,6 +83,13 @@ internal sealed partial class StageScanner(string text)
         return false;
     }
 
+    /// <summary>Consumes the value of an option that is on or off.</summary>
+    public bool Flag()
+    {
+        if (Take("true") || Take("t") || Take("1")) return true;
+        return Take("false") || Take("f") || Take("0") ? false : throw Expected("true or false");
+    }
+
     /// <summary>Consumes a number, or a duration such as <c>5m</c>, which is its seconds.</summary>
     public ExactNumber? TakeNumber()
     {

@@ -34,7 +34,9 @@ internal sealed class StageScope(StageContext context)
     private const int SlotsMax = 128, ExpressionsMax = 16;
 
     private readonly Dictionary<string, int> _inputSlots = new(StringComparer.Ordinal);
+    private readonly List<FieldOverlay> _overlays = [];
     private int _expressions;
+    private int? _missingSlot;
 
     public StageContext Context => context;
 
@@ -73,11 +75,17 @@ internal sealed class StageScope(StageContext context)
 
     public string? TimeField { get; set; }
 
+    /// <summary>Gets or sets the slot with the number of rows that <c>mvexpand</c> has made of one so far.</summary>
+    public int? ExpansionSlot { get; set; }
+
     /// <summary>Returns whether a name is a column, or certainly meant as a field.</summary>
     public bool Knows(string name) => FindColumn(name) is not null || EventInputs.IsField(name);
 
     /// <summary>Returns whether rows have a field as their event has it.</summary>
-    public bool IsUnchanged(string name) =>
+    public bool IsUnchanged(string name) => _overlays is [] && Shows(name);
+
+    /// <summary>Returns whether the result has a field of the event.</summary>
+    public bool Shows(string name) =>
         HasEvents && !Columns.Exists(column => column.Name == name) && !Removed.Exists(removes => removes(name));
 
     /// <summary>Returns whether a resolved name has the values of the event's field, perhaps as a group's.</summary>
@@ -89,7 +97,7 @@ internal sealed class StageScope(StageContext context)
         : null;
 
     /// <summary>Returns the slot with what a name stands for so far, without expecting that any event has it.</summary>
-    public int? Previous(string name, int at) => FindColumn(name)?.Slot
+    public int? Previous(string name, int at) => _overlays is not [] ? FindSlot(name, at) : FindColumn(name)?.Slot
         ?? (name != "labels" && IsUnchanged(EventInputs.FullName(name)) ? AddInput(EventInputs.FullName(name), at) : null);
 
     public StageColumn? FindColumn(string name) => Columns.Find(column => column.Name == name)
@@ -99,16 +107,44 @@ internal sealed class StageScope(StageContext context)
     public StageColumn Resolve(string name, int at)
     {
         if (FindColumn(name) is { } column) return column;
+        if (_overlays is not [] && FieldSlot(name, at, isExpected: true) is { } changed) return new(name, changed);
         var (fullName, names) = (EventInputs.FullName(name), Columns.Select(one => one.Name));
         if (!HasEvents) throw StageScanner.Error(at, $"there is no column '{name}' here. The columns are {string.Join(", ", names)}");
         if (!IsUnchanged(fullName) || !IsUnchanged(name)) throw StageScanner.Error(at, $"an earlier stage has removed or renamed '{name}'");
+        return new(name, InputSlot(name, at, isExpected: true));
+    }
+
+    /// <summary>Returns the slot of a column or a field that no event needs to have; null if rows cannot have it.</summary>
+    public int? FindSlot(string name, int at) =>
+        FindColumn(name)?.Slot ?? (name == "labels" ? null : FieldSlot(name, at, isExpected: false));
+
+    /// <summary>Returns a slot that is always null.</summary>
+    public int MissingSlot(int at) => _missingSlot ??= NewSlot(at);
+
+    /// <summary>Registers a stage as a <see cref="FieldOverlay"/>.</summary>
+    public void AddOverlay(bool addsFields, Func<string, int, int, int> change) => _overlays.Add(new(Removed.Count, addsFields, change));
+
+    // A field that the event no longer supplies can still come from a later overlay.
+    private int? FieldSlot(string name, int at, bool isExpected)
+    {
+        var removal = Removed.FindLastIndex(removes => removes(name) || removes(EventInputs.FullName(name)));
+        var isOfEvent = HasEvents && removal < 0;
+        var overlays = _overlays.Where(one => one.Removals > removal).SkipWhile(one => !isOfEvent && !one.AddsFields).ToList();
+        if (!isOfEvent && overlays is []) return null;
+        var slot = isOfEvent ? InputSlot(name, at, isExpected && !overlays.Exists(one => one.AddsFields)) : MissingSlot(at);
+        return overlays.Aggregate(slot, (source, overlay) => overlay.SlotOf(name, source, at));
+    }
+
+    private int InputSlot(string name, int at, bool isExpected)
+    {
+        var fullName = EventInputs.FullName(name);
         if (name == "labels" || !EventInputs.IsField(fullName)) throw StageScanner.Error(at, "name one field, as in labels.route");
-        if (fullName is not ("event.id" or "@timestamp")) Fields.Add(name);
+        if (isExpected && fullName is not ("event.id" or "@timestamp")) Fields.Add(name);
         var alias = context.Dialect >= Dialect.Decoded ? FieldAliases.SourcesOf(name) : null;
         var key = alias is null ? fullName : name;
         if (!_inputSlots.TryGetValue(key, out var slot))
             _inputSlots[key] = slot = alias is null ? AddInput(fullName, at) : AddInput(EventInputs.Of(alias), alias.Reads, at);
-        return new(name, slot);
+        return slot;
     }
 
     public int AddInput(string fullName, int at) =>
@@ -165,6 +201,7 @@ internal sealed class StageScope(StageContext context)
         if (columns.CountBy(column => column.Name).FirstOrDefault(name => name.Value > 1).Key is { } twice)
             throw StageScanner.Error(at, $"two columns are named '{twice}'");
         (Columns, HasEvents) = (columns, HasEvents && keepsEvents);
+        if (!keepsEvents) _overlays.Clear();
     }
 
     /// <summary>Ends a phase. The order is that of a collector which keeps whole rows.</summary>

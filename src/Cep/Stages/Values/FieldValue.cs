@@ -166,7 +166,8 @@ internal readonly struct FieldValue
         return Type == FieldType.Number ? NumberForm.Exact : Type == FieldType.Text ? ExactNumber.Parse(Text, out number) : NumberForm.None;
     }
 
-    private static FieldValue InferScalar(ReadOnlySpan<byte> text) => ScalarTypeOf(text, out var number) switch
+    /// <inheritdoc cref="InferScalar(string)"/>
+    public static FieldValue InferScalar(ReadOnlySpan<byte> text) => ScalarTypeOf(text, out var number) switch
     {
         FieldType.Boolean => Of(text[0] == 't'),
         var type => new(type, EventText.Decode(text), 0, number),

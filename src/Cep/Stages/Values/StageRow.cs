@@ -10,6 +10,9 @@ internal sealed class StageRow(int slots, int omissions)
     /// <summary>The slots with an event's place in the feed, and with its JSON.</summary>
     public const int PositionSlot = 0, IndexSlot = 1, EventSlot = 2, FixedSlots = 3;
 
+    /// <summary>Stands for an unknown number of omissions.</summary>
+    public const long Uncounted = -1;
+
     public FieldValue[] Slots { get; } = new FieldValue[slots];
 
     /// <summary>Gets or sets the number of equal events that it stands for.</summary>
@@ -17,6 +20,9 @@ internal sealed class StageRow(int slots, int omissions)
 
     /// <summary>Gets the callback with which long work lets the search yield or be canceled.</summary>
     public required Action Pace { get; init; }
+
+    /// <summary>Gets the callback with which a step makes several rows of one. Each call passes the row to the later steps.</summary>
+    public required Action Fork { get; init; }
 
     /// <summary>Gets a count for each reason to leave something out.</summary>
     public long[] Omitted { get; } = new long[omissions];

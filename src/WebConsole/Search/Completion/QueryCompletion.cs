@@ -90,11 +90,15 @@ internal sealed partial class QueryCompletion
         return _stage switch
         {
             _ when _word is ['"', ..] || words is [.., "as"] or ["head", ..] || _lead.EndsWith(')') => [],
-            "stats" or "timechart" when _depth > 0 => operands,
-            "stats" or "timechart" when !words.Contains("by") && !test.Success => Aggregates(words),
+            "stats" or "timechart" or "eventstats" or "streamstats" when _depth > 0 => operands,
+            "stats" or "timechart" or "eventstats" or "streamstats" when !words.Contains("by") && !test.Success => Aggregates(words),
             "where" or "eval" => operands.Concat(Words(Operators, "operator")),
             "lookup" when words is [_] => Words(["assets", "any"], "table"),
-            "rex" when !test.Success => [new("field=", "field=", "option")],
+            "rex" when !test.Success => Options("field="),
+            "spath" when !test.Success => Options("input=", "output=", "path="),
+            "fillnull" when !test.Success => Fields(fields).Concat(Options("value=")),
+            "transaction" when !test.Success =>
+                Fields(fields).Concat(Options("maxspan=", "maxpause=", "maxevents=", "startswith=", "endswith=", "keepevicted=")),
             "top" or "rare" when words.Length > 1 => Words(["by"], "keyword").Concat(Fields(fields)),
             "rename" or "lookup" when words.Length > 1 => Words(["as"], "keyword").Concat(Fields(fields)),
             _ => Fields(fields),
@@ -105,8 +109,15 @@ internal sealed partial class QueryCompletion
     {
         var isAfterOne = words.Length > 1 && !words[^1].EndsWith(',') && !words[^1].Contains('=', StringComparison.Ordinal);
         var all = Words(isAfterOne ? ["by", "as"] : [], "keyword").Concat(Calls(StageSyntax.Aggregates, "aggregate"));
-        return _stage == "timechart" ? all.Append(new("span=", "span=", "option")) : all;
+        return _stage switch
+        {
+            "timechart" => all.Concat(Options("span=")),
+            "streamstats" => all.Concat(Calls(["first", "last"], "aggregate")).Concat(Options("window=", "current=", "global=")),
+            _ => all,
+        };
     }
+
+    private static IEnumerable<Suggestion> Options(params string[] names) => names.Select(name => new Suggestion(name, name, "option"));
 
     private IEnumerable<Suggestion> Fields(IReadOnlyList<FieldSummary> fields)
     {

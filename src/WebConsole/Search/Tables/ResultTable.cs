@@ -108,8 +108,9 @@ public sealed partial class ResultTable
             cells.TrueForAll(cell => cell.ValueKind == JsonValueKind.String && Rfc3339.TryParse(cell.GetString()!, out _)),
             isField && (full == "tags" || EventFields.IsSearchable(full)) ? full : null);
 
-        bool MayCompute(StageOutline stage) => stage.Aggregates.Any(one => one.Column == name) || stage.Text.Contains(
-            stage.Name is "eval" or "rex" or "rename" ? name : $" as {name}", StringComparison.OrdinalIgnoreCase);
+        bool MayCompute(StageOutline stage) => stage.Name == "fillnull" || stage.Aggregates.Any(one => one.Column == name)
+            || stage.Text.Contains(
+                stage.Name is "eval" or "rex" or "rename" or "spath" ? name : $" as {name}", StringComparison.OrdinalIgnoreCase);
     }
 
     [GeneratedRegex(@"(\.0*[1-9][0-9]{2})[0-9]{7,}\z")]
