@@ -6082,7 +6082,7 @@ components:
       properties:
         kind:
           type: string
-          description: '`estimate` or `omitted`.'
+          description: '`estimate`, `omitted` or `order`.'
         text:
           type: string
           description: A sentence with the column and its error, or with what was left out.

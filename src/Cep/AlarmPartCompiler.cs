@@ -61,7 +61,7 @@ internal sealed class AlarmPartCompiler(int index, RuleDefinition rule, RuleChai
         var text = AlarmPart.BytesOf(alarm, field);
         if (text.IsEmpty) return null;
         if (!isNumber) return TextNumbers.Compute(text);
-        if (dialect >= Dialect.Typed) return Amount.TryPack(text, out var packed, out _) ? packed : null;
+        if (dialect >= Dialect.Typed) return Amount.TryPack(text, dialect, out var packed, out _) ? packed : null;
         return Utf8Parser.TryParse(text, out long number, out var read) && read == text.Length
             ? Math.Clamp(number, 0, RuleDefinition.AmountMax)
             : null;

@@ -61,8 +61,8 @@ internal sealed class OpenAlarm(
     /// <summary>Gets what the rule measured so far.</summary>
     public Amount Total { get; set; }
 
-    /// <summary>Gets the count for the next revision.</summary>
-    public long Count => Total.Count;
+    /// <summary>Gets the count for the next revision. It is at least 1, also if negative values have used up a sum.</summary>
+    public long Count => Math.Max(Total.Count, 1);
 
     /// <summary>Gets the count in the last revision.</summary>
     public long CountTold { get; set; }
@@ -97,7 +97,7 @@ internal sealed class OpenAlarm(
         if (evidence is not null) (Edges, Channels) = (evidence.Edges.Aggregate(Edges, With), evidence.Channels.Aggregate(Channels, With));
         Edges = With(Edges, origin.Stream.Edge);
         Channels = With(Channels, origin.Channel);
-        Total = count.Whole < CountMax ? count : new(CountMax);
+        Total = count.Whole is > -CountMax and < CountMax ? count : new(Math.Sign(count.Whole) * CountMax);
         if (item.Time >= Latest.Time) Latest = item;
         if (Events.Count < (evidence is null ? EventsMax : AlarmsMax)) Events.Add(item);
         else EventsOmitted = int.CreateSaturating((long)EventsOmitted + (evidence?.Events.Length + evidence?.EventsOmitted ?? 1));

@@ -81,7 +81,7 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
             return new(definition, kind, where, keyNames, [], Alarms.OfMeasure(property, name, isNumber), test);
         EventValue? value = property.Length == 0 ? new CountOfEvent()
             : Find(property, name, isNumber) is not { } field ? null
-            : isNumber && dialect >= Dialect.Typed ? new AmountOfField(field)
+            : isNumber && dialect >= Dialect.Typed ? new AmountOfField(field, dialect)
             : isNumber ? new NumberOfField(field)
             : new TextOfField(field);
         return value is null ? null : new(definition, kind, where, keyNames, [new(EventKey, value)], [], test);
@@ -214,10 +214,11 @@ internal sealed class RuleCompiler(int index, RuleDefinition definition, List<Ru
             : used[0] == "distinct" ? RuleDefinition.DistinctMax
             : RuleDefinition.AmountMax;
         var places = dialect >= Dialect.Typed && used is ["sum" or "average" or "percentile", ..] ? Amount.Places : 0;
+        var isSigned = dialect >= Dialect.Decoded && used is ["average" or "percentile", ..]; // A sum begins at 0, so it must rise above.
         if (decimal.Round(definition.Threshold, places) != definition.Threshold)
             Report("threshold", 0, places == 0 ? "must be a whole number" : $"can have at most {Amount.Places} decimal places");
         else
-            CheckRange("threshold", long.CreateSaturating(decimal.Ceiling(definition.Threshold)), 1, most);
+            CheckRange("threshold", long.CreateSaturating(decimal.Ceiling(definition.Threshold)), isSigned ? -most : 1, most);
         if (definition.Threshold > 1 && used.Length > 0 && used[0] is "first_seen" or "sequence" or "all_of" or "unless")
             Report("threshold", 0, $"cannot be combined with '{used[0]}'");
     }

@@ -33,7 +33,7 @@ internal static class RuleReader
             Where = map.Text("where", steps.Count + alarmsOf.Count > 0 || process is not null ? "" : null),
             Key = TextsOf(process ?? map, process is null ? "key" : "case", 1, RuleDefinition.KeyFieldsMax, "the name of a field"),
             Process = process is null ? null : ProcessReader.Read(process),
-            Threshold = dialect >= Dialect.Typed && HasAmount(map) ? AmountOf(map)
+            Threshold = dialect >= Dialect.Typed && HasAmount(map) ? AmountOf(map, dialect)
                 : map.Integer("threshold", 1, HasAmount(map) ? RuleDefinition.AmountMax : RuleDefinition.ThresholdMax, 1),
             Distinct = map.Text("distinct", ""),
             Sum = map.Text("sum", ""),
@@ -79,13 +79,14 @@ internal static class RuleReader
         return period.Length > 0 ? period : null;
     }
 
-    private static decimal AmountOf(YamlMap map)
+    private static decimal AmountOf(YamlMap map, Dialect dialect)
     {
         const string Key = "threshold";
         var text = map.Text(Key, "1").Replace("_", "", StringComparison.Ordinal);
+        var floor = dialect >= Dialect.Decoded && !map.Has("sum") ? -RuleDefinition.AmountMax : 0;
         if (decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var amount)
-            && amount is > 0 and <= RuleDefinition.AmountMax) return amount;
-        map.Error(Key, FormattableString.Invariant($"must be a number above 0 and at most {RuleDefinition.AmountMax}"));
+            && amount > floor && amount <= RuleDefinition.AmountMax) return amount;
+        map.Error(Key, FormattableString.Invariant($"must be a number above {floor} and at most {RuleDefinition.AmountMax}"));
         return 1;
     }
 

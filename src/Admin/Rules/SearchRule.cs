@@ -164,12 +164,13 @@ internal sealed partial class SearchTranslation(UserQuery query)
         if (function == "count") _notes.Add("The rule counts \"message repeated 3 times\" as 3 events, and the search as 1.");
         if (function is "avg" or "percentile") _notes.Add($"The rule tests {column} at every event, so one high value can be enough.");
         var isWhole = function is "count" or "dc" || (function != "avg" && FieldNames.TryParse(name, out _));
-        if (!isWhole && !FieldNames.TryParse(name, out _)) _notes.Add($"The rule counts a negative {field} as 0.");
         var threshold = op == ">" ? (isWhole ? decimal.Floor(limit) + 1 : Above(limit)) : isWhole ? decimal.Ceiling(limit) : limit;
         if (aggregate.Field.Length == 0) threshold = Math.Max(threshold, 1); // Every group has an event.
         var most = function == "count" ? RuleDefinition.ThresholdMax
             : function == "dc" ? RuleDefinition.DistinctMax : RuleDefinition.AmountMax;
-        if (threshold <= 0 || threshold > most) throw Refusal(test, $"its threshold for {function} is above 0 and at most {Number(most)}");
+        var floor = function is "avg" or "percentile" ? -most : 0;
+        if (threshold <= floor || threshold > most)
+            throw Refusal(test, $"its threshold for {function} is above {Number(floor)} and at most {Number(most)}");
         var comment = op == ">" ? $" # more than {Number(limit)}" : "";
         return [.. lines, $"threshold: {Number(threshold)}{comment}", $"window_seconds: {Number(Window(groups))}"];
     }

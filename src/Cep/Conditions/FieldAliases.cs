@@ -49,6 +49,13 @@ public static class FieldAliases
         _ => Targets.TryGetValue(name, out var fields) ? [.. fields.Prepend(ConditionField.LabelPrefix + name).Distinct()] : null,
     };
 
+    /// <summary>Returns whether a name is <c>log.level</c>, one of its other names, or the label that such an alias also reads.</summary>
+    internal static bool HoldsLevels(string name)
+    {
+        var bare = name.StartsWith(ConditionField.LabelPrefix, StringComparison.Ordinal) ? name[ConditionField.LabelPrefix.Length..] : name;
+        return name is "log.level" or "log.syslog.severity.name" || Targets.GetValueOrDefault(bare) is ["log.level"];
+    }
+
     /// <summary>Returns the places of an alias, of which the first present has its value; null if it is no alias.</summary>
     internal static FieldSources? SourcesOf(string name) =>
         Targets.ContainsKey(name) ? new([.. FieldsOf(name)!.SelectMany(field => FieldSources.Of(field)!.Fields)]) : null;

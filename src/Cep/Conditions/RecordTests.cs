@@ -95,6 +95,11 @@ internal class RecordTests<T>(IReadOnlyList<RecordField<T>> fields, Dialect dial
     /// <inheritdoc />
     public virtual Predicate<T> Compare(RecordField<T> field, Token op, Token value)
     {
+        // A record's own texts are names, which have no order.
+        var hasOrder = field.Kind is FieldKind.Number or FieldKind.Address
+            || (field.Kind != FieldKind.Time && ConditionField.TryResolve(field.Name, out _));
+        if (dialect >= Dialect.Decoded && hasOrder)
+            return Passes(field, ComparesTo.Natural(ShapeOf(field), field.Name, op, value));
         if (dialect >= Dialect.Typed && (field.Kind == FieldKind.Number || field.IsLabel))
             return Passes(field, new ComparesTo(op, value));
         if (field.Kind != FieldKind.Number)

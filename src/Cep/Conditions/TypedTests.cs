@@ -75,10 +75,13 @@ internal sealed class TypedTests(FieldTests plain, Dialect dialect) : ICondition
     {
         if (field is { IsLabel: false, Kind: not FieldKind.Number }) return plain.Compare(field, op, value);
         var limit = new ComparesTo(op, value);
-        return InPlaces(field, place => place.IsLabel ? new LabelCompares(place, limit)
-            : place.Kind == FieldKind.Number ? new NumberInRange(place.Field, limit.Least, limit.Most)
-            : new TextPasses(place, limit));
+        return InPlaces(field, place => Compare(place, limit));
     }
+
+    /// <summary>Returns the test of one place with a limit.</summary>
+    public static Condition Compare(ConditionField place, ComparesTo limit) => place.IsLabel ? new LabelCompares(place, limit)
+        : place.Kind == FieldKind.Number ? new NumberInRange(place.Field, limit.Least, limit.Most)
+        : new TextPasses(place, limit);
 
     /// <summary>Returns the test of a field's text, or of each item of a label.</summary>
     public Condition Passes(ConditionField field, TextTest test) =>

@@ -53,32 +53,37 @@ internal sealed class AnyItem(TextTest test) : TextTest
         text is [<= (byte)'9', ..] && text.ContainsAny("eE"u8) && ExactNumber.Parse(text, out _) != NumberForm.None;
 }
 
-/// <summary>The text is a number that is less or greater than a limit.</summary>
+/// <summary>The text is a value that is less or greater than a limit. Below <see cref="Dialect.Decoded"/>, both are numbers.</summary>
 internal sealed class ComparesTo : TextTest
 {
-    private readonly ExactNumber _limit;
+    // Reading a short text as each kind of value in turn, with a few operations on large integers for each of its parts.
+    private const int OtherKindsSteps = 256;
+
+    private readonly OrderedValue _limit;
     private readonly int _side;
     private readonly bool _includesLimit;
 
+    /// <summary>Creates the test with a number.</summary>
+    /// <exception cref="PredicateException">The limit is no number.</exception>
     public ComparesTo(Token op, Token limit)
+        : this(op, limit, new(OrderKind.Number, TokenValues.Exact(limit)))
     {
-        (_limit, _side, _includesLimit) = (TokenValues.Exact(limit), op.Text[0] == '<' ? -1 : 1, op.Text.Length > 1);
-        IsBound = limit.Kind == TokenKind.Quoted;
-        (Least, Most) = RangeAt(0);
     }
 
-    /// <summary>Returns the least and the greatest number with some decimal places that pass, each without its point.</summary>
-    public (long Least, long Most) RangeAt(int places)
+    private ComparesTo(Token op, Token written, OrderedValue limit)
     {
-        var limit = new ExactNumber(_limit.Mantissa, _limit.Exponent + places);
-        var (floor, ceiling) = (limit.Floor(), -(-limit).Floor());
-        var least = _side < 0 ? long.MinValue : _includesLimit ? ceiling : floor + 1;
-        var most = _side > 0 ? long.MaxValue : _includesLimit ? floor : ceiling - 1;
-        return least > most ? (1, 0) : (long.CreateSaturating(least), long.CreateSaturating(most));
+        _limit = limit;
+        _side = op.Text[0] == '<' ? -1 : 1;
+        _includesLimit = op.Text.Length > 1;
+        IsBound = written.Kind == TokenKind.Quoted;
+        (Least, Most) = RangeAt(0);
     }
 
     /// <summary>Gets whether the limit is quoted, which is how the search syntax writes the two bounds of a range.</summary>
     public bool IsBound { get; }
+
+    /// <summary>Gets whether only numbers pass, so that the numbers of a column decide.</summary>
+    public bool PassesOnlyNumbers => _limit.Kind == OrderKind.Number;
 
     /// <summary>Gets the smallest integer that passes; above <see cref="Most"/> if none does.</summary>
     public long Least { get; }
@@ -86,18 +91,57 @@ internal sealed class ComparesTo : TextTest
     /// <summary>Gets the largest integer that passes.</summary>
     public long Most { get; }
 
+    /// <summary>Creates the test of a field with a limit of any kind that has an order.</summary>
+    /// <exception cref="PredicateException">The field's values have no order in common with the limit.</exception>
+    public static ComparesTo Natural(FieldShape field, string name, Token op, Token limit)
+    {
+        var holdsLevels = FieldAliases.HoldsLevels(name);
+        var value = OrderedValue.Of(limit.Text, holdsLevels);
+        var expected = field.Kind switch
+        {
+            FieldKind.Number => value.LimitsNumbers ? null : "a number",
+            FieldKind.Address => value.Kind == OrderKind.Address ? null : "an IP address",
+            FieldKind.Word when holdsLevels => value.Kind == OrderKind.Level ? null : $"a level; they are {OrderedValue.Levels}",
+            FieldKind.Text when value.Kind != OrderKind.Text => null,
+            FieldKind.Text => $"a number, {(holdsLevels ? "level, " : "")}duration, size, time or address, and other text has no order",
+            _ => throw new PredicateException(op, $"'{op.Text}' works only with values that have an order; those of '{name}' have none"),
+        };
+        if (expected is not null) throw new PredicateException(limit, $"'{limit.Text}' is not {expected}");
+        return value.Kind == OrderKind.Number ? new(op, limit) : new(op, limit, value);
+    }
+
+    /// <summary>Returns the least and the greatest number with some decimal places that pass, each without its point.</summary>
+    public (long Least, long Most) RangeAt(int places)
+    {
+        if (!_limit.LimitsNumbers) return (1, 0);
+        var limit = new ExactNumber(_limit.Number.Mantissa, _limit.Number.Exponent + places);
+        var (floor, ceiling) = (limit.Floor(), -(-limit).Floor());
+        var least = _side < 0 ? long.MinValue : _includesLimit ? ceiling : floor + 1;
+        var most = _side > 0 ? long.MaxValue : _includesLimit ? floor : ceiling - 1;
+        return least > most ? (1, 0) : (long.CreateSaturating(least), long.CreateSaturating(most));
+    }
+
+    public override long Steps(int length) => base.Steps(length) + (PassesOnlyNumbers ? 0 : OtherKindsSteps);
+
     public override bool Holds(ReadOnlySpan<byte> text)
     {
         if (Utf8Parser.TryParse(text, out long whole, out var read) && read == text.Length) return whole >= Least && whole <= Most;
-        if (ExactNumber.Parse(text, out var number) == NumberForm.None) return false;
-        var order = Math.Sign(number.CompareTo(_limit));
-        return order == 0 ? _includesLimit : order == _side;
+        if (Read(text).CompareWithLimit(_limit) is not { } order) return false;
+        return order == 0 ? _includesLimit : Math.Sign(order) == _side;
+    }
+
+    private OrderedValue Read(ReadOnlySpan<byte> text)
+    {
+        if (!PassesOnlyNumbers) return OrderedValue.Of(text, mayBeLevel: _limit.Kind == OrderKind.Level);
+        return ExactNumber.Parse(text, out var number) == NumberForm.None ? new(OrderKind.Text) : new(OrderKind.Number, number);
     }
 }
 
-/// <summary>The text passes two tests.</summary>
-internal sealed class PassesBoth(TextTest first, TextTest second) : TextTest
+/// <summary>The text is within two limits.</summary>
+internal sealed class PassesBoth(ComparesTo first, ComparesTo second) : TextTest
 {
+    public override long Steps(int length) => first.Steps(length) + second.Steps(length) - base.Steps(length);
+
     public override bool Holds(ReadOnlySpan<byte> text) => first.Holds(text) && second.Holds(text);
 }
 
@@ -217,8 +261,11 @@ internal sealed class LabelCompares(ConditionField field, ComparesTo limit) : Co
 
     public override byte[] Outline() => RuleOutline.Text(field, []);
 
-    public override ColumnFilter OnColumns() =>
-        ColumnFilter.Of(new([], [_label]), Holds).InRange(Limit.RangeAt).InRanges((Limit.Least, Limit.Most));
+    public override ColumnFilter OnColumns()
+    {
+        var filter = ColumnFilter.Of(new([], [_label]), Holds);
+        return Limit.PassesOnlyNumbers ? filter.InRange(Limit.RangeAt).InRanges((Limit.Least, Limit.Most)) : filter;
+    }
 
     public override bool Holds(in EventView view)
     {

@@ -31,7 +31,7 @@ internal sealed class CountOfEvent : EventValue
 }
 
 /// <summary>The number in a field as a packed <see cref="Amount"/>.</summary>
-internal sealed class AmountOfField(ConditionField field) : EventValue
+internal sealed class AmountOfField(ConditionField field, Dialect dialect) : EventValue
 {
     private readonly byte[] _label = Encoding.UTF8.GetBytes(field.Label);
 
@@ -47,15 +47,16 @@ internal sealed class AmountOfField(ConditionField field) : EventValue
 
     private bool TryRead(in EventView view, out long value, out bool isUsable)
     {
-        if (field.Sources is null && FieldNumber.TryRead(view, field, _label, out value))
+        if (field.Sources is null && FieldNumber.TryRead(view, field, _label, out var integer))
         {
-            (value, isUsable) = (Math.Clamp(value, 0, Amount.Max), value is >= 0 and <= Amount.Max);
+            value = Math.Clamp(integer, Amount.MinAt(dialect), Amount.Max);
+            isUsable = value == integer;
             return true;
         }
 
         (value, isUsable) = (0, true);
         Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
-        return FieldText.TryRead(view, field, _label, buffer, out var text) && Amount.TryPack(text, out value, out isUsable);
+        return FieldText.TryRead(view, field, _label, buffer, out var text) && Amount.TryPack(text, dialect, out value, out isUsable);
     }
 }
 

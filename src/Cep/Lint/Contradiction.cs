@@ -73,7 +73,8 @@ internal sealed class Contradiction
     // If a number passes, so does a limit or one of its neighbors.
     private bool ExcludeEveryNumber(List<NormalTest> tests)
     {
-        var limits = tests.ConvertAll(test => TokenValues.Exact(test.Values[0]));
+        var values = tests.ConvertAll(test => OrderedValue.Of(test.Values[0].Text));
+        var limits = values.FindAll(value => value.LimitsNumbers).ConvertAll(value => value.Number);
         if (limits is [] || limits.Exists(limit => limit.Exponent < -Amount.Places || limit.Magnitude > Amount.Places)) return false;
         var step = new ExactNumber(1, -Amount.Places - 1);
         return Exclude(tests, limits.SelectMany(limit => new[] { limit - step, limit, limit + step }).Select(one => one.ToString()));
@@ -90,7 +91,7 @@ internal sealed class Contradiction
         "ends_with" => text.EndsWith(test.Values[0].Text, StringComparison.Ordinal),
         "contains" => text.Contains(test.Values[0].Text, StringComparison.Ordinal),
         "like" => test.Values.Exists(value => LikePattern.Parse(value.Text, Dialect.Decoded).Matches(Encoding.UTF8.GetBytes(text))),
-        ['<' or '>', ..] => new ComparesTo(new(TokenKind.Symbol, test.Operator, 0), test.Values[0]).Holds(Encoding.UTF8.GetBytes(text)),
+        ['<' or '>', ..] => test.Limit?.Holds(Encoding.UTF8.GetBytes(text)),
         _ => null,
     };
 }

@@ -42,6 +42,11 @@ internal sealed record NormalTest(ConditionField Field, string Operator, List<To
     public bool NeedsField => !IsNegated
         && (Operator == Existence || (Field.Name != "event.kind" && Values.TrueForAll(value => value.Text.Length > 0)));
 
+    /// <summary>Gets the test of a comparison; null for the times of the schema, whose limits can depend on the clock.</summary>
+    public ComparesTo? Limit => Field.Kind == FieldKind.Time
+        ? null
+        : ComparesTo.Natural(NormalFormMaker.Fields.ShapeOf(Field), Field.Name, new(TokenKind.Symbol, Operator, 0), Values[0]);
+
     public static NormalTest Of(ConditionField field, string op, string value = "") => new(field, op, [new(TokenKind.Word, value, 0)]);
 
     public static string Shorten(string text) => EventText.Printable(text.Length > ShownMax ? $"{text[..ShownMax]}..." : text);

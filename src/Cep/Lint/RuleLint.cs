@@ -36,7 +36,8 @@ public static class RuleLint
         Contradiction.In(NormalForm.All(NormalForm.Parse(condition), NormalForm.Parse($"not exists {field}"))) is not null;
 
     private static IEnumerable<NormalTest> Equalities(NormalForm form) => form.Tests.Where(test => test.Operator == NormalTest.Equality)
-        .SelectMany(test => test.Values.Select(value => test with { Values = [value] }));
+        .SelectMany(test => test.Values.Select(value => test with { Values = [value] }))
+        .Where(test => test.Values[0].Text.Length > 0); // The empty text stands for a missing field, which suits every field.
 
     private static string? OfExpression(NormalTest test)
     {

@@ -32,11 +32,24 @@ internal static class ValueRanges
 
     private static IEnumerable<ValueRange> Named(NormalTest test) => test.Values.Select(value =>
     {
-        if (test.Field.Kind == FieldKind.Address && TokenValues.Network(value) is var (first, last)) return new(first.Value, last.Value);
-        if (test.IsComparison && new ComparesTo(value with { Text = test.Operator }, value) is var to) return new(to.Least, to.Most);
+        if (test.Field.Kind == FieldKind.Address) return AddressesOf(test.Operator, value);
+        if (test.IsComparison && test.Limit is { } limit) return new(limit.Least, limit.Most);
         var number = TokenValues.Exact(value).Floor();
         return new ValueRange(number, number);
     });
+
+    private static ValueRange AddressesOf(string op, Token value)
+    {
+        var (first, last) = TokenValues.Network(value);
+        return op switch
+        {
+            "<" => new(0, (BigInteger)first.Value - 1),
+            "<=" => new(0, first.Value),
+            ">" => new((BigInteger)last.Value + 1, UInt128.MaxValue),
+            ">=" => new(last.Value, UInt128.MaxValue),
+            _ => new(first.Value, last.Value),
+        };
+    }
 
     private static IEnumerable<ValueRange> Without(ValueRange all, IEnumerable<ValueRange> removed)
     {

@@ -163,7 +163,7 @@ public sealed class EventMatcher
             foreach (var part in _rules.Rules[rule].Parts)
             {
                 var hasValue = part.Value.TryRead(view, _numbers, out var value);
-                if (value is 0 or Amount.Max && part.Value.IsUnusable(view))
+                if ((value is 0 or Amount.Max || value == -Amount.Max) && part.Value.IsUnusable(view))
                 {
                     found.UnusableValues++;
                     OnUnusableValue?.Invoke(rule);

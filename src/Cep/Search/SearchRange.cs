@@ -26,7 +26,7 @@ internal sealed record SearchRange(Token Low, Token High, bool IncludesLow, bool
         var isNumber = field.Kind == FieldKind.Number || field.IsLabel;
         var hasOnlyNumbers = Bounds.All(bound => ExactNumber.Parse(bound.Text, out _) != NumberForm.None);
         if (dialect >= Dialect.Decoded && field.Kind != FieldKind.Number && (!hasOnlyNumbers || field.Kind == FieldKind.Time))
-            return BetweenBounds(column, name, field);
+            return IsReversed(name) ? throw Empty() : BetweenBounds(column, name, field);
         if (field.IsLabel || (isNumber && (Low.Text + High.Text).AsSpan().ContainsAny(".eE")))
         {
             var (from, to) = (HasLow ? TokenValues.Exact(Low) : default, HasHigh ? TokenValues.Exact(High) : default);
@@ -46,6 +46,13 @@ internal sealed record SearchRange(Token Low, Token High, bool IncludesLow, bool
     }
 
     private static Token ValueOf(long number) => Token.OfValue(number.ToString(CultureInfo.InvariantCulture));
+
+    private bool IsReversed(string name)
+    {
+        var holdsLevels = FieldAliases.HoldsLevels(name);
+        var order = OrderedValue.Of(Low.Text, holdsLevels).CompareWith(OrderedValue.Of(High.Text, holdsLevels));
+        return order >= (IncludesLow && IncludesHigh ? 1 : 0);
+    }
 
     private Node OfText(int column, string name, Dialect dialect) => dialect >= Dialect.Decoded
         ? BetweenBounds(column, name, null)

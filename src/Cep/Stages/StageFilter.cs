@@ -1,3 +1,5 @@
+using Massif.Cep.Lint;
+
 namespace Massif.Cep.Stages;
 
 /// <summary>Finds the condition of a rule that means the same as a <c>where</c> stage on unchanged events.</summary>
@@ -51,9 +53,14 @@ public static class StageFilter
 
     private static Token? LiteralOf(string op, Node value)
     {
+        // A duration keeps a unit, because a plain number compares only with numbers.
+        if (op is ['<' or '>', ..] && value.Unwrapped is ValueNode { Value: { Kind: TokenKind.Number, Text: [.., > '9'] } })
+            return Token.OfValue($"{NumberOf(value)}s");
         if (value is not ValueNode { Value: { Kind: TokenKind.Quoted or TokenKind.Word, Text: var text } })
             return TextOperators.Contains(op) ? null : NumberOf(value) is { } number ? Token.OfValue(number.ToString()) : null;
-        var isSame = TextOperators.Contains(op) || (op[0] is not ('<' or '>') && !IsValue.HasType(text));
+        if (op is ['<' or '>', ..]) return new Token(TokenKind.Quoted, text, 0).AsWritten;
+        if (op == "matches") text = PosixClasses.Expand(text);
+        var isSame = TextOperators.Contains(op) || !IsValue.HasType(text);
         return isSame ? new Token(TokenKind.Quoted, op == "like" ? SqlPatterns.Read(text) : text, 0) : null;
     }
 

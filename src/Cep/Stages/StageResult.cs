@@ -27,12 +27,14 @@ internal sealed class StageResult(StageScope scope, StageRow totals)
         if (following is not null && scope.Order.CursorOf(following) is { } cursor) json.WriteString("next", cursor);
         json.WriteStartArray("notes");
         foreach (var (column, error) in totals.Estimates) WriteNote(json, "estimate", $"{column} is an estimate, {error}.");
-        foreach (var (reason, count) in scope.Omissions.Zip(totals.Omitted).Where(one => one.Second != 0).Distinct())
+        foreach (var (reason, count) in scope.Omissions.Zip(totals.Omitted).Where(one => one is (not "", not 0)).Distinct())
         {
             var amount = count == StageRow.Uncounted ? "some" : count.ToString("N0", CultureInfo.InvariantCulture);
             WriteNote(json, "omitted", $"{reason}: {amount}.");
         }
 
+        foreach (var note in scope.Sorted.Select(kinds => kinds.NoteFor(totals)).OfType<string>().Distinct())
+            WriteNote(json, "order", note);
         json.WriteEndArray();
     }
 

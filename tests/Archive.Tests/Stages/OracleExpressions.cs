@@ -71,7 +71,7 @@ internal sealed class OracleExpressions(Random random, List<OracleTerm> columns)
 
             // Small integers, because floating point loses the differences of large numbers.
             5 => Rounded($"stdev({number.Text} % 100)", $"stddev_samp(num({number.Sql}) % 100 * 1000000) / 1e6") with { Tolerance = 1e-9 },
-            6 => new($"{extreme}({number.Text})", $"coalesce(spell({extreme}(num({number.Sql}))), {extreme}({number.Sql}))", number.Kind),
+            6 => AsWritten(extreme == "min" ? "ASC" : "DESC"),
             7 when any.Kind is Time or Word or Address =>
                 new($"{extreme}({any.Text})", $"{(extreme == "min" ? "first" : "last")}({any.Sql} ORDER BY {any.Ascending}) {present}",
                     any.Kind),
@@ -85,6 +85,8 @@ internal sealed class OracleExpressions(Random random, List<OracleTerm> columns)
             _ => Computed("count()", "count(*)"),
         };
 
+        OracleTerm AsWritten(string way) => new($"{extreme}({number.Text})",
+            $"first({number.Sql} ORDER BY num({number.Sql}) {way}, {number.Sql} {way}) FILTER ({number.Sql} IS NOT NULL)", number.Kind);
         OracleTerm ByTime(string name, string way) =>
             new($"{name}({any.Text})", $"first({any.Sql} ORDER BY {time!.Order(way)}, {any.Order(way)}, {any.Sql} {way}) {present}",
                 any.Kind);

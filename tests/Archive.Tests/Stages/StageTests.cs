@@ -22,7 +22,7 @@ public sealed class StageTests
     [InlineData("STATS count BY route | SORT count DESC | HEAD 1", "{'route':'/a','count':2}")]
     [InlineData("stats count() avg(took) by route | where count > 1 | sort -avg(took)", "{'route':'/a','count()':2,'avg(took)':0.15}")]
     [InlineData("stats n = count(*), slow = count(took > 0.15), count(eval(ok == true)) as ok", "{'n':4,'slow':2,'ok':1}")]
-    [InlineData("stats min(took) as a, max(took) as b, earliest(took) as c, latest(took) as d", "{'a':0.1,'b':1000,'c':0.1,'d':'n/a'}")]
+    [InlineData("stats min(took) as a, max(took) as b, earliest(took) as c, latest(took) as d", "{'a':0.1,'b':1e+3,'c':0.1,'d':'n/a'}")]
     [InlineData("stats values(v) as v, values(ip) as ip", "{'v':[1.1,1.10,'12e45'],'ip':['10.0.0.9','10.0.0.10','2001:db8::1']}")]
     [InlineData("where roles:admin | table labels.x-id, `labels.a b`", "{'labels.x-id':'007','labels.a b':1}")]
     [InlineData("eval n = labels.x-id-labels.took + labels.\"a b\" | where n > 0 | table n", "{'n':7.9}")]

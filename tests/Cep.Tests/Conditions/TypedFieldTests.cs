@@ -168,7 +168,8 @@ public sealed class TypedFieldTests
     public void Unusable_values_are_counted()
     {
         var (found, bytes) = (new BatchMatches(), new ArrayBufferWriter<byte>());
-        new EventMatcher(Summing(10), []).Find(BatchOf("v", "0", "1.5", "n/a", "-2", "-0.5", "1e-30", new('9', 400)), found);
+        var values = BatchOf("v", "0", "1.5", "n/a", "-2", "-0.5", "1e-30", new('9', 400));
+        new EventMatcher(Summing(10).At(Dialect.Typed), []).Find(values, found);
         found.Write(bytes);
         Assert.Equal(5, BatchMatches.Read(bytes.WrittenSpan, Summing(10), 0)!.UnusableValues);
     }

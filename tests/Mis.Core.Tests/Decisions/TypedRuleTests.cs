@@ -29,6 +29,20 @@ public sealed class TypedRuleTests
         }
     }
 
+    [Theory]
+    [InlineData("average: labels.v, threshold: -18.5", 4, null)]
+    [InlineData("percentile: labels.v, threshold: 0", 4, null)]
+    [InlineData("sum: labels.v, threshold: 0", 4, "must be a number above 0")]
+    [InlineData("average: labels.v, threshold: -18.5", 3, "must be a number above 0")]
+    public void Only_level_4_has_thresholds_that_are_not_positive(string measure, int level, string? error)
+    {
+        var text = $"rules: [{{id: a, version: 1, title: X, key: [source.ip], where: exists user.name, {measure}}}]";
+        var rig = new DecisionRig(level);
+        var rejection = rig.Test.Order(rig.Sign(DecisionKind.Rules, "operator", text), rig.Second);
+        if (error is null) Assert.Null(rejection);
+        else Assert.Contains(error, rejection?.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Rules_get_types_at_the_upgrade()
     {

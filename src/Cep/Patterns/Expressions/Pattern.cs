@@ -123,7 +123,7 @@ public sealed class Pattern
     {
         ArgumentNullException.ThrowIfNull(text);
         if (start > text.Length || _required?.OccursIn(text.AsSpan(start)) == false || !_matcher.IsMatch(text, start)) return null;
-        return _captures.Run(text, start) is { } bounds ? new(this, _groups, text, bounds) : null;
+        return _captures.Run(text, start, out var end) is { } bounds ? new(this, _groups, text, bounds) { ReadUntil = end } : null;
     }
 
     /// <inheritdoc />

@@ -24,6 +24,9 @@ public sealed class PatternMatch
     /// <summary>Gets the number of its characters.</summary>
     public int Length => _bounds[1] - _bounds[0];
 
+    /// <summary>Gets the position after the last one that was read to find it, which can be far beyond its end.</summary>
+    internal int ReadUntil { get; init; }
+
     /// <summary>Returns the last capture of a group; null if the group took no part or does not exist.</summary>
     public string? Group(int number) => Group(number.ToString(CultureInfo.InvariantCulture));
 

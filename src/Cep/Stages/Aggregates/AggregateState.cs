@@ -106,7 +106,7 @@ internal sealed class VarianceState : AggregateState
 }
 
 /// <summary>The least or greatest value, or the one with the earliest or latest time. Among numbers, other values are left out.</summary>
-internal sealed class ExtremeState(bool isGreatest, bool isByTime) : AggregateState
+internal sealed class ExtremeState(Collation collation, bool isGreatest, bool isByTime) : AggregateState
 {
     private long _time, _numbers, _others, _heaviest;
 
@@ -149,12 +149,12 @@ internal sealed class ExtremeState(bool isGreatest, bool isByTime) : AggregateSt
     {
         if (time != _time) return time > _time == isGreatest;
         if (value.Type == FieldType.Number != (Best.Type == FieldType.Number)) return value.Type == FieldType.Number;
-        return ValueOrder.Sort(value, Best, isByTime || value.Type != FieldType.Number) is not 0 and var order && order > 0 == isGreatest;
+        return collation.Sort(value, Best, isByTime || value.Type != FieldType.Number) is not 0 and var order && order > 0 == isGreatest;
     }
 }
 
 /// <summary>The least distinct values, and one more to show that there are more.</summary>
-internal sealed class ValuesState : AggregateState
+internal sealed class ValuesState(Collation collation) : AggregateState
 {
     public const int ValuesMax = 1_000;
 
@@ -176,8 +176,9 @@ internal sealed class ValuesState : AggregateState
     public override bool Add(in FieldValue value, long time, int repeats)
     {
         _heaviest = Math.Max(_heaviest, value.Weight);
-        if (_values.Count > ValuesMax && ValueOrder.Sort(value, _values[^1], isStrict: true) >= 0) return true;
-        if (_values.BinarySearch(value, ValueOrder.Strict) is < 0 and var at) _values.Insert(~at, value);
+        var parsed = collation == Collation.ByType ? value : value.WithOrder();
+        if (_values.Count > ValuesMax && collation.Compare(parsed, _values[^1]) >= 0) return true;
+        if (_values.BinarySearch(parsed, collation) is < 0 and var at) _values.Insert(~at, parsed);
         if (_values.Count > ValuesMax + 1) _values.RemoveAt(ValuesMax + 1);
         return true;
     }

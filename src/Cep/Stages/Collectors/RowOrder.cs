@@ -4,7 +4,11 @@ using System.Buffers.Text;
 namespace Massif.Cep.Stages;
 
 /// <summary>A slot by which rows are ordered. A strict one also orders 2 and 2.0.</summary>
-internal readonly record struct OrderKey(int Slot, bool IsDescending, bool IsStrict = false);
+internal readonly record struct OrderKey(int Slot, bool IsDescending, bool IsStrict = false)
+{
+    /// <summary>Gets the order of its values; null for a place in the feed, which is the same in every order.</summary>
+    public Collation? Collation { get; init; }
+}
 
 /// <summary>An order without ties: its last keys are an event's place in the feed, or a group's values. Nulls come last.</summary>
 /// <remarks>A sort only changes the order. Rows are put in it by what keeps few of them: head, dedup, and the page at the end.</remarks>
@@ -33,13 +37,19 @@ internal sealed class RowOrder(OrderKey[] keys) : IComparer<FieldValue[]>
 
     public int Compare(FieldValue[]? x, FieldValue[]? y)
     {
-        foreach (var (slot, isDescending, isStrict) in keys)
+        foreach (var key in keys)
         {
-            ref readonly FieldValue one = ref x![slot], other = ref y![slot];
+            ref FieldValue one = ref x![key.Slot], other = ref y![key.Slot];
             if (one.IsNull != other.IsNull) return one.IsNull ? 1 : -1;
-            // Types keep their order, so that a stray text does not push the largest numbers off the top.
-            if (ValueOrder.Sort(one, other, isStrict) is not 0 and var order)
-                return isDescending && one.Type == other.Type ? -order : order;
+            var collation = key.Collation ?? Collation.ByType;
+            if (collation != Collation.ByType)
+            {
+                // A row takes part in many comparisons, and is parsed only for the first.
+                if (one.NeedsParsing) one = one.WithOrder();
+                if (other.NeedsParsing) other = other.WithOrder();
+            }
+
+            if (collation.Sort(one, other, key.IsStrict, key.IsDescending) is not 0 and var order) return order;
         }
 
         return 0;

@@ -53,7 +53,8 @@ internal static class Comparisons
     {
         var (name, written) = (left.Field ?? "", right.Written ?? right.Literal?.Text);
         if (written is "" && scope.Context.Dialect >= Dialect.Decoded) return left.Passes((value, _) => value.Text.Length > 0).Negated();
-        if (written is null) return Pairs(left, right, (x, y, _) => ValueOrder.AreEqual(x, y));
+        var readsPadding = scope.Context.Dialect >= Dialect.Decoded;
+        if (written is null) return Pairs(left, right, (x, y, _) => AreEqual(x, y) || (readsPadding && OrderComparisons.IsPadded(y, x)));
         if (FieldNames.TryParse(name, out var field) && FieldNames.KindOf(field) == FieldKind.Word && scope.IsOfEvent(name))
         {
             var (words, token) = (FieldTests.WordsOf(field), new Token(TokenKind.Word, written, right.At + 1));
@@ -62,7 +63,9 @@ internal static class Comparisons
         }
 
         var isVersion = IsValue.IsVersion(name);
-        return Pairs(left, right, (x, y, _) => (!isVersion && ValueOrder.AreEqual(x, y)) || x.Text == written);
+        return Pairs(left, right, (x, y, _) => (!isVersion && AreEqual(x, y)) || x.Text == written);
+
+        bool AreEqual(FieldValue x, FieldValue y) => ValueOrder.AreEqual(x, y) || (readsPadding && OrderComparisons.IsPadded(x, y));
     }
 
     private static Operand Listed(Operand left, Func<FieldValue, StageRow, (string, Indicator)?> find) =>
@@ -73,7 +76,10 @@ internal static class Comparisons
     private static Operand Ordered(Operand left, Operand right, StageScope scope, Predicate<int> isWanted)
     {
         var reason = scope.Omission($"Comparisons of {left.Field ?? "an expression"} that are false because the types differ");
-        return Pairs(left, right, (x, y, row) => ValueOrder.Compare(x, y) is { } order ? isWanted(order) : row.Omit(reason).IsTrue);
+        var compare = scope.Context.Dialect >= Dialect.Decoded
+            ? OrderComparisons.Between(left, right, scope)
+            : (x, y) => ValueOrder.Compare(x, y);
+        return Pairs(left, right, (x, y, row) => compare(x, y) is { } order ? isWanted(order) : row.Omit(reason).IsTrue);
     }
 
     private static Operand Pairs(Operand left, Operand right, Func<FieldValue, FieldValue, StageRow, bool> test)

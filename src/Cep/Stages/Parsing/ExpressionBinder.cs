@@ -44,7 +44,10 @@ internal sealed class ExpressionBinder(StageScope scope)
     {
         if (AsFilter(test) is { } filter) return filter;
         var left = Bind(test.Subject);
-        var values = test.Values.Select(Bind).ToList();
+        var hasLimit = scope.Context.Dialect >= Dialect.Decoded && test.Operator.Text is ['<' or '>', ..];
+        var values = test.Values
+            .Select(value => (hasLimit ? OrderComparisons.BareLimit(left, value, scope) : null) ?? Bind(value))
+            .ToList();
         if (left.Literal is { Type: FieldType.Text, Text: var quoted } && values.TrueForAll(value => value.Literal is not null))
             left = Operand.Column(scope.Resolve(quoted, left.At), left.At);
         return Join(values.Select(right => Comparisons.Create(test.Operator.Text, left, right, scope)), decisive: true);

@@ -113,7 +113,7 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
         return keys;
     }
 
-    private static OrderKey Ascending(StageColumn key) => new(key.Slot, IsDescending: false, IsStrict: true);
+    private OrderKey Ascending(StageColumn key) => scope.KeyOf(key.Slot, isDescending: false, isStrict: true);
 
     private void ReadGroups(Func<bool> readOptions)
     {
@@ -190,6 +190,7 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
     {
         var (function, _, column) = aggregate;
         var values = argument?.Of ?? (_ => FieldValue.Of(true));
+        var collation = scope.CollationOf(argument?.Slot);
         Aggregates.Add(aggregate);
         switch (function)
         {
@@ -211,18 +212,28 @@ internal sealed partial class GroupParser(StageScanner input, StageScope scope, 
                 Add(() => new PercentileState(), (state, row) =>
                     Mark(row, state.Result(percent, out var rough), rough, PercentileState.Error));
                 break;
-            case "first" or "last": Add(() => new ExtremeState(function == "last", isByTime: true), (state, _) => state.Best); break;
+            case "first" or "last":
+                Add(() => new ExtremeState(collation, function == "last", isByTime: true), (state, _) => state.Best);
+                break;
             case "values":
                 var cut = scope.Omission($"Groups in which {column} lists only the first 1,000 values or 262,144 characters");
-                Add(() => new ValuesState(), (state, row) => Count(row, state.Result(out var isCut), cut, isCut ? 1 : 0));
+                Add(() => new ValuesState(collation), (state, row) => Count(row, state.Result(out var isCut), cut, isCut ? 1 : 0));
+                break;
+            case "min" or "max" when collation != Collation.ByType:
+                var others = scope.Omission($"Values of {text} that {function} left out because they have no order in common with it");
+                Add(() => new NaturalExtremeState(collation, function == "max"), (state, row) =>
+                    Count(row, state.Best, others, state.LeftOut));
                 break;
             default:
                 var (isByTime, mixed) = (function is "earliest" or "latest", scope.Omission(NotNumbers()));
                 if (isByTime) values = WithTime(values, column, at);
-                Add(() => new ExtremeState(function is "max" or "latest", isByTime), (state, row) =>
+                Add(() => new ExtremeState(collation, function is "max" or "latest", isByTime), (state, row) =>
                     Count(row, state.Best, mixed, state.LeftOut));
                 break;
         }
+
+        if (function is "min" or "max" or "values" or "earliest" or "latest" or "first" or "last")
+            scope.CopiesOrder(argument, _outputs[^1].Slot);
 
         string NotNumbers() => $"Values of {text} that {function} left out because they are not numbers, or too long or large";
 

@@ -9,12 +9,15 @@ internal sealed record Operand(Formula Of, int At, FieldValue? Literal = null, s
     /// <summary>Gets a number as it was written, because <c>250ms</c> and <c>1.10</c> can also be meant as text.</summary>
     public string? Written { get; init; }
 
+    /// <summary>Gets the slot if it is a column.</summary>
+    public int? Slot { get; private init; }
+
     public static Operand Constant(FieldValue value, int at) => new(_ => value, at, value);
 
     public static Operand Column(StageColumn column, int at)
     {
         var slot = column.Slot;
-        return new(row => row.Slots[slot], at, Field: column.Name);
+        return new(row => row.Slots[slot], at, Field: column.Name) { Slot = slot };
     }
 
     /// <summary>Returns the text of a literal, for what is compiled once.</summary>

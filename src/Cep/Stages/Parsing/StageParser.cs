@@ -76,7 +76,10 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
         {
             var (at, name) = (input.At, input.Name());
             input.Require("=");
-            scope.Set(name, scope.Compute(new ExpressionParser(input, scope).Any().Of, at));
+            var value = new ExpressionParser(input, scope).Any();
+            var slot = scope.Compute(value.Of, at);
+            scope.CopiesOrder(value, slot);
+            scope.Set(name, slot);
         }
         while (input.Take(","));
     }
@@ -150,7 +153,9 @@ internal sealed class StageParser(StageScanner input, StageScope scope)
         Each(at =>
         {
             var isDescending = !input.Take("+") && input.Take("-");
-            keys.Add(new(scope.Resolve(ColumnName(), at).Slot, (!input.Take("asc") && input.Take("desc")) || isDescending));
+            var column = scope.Resolve(ColumnName(), at);
+            scope.CheckOrder(column);
+            keys.Add(scope.KeyOf(column.Slot, (!input.Take("asc") && input.Take("desc")) || isDescending));
         });
         scope.Order = scope.Order.SortedBy(keys);
         if (limit > 0) Head(limit.Value, title);

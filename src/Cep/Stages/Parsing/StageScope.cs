@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Massif.Cep.Intel;
+using Massif.Cep.Lint;
 using Massif.Events;
 
 namespace Massif.Cep.Stages;
@@ -35,6 +36,7 @@ internal sealed class StageScope(StageContext context)
 
     private readonly Dictionary<string, int> _inputSlots = new(StringComparer.Ordinal);
     private readonly List<FieldOverlay> _overlays = [];
+    private readonly HashSet<int> _levelSlots = [];
     private int _expressions;
     private int? _missingSlot;
 
@@ -60,7 +62,10 @@ internal sealed class StageScope(StageContext context)
     /// <summary>Gets tests for the names of those fields that were removed.</summary>
     public List<Predicate<string>> Removed { get; } = [];
 
+    /// <summary>Gets the reason for each count of a row. An empty one belongs to <see cref="Sorted"/>.</summary>
     public List<string> Omissions { get; } = [];
+
+    public List<SortedKinds> Sorted { get; } = [];
 
     public List<string> Fields { get; } = [];
 
@@ -144,7 +149,41 @@ internal sealed class StageScope(StageContext context)
         var key = alias is null ? fullName : name;
         if (!_inputSlots.TryGetValue(key, out var slot))
             _inputSlots[key] = slot = alias is null ? AddInput(fullName, at) : AddInput(EventInputs.Of(alias), alias.Reads, at);
+        if (context.Dialect >= Dialect.Decoded && FieldAliases.HoldsLevels(name)) _levelSlots.Add(slot);
         return slot;
+    }
+
+    /// <summary>Returns whether an operand is a column of levels, which are ordered by severity.</summary>
+    public bool HoldsLevels(Operand? operand) => operand?.Slot is { } slot && _levelSlots.Contains(slot);
+
+    /// <summary>Notes that a slot has some of the values of an operand, and so their order.</summary>
+    public void CopiesOrder(Operand? source, int slot)
+    {
+        if (HoldsLevels(source)) _levelSlots.Add(slot);
+    }
+
+    /// <summary>Returns the order of the values in a slot; without one, that of a computed value.</summary>
+    public Collation CollationOf(int? slot) => context.Dialect < Dialect.Decoded ? Collation.ByType
+        : slot is { } known && _levelSlots.Contains(known) ? Collation.Levels
+        : Collation.Natural;
+
+    /// <summary>Returns the key that orders rows by a slot.</summary>
+    public OrderKey KeyOf(int slot, bool isDescending, bool isStrict = false) =>
+        new(slot, isDescending, isStrict) { Collation = CollationOf(slot) };
+
+    /// <summary>Adds a step that notices whether the values of a column have a common order.</summary>
+    public void CheckOrder(StageColumn column)
+    {
+        if (context.Dialect < Dialect.Decoded) return;
+        var kinds = new SortedKinds(column.Name, Omissions.Count);
+        var collation = CollationOf(column.Slot);
+        Sorted.Add(kinds);
+        Omissions.AddRange(Enumerable.Repeat("", SortedKinds.Counts));
+        Steps.Add(row =>
+        {
+            kinds.Count(row, column.Slot, collation);
+            return true;
+        });
     }
 
     public int AddInput(string fullName, int at) =>
@@ -169,6 +208,7 @@ internal sealed class StageScope(StageContext context)
         Slots -= Inputs.Count - inputs;
         Inputs.RemoveRange(inputs, Inputs.Count - inputs);
         Fields.RemoveRange(fields, Fields.Count - fields);
+        _levelSlots.RemoveWhere(slot => slot >= Slots);
         foreach (var name in _inputSlots.Keys.Where(name => _inputSlots[name] >= Slots).ToList()) _inputSlots.Remove(name);
     }
 
@@ -222,6 +262,7 @@ internal sealed class StageScope(StageContext context)
     public Pattern Expression(string pattern, int at)
     {
         CountExpressions(1, at);
+        if (context.Dialect >= Dialect.Decoded) pattern = PosixClasses.Expand(pattern);
         return MatchesExpression.Compile(pattern.Replace("(?P<", "(?<", StringComparison.Ordinal), out var error)
             ?? throw StageScanner.Error(at, error);
     }

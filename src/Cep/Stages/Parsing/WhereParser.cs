@@ -1,3 +1,4 @@
+using Massif.Cep.Lint;
 using static Massif.Cep.Stages.StageScanner;
 
 namespace Massif.Cep.Stages;
@@ -39,6 +40,7 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
     internal static EventFilter? FilterOf(string text, StageScope scope)
     {
         if (!scope.HasEvents || text.Contains('\\', StringComparison.Ordinal)) return null;
+        if (scope.Context.Dialect >= Dialect.Decoded && PosixClasses.WarningFor(text) is not null) return null; // Filters lack them.
         var rules = UserSearch.RulesOf(scope.Context.Dialect) with { HasShortNames = false, Moment = StageTimes.MomentOf(scope.Context) };
         if (UserSearch.WordsOf(text, rules) is not [_, ..] words || words.Any(word => word.Role == WordRole.Text)) return null;
         if (EventFilter.Of(UserSearch.Read(text, rules), rules.Dialect) is not { } filter) return null;

@@ -36,7 +36,23 @@ internal readonly struct FieldValue
     /// <summary>Gets the nanoseconds of a time, 1 for true, or the estimated size of an event.</summary>
     public long Integer { get; }
 
-    public ExactNumber Number { get; }
+    /// <summary>Gets the value of a number.</summary>
+    public ExactNumber Number { get; private init; }
+
+    /// <summary>Gets whether it keeps the text that it was read from.</summary>
+    public bool HasSpelling => _content is string;
+
+    /// <summary>Gets whether <see cref="Ordered"/> parses its text each time, which <see cref="WithOrder"/> ends.</summary>
+    public bool NeedsParsing => Type is FieldType.Text or FieldType.Address && KnownKind is null;
+
+    /// <summary>Gets its place in the natural order.</summary>
+    public OrderedValue Ordered => Type switch
+    {
+        FieldType.Number => new(OrderKind.Number, Number),
+        FieldType.Time => new(OrderKind.Time, new(Integer)),
+        FieldType.Text or FieldType.Address => KnownKind is { } kind ? new(kind, Number) : OrderedValue.Of(Text),
+        _ => new(OrderKind.Text),
+    };
 
     public bool IsNull => Type == FieldType.Null;
 
@@ -63,6 +79,8 @@ internal readonly struct FieldValue
         FieldType.Array => Items.Sum(item => item.Weight),
         _ => 24 + (2L * Text.Length),
     };
+
+    private OrderKind? KnownKind { get; init; }
 
     public static FieldValue Of(string text) => new(FieldType.Text, text);
 
@@ -158,6 +176,11 @@ internal readonly struct FieldValue
             default: json.WriteStringValue(Text); break;
         }
     }
+
+    /// <summary>Returns the same value, which remembers <see cref="Ordered"/>.</summary>
+    public FieldValue WithOrder() => NeedsParsing && Ordered is var ordered
+        ? this with { KnownKind = ordered.Kind, Number = ordered.Number }
+        : this;
 
     /// <summary>Reads it as a number. That includes text which is not shown as one, such as <c>007</c> or an event code.</summary>
     public NumberForm AsNumber(out ExactNumber number)

@@ -3,14 +3,13 @@ using Massif.Events;
 
 namespace Massif.Cep.Stages;
 
-/// <summary>Compares values.</summary>
+/// <summary>Compares values by their types. From <see cref="Dialect.Decoded"/>, <see cref="Collation"/> orders them instead.</summary>
 internal static class ValueOrder
 {
     private static readonly string[] TimeFormats =
         ["yyyy-MM-dd", "yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ss.FFFFFFFK", "yyyy-MM-dd HH:mmK", "yyyy-MM-dd HH:mm:ss.FFFFFFFK"];
 
-    /// <summary>Gets the order in which only values of one group are equal.</summary>
-    public static Comparer<FieldValue> Strict { get; } = Comparer<FieldValue>.Create((one, other) => Sort(one, other, isStrict: true));
+    private static readonly Comparer<FieldValue> Strict = Comparer<FieldValue>.Create((one, other) => Sort(one, other, isStrict: true));
 
     /// <summary>Orders any two values, first by type. If strict, it also orders 2 and 2.0.</summary>
     public static int Sort(in FieldValue one, in FieldValue other, bool isStrict)
@@ -64,8 +63,8 @@ internal static class ValueOrder
 
     public static IpAddress? AddressOf(in FieldValue value) => IpAddress.TryParse(value.Text, out var address) ? address : null;
 
-    // The order of UTF-8 bytes. In UTF-16, surrogates would come before U+E000.
-    private static int ByCodePoints(string one, string other)
+    /// <summary>Orders texts as their UTF-8 bytes. In UTF-16, surrogates would come before U+E000.</summary>
+    public static int ByCodePoints(string one, string other)
     {
         var same = one.AsSpan().CommonPrefixLength(other);
         return same == one.Length || same == other.Length ? one.Length - other.Length : Rank(one[same]) - Rank(other[same]);

@@ -50,7 +50,8 @@ internal static class TableExport
             if (gap is not null || answer.Read() is not { Rows: { } page } result)
                 return (StatusCodes.Status502BadGateway, gap ?? answer.Error ?? "");
             rows.AddRange(page);
-            notes.UnionWith(result.Notes?.Select(note => note.Kind == "estimate" ? "-estimated" : "-with-omissions") ?? []);
+            var kinds = result.Notes?.Select(note => note.Kind).Where(kind => kind != "order") ?? [];
+            notes.UnionWith(kinds.Select(kind => kind == "estimate" ? "-estimated" : "-with-omissions"));
             bytes += page.Sum(row => JsonMarshal.GetRawUtf8Value(row).Length);
             if (result.More != true) return null;
             if (result.Next is null) return (TooLarge, "The sort keys are too long to fetch all rows. Shorten them with substr().");

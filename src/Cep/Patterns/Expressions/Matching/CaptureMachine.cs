@@ -36,7 +36,10 @@ internal sealed class CaptureMachine
     public int StepsPerChar { get; }
 
     /// <summary>Returns the start and end of each group in the first match from a position; null if there is none.</summary>
-    public int[]? Run(string text, int start)
+    /// <param name="text">The text.</param>
+    /// <param name="start">The position.</param>
+    /// <param name="readUntil">Gets the position after the last one that it looked at.</param>
+    public int[]? Run(string text, int start, out int readUntil)
     {
         var pool = ArrayPool<int>.Shared;
         var current = pool.Rent(_listLength);
@@ -44,7 +47,9 @@ internal sealed class CaptureMachine
         var visits = pool.Rent(_program.Length);
         var stack = pool.Rent(2 * _program.Length);
         Array.Fill(visits, Unset, 0, _program.Length);
-        var match = new Search(this, visits, stack, next).Run(text, start, current);
+        var search = new Search(this, visits, stack, next);
+        var match = search.Run(text, start, current);
+        readUntil = search.Position;
         foreach (var array in (ReadOnlySpan<int[]>)[current, next, visits, stack]) pool.Return(array);
         return match;
     }
@@ -64,6 +69,8 @@ internal sealed class CaptureMachine
             Follow,
             OnlyRead,
         }
+
+        public readonly int Position => _at;
 
         public int[]? Run(string text, int start, int[] current)
         {
