@@ -49,6 +49,23 @@ public sealed class StageOrderTests
     }
 
     [Theory]
+    [InlineData("labels.v > 1s", 2)]
+    [InlineData("labels.v > 1000s", 0)]
+    [InlineData("labels.v > 100s", 1)]
+    [InlineData("labels.v > 2027-01-01", 1)]
+    [InlineData("log.level < notice", 5)]
+    public void The_columns_of_a_segment_give_the_same_answer(string where, int count)
+    {
+        using var archive = new TestArchive(level: 3);
+        var batches = Labeled("v", ["0.5", "2", "950ms", "2m3s", "2027-03-01"]);
+        batches.ForEach(archive.Add);
+        archive.Open.Commit((ulong)batches.Count + 1);
+        Assert.Equal(count, archive.Events(archive.All(where)).Count);
+        archive.Open.Tidy(DateTime.UnixEpoch.AddTicks(TestArchive.Received / 100).AddDays(4), long.MaxValue);
+        Assert.Equal(count, archive.Events(archive.All(where)).Count);
+    }
+
+    [Theory]
     [InlineData("h == 8", "8|08")]
     [InlineData("h in (9, 10)", "09|10")]
     [InlineData("h == \"08\"", "08")]
