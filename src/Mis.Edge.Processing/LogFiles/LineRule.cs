@@ -52,14 +52,7 @@ internal sealed record LineRule(Pattern? Starts)
         return Starts.IsMatch(line[..Math.Min(line.Length, BytesMax)]);
     }
 
-    /// <summary>Returns whether a line continues a trace of Java, Python or Go. The message so far ends with the line break.</summary>
-    public bool ContinuesTrace(ReadOnlySpan<byte> message, ReadOnlySpan<byte> line, ReadOnlySpan<byte> lineBreak)
-    {
-        if (!JoinsTraces) return false;
-        if (message.StartsWith("Traceback (most recent call last):"u8)) // The exception follows the last frame.
-            return message[(message[..^lineBreak.Length].LastIndexOf(lineBreak) + lineBreak.Length)..].StartsWith(" "u8);
-        if (!message.StartsWith("panic: "u8)) return line.StartsWith("Caused by: "u8);
-        return line.StartsWith("goroutine "u8) || line.StartsWith("created by "u8) || line.StartsWith("[signal "u8)
-            || line.EndsWith(")"u8) || line.EndsWith(")\\n"u8);
-    }
+    /// <summary>Returns whether a line continues a stack trace. The message so far ends with the line break.</summary>
+    public bool ContinuesTrace(ReadOnlySpan<byte> message, ReadOnlySpan<byte> line, ReadOnlySpan<byte> lineBreak) =>
+        JoinsTraces && new TraceSoFar(message, lineBreak).IsContinuedBy(line.EndsWith(lineBreak) ? line[..^lineBreak.Length] : line);
 }
