@@ -49,8 +49,13 @@ internal sealed class DecodedTests(TypedTests typed) : IConditionMaker<Condition
     public Condition Contains(ConditionField field, Token op, Token value) =>
         field.IsAllValues ? AllValueTests.Contains(value) : typed.Contains(field, op, value);
 
-    public Condition Like(ConditionField field, Token op, List<Token> patterns, PatternBudget budget) =>
-        field.IsAllValues ? AllValueTests.Like(patterns, budget) : typed.Like(field, op, patterns, budget);
+    public Condition Like(ConditionField field, Token op, List<Token> patterns, PatternBudget budget)
+    {
+        if (field.IsAllValues) return AllValueTests.Like(patterns, budget);
+        if (!WindowsNames.IsProcessName(field)) return typed.Like(field, op, patterns, budget);
+        var test = new IsLike(patterns, budget, Dialect);
+        return new AnyOf([typed.Passes(field, test), WindowsNames.InExecutable(test)]);
+    }
 
     public Condition Matches(ConditionField field, Token op, Token expression, PatternBudget budget) => field.IsAllValues
         ? AllValueTests.Matches(expression, MatchesExpression.Parse(expression, budget, Dialect))

@@ -17,14 +17,52 @@ internal static class WindowsNames
         var isHost = place is { IsLabel: false, Field: EventField.Host or EventField.SourceHost or EventField.DestinationHost };
         if (!isHost && !HoldsNames(place)) return null;
         var names = values.Select(value => value.Text).Where(text => text.Any(one => !char.IsAscii(one) || char.IsAsciiLetter(one))).ToList();
-        return names.Count == 0 ? null : new AllOf([IsOfWindows, new TextPasses(place, new IsSameName(names, isHost))]);
+        if (names.Count == 0) return null;
+        var test = new IsSameName(names, isHost);
+        var inField = new AllOf([IsOfWindows, new TextPasses(place, IsAccount(place) ? new WithOrWithoutDomain(test) : test)]);
+        return IsProcessName(place) ? new AnyOf([inField, InExecutable(test)]) : inField;
     }
+
+    /// <summary>Returns whether a field is <c>process.name</c>. It holds who sent an event of Windows, not which program ran.</summary>
+    public static bool IsProcessName(ConditionField place) => place is { IsLabel: false, Field: EventField.App };
+
+    /// <summary>Returns the test of the file name of the program that an event of Windows is about.</summary>
+    public static Condition InExecutable(TextTest test) =>
+        new AllOf([IsOfWindows, new TextPasses(new(EventField.ProcessExecutable, ""), new FileNamePasses(test))]);
+
+    private static bool IsAccount(ConditionField place) =>
+        place is { IsLabel: false, Field: EventField.UserName or EventField.SourceUser or EventField.DestinationUser };
 
     private static bool HoldsNames(ConditionField place) => place.IsLabel
         ? Array.Exists(LabelEndings, ending => place.Label.EndsWith(ending, StringComparison.OrdinalIgnoreCase))
         : place.Field is EventField.UserName or EventField.SourceUser or EventField.DestinationUser or EventField.UserDomain
             or EventField.GroupName or EventField.App or EventField.ProcessExecutable or EventField.ProcessParent
             or EventField.FilePath or EventField.ServiceName;
+
+    // Sysmon writes CORP\alice where the Security log has two fields.
+    private sealed class WithOrWithoutDomain(IsSameName test) : TextTest
+    {
+        public override ImmutableArray<byte[]> Needles => test.Needles;
+
+        public override long Steps(int length) => 2 * test.Steps(length);
+
+        public override bool Holds(ReadOnlySpan<byte> text) =>
+            test.Holds(text) || (text.IndexOf((byte)'\\') is >= 0 and var end && test.Holds(text[(end + 1)..]));
+    }
+
+    private sealed class FileNamePasses(TextTest test) : TextTest
+    {
+        public override ImmutableArray<byte[]> Needles => test.Needles;
+
+        public override long Steps(int length) => base.Steps(length) + test.Steps(length);
+
+        public override bool Holds(ReadOnlySpan<byte> text) => test.Holds(FileNameOf(text));
+
+        public override bool Holds(ReadOnlySpan<byte> text, Fuel fuel) =>
+            fuel.TrySpend(base.Steps(text.Length)) && test.Holds(FileNameOf(text), fuel);
+
+        private static ReadOnlySpan<byte> FileNameOf(ReadOnlySpan<byte> path) => path[(path.LastIndexOfAny("\\/"u8) + 1)..];
+    }
 
     private sealed class IsSameName(List<string> names, bool isHost) : TextTest
     {
