@@ -6,6 +6,8 @@ namespace Massif.Cep;
 /// <summary>Creates the conditions on <see cref="ConditionField.AllValues"/>, which is what a term without a field searches.</summary>
 internal static class AllValueTests
 {
+    private const int Notice = 5; // An event without a level has it too, so the edge adds a label if a shipper sends this one.
+
     /// <summary>Returns the error for an operator that it does not have.</summary>
     public static PredicateException Unsupported(Token at) =>
         new(at, $"'{ConditionField.AllValuesName}' is followed by like, contains, matches, or has and an address or network");
@@ -37,15 +39,12 @@ internal static class AllValueTests
     // Only the whole name counts, because "informational" contains "format".
     private static ulong LevelNamedBy(string pattern) =>
         pattern is ['*', .. var word, '*'] && Ascii.IsValid(word)
-        && FieldTests.WordsOf(EventField.Level).IndexOf(LevelNames.MainNameOf(word.ToLowerInvariant())) is >= 0 and var severity
+        && FieldTests.WordsOf(EventField.Level).IndexOf(LevelNames.MainNameOf(word.ToLowerInvariant()))
+            is >= 0 and not Notice and var severity
             ? 1UL << severity
             : 0;
 
     // A shipper sends the level beside the message, so it is in no stored text.
-    private static AllOf OfShipper(ulong levels) => new(
-    [
-        new WordIn(EventField.Parser, 1UL << (int)EventParser.Input),
-        new Not(new HasFlag(EventFlags.NoPri)),
-        new WordIn(EventField.Level, levels),
-    ]);
+    private static AllOf OfShipper(ulong levels) =>
+        new([new WordIn(EventField.Parser, 1UL << (int)EventParser.Input), new WordIn(EventField.Level, levels)]);
 }

@@ -120,6 +120,15 @@ public sealed record MessageFacts
         Set(EventField.ProcId, ProcId, draft);
     }
 
+    /// <summary>Adds a shipper's level as a label to a parsed event whose own level does not show that it was sent.</summary>
+    internal void KeepLevelIn(EventDraft draft)
+    {
+        const int Assumed = 5; // The level of an event without one.
+        if (Severity is not { } sent || IsOwnLog) return;
+        if (sent == Assumed || sent != draft.Severity || draft.Parser != EventParser.Input)
+            draft.AddAttribute("shipper_level"u8, EventWords.OfSeverity(sent));
+    }
+
     private void ReplaceHost(EventDraft draft)
     {
         var claimed = draft.Text(EventField.Host);

@@ -87,6 +87,8 @@ public sealed class EventTranslator(ParserList parsers)
             draft.SetText(EventField.Message, text);
             context.Known?.AddTo(draft);
             SchemaFields.Fill(context, draft);
+            context.Known?.KeepLevelIn(draft);
+            NestedLabels.Add(context.Known, draft);
             if (context.Known is { Changes.Count: > 0 }) AgentChanges.Apply(context.Known.Changes, draft);
             ForbiddenFields.Enforce(draft, context);
             return;
@@ -110,6 +112,8 @@ public sealed class EventTranslator(ParserList parsers)
         if (context.Known is not null && draft.ParserName is null) SchemaFields.Fill(context, draft);
         if (isInRecord) draft.SetText(EventField.Message, record);
         if (context.Known is not null) draft.RenameAttributesLikeFields();
+        context.Known?.KeepLevelIn(draft);
+        NestedLabels.Add(context.Known, draft);
         if (pod is { } reserved) PodFields.Restore(reserved, context.Known!, draft);
         if (context.Known is { Changes.Count: > 0 }) AgentChanges.Apply(context.Known.Changes, draft);
         ForbiddenFields.Enforce(draft, context);

@@ -71,14 +71,17 @@ internal static class LogRecord
     public static void AddFields(ref LogFields fields, scoped ReadOnlySpan<int> except, scoped in ReceiveContext context, EventDraft draft)
     {
         var excepted = 0UL; // Indexes beyond 63 share these bits.
+        var hasArrays = false;
         foreach (var index in except) excepted |= 1UL << index;
         for (var i = 0; i < fields.Count; i++)
         {
             if ((((excepted >> i) & 1) != 0 && except.Contains(i)) || fields.Value(i) is not { IsEmpty: false } value) continue;
             var name = fields.Name(i);
             draft.AddAttribute(fields.Meaning(i).IsReserved ? LabelNames.Further(name, 2) : name, value);
+            hasArrays |= value[0] == '[';
         }
 
+        if (hasArrays) AddMembers(fields, draft);
         if (fields.IsFull) draft.Flags |= EventFlags.FieldOverLimit;
         SchemaFields.Fill(ref fields, context, draft);
     }
@@ -101,6 +104,16 @@ internal static class LogRecord
         (draft.Time, draft.Flags) = (time.Nanoseconds, draft.Flags & ~OfHeader);
         if (isLocal || draft.Has(EventField.TimestampText) || (time.Flags & EventFlags.TimeZoneName) != 0) time.Set(text, draft);
         return true;
+    }
+
+    // Not those of a string, whose text an outsider may have chosen.
+    private static void AddMembers(in LogFields fields, EventDraft draft)
+    {
+        for (var i = 0; i < fields.Count; i++)
+        {
+            var hasMembers = !fields.IsText(i) && NestedLabels.MayHaveMembers(fields.Value(i));
+            if (hasMembers && !NestedLabels.TryAdd(fields.Name(i), fields.Value(i), draft)) return;
+        }
     }
 
     // A digit is a syslog severity, except in the records of Nextcloud, and of logr, where it is a verbosity.

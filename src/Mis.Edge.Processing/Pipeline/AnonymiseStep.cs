@@ -93,6 +93,7 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
             if (one.IsNumber || !(named.Has(one.Name) || named.Has(LabelNames.First(one.Name)))) continue;
             Add(one.Value, isFromLine: CutText.IsCut(one.Value, view.Flags)); // The line can have the rest of a value that was cut.
             if (isGeneric) HideFieldsOf(one, draft, view);
+            HideCopiesOf(one, draft, view);
         }
 
         if (_replacements.IsEmpty) return StepResult.Passed;
@@ -152,6 +153,20 @@ internal sealed class AnonymiseStep(FieldSet named, FieldSet excepted, Anonymous
             var isText = (int)field < 64 && FieldNames.KindOf(field) == FieldKind.Text;
             if (view.TryGetAddress(field, out var address) && ReplacementOf(address) is { } other) draft.SetAddress(field, other);
             else if (!isText || !view.Text(field).SequenceEqual(label.Value)) draft.Remove(field);
+        }
+    }
+
+    /// <summary>Hides the <see cref="NestedLabels"/> of a label, and the values in the label of which it is one itself.</summary>
+    private void HideCopiesOf(AttributeReader label, EventDraft draft, in EventView view)
+    {
+        var hasMembers = NestedLabels.MayHaveMembers(label.Value);
+        if (!hasMembers && !label.Value.StartsWith("["u8)) return;
+        for (var other = view.Attributes; other.MoveNext();)
+        {
+            if (hasMembers && NestedLabels.IsMember(other.Name, LabelNames.First(label.Name)) && !excepted.Has(other.Name))
+                draft.RemoveAttribute(other.Name);
+            if (!NestedLabels.IsMember(label.Name, other.Name) || !NestedLabels.MayHaveMembers(other.Value)) continue;
+            foreach (var value in NestedLabels.ValuesOf(label.Name, other.Name, other.Value)) Add(value, isFromLine: false);
         }
     }
 
