@@ -24,6 +24,7 @@ public ref struct EventValues
     private AttributeReader _labels;
     private ulong _fieldsLeft;
     private bool _hasBegun;
+    private int _labelsRead;
 
     /// <summary>Begins before the line of a valid event.</summary>
     public EventValues(EventView view, Span<byte> buffer)
@@ -66,11 +67,21 @@ public ref struct EventValues
             if (!Current.IsEmpty && !Current.Overlaps(_view.Raw)) return true;
         }
 
-        if (!_labels.MoveNext()) return false;
-        Current = TextOf(_labels, _buffer);
-        MayHaveEscapes = true;
-        return true;
+        while (_labels.MoveNext())
+        {
+            if (IsOfEdge(_view, _labels.Name, isFirst: _labelsRead++ == 0)) continue;
+            Current = TextOf(_labels, _buffer);
+            MayHaveEscapes = true;
+            return true;
+        }
+
+        return false;
     }
+
+    /// <summary>Returns whether a label names the sender, or the file or topic that a local input reads and puts first.</summary>
+    internal static bool IsOfEdge(in EventView header, ReadOnlySpan<byte> label, bool isFirst) =>
+        label.SequenceEqual("sender"u8) || label.SequenceEqual("sender_subject"u8)
+        || (isFirst && header.Transport == EventTransport.None && (label.SequenceEqual("file"u8) || label.SequenceEqual("topic"u8)));
 
     internal static ReadOnlySpan<byte> TextOf(EventView view, EventField field, Span<byte> buffer)
     {

@@ -10,8 +10,8 @@
 - name: A word searches only the line
   patches:
     - file: src/Events/EventValues.cs
-      find: 'if (!_labels.MoveNext()) return false;'
-      replace: 'if (!_labels.MoveNext() || _hasBegun) return false;'
+      find: 'while (_labels.MoveNext())'
+      replace: 'while (_labels.MoveNext() && !_hasBegun)'
   test: WordTests.A_word_searches_the_values_beside_the_line
 
 - name: A word searches the sender's address

@@ -61,6 +61,8 @@ internal static class Escapes
         [(byte)'\\', (byte)'n', ..] => OfByte(2, '\n', character),
         [(byte)'\\', (byte)'r', ..] => OfByte(2, '\r', character),
         [(byte)'\\', (byte)'t', ..] => OfByte(2, '\t', character),
+        [(byte)'\\', (byte)'b', ..] => OfByte(2, '\b', character),
+        [(byte)'\\', (byte)'f', ..] => OfByte(2, '\f', character),
         [(byte)'\\', > (byte)' ' and < 0x7F and var symbol, ..] => OfByte(2, symbol, character),
         [(byte)'&', ..] => ReadEntity(text[..Math.Min(text.Length, EntityLengthMax)], character),
         _ => default,

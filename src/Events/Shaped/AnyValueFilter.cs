@@ -44,7 +44,11 @@ internal sealed class AnyValueFilter(ValueNeedles needles, ValueTest test)
         List<FieldSpan> places = [template.Find(EventField.Original)!.Value];
         places.AddRange(template.Fields.Where(span => !span.IsInLine && (EventValues.FieldMask >> (int)span.Field & 1) != 0));
         for (var slot = template.Values; slot < template.Values + template.Labels; slot++)
-            places.Add(new(EventField.Attributes, slot, FieldSpan.InSlots, slot + 1, FieldSpan.InSlots));
+        {
+            if (!EventValues.IsOfEdge(template.Header, template.Slots[slot].Name, isFirst: slot == template.Values))
+                places.Add(new(EventField.Attributes, slot, FieldSpan.InSlots, slot + 1, FieldSpan.InSlots));
+        }
+
         return places;
     }
 

@@ -1,0 +1,50 @@
+using System.Collections.Concurrent;
+using Massif.Events;
+
+namespace Massif.Mis.Edge.Tests.Oracle;
+
+/// <summary>By every input, a search and a rule find the events that a model predicts from the values that were sent.</summary>
+[Trait(Tier.Name, Tier.FastAndDeep)]
+public sealed class SearchOracleTests
+{
+    private const int EventCount = BatchPacker.ColumnEventsMin;
+    private const int SearchesTogether = 12; // Their rules share the fuel of an event, and each reads all of it.
+
+    private static readonly SearchGroup OfEdge = new([.. Prediction.OfEdge]);
+    private static readonly ConcurrentDictionary<int, SearchGroup[]> GroupsBySeed = [];
+
+    public static TheoryData<string> Routes { get; } = [.. Route.All.Keys];
+
+    [Theory]
+    [MemberData(nameof(Routes))]
+    public async Task Searches_and_rules_find_what_was_sent(string name)
+    {
+        var route = Route.All[name];
+
+        // In the fast tier, the routes take turns at the searches.
+        var turns = Tier.Cases(all: 1, fast: 5);
+        var turn = Route.All.Keys.ToList().IndexOf(name) % turns;
+        for (var seed = 0; seed < Tier.Cases(all: 6, fast: 1); seed++)
+        {
+            var sent = AwkwardValues.Events(new(seed), EventCount).ConvertAll(one => route.IsFlat ? one.Flattened() : one);
+            var stored = new StoredEvents(await route.SendAsync(sent));
+            Assert.Equal(sent.Count, stored.Count);
+            var groups = GroupsBySeed.GetOrAdd(seed, GroupsOf).Where((_, index) => index % turns == turn).Append(OfEdge);
+            var differences = groups.SelectMany(group => group.Differences(sent, stored)).ToList();
+            if (differences.Count > 0)
+                Assert.Fail($"Seed {seed}, {differences.Count} searches:\n{string.Join('\n', differences.Take(8))}");
+        }
+    }
+
+    [Fact]
+    public void Most_searches_tell_events_apart()
+    {
+        var sent = AwkwardValues.Events(new(0), EventCount);
+        var predictions = Prediction.All(new(0));
+        var telling = predictions.Count(one => sent.Any(one.Finds) && !sent.All(one.Finds));
+        Assert.InRange(telling, predictions.Length * 9 / 10, predictions.Length);
+    }
+
+    private static SearchGroup[] GroupsOf(int seed) =>
+        [.. Prediction.All(new(seed)).Chunk(SearchesTogether).Select(some => new SearchGroup(some))];
+}
