@@ -177,6 +177,17 @@ public sealed class RowStageTests
             StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("fillnull value=debug")]
+    [InlineData("mvexpand level")]
+    [InlineData("transaction maxevents=1")]
+    [InlineData("spath")]
+    public void Levels_keep_their_order(string stage)
+    {
+        var events = Batches(["level=warning", "level=error", "level=notice"]);
+        Assert.Equal("{'level':'error'}", RowsOf(Run($"{stage} | sort -level | head 1 | table level", events)));
+    }
+
     [Fact]
     public void Values_that_are_no_numbers_are_noted()
     {

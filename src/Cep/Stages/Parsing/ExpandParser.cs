@@ -14,7 +14,7 @@ internal sealed class ExpandParser(StageScanner input, StageScope scope, string 
         limit ??= GroupParser.ReadLimit(input);
         var wanted = limit > 0 ? limit.Value : int.MaxValue;
         var source = column.Slot;
-        var itemSlot = scope.NewSlot(at);
+        var itemSlot = scope.NewSlotLike(source, at);
         var indexSlot = scope.NewSlot(at);
         var factorSlot = scope.NewSlot(at);
         var earlierFactorSlot = scope.ExpansionSlot;

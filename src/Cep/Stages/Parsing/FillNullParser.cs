@@ -37,7 +37,7 @@ internal sealed class FillNullParser(StageScanner input, StageScope scope)
 
     private int Fill(int source, int at)
     {
-        _slots.Add((source, scope.NewSlot(at)));
+        _slots.Add((source, scope.NewSlotLike(source, at)));
         return _slots[^1].Target;
     }
 }

@@ -42,7 +42,7 @@ internal sealed class SpathParser(StageScanner input, StageScope scope, string t
     {
         if (!JsonPath.IsValid(path)) throw Error(at, "a path has names, {} for all items and {0} for the first, as in items{}.id");
         var before = scope.FindSlot(name, at) ?? scope.MissingSlot(at);
-        _extractions.Add(new(Encoding.UTF8.GetBytes(path), TakesObjects: true, before, scope.NewSlot(at)));
+        _extractions.Add(new(Encoding.UTF8.GetBytes(path), TakesObjects: true, before, scope.NewSlotLike(before, at)));
         scope.Set(name, _extractions[^1].Target);
     }
 
@@ -51,7 +51,7 @@ internal sealed class SpathParser(StageScanner input, StageScope scope, string t
     {
         var path = name.StartsWith(LabelPrefix, StringComparison.Ordinal) ? name[LabelPrefix.Length..] : name;
         if (EventInputs.FullName(name) is "@timestamp" or "event.original" or "event.id" || !JsonPath.IsValid(path)) return before;
-        _extractions.Add(new(Encoding.UTF8.GetBytes(path), TakesObjects: false, before, scope.NewSlot(at)));
+        _extractions.Add(new(Encoding.UTF8.GetBytes(path), TakesObjects: false, before, scope.NewSlotLike(before, at)));
         return _extractions[^1].Target;
     }
 

@@ -216,6 +216,14 @@ internal sealed class StageScope(StageContext context)
         ? Slots++
         : throw StageScanner.Error(at, $"stages can read and compute at most {SlotsMax} fields");
 
+    /// <summary>Returns a new slot for values of another one, whose order it has.</summary>
+    public int NewSlotLike(int source, int at)
+    {
+        var slot = NewSlot(at);
+        if (_levelSlots.Contains(source)) _levelSlots.Add(slot);
+        return slot;
+    }
+
     /// <summary>Adds a step that computes a new slot.</summary>
     public int Compute(Formula formula, int at)
     {

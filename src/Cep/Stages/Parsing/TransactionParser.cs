@@ -44,7 +44,7 @@ internal sealed partial class TransactionParser(StageScanner input, StageScope s
         int ListOf(int source, int at)
         {
             if (source == time.Slot) return source;
-            rules.Lists.Add((source, scope.NewSlot(at)));
+            rules.Lists.Add((source, scope.NewSlotLike(source, at)));
             return rules.Lists[^1].Target;
         }
     }
