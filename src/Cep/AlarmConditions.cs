@@ -50,5 +50,6 @@ internal sealed class AlarmConditions(IReadOnlyList<string>? keyNames, Dialect d
 
     /// <inheritdoc />
     public override Predicate<Alarm> Compare(RecordField<Alarm> field, Token op, Token value) =>
-        base.Compare(Dialect == Dialect.Untyped && IsNumber(field, Dialect.Untyped) ? field with { Kind = FieldKind.Number } : field, op, value);
+        base.Compare(
+            Dialect == Dialect.Untyped && IsNumber(field, Dialect.Untyped) ? field with { Kind = FieldKind.Number } : field, op, value);
 }

@@ -90,5 +90,7 @@ public ref struct EventValues
     }
 
     internal static ReadOnlySpan<byte> TextOf(AttributeReader label, Span<byte> buffer) =>
-        label.IsNumber && label.Number.TryFormat(buffer, out var length, default, CultureInfo.InvariantCulture) ? buffer[..length] : label.Value;
+        label.IsNumber && label.Number.TryFormat(buffer, out var length, default, CultureInfo.InvariantCulture)
+            ? buffer[..length]
+            : label.Value;
 }

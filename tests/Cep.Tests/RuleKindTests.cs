@@ -90,7 +90,8 @@ public sealed class RuleKindTests
     [Fact]
     public void Released_levels_reject_unless_in_a_sequence()
     {
-        Assert.False(RuleSet.TryCreate([Sequence() with { Unless = new() { Where = Failures } }], out _, out var errors, false, Dialect.Untyped));
+        var withReset = Sequence() with { Unless = new() { Where = Failures } };
+        Assert.False(RuleSet.TryCreate([withReset], out _, out var errors, dialect: Dialect.Untyped));
         Assert.Equal("cannot be combined with 'sequence'", Assert.Single(errors).Message);
     }
 

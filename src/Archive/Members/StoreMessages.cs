@@ -148,7 +148,8 @@ internal static class StoreMessages
         Stages = reader.ReadBoolean() ? ReadStages(reader) : null,
     };
 
-    private static StagePlan ReadStages(BinaryReader reader) => StagePlan.Parse(reader.ReadString(), new(reader.ReadInt64(), reader.ReadInt64())
+    private static StagePlan ReadStages(BinaryReader reader) => StagePlan.Parse(
+        reader.ReadString(), new(reader.ReadInt64(), reader.ReadInt64())
     {
         Dialect = (Dialect)reader.ReadByte(),
         Zone = ZoneOffsets.Parse(reader.ReadString()) ?? throw new InvalidDataException("invalid time zone"),

@@ -16,7 +16,7 @@ internal static class WindowsNames
     {
         var isHost = place is { IsLabel: false, Field: EventField.Host or EventField.SourceHost or EventField.DestinationHost };
         if (!isHost && !HoldsNames(place)) return null;
-        var names = values.Select(value => value.Text).Where(text => text.Any(one => !char.IsAscii(one) || char.IsAsciiLetter(one))).ToList();
+        var names = values.ConvertAll(value => value.Text).FindAll(text => !Ascii.IsValid(text) || text.Any(char.IsAsciiLetter));
         if (names.Count == 0) return null;
         var test = new IsSameName(names, isHost);
         var inField = new AllOf([IsOfWindows, new TextPasses(place, IsAccount(place) ? new WithOrWithoutDomain(test) : test)]);

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Massif.Events;
 
 namespace Massif.Cep.Level3;
@@ -59,9 +60,10 @@ public static class MeaningChanges
     private static bool IsEquality(TestNode test) => test.Operator.Text is "==" or "!=" or "in" or "has";
 
     private static bool IsNumber(Token value) =>
-        value is { Kind: TokenKind.Word, Text: not ['0', >= '0' and <= '9', ..] } && ExactNumber.Parse(value.Text, out _) != NumberForm.None;
+        value is { Kind: TokenKind.Word, Text: not ['0', >= '0' and <= '9', ..] }
+        && ExactNumber.Parse(value.Text, out _) != NumberForm.None;
 
-    private static IEnumerable<ConditionField> PlacesOf(TestNode test) => FieldSources.Of(test.Field)?.Fields ?? [];
+    private static ImmutableArray<ConditionField> PlacesOf(TestNode test) => FieldSources.Of(test.Field)?.Fields ?? [];
 
     private static bool ComparesWindowsName(TestNode test) =>
         IsEquality(test) && PlacesOf(test).Any(place => WindowsNames.Equal(place, [.. test.Literals]) is not null);

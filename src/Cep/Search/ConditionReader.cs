@@ -34,7 +34,11 @@ internal static class ConditionReader
         var rule = ReadRule(text, make, searchesMax, budget);
         if (rule.Error is not { } error || make.Dialect == Dialect.Untyped || budget.IsExceeded) return rule;
         if (text.Length > SearchReader.MaxLength)
-            return rule with { Error = error with { Message = $"{error.Message} (the search syntax ends at {SearchReader.MaxLength} characters)" } };
+        {
+            var message = $"{error.Message} (the search syntax ends at {SearchReader.MaxLength} characters)";
+            return rule with { Error = new(error.Column, message) };
+        }
+
         if (budget.Add(BytesPerSearchCharacter * text.Length) is { } excess) return rule with { Error = new(1, excess) };
 
         var tree = new SearchReader(text, SearchRules.For(make) with { IsStrict = true }).Read();
@@ -72,7 +76,8 @@ internal static class ConditionReader
         Node tree, IConditionMaker<TCondition, TField> make, int searchesMax = SearchesMax, PatternBudget? budget = null)
         where TCondition : class
     {
-        var binder = new ConditionBinder<TCondition, TField>(make) { SearchesMax = searchesMax, Budget = budget ?? PatternBudget.Unlimited() };
+        budget ??= PatternBudget.Unlimited();
+        var binder = new ConditionBinder<TCondition, TField>(make) { SearchesMax = searchesMax, Budget = budget };
         try
         {
             return new(binder.Bind(tree), null) { Tree = tree, Uses = binder.Uses };

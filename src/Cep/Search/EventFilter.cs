@@ -59,13 +59,13 @@ public sealed class EventFilter
     /// <inheritdoc cref="Expand(string)"/>
     public static string Expand(string condition, Dialect dialect) => Inspect(condition, dialect).Text;
 
-    /// <summary>Returns a condition for cores below feature level 4, which search words in the line; null if they cannot evaluate it.</summary>
+    /// <summary>Returns a condition for feature levels 1 to 3, which search words in the line; null if they lack one of its tests.</summary>
     public static string? ForEarlierLevels(string condition)
     {
         if (Inspect(condition, Dialect.Decoded).Tree is not { } tree) return condition;
         if (Inspect(condition, Dialect.Typed).Tree?.ToString() == tree.ToString()) return condition;
         var lowered = LineWords.Lower(tree);
-        return ConditionReader.Bind(lowered, FieldTests.SearchMaker.At(Dialect.Typed), int.MaxValue).Error is null ? lowered.ToString() : null;
+        return UserSearch.RulesOf(Dialect.Typed).IsValid(lowered) ? lowered.ToString() : null;
     }
 
     /// <summary>Returns the fields outside the schema that a condition compares with a numeric limit.</summary>

@@ -45,7 +45,8 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
     private Token? TakeQuotedField()
     {
         var (at, end) = (input.At, input.At);
-        if (FieldSyntax.ReadQuoted(input.Source, ref end) is not { } name || name is "message" or "tags" || !rules.IsField(name)) return null;
+        if (FieldSyntax.ReadQuoted(input.Source, ref end) is not { } name || name is "message" or "tags" || !rules.IsField(name))
+            return null;
         input.At = end;
         return new(TokenKind.Word, name, at + 1);
     }

@@ -75,7 +75,8 @@ internal sealed class SearchOutput
     }
 
     /// <summary>Returns the syntax tree of a search with some length.</summary>
-    public Node ToTree(int length, Dialect dialect) => PredicateParser.Parse([.. _tokens, new(TokenKind.End, "", length + 1)], dialect, _terms);
+    public Node ToTree(int length, Dialect dialect) =>
+        PredicateParser.Parse([.. _tokens, new(TokenKind.End, "", length + 1)], dialect, _terms);
 }
 
 /// <summary>The whole search or a pair of parentheses, whose values belong to a field in <c>FIELD:(...)</c>.</summary>

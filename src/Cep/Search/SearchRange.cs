@@ -62,7 +62,8 @@ internal sealed record SearchRange(Token Low, Token High, bool IncludesLow, bool
     private Node BetweenBounds(int column, string name, FieldShape? field)
     {
         return Between(
-            TestNode.Of(column, name, IncludesLow ? ">=" : ">", Bound(Low)), TestNode.Of(column, name, IncludesHigh ? "<=" : "<", Bound(High)));
+            TestNode.Of(column, name, IncludesLow ? ">=" : ">", Bound(Low)),
+            TestNode.Of(column, name, IncludesHigh ? "<=" : "<", Bound(High)));
 
         // Two quoted bounds apply to the same item of an array.
         Token Bound(Token bound) =>

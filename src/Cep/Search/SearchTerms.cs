@@ -19,8 +19,9 @@ internal static class SearchTerms
     {
         var token = value.Token;
         if (value is { HasWildcard: true, Pattern: "*" }) return TestNode.Of(token.Column, "massif.channel", TestNode.Existence);
-        var isQuotedNetwork = dialect >= Dialect.Decoded && token.Kind == TokenKind.Quoted && token.Text.Contains('/', StringComparison.Ordinal);
-        return IsAddress(token.Text) && !isQuotedNetwork ? TestNode.Of(token.Column, AllValues, "has", token.AsWritten) : Equal(AllValues, value);
+        var isQuotedNetwork = token.Kind == TokenKind.Quoted && token.Text.Contains('/', StringComparison.Ordinal);
+        var isText = !IsAddress(token.Text) || (isQuotedNetwork && dialect >= Dialect.Decoded);
+        return isText ? Equal(AllValues, value) : TestNode.Of(token.Column, AllValues, "has", token.AsWritten);
     }
 
     /// <summary>Returns the test for <c>FIELD:VALUE</c>.</summary>

@@ -17,7 +17,7 @@ internal static class ShortNames
     public static Regex Pair { get; } =
         UserSearchScanner.Form(@"(?![0-9A-Fa-f]{1,4}:[0-9A-Fa-f]{0,4}:)[\p{L}_@][\w.@-]*\s*(=(?!=)|:(?![:\\]|//))");
 
-    /// <summary>Returns the fields that a short name stands for; null if it is a field itself, no name, or probably a typing error.</summary>
+    /// <summary>Returns the fields that a short name stands for; null for a field, for no name, and for a likely typing error.</summary>
     /// <param name="name">The name.</param>
     /// <param name="rules">The rules of the search.</param>
     /// <param name="isAlsoText">Whether the name is also searched as text, so that it is no error in a search.</param>
@@ -33,7 +33,7 @@ internal static class ShortNames
         return isSuspect && (rules.IsStrict || !isAlsoText) ? null : [ConditionField.LabelPrefix + name];
     }
 
-    /// <summary>Returns a condition that is true if any of some fields passes a test. It leaves out those that the test does not suit.</summary>
+    /// <summary>Returns a condition that is true if any of some fields passes a test. It skips those that the test does not suit.</summary>
     /// <exception cref="PredicateException">The test cannot be made for the first field.</exception>
     public static Node InAny(IReadOnlyList<string> fields, SearchRules rules, Func<string, Node> test)
     {
@@ -52,7 +52,8 @@ internal static class ShortNames
             ? new NotNode(InAny(fields, rules, field => test(field, "==")))
             : InAny(fields, rules, field => test(field, op));
 
-    private static bool TestsEmpty(TestNode test) => test.Operator.Text is "==" or "in" && test.Literals.Any(value => value.Text.Length == 0);
+    private static bool TestsEmpty(TestNode test) =>
+        test.Operator.Text is "==" or "in" && test.Literals.Any(value => value.Text.Length == 0);
 
     private static Node? WithoutEmpty(Node node) => node.Unwrapped switch
     {
@@ -85,6 +86,9 @@ internal static class ShortNames
         return kept.Values.IsEmpty ? null : kept;
     }
 
-    private static bool IsNearField(string name) => name.Length >= OneSlipLengthMin
-        && FieldNames.All.Select(FieldNames.NameOf).Any(field => TypingErrors.AreNear(name, field, name.Length >= TwoSlipsLengthMin ? 2 : 1));
+    private static bool IsNearField(string name)
+    {
+        var slips = name.Length switch { >= TwoSlipsLengthMin => 2, >= OneSlipLengthMin => 1, _ => 0 };
+        return FieldNames.All.Any(field => TypingErrors.AreNear(name, FieldNames.NameOf(field), slips));
+    }
 }

@@ -11,7 +11,8 @@ namespace Massif.Cep;
 internal readonly record struct SearchValue(Token Token, string Pattern, bool HasWildcard = false)
 {
     /// <summary>Gets whether it has an unescaped <c>*</c>, even in quotes.</summary>
-    public bool HasAsterisk => Pattern.Replace(@"\\", "", StringComparison.Ordinal).Replace(@"\*", "", StringComparison.Ordinal).Contains('*');
+    public bool HasAsterisk =>
+        Pattern.Replace(@"\\", "", StringComparison.Ordinal).Replace(@"\*", "", StringComparison.Ordinal).Contains('*');
 }
 
 /// <summary>Reads the parts of a search on demand, because what a character means depends on what precedes it.</summary>

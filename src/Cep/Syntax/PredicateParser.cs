@@ -21,7 +21,8 @@ internal sealed class PredicateParser : ConditionGrammar
     private int _at, _depth;
     private bool _hasFailed;
 
-    private PredicateParser(List<Token> tokens, Queue<Node> terms, Dialect dialect) => (_tokens, _terms, _dialect) = (tokens, terms, dialect);
+    private PredicateParser(List<Token> tokens, Queue<Node> terms, Dialect dialect) =>
+        (_tokens, _terms, _dialect) = (tokens, terms, dialect);
 
     private Token Current => _tokens[_at];
 
@@ -33,7 +34,8 @@ internal sealed class PredicateParser : ConditionGrammar
     {
         var parser = new PredicateParser(tokens, terms ?? [], dialect);
         var tree = parser.ReadAny();
-        return parser._hasFailed || parser.Current.Kind == TokenKind.End ? tree : new AllNode([tree, parser.Expected("'and', 'or' or the end")]);
+        if (parser._hasFailed || parser.Current.Kind == TokenKind.End) return tree;
+        return new AllNode([tree, parser.Expected("'and', 'or' or the end")]);
     }
 
     protected override bool TakeOr() => TryTake("or");

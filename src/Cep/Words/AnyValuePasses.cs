@@ -27,7 +27,8 @@ internal sealed class AnyValuePasses : Condition
 
     public override T Translate<T>(IFilterTranslator<T> translator) => translator.Other();
 
-    public override ColumnFilter OnColumns() => ColumnFilter.InAnyValue(_needles, (text, mayHaveEscapes) => TestFor(mayHaveEscapes).Holds(text));
+    public override ColumnFilter OnColumns() =>
+        ColumnFilter.InAnyValue(_needles, (text, mayHaveEscapes) => TestFor(mayHaveEscapes).Holds(text));
 
     public override bool Holds(in EventView view)
     {
@@ -56,7 +57,11 @@ internal sealed class AnyValuePasses : Condition
         if (isWhole && test.NeedlesSuffice && Array.TrueForAll(plain, needle => needle.Length > 0)) return new(plain, AreSufficient: true);
         var letter = literal.EnumerateRunes().FirstOrDefault(one => !one.IsAscii);
         if (letter != default && plain is [{ Length: < Cep.Needles.LengthMin }])
-            return new([.. CaseFolding.CasesOf(letter).Select(one => Encoding.UTF8.GetBytes(one.ToString())), .. Escapes.OfOtherScripts], false);
+        {
+            var cases = CaseFolding.CasesOf(letter).Select(one => Encoding.UTF8.GetBytes(one.ToString()));
+            return new([.. cases, .. Escapes.OfOtherScripts], AreSufficient: false);
+        }
+
         return new(Array.Exists(plain, needle => needle.Length == 0) ? [] : plain, AreSufficient: false);
     }
 

@@ -87,7 +87,8 @@ internal static class Escapes
         var code = name switch
         {
             [(byte)'#', (byte)'x' or (byte)'X', .. var digits] => Hex(digits),
-            [(byte)'#', .. var digits] => Utf8Parser.TryParse(digits, out int number, out var read) && read == digits.Length ? number : null,
+            [(byte)'#', .. var digits] =>
+                Utf8Parser.TryParse(digits, out int number, out var read) && read == digits.Length ? number : null,
             _ when name.SequenceEqual("amp"u8) => '&',
             _ when name.SequenceEqual("lt"u8) => '<',
             _ when name.SequenceEqual("gt"u8) => '>',

@@ -12,7 +12,7 @@ public delegate bool ValueTest(ReadOnlySpan<byte> text, bool mayHaveEscapes);
 public sealed record ValueNeedles(IReadOnlyList<byte[]> Texts, bool AreSufficient);
 
 /// <summary>Keeps the rows of a shape in which any of the <see cref="EventValues"/> passes a test. Immutable.</summary>
-/// <remarks>It first finds the rows with a needle. Most fields and labels share their column with the line, and cost nothing then.</remarks>
+/// <remarks>It first finds the rows with a needle. Most values share their column with the line, and cost nothing then.</remarks>
 internal sealed class AnyValueFilter(ValueNeedles needles, ValueTest test)
 {
     private static readonly SearchValues<byte> OfNumbers = SearchValues.Create("0123456789-"u8);

@@ -30,10 +30,12 @@ public sealed class ColumnFilter
         new(EventValues.Reads, new AnyValueFilter(needles.Texts.Count > AlternativesMax ? new([], false) : needles, test).Narrow);
 
     /// <summary>Returns the filter for rows with a label whose name passes a test.</summary>
-    public static ColumnFilter OfLabelNames(Func<ReadOnlySpan<byte>, bool> isWanted) => new(FieldSet.Of(EventField.Attributes), (shape, rows) =>
-    {
-        if (!shape.Template.Slots.Skip(shape.Template.Values).Take(shape.Template.Labels).Any(label => isWanted(label.Name))) rows.Clear();
-    });
+    public static ColumnFilter OfLabelNames(Func<ReadOnlySpan<byte>, bool> isWanted) =>
+        new(FieldSet.Of(EventField.Attributes), (shape, rows) =>
+        {
+            var labels = shape.Template.Slots.Skip(shape.Template.Values).Take(shape.Template.Labels);
+            if (!labels.Any(label => isWanted(label.Name))) rows.Clear();
+        });
 
     /// <summary>Returns the filter for rows whose <see cref="EventView.OwnTime"/> is within bounds.</summary>
     public static ColumnFilter OfOwnTime(TimeBounds times) =>

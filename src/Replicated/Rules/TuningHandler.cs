@@ -67,6 +67,7 @@ internal sealed class TuningHandler(Correlation correlation, AlarmTriage triage,
     {
         var used = PatternCost.Sum(triage.ConditionsAt(now).Select(one => correlation.CostOfException(one.Where!)));
         var budget = new PatternBudget(PatternCost.OfExceptions, used);
-        return !EventFilter.TryParse(where, out _, out var error, correlation.Dialect, budget) && budget.IsExceeded ? $"where: {error}" : null;
+        var isValid = EventFilter.TryParse(where, out _, out var error, correlation.Dialect, budget);
+        return !isValid && budget.IsExceeded ? $"where: {error}" : null;
     }
 }

@@ -16,7 +16,7 @@ internal static class SampleEvents
         {
             if (name == "event.dataset") draft.Dataset = EventWord.Of(Encoding.UTF8.GetString(text));
             else if (!FieldNames.TryParse(name, out var field)) draft.AddAttribute(Encoding.UTF8.GetBytes(name), text);
-            else if (FieldNames.KindOf(field) == FieldKind.Address && IpAddress.TryParse(text, out var address)) draft.SetAddress(field, address);
+            else if (IpAddress.TryParse(text, out var address)) draft.SetAddress(field, address);
             else draft.SetText(field, text);
         }
 

@@ -73,7 +73,8 @@ public sealed class WordTests
     }
 
     [Fact]
-    public void A_word_does_not_search_the_senders_address() => Assert.False(Finds("192.0.2.7", Of("placed", "log.source.address=192.0.2.7")));
+    public void A_word_does_not_search_the_senders_address() =>
+        Assert.False(Finds("192.0.2.7", Of("placed", "log.source.address=192.0.2.7")));
 
     [Theory]
     [InlineData("/E9\\d+/")]

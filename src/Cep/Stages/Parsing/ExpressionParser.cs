@@ -63,7 +63,8 @@ internal sealed partial class ExpressionParser(StageScanner input, StageScope sc
 
         var values = StageTimes.TakeRelative(input, scope, left, name)
             ?? Values(name, isAfterShortName: left.Unwrapped is NameNode field && !scope.Knows(field.Name.Text));
-        HasComputed |= name == "like" && values.Any(value => value.Unwrapped is ValueNode pattern && SqlPatterns.IsMeant(pattern.Value.Text));
+        HasComputed |= name == "like"
+            && values.Any(value => value.Unwrapped is ValueNode pattern && SqlPatterns.IsMeant(pattern.Value.Text));
         Tests.Add(new(left, TokenAt(at, TokenKind.Symbol, name switch { "=" => "==", "<>" => "!=", _ => name }), values));
         return isNegated ? new NotNode(Tests[^1]) : Tests[^1];
     }
