@@ -114,7 +114,7 @@ rules:
         alarms: []
 
   - id: data-volume
-    version: 1
+    version: 2
     title: Possible data exfiltration (over 10 GB to one public address)
     description: >-
       A large outbound transfer can be a backup or data theft. Identify the owner of the destination address, and exclude your backup
@@ -122,7 +122,7 @@ rules:
     severity: medium
     attack: [T1048, T1567.002]
     where: >-
-      event.category == network and event.action == disconnected
+      event.category == network and event.action == disconnected and not labels.bytes_sent < 0
       and source.ip in (10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, fc00::/7)
       and not destination.ip in (10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10, 127.0.0.0/8, 224.0.0.0/4, fc00::/7, fe80::/10, ff00::/8)
     key: [source.ip, destination.ip]

@@ -32,7 +32,9 @@ internal sealed class AlarmConditions(IReadOnlyList<string>? keyNames, Dialect d
     /// <inheritdoc />
     public override bool TryFind(string name, [MaybeNullWhen(false)] out RecordField<Alarm> field)
     {
-        var isOfEvent = ConditionField.TryParse(name, Dialect, out var known);
+        // An alias counts only if a key is known to have it. Otherwise "severity == high" would be valid, and never match.
+        var isOfEvent = ConditionField.TryParse(name, Dialect, out var known)
+            && (FieldAliases.SourcesOf(name) is null || keyNames is not null);
         if (isOfEvent) name = known.Name;
         field = Array.Find(Own, one => one.Name == name);
         if (field is not null) return true;
