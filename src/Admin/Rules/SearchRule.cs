@@ -25,6 +25,7 @@ internal sealed record SearchRule(string? Text, string? Error, IReadOnlyList<str
     {
         var query = UserQuery.Parse(typed, Advice);
         if (query.StrictError is { } error) return new(null, $"The query is invalid: {error}", []);
+        if (query.SubsearchColumns is not null) return new(null, "A rule cannot run a subsearch. Use an indicator list instead.", []);
         try
         {
             return new SearchTranslation(query).ToRule(typed.Trim());

@@ -9,6 +9,7 @@ public static class CaselessCondition
     public static string? Of(string condition)
     {
         if (!PredicateScanner.TryScan(condition, out var tokens, out _, Dialect.Decoded)) return null;
+        if (tokens.Exists(token => token.Kind == TokenKind.Subsearch)) return null;
         var (parts, isOther) = (new List<string>(), false);
         for (var at = 0; tokens[at].Kind != TokenKind.End; at++)
         {

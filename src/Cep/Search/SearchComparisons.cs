@@ -15,6 +15,7 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
     // After a short name, "logged in" and "looks like" are text.
     private static readonly Regex ShortSqlOperator = Form("""(?i:(?<not>not\s+)?((?<name>in)(?=\s*\()|(?<name>like)(?=\s*["'])))""");
     private static readonly Regex SubsearchStart = Form(@"\[\s*(?i:search)\s|\[[^\]]*\|");
+    private static readonly Regex BareSubsearch = Form(@"\[\s*search\s([^\[\]|]|\[[^\]]*\])*\|");
 
     /// <summary>Gets the offset after the last comparison.</summary>
     public int End { get; private set; } = -1;
@@ -25,7 +26,7 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
     /// <summary>Reads a comparison or an <c>exists</c> if one is next. Otherwise the position of the input is undefined.</summary>
     public bool TryRead(int at)
     {
-        if (TakeQuotedField() is { } quoted && TryComparison(quoted, at)) return true;
+        if (TryBareSubsearch(at) || (TakeQuotedField() is { } quoted && TryComparison(quoted, at))) return true;
         input.At = at;
         var word = input.Next().Token;
         return word.Kind == TokenKind.Word && (TryExists(word.Text, at) || TryComparison(word, at));
@@ -37,6 +38,15 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
         var name = TakeQuotedField() ?? input.NextValue(rules.IsStrict).Token;
         input.Note(at, WordRole.Field);
         return Existence(name.Text, at);
+    }
+
+    // As in Splunk, its column names the field, which a client fills in. Without stages, "[search failed]" is text.
+    private bool TryBareSubsearch(int at)
+    {
+        if (rules.Dialect < Dialect.Decoded || input.Peek(BareSubsearch) is null) return false;
+        if (input.TakeSubsearch(null) is not { } query) return false;
+        output.AddTerm(TestNode.Of(at + 1, ConditionField.AllValuesName, "in") with { Values = [new SubsearchNode(query)] }, at);
+        return true;
     }
 
     private Node Existence(string name, int at) =>
@@ -74,7 +84,7 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
         if (TakeOperator(field.Text, isShort: fields is not null) is not { } comparison) return false;
         var (written, start, noted) = (comparison.Groups["name"].Value, input.At, input.Words.Count);
         var canBuild = rules.Dialect >= Dialect.Decoded && (fields is not null || rules.IsField(field.Text));
-        var test = canBuild ? TakeTest(fields ?? [field.Text], written, at, isShort: fields is not null) : null;
+        var test = canBuild ? TakeTest(field.Text, fields ?? [field.Text], written, at, isShort: fields is not null) : null;
         if (test is null && fields is not null && !Operator.IsMatch(input.Source, comparison.Index)) return false;
 
         input.Words.Insert(noted, new(at, field.Text, WordRole.Field));
@@ -98,7 +108,8 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
     {
         if (input.Take(Operator) is { } plain) return plain;
         var isCertain = rules.IsField(field) && field != "message"; // "message in queue" is text.
-        if (rules.Dialect >= Dialect.Decoded && (isCertain || isShort) && TakeSubsearchOperator() is { } subsearch) return subsearch;
+        var mayHaveSubsearch = rules.Dialect >= Dialect.Decoded && (rules.IsField(field) || isShort);
+        if (mayHaveSubsearch && TakeSubsearchOperator() is { } subsearch) return subsearch;
         return isCertain ? input.Take(SqlOperator) : isShort ? input.Take(ShortSqlOperator) : null;
     }
 
@@ -112,10 +123,10 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
     }
 
     /// <summary>Returns the test for what the rule language cannot express token by token; null for anything else.</summary>
-    private Node? TakeTest(IReadOnlyList<string> fields, string written, int at, bool isShort)
+    private Node? TakeTest(string name, IReadOnlyList<string> fields, string written, int at, bool isShort)
     {
         var op = written.ToLowerInvariant();
-        if (op == "in" && input.TakeSubsearch() is { } query)
+        if (op == "in" && input.TakeSubsearch(name) is { } query)
             return Node.AnyOf([.. fields.Select(field => TestNode.Of(at + 1, field, op) with { Values = [new SubsearchNode(query)] })]);
 
         // Only the spellings of other tools have their wildcards, so that a condition of the rule language keeps its meaning.

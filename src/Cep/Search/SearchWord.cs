@@ -35,5 +35,5 @@ public enum WordRole
 /// <param name="Index">Its offset in the typed text.</param>
 /// <param name="Text">The part as typed.</param>
 /// <param name="Role">How it is interpreted.</param>
-/// <param name="Field">The field of a value, as typed.</param>
+/// <param name="Field">The field of a value or a subsearch, as typed.</param>
 public sealed record SearchWord(int Index, string Text, WordRole Role, string? Field = null);

@@ -16,7 +16,8 @@ public static class UserSearch
         string typed, [NotNullWhen(true)] out string? condition, [NotNullWhen(false)] out string? error, Dialect dialect = Dialect.Decoded,
         SearchMoment? moment = null)
     {
-        var read = Read(typed, RulesOf(dialect) with { Moment = moment });
+        var rules = RulesOf(dialect) with { Moment = moment };
+        var read = Subsearches.Read(typed, rules) ?? Read(typed, rules);
         error = read.Error?.ToString();
         condition = error is null ? read.Text : null;
         return error is null;

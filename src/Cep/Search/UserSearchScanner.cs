@@ -93,12 +93,12 @@ internal sealed class UserSearchScanner(string text, Dialect dialect)
     }
 
     /// <summary>Consumes a query in brackets; null if none is next.</summary>
-    public Token? TakeSubsearch()
+    public Token? TakeSubsearch(string? field)
     {
         var (start, end) = (At, At);
         if (PredicateScanner.ReadSubsearch(text, ref end) is not { } query) return null;
         At = end;
-        Note(start, WordRole.Subsearch);
+        Note(start, WordRole.Subsearch, field);
         return new(TokenKind.Subsearch, query, start + 1);
     }
 

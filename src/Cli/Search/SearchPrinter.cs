@@ -36,6 +36,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         ParseResult parse, SearchRequest request, int? limit, SearchForm form, CancellationToken cancel)
     {
         using var client = await OperatorAccess.ConnectAsync(parse, cancel);
+        request = request with { SubsearchColumns = form.Query.SubsearchColumns };
         if (form.Query.Plan is { } plan) request = request with { Kind = SearchKind.Table, Stages = plan.Text };
         return await new SearchPrinter(parse, client, request, limit, form).RunAsync(cancel);
     }

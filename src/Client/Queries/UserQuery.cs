@@ -1,6 +1,7 @@
 using System.Globalization;
 using Massif.Cep;
 using Massif.Cep.Stages;
+using Massif.Client.Queries.Foreign;
 
 namespace Massif.Client.Queries;
 
@@ -30,7 +31,10 @@ public sealed record UserQuery(string? Condition, string? Error, IReadOnlyList<Q
     public string Filter { get; private init; } = "";
 
     /// <summary>Gets the fields that the filter names.</summary>
-    public IReadOnlyList<string> FilterFields { get; private init; } = [];
+    public IReadOnlyList<string> FilterFields { get; internal init; } = [];
+
+    /// <summary>Gets the value for <see cref="SearchRequest.SubsearchColumns"/>; null if it has no subsearch.</summary>
+    public IReadOnlyDictionary<string, int>? SubsearchColumns { get; internal init; }
 
     /// <summary>Gets the error, or else one for a <c>|</c> without a stage, which only released commands may search as text.</summary>
     public string? StrictError { get => Error ?? field; private init; }
@@ -43,6 +47,16 @@ public sealed record UserQuery(string? Condition, string? Error, IReadOnlyList<Q
     {
         typed ??= "";
         moment = advice.IsStored ? null : moment ?? SearchMoment.At(TimeProvider.System.GetUtcNow());
+        var withStages = advice with { Statistics = null };
+        var foreign = ForeignQuery.Recognize(typed, text => ParseOwn(text, withStages, moment).StrictError is null);
+        if (foreign is { IsCertain: true }) return new(null, foreign.Error, []);
+        var query = ParseOwn(typed, advice, moment);
+        query = new TypedSubsearches(query.Filter, inner => Parse(inner, withStages, moment)).Complete(query, moment);
+        return foreign is null ? query : query with { Hints = [new(foreign.Explanation, foreign.Equivalent), .. query.Hints] };
+    }
+
+    private static UserQuery ParseOwn(string typed, QueryAdvice advice, SearchMoment? moment)
+    {
         var pipe = StageSyntax.IndexOfStages(typed);
         if (pipe < 0) return ParseFilter(typed, advice, moment) with { Filter = typed };
         if (advice.Statistics is { } instead) return Invalid(new(pipe, "|", WordRole.Text), $"stages are not accepted here. {instead}");

@@ -23,6 +23,7 @@ public static class DialectClient
     public static async Task<(string? Where, string? Error)> AdaptAsync(this VotingClient client, string? where, CancellationToken cancel)
     {
         if (where is null) return default;
+        if (Subsearches.In(where) is [_, ..]) return (null, "a subsearch works only in a search of stored events");
         var earlier = EventFilter.ForEarlierLevels(where);
         var untypedRefusal = earlier is null ? null : EventFilter.UntypedRefusal(earlier);
         if (earlier == where && untypedRefusal is null) return (where, null);

@@ -62,6 +62,9 @@ public sealed record SearchScope(ulong First, ulong Last)
     /// <summary>Gets the time of the first page, if it had stages. Equality ignores it.</summary>
     internal DateTimeOffset? Now { get; init; }
 
+    /// <summary>Gets the values of each subsearch that the first page ran. Equality ignores them.</summary>
+    internal ImmutableDictionary<string, IReadOnlyList<string>>? SubsearchValues { get; init; }
+
     /// <summary>Gets where a core suggests to cut the search. Equality ignores it.</summary>
     internal ArchiveCuts? Cuts { get; init; }
 
@@ -154,6 +157,12 @@ public sealed record SearchRequest
 
     /// <summary>Gets the callback for the progress of a search with several slices. The search waits for it.</summary>
     public Action<SearchProgress>? OnProgress { get; init; }
+
+    /// <summary>Gets a condition that limits the subsearches in <see cref="Where"/>; null for none.</summary>
+    public string? SubsearchLimit { get; init; }
+
+    /// <summary>Gets the column of each subsearch in the query as it was typed, for errors; null if that is unknown.</summary>
+    public IReadOnlyDictionary<string, int>? SubsearchColumns { get; init; }
 
     /// <summary>Gets the version of the indicator lists, if the condition reads any.</summary>
     internal long? Intel { get; init; }

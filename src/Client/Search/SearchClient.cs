@@ -16,6 +16,12 @@ public static class SearchClient
     public static async Task<SearchAnswer> SearchAsync(this VotingClient client, SearchRequest request, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(request);
+        if (Subsearches.In(request.Where) is [_, ..] subsearches)
+        {
+            var run = new SubsearchRun(request, one => client.SearchAsync(one, cancel), inner => client.FindLimitsAsync(inner, cancel));
+            return await run.RunAsync(subsearches);
+        }
+
         var (where, error) = await client.AdaptAsync(request.Where, cancel);
         if (request is { Kind: SearchKind.Values, Field: { } field } && !field.StartsWith("labels.", StringComparison.Ordinal))
             error ??= (await client.AdaptAsync($"exists {field}", cancel)).Error;

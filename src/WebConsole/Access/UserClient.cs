@@ -36,6 +36,7 @@ internal sealed class UserClient(VotingClient client, CurrentUser user)
     {
         if (string.IsNullOrWhiteSpace(where)) return Limit;
         if (Limit is not { } limit) return where;
+        if (Subsearches.In(where) is [_, ..] && UserSearch.TryRead(where, out var condition, out _)) return $"{limit} and ({condition})";
         return EventFilter.TryParseSearch(where, out var filter, out var error)
             ? $"{limit} and ({filter.Sources[0]})"
             : throw new ArgumentException(error, nameof(where));
@@ -57,7 +58,7 @@ internal sealed class UserClient(VotingClient client, CurrentUser user)
     /// <summary>Searches in the events that the replicas keep.</summary>
     public Task<SearchAnswer> SearchAsync(SearchRequest request, CancellationToken cancel)
     {
-        var narrowed = request with { Where = Narrow(request.Where) };
+        var narrowed = request with { Where = Narrow(request.Where), SubsearchLimit = Limit };
         return Task.Run(() => Cores.SearchAsync(narrowed, cancel), cancel);
     }
 

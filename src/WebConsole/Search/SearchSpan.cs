@@ -67,8 +67,8 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
     internal SearchSpan On(string? clock, TimeZoneInfo? zone) =>
         this with { Clock = clock == SearchApi.EventClock ? SearchClock.Event : SearchClock.Arrival, Zone = zone };
 
-    /// <summary>Returns a request with this range and clock.</summary>
-    internal SearchRequest Select(SearchRequest request) => request with { Clock = Clock, Since = Since, Until = Until };
+    /// <summary>Returns a request with this range, clock and zone.</summary>
+    internal SearchRequest Select(SearchRequest request) => request with { Clock = Clock, Zone = Zone, Since = Since, Until = Until };
 
     /// <summary>Returns the preceding span of the same length.</summary>
     public SearchSpan Earlier()
@@ -95,7 +95,7 @@ public sealed record SearchSpan(DateTimeOffset Since, DateTimeOffset Until)
 
     /// <summary>Returns the request for the first rows of a query with stages in this time.</summary>
     internal SearchRequest Table(string? where, StagePlan plan, int limit) =>
-        Select(new() { Kind = SearchKind.Table, Where = where, Stages = plan.Text, Zone = Zone, Limit = limit });
+        Select(new() { Kind = SearchKind.Table, Where = where, Stages = plan.Text, Limit = limit });
 
     /// <summary>Returns it as text in a zone.</summary>
     internal string In(UserZone zone) => $"{zone.DateClock(Since)} to {zone.DateClock(Until)} {zone.Name}";

@@ -37,6 +37,7 @@ internal sealed class QueryRun(VotingClient client, QueryToken token, QueryParam
         {
             Kind = query.Plan is null ? SearchKind.Events : SearchKind.Table,
             Where = query.Condition,
+            SubsearchColumns = query.SubsearchColumns,
             Stages = query.Plan?.Text,
             Clock = parameters.Clock,
             Zone = parameters.Zone,

@@ -83,6 +83,7 @@ public sealed class SearchRuleTests
     [InlineData("| transaction user.name", "'transaction user.name'")]
     [InlineData("| spath | stats count() by a", "'spath'")]
     [InlineData("| stats count() as n by a | where n > 3 | eventstats avg(n)", "'eventstats avg(n)'")]
+    [InlineData("user.name IN [search failed]", "cannot run a subsearch")]
     public void What_a_rule_cannot_express_is_refused(string typed, string reason) =>
         Assert.Contains(reason, SearchRule.From(typed).Error, StringComparison.Ordinal);
 

@@ -47,6 +47,8 @@ public sealed partial class ChannelLimitTests : IAsyncLifetime, IDisposable
         Assert.Equal(["host2"], await HostsAsync(bob, ""));
         Assert.Equal(["host2"], await HostsAsync(bob, "not host.name == nowhere or exists host.name"));
         Assert.Empty(await HostsAsync(bob, "massif.channel == events"));
+        Assert.Equal(["host2"], await HostsAsync(bob, "user.name IN [search host.name:host2]"));
+        Assert.Empty(await HostsAsync(bob, "user.name IN [search host.name:host1]"));
         using var answer = await bob.GetAsync($"/export?range=30d&where={Uri.EscapeDataString(Escape)}");
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
     }

@@ -167,7 +167,8 @@ internal sealed class SearchResults(UserClient client, UserQuery query, SearchSp
         });
         _searches++;
         _changed?.Invoke();
-        var answer = await client.SearchAsync(Visible(request) with { OnProgress = onPage.Report }, cancel);
+        request = request with { OnProgress = onPage.Report, SubsearchColumns = query.SubsearchColumns };
+        var answer = await client.SearchAsync(Visible(request), cancel);
         (hasEnded, _searches, Progress, IsPreview) = (true, _searches - 1, null, IsPreview && answer.Json is null);
         Outvoted = [.. Outvoted.UnionBy(answer.Replicas.Where(core => core.State == ReplicaState.Differs), core => core.Id)];
         return answer;
