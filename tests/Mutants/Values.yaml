@@ -22,3 +22,11 @@
       replace: 'Holds(ReadOnlySpan<byte> text) => test.Holds(text);'
   test: WindowsNameTests.A_started_process_is_found
   arguments: ['process.name: powershell.exe', true]
+
+- name: A backslash in XML is taken for an escape
+  patches:
+    - file: src/Cep/Words/Unescaped.cs
+      find: 'onlyEntities: true'
+      replace: 'onlyEntities: false'
+  test: SearchOracleTests.A_seed_that_has_failed_passes
+  arguments: ['file, Windows XML', 1]

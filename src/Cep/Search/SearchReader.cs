@@ -178,8 +178,17 @@ internal sealed class SearchReader
         if (_comparisons.IsAtOperator) return false; // The value is the field of a comparison.
         var text = AsText(start, _input.At);
         if (text is not null && !_rules.IsStrict && !_rules.IsValid(test)) return false;
+        if (text is ParenthesesNode && _input.Source[at] is '"' or '\'' && at == start + pair.Name.Length + 1) text = AsPhrase(start, at);
         _output.AddTerm(text is null ? test : Node.AnyOf(test.Unwrapped, text), start);
         return true;
+    }
+
+    /// <summary>Returns the test for <c>name="a b"</c> as one text. Its words alone could stand in the values of different names.</summary>
+    private TestNode AsPhrase(int start, int quote)
+    {
+        var value = new UserSearchScanner(_input.Source, _rules.Dialect) { At = quote }.Next();
+        var pattern = _input.Source[start..(quote + 1)] + value.Pattern + _input.Source[quote];
+        return SearchTerms.Equal(ConditionField.AllValuesName, value with { Pattern = pattern });
     }
 
     /// <summary>Returns what some characters mean without short names; null if they are invalid then.</summary>

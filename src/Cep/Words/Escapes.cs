@@ -25,12 +25,16 @@ internal static class Escapes
     /// <summary>Returns whether a text may have an escape.</summary>
     public static bool MayOccurIn(ReadOnlySpan<byte> text) => text.ContainsAny(Starts);
 
+    /// <summary>Returns whether a text may be XML with backslashes, which are no escapes there.</summary>
+    public static bool MayBeMixedIn(ReadOnlySpan<byte> text) =>
+        text.Contains((byte)'&') && text.Contains((byte)'\\') && text.IndexOf("</"u8) >= 0;
+
     /// <summary>Decodes a text once and returns the new length, which is less if it had an escape. It can decode in place.</summary>
-    public static int Decode(ReadOnlySpan<byte> text, Span<byte> decoded)
+    public static int Decode(ReadOnlySpan<byte> text, Span<byte> decoded, bool onlyEntities = false)
     {
         var written = 0;
         Span<byte> character = stackalloc byte[4];
-        while (text.IndexOfAny(Starts) is >= 0 and var start)
+        while ((onlyEntities ? text.IndexOf((byte)'&') : text.IndexOfAny(Starts)) is >= 0 and var start)
         {
             text[..start].CopyTo(decoded[written..]);
             written += start;

@@ -19,22 +19,17 @@ public sealed class SearchOracleTests
     [MemberData(nameof(Routes))]
     public async Task Searches_and_rules_find_what_was_sent(string name)
     {
-        var route = Route.All[name];
-
         // In the fast tier, the routes take turns at the searches.
         var turns = Tier.Cases(all: 1, fast: 5);
         var turn = Route.All.Keys.ToList().IndexOf(name) % turns;
         for (var seed = 0; seed < Tier.Cases(all: 6, fast: 1); seed++)
-        {
-            var sent = AwkwardValues.Events(new(seed), EventCount).ConvertAll(one => route.IsFlat ? one.Flattened() : one);
-            var stored = new StoredEvents(await route.SendAsync(sent));
-            Assert.Equal(sent.Count, stored.Count);
-            var groups = GroupsBySeed.GetOrAdd(seed, GroupsOf).Where((_, index) => index % turns == turn).Append(OfEdge);
-            var differences = groups.SelectMany(group => group.Differences(sent, stored)).ToList();
-            if (differences.Count > 0)
-                Assert.Fail($"Seed {seed}, {differences.Count} searches:\n{string.Join('\n', differences.Take(8))}");
-        }
+            await CheckAsync(Route.All[name], seed, group => group % turns == turn);
     }
+
+    [Theory]
+    [InlineData("file, logfmt", 5)] // The words of name="a b" stand in different values.
+    [InlineData("file, Windows XML", 1)] // A backslash precedes an entity, in a value beyond the room for labels.
+    public Task A_seed_that_has_failed_passes(string name, int seed) => CheckAsync(Route.All[name], seed, _ => true);
 
     [Fact]
     public void Most_searches_tell_events_apart()
@@ -43,6 +38,16 @@ public sealed class SearchOracleTests
         var predictions = Prediction.All(new(0));
         var telling = predictions.Count(one => sent.Any(one.Finds) && !sent.All(one.Finds));
         Assert.InRange(telling, predictions.Length * 9 / 10, predictions.Length);
+    }
+
+    private static async Task CheckAsync(Route route, int seed, Func<int, bool> hasTurn)
+    {
+        var sent = AwkwardValues.Events(new(seed), EventCount).ConvertAll(one => route.IsFlat ? one.Flattened() : one);
+        var stored = new StoredEvents(await route.SendAsync(sent));
+        Assert.Equal(sent.Count, stored.Count);
+        var groups = GroupsBySeed.GetOrAdd(seed, GroupsOf).Where((_, index) => hasTurn(index)).Append(OfEdge);
+        var differences = groups.SelectMany(group => group.Differences(sent, stored)).ToList();
+        if (differences.Count > 0) Assert.Fail($"Seed {seed}, {differences.Count} searches:\n{string.Join('\n', differences.Take(8))}");
     }
 
     private static SearchGroup[] GroupsOf(int seed) =>
