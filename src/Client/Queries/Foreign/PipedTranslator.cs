@@ -7,9 +7,19 @@ internal sealed partial class PipedTranslator
 {
     private static readonly Dictionary<string, string> Aggregates = new(StringComparer.OrdinalIgnoreCase)
     {
-        ["count"] = "count", ["countif"] = "count", ["dcount"] = "dc", ["count_distinct"] = "dc", ["sum"] = "sum", ["avg"] = "avg",
-        ["min"] = "min", ["max"] = "max", ["median"] = "median", ["stdev"] = "stdev", ["percentile"] = "percentile",
-        ["values"] = "values", ["make_set"] = "values",
+        ["count"] = "count",
+        ["countif"] = "count",
+        ["dcount"] = "dc",
+        ["count_distinct"] = "dc",
+        ["sum"] = "sum",
+        ["avg"] = "avg",
+        ["min"] = "min",
+        ["max"] = "max",
+        ["median"] = "median",
+        ["stdev"] = "stdev",
+        ["percentile"] = "percentile",
+        ["values"] = "values",
+        ["make_set"] = "values",
     };
 
     private readonly ForeignScanner _input;

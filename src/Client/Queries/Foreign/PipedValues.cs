@@ -22,10 +22,25 @@ internal sealed partial class PipedValues(ForeignScanner input, bool isKusto)
 
     private static readonly Dictionary<string, string> Functions = new(StringComparer.OrdinalIgnoreCase)
     {
-        ["tolower"] = "lower", ["to_lower"] = "lower", ["toupper"] = "upper", ["to_upper"] = "upper", ["strlen"] = "len",
-        ["length"] = "len", ["tostring"] = "tostring", ["to_string"] = "tostring", ["abs"] = "abs", ["round"] = "round",
-        ["sqrt"] = "sqrt", ["ceil"] = "ceil", ["ceiling"] = "ceil", ["coalesce"] = "coalesce", ["strcat"] = "concat",
-        ["concat"] = "concat", ["bin"] = "bin", ["bucket"] = "bin", ["date_trunc"] = "bin",
+        ["tolower"] = "lower",
+        ["to_lower"] = "lower",
+        ["toupper"] = "upper",
+        ["to_upper"] = "upper",
+        ["strlen"] = "len",
+        ["length"] = "len",
+        ["tostring"] = "tostring",
+        ["to_string"] = "tostring",
+        ["abs"] = "abs",
+        ["round"] = "round",
+        ["sqrt"] = "sqrt",
+        ["ceil"] = "ceil",
+        ["ceiling"] = "ceil",
+        ["coalesce"] = "coalesce",
+        ["strcat"] = "concat",
+        ["concat"] = "concat",
+        ["bin"] = "bin",
+        ["bucket"] = "bin",
+        ["date_trunc"] = "bin",
     };
 
     private int _depth;
