@@ -36,6 +36,7 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
     {
         using var content = new ObjectStream(blocks, reader.Keys[0], reader.Options.Domain);
         var ownTimes = blocks.Aggregate(TimeBounds.None, (all, block) => all.Union(block.ReadOwnTimes()));
+        reader.OwnTimes.Add(content.Entry.Hash, content.Entry.Last, ownTimes);
         await RequireLocksAsync(cancel);
         var damage = "";
         foreach (var copy in Copies.For(content.Entry.Stem, now).Select(content.Entry.AsCopy))
@@ -44,9 +45,7 @@ internal sealed class ColdWriter(ColdReader reader, Func<string, int> daysOf)
             var stored = await Store.FindAsync(copy.Name, null, cancel)
                 ?? await Store.CreateAsync(copy.Name, content, LockOf(copy, now), cancel);
             var entry = copy with { Version = stored.Version };
-            if ((damage = await FindDamageAsync(entry, ColdDepth.Whole, now, cancel)) is not null) continue;
-            reader.OwnTimes.Add(entry.Hash, entry.Last, ownTimes);
-            return entry;
+            if ((damage = await FindDamageAsync(entry, ColdDepth.Whole, now, cancel)) is null) return entry;
         }
 
         throw new ColdStoreException($"{content.Entry.Describe()} could not be read back after its upload: {damage}");

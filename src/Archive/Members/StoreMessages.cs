@@ -148,12 +148,16 @@ internal static class StoreMessages
         Stages = reader.ReadBoolean() ? ReadStages(reader) : null,
     };
 
-    private static StagePlan ReadStages(BinaryReader reader) => StagePlan.Parse(
-        reader.ReadString(), new(reader.ReadInt64(), reader.ReadInt64())
+    private static StagePlan ReadStages(BinaryReader reader)
     {
-        Dialect = (Dialect)reader.ReadByte(),
-        Zone = ZoneOffsets.Parse(reader.ReadString()) ?? throw new InvalidDataException("invalid time zone"),
-    });
+        var text = reader.ReadString();
+        var context = new StageContext(reader.ReadInt64(), reader.ReadInt64())
+        {
+            Dialect = (Dialect)reader.ReadByte(),
+            Zone = ZoneOffsets.Parse(reader.ReadString()) ?? throw new InvalidDataException("invalid time zone"),
+        };
+        return StagePlan.Parse(text, context);
+    }
 
     private static EventFilter? Parse(Dialect dialect, string[] conditions) => conditions
         .Select(text => EventFilter.TryParseSearch(text, out var filter, out var error, dialect)

@@ -109,12 +109,19 @@ public static class SearchClient
         this VotingClient client, SearchAnswer answer, DateTimeOffset? until, CancellationToken cancel) =>
         new SearchLagCheck(client.Options, client.Connections).RunAsync(answer, until, cancel);
 
-    /// <summary>Returns why the domain's level does not allow the clock or the zone of a search. Its cores might ignore them.</summary>
+    /// <summary>Returns why the domain's level does not allow the times of a search. Its cores might ignore them.</summary>
     private static async Task<string?> CheckClockAsync(this VotingClient client, SearchRequest request, CancellationToken cancel)
     {
-        var isOnEventClock = request.Clock == SearchClock.Event;
-        if ((!isOnEventClock && request.StageZone.IsUtc) || await client.GetDialectAsync(cancel) >= Dialect.Decoded) return null;
-        return isOnEventClock ? SearchApi.ClockNeedsUpgrade : SearchApi.ZoneNeedsUpgrade;
+        var refusal = request switch
+        {
+            { Clock: SearchClock.Event } => SearchApi.ClockNeedsUpgrade,
+            { StageZone.IsUtc: false } => SearchApi.ZoneNeedsUpgrade,
+            { Kind: SearchKind.Table, Stages: { } stages }
+                when StagePlan.TryParse(stages, new(), out var plan, out _) && plan.HasRelativeTimes =>
+                Feature.DecodedValues.UpgradeMessage("a relative time other than now() - 15m requires"),
+            _ => null,
+        };
+        return refusal is null || await client.GetDialectAsync(cancel) >= Dialect.Decoded ? null : refusal;
     }
 
     private static async Task<DateTimeOffset?> OldestAsync(

@@ -88,7 +88,8 @@ internal sealed class QueryRoute(VotingClient client, ConsoleAudit audit, TimePr
         var pipe = StageSyntax.IndexOfStages(query) is >= 0 and var index ? index : query.Length;
         audit.Record(
             token.AsUser(), AuditAction.Search, ("where", query[..pipe].Trim()), ("stages", query[pipe..]),
-            ("since", $"{since?.UtcDateTime:O}"), ("until", $"{until?.UtcDateTime:O}"), ("address", ConsoleAudit.AddressOf(context)));
+            ("since", $"{since?.UtcDateTime:O}"), ("until", $"{until?.UtcDateTime:O}"), ("address", ConsoleAudit.AddressOf(context)),
+            ("clock", parameters.Clock == SearchClock.Event ? SearchApi.EventClock : null));
     }
 
     private sealed record ErrorBody(string Error, string Code);

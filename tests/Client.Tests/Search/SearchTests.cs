@@ -205,6 +205,35 @@ public sealed class SearchTests : IAsyncLifetime, IDisposable
         Assert.Equal("the stage mvexpand requires feature level 4; run: massif domain upgrade", answer.Error);
     }
 
+    [Fact]
+    public async Task A_core_resolves_a_relative_time_with_the_time_of_the_request()
+    {
+        await using var newest = await TestReplicas.StartAsync(isNewest: true);
+        using var client = new VotingClient(newest.Options);
+        newest.Deliver(1, FakeReplica.Logins(0, 5));
+        for (var i = 0; i < 4; i++) await newest.ArchiveAsync(i, last: 1);
+        var request = new SearchRequest { Kind = SearchKind.Count, Where = "@timestamp >= now-2s" };
+        Assert.Contains("depends on the current time", (await client.SearchAsync(request, default)).Error, StringComparison.Ordinal);
+        var answer = await client.SearchAsync(request with { Now = DateTimeOffset.FromUnixTimeSeconds(5) }, default);
+        Assert.Equal(2, answer.Read()?.Count);
+    }
+
+    [Fact]
+    public async Task Clocks_zones_and_times_need_feature_level_4()
+    {
+        foreach (var replica in _replicas.Replicas) replica.Features = new(3, 3, 1, [], []);
+        var table = new SearchRequest { Kind = SearchKind.Table, Stages = "timechart count()" };
+        SearchRequest[] requests =
+        [
+            new() { Clock = SearchClock.Event },
+            new() { Where = "@timestamp >= 2026-03-01T00:00:00Z" },
+            table with { Zone = TimeZoneInfo.FindSystemTimeZoneById("Europe/Berlin") },
+            table with { Stages = "where @timestamp >= now-15m" },
+        ];
+        foreach (var request in requests)
+            Assert.Contains("requires feature level 4", (await _client.SearchAsync(request, default)).Error, StringComparison.Ordinal);
+    }
+
     /// <summary>Each has the positions that it claims, or is one liar.</summary>
     [Fact]
     public void A_scope_is_one_that_enough_replicas_have_whatever_one_claims()

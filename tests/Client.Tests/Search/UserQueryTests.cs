@@ -58,7 +58,6 @@ public sealed class UserQueryTests
     [Theory]
     [InlineData("failed | summarize count by host", "STATISTICS.")]
     [InlineData("failed|count", "STATISTICS.")]
-    [InlineData("earliest=-1h", "TIME.")]
     [InlineData("a OR b -root", "only one side of OR")]
     [InlineData("*.ip:10.0.0.1", "source.ip, destination.ip")]
     [InlineData("user:{name:x}", "Nested queries")]
@@ -126,6 +125,7 @@ public sealed class UserQueryTests
     [InlineData("@timestamp:[now-1h TO *] AND (tags:a OR tags:b)", "@timestamp >= '2026-12-03T09:00:00Z' and (tags has a or tags has b)")]
     [InlineData("@timestamp >= \"2026-12-01 08:00\" and @timestamp <= 2026-12-02",
         "@timestamp >= '2026-12-01T08:00:00Z' and @timestamp < '2026-12-03T00:00:00Z'")]
+    [InlineData("earliest=-1h", "@timestamp >= '2026-12-03T09:00:00Z'")]
     [InlineData("tags:a OR @timestamp > now-1h", "tags has a or @timestamp > '2026-12-03T09:00:00Z'")]
     [InlineData("NOT @timestamp > now-1h | head 1", "not @timestamp > '2026-12-03T09:00:00Z'")]
     public void Times_become_absolute_unless_the_query_is_stored(string typed, string condition)

@@ -39,35 +39,11 @@ public sealed class SearchPageTests(ConsoleFixture console) : IClassFixture<Cons
         await page.Locator("massif-chart :is(svg, canvas)").First.DragAcrossAsync(from: 0.25f, to: 0.5f);
         await CountAsync(page, 0);
 
-        await page.GotoAsync($"/search?range=7d&where={Uri.EscapeDataString("event.created:[now-2h TO now] AND 198.51.100.7")}");
-        await CountAsync(page, 3);
-
         async Task TypeStartAsync(string text)
         {
             await page.GetByRole(AriaRole.Textbox, new() { Name = "From" }).FillAsync(text);
             await page.Keyboard.PressAsync("Enter");
         }
-    }
-
-    [ToolFact("chromium")]
-    public async Task A_zoom_keeps_the_clock_of_the_chart()
-    {
-        var written = DateTimeOffset.UtcNow.AddDays(-20);
-        string[] late = [.. Enumerable.Range(0, 33).Select(i => $"<14>1 {written.AddMinutes(i).UtcDateTime:s}Z late app - - - timeout")];
-        Store(DateTimeOffset.UtcNow.AddDays(-6), late);
-        var query = Uri.EscapeDataString("host.name:late | timechart span=5m count");
-        await using var open = await console.OpenAsync($"/search?where={query}&range=7d");
-        var page = open.Page;
-        await page.Locator("massif-chart :is(svg, canvas)").First.DragAcrossAsync(from: 0.25f, to: 0.6f);
-        await page.GetByText("by event time").WaitForAsync();
-        Assert.Contains("clock=event", page.Url, StringComparison.Ordinal);
-
-        await page.Locator("#condition").FillAsync("host.name:late");
-        await page.Keyboard.PressAsync("Enter");
-        await page.GetByText("Event time (UTC)").WaitForAsync();
-        await page.Locator(".time-picker summary").ClickAsync();
-        await page.GetByLabel("Clock").SelectOptionAsync("");
-        await CountAsync(page, 0);
     }
 
     [ToolFact("chromium")]

@@ -48,9 +48,10 @@ internal sealed class TestTeam : IAsyncDisposable
     public AdvancedClock Clock { get; } = new();
 
     public static async Task<TestTeam> StartAsync(
-        OpenIdProvider? openId = null, bool isEncrypted = false, EventArchive? archive = null, int pagesMax = 1_000)
+        OpenIdProvider? openId = null, bool isEncrypted = false, EventArchive? archive = null, int pagesMax = 1_000, bool isNewest = false)
     {
-        var team = new TestTeam { Replicas = await TestReplicas.StartAsync(archive: archive), _openId = openId, _pagesMax = pagesMax };
+        var replicas = await TestReplicas.StartAsync(archive: archive, isNewest: isNewest);
+        var team = new TestTeam { Replicas = replicas, _openId = openId, _pagesMax = pagesMax };
         team._domain = team.Replicas.Domain.With(
             new("operator", OperatorRole.Admin, team._operatorKey.PublicKey),
             new("console1", OperatorRole.Console, team._consoleKey.PublicKey));

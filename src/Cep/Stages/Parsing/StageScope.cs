@@ -83,6 +83,8 @@ internal sealed class StageScope(StageContext context)
     /// <summary>Gets or sets the slot with the number of rows that <c>mvexpand</c> has made of one so far.</summary>
     public int? ExpansionSlot { get; set; }
 
+    public bool HasRelativeTimes { get; set; }
+
     /// <summary>Returns whether a name is a column, or certainly meant as a field.</summary>
     public bool Knows(string name) => FindColumn(name) is not null || EventInputs.IsField(name);
 

@@ -21,6 +21,7 @@ internal static partial class StageTimes
         if (!isComparison || !isMeant || scope.FindColumn("now") is not null || !TimeLiteral.IsRelative(word)) return null;
         var literal = new ValueNode(new(TokenKind.Word, word, input.At + 1));
         input.At += word.Length;
+        scope.HasRelativeTimes = true;
         return [literal];
     }
 

@@ -19,9 +19,12 @@ internal sealed class CompletionRoute(
         var (query, hasStages) = (request.Query, context.Has(Feature.Stages));
         var completion = new QueryCompletion(query["text"].ToString(), hasStages && query.ContainsKey("stages"));
         string? where = Condition.Read(completion.Filter).Where, since = query["since"], until = query["until"], range = query["range"];
-        var span = SearchSpan.Read(since, until, range, clock.GetUtcNow());
+        var span = SearchSpan.Read(since, until, range, clock.GetUtcNow()).On(query["clock"], zone: null);
+
+        // A condition with a relative time differs each time that it is read.
+        var filter = Condition.ReadStored(completion.Filter).Where ?? (where is null ? null : completion.Filter);
         var sample = hasStages
-            ? samples.GetAsync(user.Name, (user.Name, client.Limit, where, since, until, range), () => SampleAsync(where, span))
+            ? samples.GetAsync(user.Name, (user.Name, client.Limit, filter, since, until, range, span.Clock), () => SampleAsync(where, span))
             : Task.FromResult<IReadOnlyList<FieldSummary>>([]);
         var isPartial = !sample.IsCompleted && !query.ContainsKey("wait");
         var items = completion.Suggest(isPartial ? [] : await sample.WaitAsync(request.HttpContext.RequestAborted));
@@ -35,7 +38,7 @@ internal sealed class CompletionRoute(
         var request = new SearchRequest { Kind = SearchKind.Fields, Sample = SampleSize, Limit = TopValues, IsUrgent = true };
         try
         {
-            var answer = await client.SearchAsync(request with { Where = where, Since = span.Since, Until = span.Until }, timeout.Token);
+            var answer = await client.SearchAsync(span.Select(request) with { Where = where }, timeout.Token);
             return answer.Read()?.Fields ?? [];
         }
         catch (OperationCanceledException)

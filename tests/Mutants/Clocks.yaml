@@ -1,0 +1,36 @@
+# Defects in searches on the event's own time, and in time zones.
+
+- name: A tally on one clock answers for the other
+  patches:
+    - file: src/Archive/Search/BlockCounter.cs
+      find: '{question.Result} {question.Clock} '
+      replace: '{question.Result} '
+  test: OwnTimeTests.Every_result_follows_the_clock
+
+- name: Columns select on the time of arrival
+  patches:
+    - file: src/Archive/Search/TableScan.cs
+      find: '_question.Until, _question.Clock)'
+      replace: '_question.Until)'
+  test: OwnTimeTests.Every_result_follows_the_clock
+
+- name: A member searches on the time of arrival
+  patches:
+    - file: src/Archive/Members/StoreMessages.cs
+      find: '(byte)question.Clock'
+      replace: '(byte)EventClock.Arrival'
+  test: OwnTimeTests.A_member_gets_the_clock_and_the_zone
+
+- name: Weeks start on Monday below level 4
+  patches:
+    - file: src/Cep/Stages/Parsing/StageTimes.cs
+      find: 'if (context.Dialect >= Dialect.Decoded) return context.Zone'
+      replace: 'if (context.Dialect >= Dialect.Typed) return context.Zone'
+  test: StageTimeTests.Weeks_start_on_Thursday_only_in_the_released_dialect
+
+- name: Every day has 24 hours
+  patches:
+    - file: src/Cep/Times/ZoneOffsets.cs
+      find: 'length <= Hour ? time - elapsed'
+      replace: 'length <= Day ? time - elapsed'
+  test: StageTimeTests.Days_and_weeks_follow_the_zone
