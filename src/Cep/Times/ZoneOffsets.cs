@@ -14,7 +14,7 @@ public sealed class ZoneOffsets
 
     private const int MaxOffsetMinutes = 15 * 60; // No zone is further from UTC.
     private const long MaxChangeMinute = 150_000_000; // In 2255, so that adding an offset cannot overflow.
-    private const int YearsAhead = 10; // Later rules are guesses, and each year makes a request longer.
+    private const long EndMinute = 42_076_800; // 2050. Later rules are guesses, and each year makes a request longer.
     private const long ProbeMinutes = 3 * 24 * 60; // No zone has changed its offset twice in so short a time.
     private const long ThursdayAfterMonday = 3 * Day; // 1970 began on a Thursday.
 
@@ -37,7 +37,7 @@ public sealed class ZoneOffsets
     /// <summary>Gets whether its offset is always zero.</summary>
     public bool IsUtc => _offsets is [0];
 
-    /// <summary>Returns the offsets of a zone of this machine, from 1970 to some years ahead; UTC for null.</summary>
+    /// <summary>Returns the offsets of a zone of this machine, from 1970 to 2050; UTC for null.</summary>
     public static ZoneOffsets Of(TimeZoneInfo? zone) =>
         zone is null ? Utc : Known.GetOrAdd(zone.Id, static (_, one) => Probe(one), zone);
 
@@ -92,9 +92,8 @@ public sealed class ZoneOffsets
 
     private static ZoneOffsets Probe(TimeZoneInfo zone)
     {
-        var end = (long)(TimeProvider.System.GetUtcNow().AddYears(YearsAhead) - DateTimeOffset.UnixEpoch).TotalMinutes;
         List<long> minutes = [OffsetAtMinute(0)];
-        for (var probe = ProbeMinutes; probe < end; probe += ProbeMinutes)
+        for (var probe = ProbeMinutes; probe < EndMinute; probe += ProbeMinutes)
         {
             if (OffsetAtMinute(probe) == minutes[^1]) continue;
             var before = probe - ProbeMinutes;

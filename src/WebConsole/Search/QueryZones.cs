@@ -8,5 +8,5 @@ internal static class QueryZones
 {
     /// <summary>Returns the visitor's zone; null for UTC, which is all that cores know below feature level 4.</summary>
     public static TimeZoneInfo? ForQueries(this UserZone zone, ConsoleContext context) =>
-        context.Has(Feature.DecodedValues) ? zone.Info : null;
+        context.Domain?.Has(Feature.DecodedValues) is true ? zone.Info : null;
 }
