@@ -9,7 +9,8 @@ public static class FieldAliases
     private static readonly FrozenDictionary<string, string[]> Targets = new (string Aliases, string Fields)[]
     {
         ("host hostname computer computername dvc", "host.name"),
-        ("user username user_name account_name targetusername", "user.name"),
+        ("user username user_name account_name", "user.name"),
+        ("targetusername", "labels.target_user"),
         ("src_user subjectusername", "source.user.name"),
         ("dest_user", "destination.user.name"),
         ("src src_host", "source.ip source.domain"),
@@ -28,6 +29,8 @@ public static class FieldAliases
         ("commandline", "process.command_line"),
         ("service", "service.name"),
         ("container", "container.name"),
+        ("namespace", "orchestrator.namespace"),
+        ("pod", "orchestrator.resource.name"),
         ("status status_code", "http.response.status_code"),
         ("method http_method", "labels.method http.request.method"),
         ("uri_path", "url.path"),

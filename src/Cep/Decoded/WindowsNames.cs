@@ -31,7 +31,7 @@ internal static class WindowsNames
         new AllOf([IsOfWindows, new TextPasses(new(EventField.ProcessExecutable, ""), new FileNamePasses(test))]);
 
     private static bool IsAccount(ConditionField place) =>
-        place is { IsLabel: false, Field: EventField.UserName or EventField.SourceUser or EventField.DestinationUser };
+        place is { Label: "target_user" } or { Field: EventField.UserName or EventField.SourceUser or EventField.DestinationUser };
 
     private static bool HoldsNames(ConditionField place) => place.IsLabel
         ? Array.Exists(LabelEndings, ending => place.Label.EndsWith(ending, StringComparison.OrdinalIgnoreCase))
@@ -39,15 +39,16 @@ internal static class WindowsNames
             or EventField.GroupName or EventField.App or EventField.ProcessExecutable or EventField.ProcessParent
             or EventField.FilePath or EventField.ServiceName;
 
-    // Sysmon writes CORP\alice where the Security log has two fields.
+    // Sysmon writes CORP\alice where the Security log has two fields, and Kerberos alice@CORP.EXAMPLE.
     private sealed class WithOrWithoutDomain(IsSameName test) : TextTest
     {
         public override ImmutableArray<byte[]> Needles => test.Needles;
 
-        public override long Steps(int length) => 2 * test.Steps(length);
+        public override long Steps(int length) => 3 * test.Steps(length);
 
-        public override bool Holds(ReadOnlySpan<byte> text) =>
-            test.Holds(text) || (text.IndexOf((byte)'\\') is >= 0 and var end && test.Holds(text[(end + 1)..]));
+        public override bool Holds(ReadOnlySpan<byte> text) => test.Holds(text)
+            || (text.IndexOf((byte)'\\') is >= 0 and var end && test.Holds(text[(end + 1)..]))
+            || (text.IndexOf((byte)'@') is > 0 and var realm && test.Holds(text[..realm]));
     }
 
     private sealed class FileNamePasses(TextTest test) : TextTest

@@ -14,7 +14,7 @@ internal sealed class SearchComparisons(UserSearchScanner input, SearchOutput ou
 
     // After a short name, "logged in" and "looks like" are text.
     private static readonly Regex ShortSqlOperator = Form("""(?i:(?<not>not\s+)?((?<name>in)(?=\s*\()|(?<name>like)(?=\s*["'])))""");
-    private static readonly Regex SubsearchStart = Form(@"\[\s*(?i:search)\s|\[[^\]]*\|");
+    private static readonly Regex SubsearchStart = Form(@"\[\s*(?i:search)\s|\[[^\]]*\|\s*[A-Za-z]+\s"); // Not "in [a|b]".
     private static readonly Regex BareSubsearch = Form(@"\[\s*search\s([^\[\]|]|\[[^\]]*\])*\|");
 
     /// <summary>Gets the offset after the last comparison.</summary>

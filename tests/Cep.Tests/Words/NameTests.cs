@@ -27,6 +27,8 @@ public sealed class NameTests
     [InlineData("user.name.keyword:noor", "user.name=noor", "user.name=sam")]
     [InlineData("team.keyword:shop", "team=shop", "team=mail")]
     [InlineData("user:(NOT noor)", "user.name=sam", "user.name=noor")]
+    [InlineData("TargetUserName=sam", "target_user=sam", "user.name=sam")]
+    [InlineData("pod=web-1", "orchestrator.resource.name=web-1", "orchestrator.resource.name=web-2")]
     [InlineData("EventCode=4625", "event.code=4625", "event.code=4624")]
     [InlineData("src=192.0.2.0/24", "source.ip=192.0.2.7", "source.ip=192.0.3.7")]
     [InlineData("src in (192.0.2.7, gate)", "source.ip=192.0.2.7", "source.ip=192.0.2.8")]
@@ -52,6 +54,7 @@ public sealed class NameTests
     [InlineData("pam_unix(sshd:auth)", "pam_unix(sshd:auth): failure")]
     [InlineData("tty=(none)", "tty=(none)")]
     [InlineData("msg=\"job done\"", "msg=\"job done\"")]
+    [InlineData("logged in [a|b]", "logged in [a|b]")]
     [InlineData("app.py:12", "at app.py:12")]
     public void A_pair_still_finds_its_text(string typed, string line)
     {
@@ -66,6 +69,7 @@ public sealed class NameTests
     [InlineData("user.name:administrator", "user.name=Administrator")]
     [InlineData("user=JÜRGEN", "user.name=Jürgen")]
     [InlineData("host.name:DC01", "host.name=dc01.corp.example")]
+    [InlineData("user=sam", "user.name=sam@CORP.EXAMPLE")]
     [InlineData("labels.TargetUserName:sam", "TargetUserName=SAM")]
     public void Only_Windows_treats_other_spellings_as_equal(string typed, string value)
     {
