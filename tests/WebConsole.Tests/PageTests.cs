@@ -63,7 +63,7 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         });
         await EachScreenAsync("/search?where=user.name:ROOT", async page =>
         {
-            await page.GetByText("Ignore case").ClickAsync();
+            await page.Locator(".explanation").GetByRole(AriaRole.Link).ClickAsync();
             await page.Locator(".event-grid time").First.WaitForAsync();
         });
     }
@@ -71,11 +71,11 @@ public sealed class PageTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     [ToolFact("chromium")]
     public async Task Search_warns_about_a_mistyped_field_and_links_to_the_correction()
     {
-        await using var open = await console.OpenAsync("/search?where=src_ip%3D203.0.113.9");
-        await open.Page.GetByRole(AriaRole.Alert).GetByText("There is no field 'src_ip'").WaitForAsync();
+        await using var open = await console.OpenAsync("/search?where=sorce.ip%3D203.0.113.9");
+        await open.Page.GetByRole(AriaRole.Alert).GetByText("'sorce.ip' resembles the field source.ip").WaitForAsync();
         await open.Page.GetByText("No matching events").WaitForAsync();
         await open.CheckBothAsync("a search with a warning");
-        await open.Page.GetByText("Use this suggestion").ClickAsync();
+        await open.Page.GetByRole(AriaRole.Alert).GetByText("Use this suggestion").ClickAsync();
         await open.Page.GetByRole(AriaRole.Heading, new() { Name = "6 events" }).WaitForAsync();
         await Expect(open.Page.Locator(".query-warning")).ToHaveCountAsync(0);
     }

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Massif.Cep.Lint;
+using Massif.Client.Queries;
 using Massif.Configuration;
 using Massif.Events;
 using Massif.Mis.Edge.Processing.Parsers;
@@ -14,9 +15,12 @@ internal static partial class KnownValues
 
     private static readonly Lazy<Dictionary<string, HashSet<string>>> ByField = new(Read);
 
-    /// <summary>Returns hints for a search that found nothing.</summary>
-    public static IEnumerable<string> HintsFor(string? condition) =>
-        RuleLint.WantedValues(condition ?? "").Distinct().Select(one => Check(one.Field, one.Value)).OfType<string>().Take(HintsMax);
+    /// <summary>Returns a query with hints about its unknown values, for the case that it finds nothing.</summary>
+    public static UserQuery AddHints(UserQuery query)
+    {
+        var unknown = RuleLint.WantedValues(query.Condition ?? "").Distinct().Where(one => IsUnknown(one.Field, one.Value)).Take(HintsMax);
+        return query with { HintsIfEmpty = [.. query.HintsIfEmpty, .. unknown.SelectMany(one => HintsFor(query, one.Field, one.Value))] };
+    }
 
     /// <summary>Returns whether a field has a list of values, and this is not on it.</summary>
     public static bool IsUnknown(string field, string value) =>
@@ -27,9 +31,20 @@ internal static partial class KnownValues
 
     /// <summary>Returns a warning for an unknown value; null for any other.</summary>
     public static string? Check(string field, string value) => IsUnknown(field, value)
-        ? $"No built-in parser sets {field} to '{(value.Length > ShownMax ? $"{value[..ShownMax]}..." : value)}'; only your own parsers " +
-          $"or structured logs could.{(Closest(field, value) is { } closest ? $" Did you mean {closest}?" : "")}"
+        ? $"{Describe(field, value)}{(Closest(field, value) is { } closest ? $" Did you mean {closest}?" : "")}"
         : null;
+
+    private static string Describe(string field, string value) =>
+        $"No built-in parser sets {field} to '{(value.Length > ShownMax ? $"{value[..ShownMax]}..." : value)}'; only your own parsers " +
+        "or structured logs could.";
+
+    private static IEnumerable<QueryHint> HintsFor(UserQuery query, string field, string value)
+    {
+        yield return new(Describe(field, value));
+        var typed = Regex.Match(query.Filter, $@"(?<![\w.]){Regex.Escape(value)}(?![\w.])");
+        if (typed.Success && Closest(field, value) is { } closest)
+            yield return new($"Did you mean {closest}?", query.Replace(new(typed.Index, value), closest));
+    }
 
     // Compiling the parsers would take longer than the search that needs a hint.
     private static Dictionary<string, HashSet<string>> Read()

@@ -17,6 +17,8 @@ public sealed class EventFilter
 
     internal Condition Condition { get; }
 
+    internal Node Tree => _tree;
+
     /// <summary>Gets its parts in the rule language. It is true if all of them are.</summary>
     public IReadOnlyList<string> Sources { get; }
 

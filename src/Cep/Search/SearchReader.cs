@@ -10,7 +10,7 @@ internal sealed class SearchReader
     public const int MaxLength = 4096;
     private const string Existence = "_exists_", Absence = "_missing_";
 
-    private static readonly Regex Joiner = Form($@"(?<and>&&|(?i:and){WordEnd})|\|\||(?i:or){WordEnd}");
+    public static readonly Regex Joiner = Form($@"(?<and>&&|(?i:and){WordEnd})|\|\||(?i:or){WordEnd}");
     private static readonly Regex Negation = Form($@"(not|NOT|!){WordEnd}|Not(?=\s+(\(|[\w.]+\.\w+\s*:))"); // "404 Not Found" is text.
     private static readonly Regex Prefix = Form(@"[-+!](?![-+!=\s)]|0[0-9]|$)"); // Not --force, != or the time zone -0500.
     private static readonly Regex Colon = Form(":|=(?!=)");
@@ -40,13 +40,22 @@ internal sealed class SearchReader
     /// <summary>Gets how the parts that it has read are interpreted.</summary>
     public List<SearchWord> Words => _input.Words;
 
+    /// <summary>Gets the offset after each term or group that is outside parentheses.</summary>
+    public List<int> EndsOfTerms { get; } = [];
+
     /// <summary>Returns the tree, which has an <see cref="ErrorNode"/> if the syntax is invalid.</summary>
     public Node Read()
     {
         if (_input.Source.Length > MaxLength) return new ErrorNode(new(MaxLength + 1, $"a query can have at most {MaxLength} characters"));
         try
         {
-            while (!_input.IsAtEnd) ReadPart(_input.At, _output.Group);
+            var outermost = _output.Group;
+            while (!_input.IsAtEnd)
+            {
+                ReadPart(_input.At, _output.Group);
+                if (_output.IsAfterTerm && ReferenceEquals(_output.Group, outermost)) EndsOfTerms.Add(_input.At);
+            }
+
             CheckPrefix(_output.Group);
             return _output.ToTree(_input.Source.Length, _rules.Dialect);
         }

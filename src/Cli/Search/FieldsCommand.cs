@@ -77,7 +77,7 @@ internal static class FieldsCommand
         foreach (var one in result.GetProperty("fields").EnumerateArray().Where(_ => json))
             await output.WriteLineAsync(Output.Json(parse, one.GetRawText()));
         foreach (var note in notes) await error.WriteLineAsync($"Note: {Output.Printable(note.Text)}");
-        await warnings.CheckFieldsAsync(query, cancel);
+        await warnings.ExplainAsync(query, cancel);
         warnings.Print();
         return warnings.IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
     }

@@ -84,7 +84,7 @@ internal static class SearchCommand
                 Zone = parse.GetValue(times.Zone),
                 Since = parse.GetValue(since),
                 Until = parse.GetValue(until),
-                Field = parse.GetValue(countBy),
+                Field = parse.GetValue(countBy) is { } counted ? CountedField(counted) : null,
                 IsExact = true,
                 Sql = parse.GetValue(sql),
             };
@@ -124,13 +124,16 @@ internal static class SearchCommand
             if (result.Tokens is not [{ Value: var name }]) return;
             if (FieldSyntax.IsField(name) && SearchField.Find(name) is null)
                 result.AddError($"--count-by: {name} stands for several fields. Use: massif search \"* | top {name}\"");
-            else if (SearchField.Find(name) is not { } known)
+            else if (SearchField.Find(CountedField(name)) is not { } known)
                 result.AddError($"--count-by: {Output.Printable(UnknownField(name))}");
             else if (known.Id == EventField.Flags)
                 result.AddError("--count-by: tags are not supported. To count one tag: massif search \"tags has NAME\" --count");
         });
         return field;
     }
+
+    private static string CountedField(string name) =>
+        SearchField.Find(name) is null && FieldSuggestions.IsUsable(name) ? StageSyntax.NameInRules(name) : name;
 
     private static string UnknownField(string name) => FieldSuggestions.Closest(name) is { } meant
         ? $"there is no field '{name}'. Did you mean {FieldNames.NameOf(meant)}?"

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Massif.Admin;
 using Massif.Archive.Sql;
 using Massif.Client;
 using Massif.Client.Queries;
@@ -44,8 +43,17 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
     private async Task<int> RunAsync(CancellationToken cancel)
     {
         if (await PrintAsync(cancel) is not ExitCodes.Ok and var code) return code;
-        if (_isEmpty) await ExplainEmptyAsync(cancel);
-        await _warnings.CheckFieldsAsync(form.Query, cancel);
+        if (_isEmpty && request.Since >= (request.Until ?? TimeProvider.System.GetUtcNow()))
+        {
+            var reason = request.Until is null ? "in the future" : "not before --until";
+            await Error.WriteLineAsync($"The time range is empty: --since is {reason}.");
+        }
+        else
+        {
+            if (_isEmpty) await ReportEmptyAsync();
+            await _warnings.ExplainAsync(form.Query, cancel);
+        }
+
         _warnings.Print();
         foreach (var kept in _warnings.Limits.Where(kept => form.Json && kept.IsIncomplete)) await Text.WriteLineAsync(JsonOf(kept));
         // The search has succeeded, so standard output has nothing but its result.
@@ -149,15 +157,8 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         }
     }
 
-    private async Task ExplainEmptyAsync(CancellationToken cancel)
+    private async Task ReportEmptyAsync()
     {
-        if (request.Since >= (request.Until ?? TimeProvider.System.GetUtcNow()))
-        {
-            var reason = request.Until is null ? "in the future" : "not before --until";
-            await Error.WriteLineAsync($"The time range is empty: --since is {reason}.");
-            return;
-        }
-
         var none = request.Kind switch
         {
             SearchKind.Rows => "The SQL statement returned no rows",
@@ -167,18 +168,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         };
         if (request.Kind != SearchKind.Count && form is { Json: false, Csv: false, Parquet: null } && !_warnings.IsIncomplete)
             await Error.WriteLineAsync(_warnings.HasGaps ? $"{none} in the part of the time range that was searched." : $"{none}.");
-        foreach (var hint in form.Query.HintsIfEmpty) await Error.WriteLineAsync($"Hint: {Output.Printable(hint)}");
-
-        // An empty table does not prove that no event matched, and then the case-insensitive form would match too.
-        if (request.Where is null || (request.Kind is not (SearchKind.Events or SearchKind.Count) && await HasMatchAsync(cancel))) return;
-        foreach (var hint in KnownValues.HintsFor(request.Where)) await Error.WriteLineAsync($"Hint: {Output.Printable(hint)}");
-        if (await LetterCaseCheck.FindAsync(request, client.SearchAsync, cancel) is { } caseless)
-            await Error.WriteLineAsync($"Field comparisons are case-sensitive. This query has matches: {Output.Printable(caseless)}");
     }
-
-    private async Task<bool> HasMatchAsync(CancellationToken cancel) =>
-        (await client.SearchAsync(request with { Kind = SearchKind.Events, Limit = 1, IsUrgent = true }, cancel))
-            .Json?.GetProperty("events").GetArrayLength() != 0;
 
     private void PrintTable(List<JsonElement> rows)
     {

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Massif.Admin;
 using Massif.Client;
 using Massif.Client.Queries;
 
@@ -46,12 +47,26 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
         return answer;
     }
 
-    /// <summary>Warns of the fields in a query that no event has.</summary>
-    public async Task CheckFieldsAsync(UserQuery query, CancellationToken cancel)
+    /// <summary>Explains an empty result, warns of fields that no event has, and offers the corrections that find something.</summary>
+    public async Task ExplainAsync(UserQuery query, CancellationToken cancel)
     {
         if (_firstPage is not var (request, answer)) return;
-        foreach (var warning in await new FieldCheck(client.SearchAsync).RunAsync(query, request, answer, cancel))
-            await parse.InvocationConfiguration.Error.WriteLineAsync($"Warning: {Output.Printable(warning)}");
+        var advice = await new ResultCheck(client.SearchAsync).ExplainAsync(KnownValues.AddHints(query), request, answer, cancel);
+        var explanations = IsIncomplete ? [] : advice.Explanations; // The matches may be in the part that was not searched.
+        IEnumerable<string> lines =
+        [
+            .. explanations.Select(hint => $"Hint: {hint.Message}{RemedyOf(hint)}"),
+            .. advice.Warnings.Select(warning => $"Warning: {warning.Message}"),
+            .. advice.Corrections.Select(corrected => $"Hint: This query has matches: {corrected}"),
+        ];
+        foreach (var line in lines) await parse.InvocationConfiguration.Error.WriteLineAsync(Output.Printable(line));
+
+        static string RemedyOf(QueryHint hint) => hint switch
+        {
+            { Corrected: { } corrected } => $" This query has matches: {corrected}",
+            { Clock: { } clock } => $" Use --clock {(clock == SearchClock.Event ? "event" : "arrival")}.",
+            _ => "",
+        };
     }
 
     /// <summary>Drops the warnings about events before a time, for a result that only wants later ones.</summary>

@@ -1,66 +1,66 @@
 using System.Text.RegularExpressions;
 using Massif.Cep;
-using Massif.Cep.Lint;
-using Massif.Events;
 
 namespace Massif.Client.Queries;
 
 /// <summary>Explains ambiguous terms. They are often meant as they are read, so this matters only if nothing is found.</summary>
-internal static class EmptyResultHints
+/// <param name="query">The filter as typed.</param>
+internal sealed class EmptyResultHints(string query)
 {
-    private static readonly Regex Pair = new(@"^(?<name>[@_]?[A-Za-z][\w.-]*)[:=](?![:\\]|//)");
     private static readonly Regex Conjunction = new(@"^\s+((?i:and|&&)\s+)?([\w.]+\s*[:=]\s*)?$");
+    private static readonly Regex Name = new(@"[\w.@]+\s*[:=]\s*$");
 
     /// <summary>Returns the hints for the parts of a valid query.</summary>
-    public static IEnumerable<string> For(string query, IEnumerable<SearchWord> words)
+    public IEnumerable<QueryHint> For(IEnumerable<SearchWord> words)
     {
-        if (PosixClasses.WarningFor(query) is { } posix) yield return posix;
         SearchWord? value = null;
         foreach (var word in words)
         {
-            var end = value is null ? int.MaxValue : value.Index + value.Text.Length;
-            if ((end <= word.Index ? AfterValue(value!, query[end..word.Index], word) : null) is { } pair) yield return pair;
+            if (value is not null && EndOf(value) <= word.Index && AfterValue(value, word) is { } pair) yield return pair;
             if (ForWord(word) is { } hint) yield return hint;
             if (word.Role == WordRole.Value && IsKeyword(word)) value = word;
         }
     }
 
-    private static bool IsKeyword(SearchWord word) => word.Field is not (null or "message" or "event.original" or "tags");
+    private static bool IsKeyword(SearchWord word) => word.Field is not (null or "message" or "msg" or "event.original" or "tags");
 
-    private static string? AfterValue(SearchWord value, string between, SearchWord next)
+    private static int EndOf(SearchWord word) => word.Index + word.Text.Length;
+
+    private QueryHint? AfterValue(SearchWord value, SearchWord next)
     {
-        var either = $"{value.Field}:({value.Text} OR {next.Text})";
+        var between = query[EndOf(value)..next.Index];
+        var either = $"{query[..value.Index]}({value.Text} OR {next.Text}){query[EndOf(next)..]}";
         if (next.Role == WordRole.Text && between.Trim() is "" or ",")
         {
             return value.Text is "not" or "NOT"
-                ? $"To exclude a value, write NOT {value.Field}:{next.Text}."
-                : $"'{next.Text}' was searched in the whole line. For several values write {either}, and quote a value that has spaces.";
+                ? Exclusion(value, next.Text, EndOf(next))
+                : new($"'{next.Text}' was searched as a word, not as another value of {value.Field}.", either);
         }
 
-        return next.Field == value.Field && FieldNames.TryParse(value.Field!, out _)
-            && !string.IsNullOrWhiteSpace(between) && Conjunction.IsMatch(between)
-            ? $"An event has only one {value.Field}. To match either value, write {either}."
+        return next.Field == value.Field && !string.IsNullOrWhiteSpace(between) && Conjunction.IsMatch(between)
+            ? new($"No event has both of these values of {value.Field}.", either)
             : null;
     }
 
-    private static string? ForWord(SearchWord word) => (word.Role, word.Text) switch
+    private QueryHint? Exclusion(SearchWord value, string excluded, int end) => Name.Match(query[..value.Index]) is { Success: true } name
+        ? new($"'{value.Text}' was searched as a value.", $"{query[..name.Index]}NOT {value.Field}:{excluded}{query[end..]}")
+        : null;
+
+    private QueryHint? ForWord(SearchWord word) => (word.Role, word.Text) switch
     {
-        (WordRole.Expression, var text) =>
+        (WordRole.Expression, var text) => new(
             $"{text} was read as a .NET regular expression{(IsKeyword(word) ? " that must match the whole value" : "")}. " +
-            "Lucene's operators <1-9>, @, & and ~ are not supported.",
-        (not (WordRole.Text or WordRole.Value), _) => null,
-        (_, ['/', _, .., '/'] and var text) =>
-            $"{text} was searched as a path. For a regular expression, write {word.Field ?? "message"} matches \"{text[1..^1]}\".",
-        (_, ['"' or '\'', ..] and var text) =>
-            IsKeyword(word) && text.Contains('*', StringComparison.Ordinal) ? $"In {text}, * is not a wildcard. Omit the quotes." : null,
+            "Lucene's operators <1-9>, @, & and ~ are not supported."),
+        (not (WordRole.Text or WordRole.Value), _) or (_, ['"' or '\'', ..]) => null,
+        (_, ['/', _, .., '/'] and var text) => new(
+            $"{text} was searched as a path, because it has no operator of a regular expression.",
+            $"{query[..word.Index]}/({text[1..^1]})/{query[EndOf(word)..]}"),
         (_, var text) when text.Contains(@"\*", StringComparison.Ordinal) =>
-            @"\* can mean a literal asterisk. For a backslash and a wildcard, double every backslash.",
+            new(@"\* can mean a literal asterisk. For a backslash and a wildcard, double every backslash."),
         (_, var text) when text is ['^' or '~', ..] || text.Contains(".*", StringComparison.Ordinal) =>
-            $"'{text}' was not read as a regular expression. For that, write FIELD:/EXPRESSION/.",
-        (WordRole.Value, ['-' or '!', _, ..] and var text) => $"To exclude a value, write NOT {word.Field}:{text[1..]}.",
-        (WordRole.Value, ['[' or '{', ..]) => $"Write a list as {word.Field}:(A OR B), and a range as {word.Field}:[LOW TO HIGH].",
-        (WordRole.Text, var text) when Pair.Match(text) is { Success: true } pair =>
-            $"There is no field '{pair.Groups["name"].Value}', so '{text}' was searched as text.",
+            new($"'{text}' was not read as a regular expression. Those have the form FIELD:/EXPRESSION/."),
+        (WordRole.Value, ['-' or '!', _, ..] and var text) => Exclusion(word, text[1..], EndOf(word)),
+        (WordRole.Value, ['[' or '{', ..]) => new("A list has the form FIELD:(A OR B), and a range FIELD:[LOW TO HIGH]."),
         _ => null,
     };
 }

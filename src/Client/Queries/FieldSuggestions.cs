@@ -1,3 +1,4 @@
+using Massif.Cep;
 using Massif.Configuration;
 using Massif.Events;
 
@@ -50,6 +51,11 @@ public static class FieldSuggestions
         .DistinctBy(row => row.Name)
         .ToDictionary(row => row.Name, row => row.Field, StringComparer.Ordinal);
 
+    /// <summary>Returns whether a name is that of a field, an alias, or a label's short name that is no likely typing error.</summary>
+    public static bool IsUsable(string name) => FieldSyntax.IsField(FieldSyntax.Unquote(name))
+        || (UserSearch.WordsOf($"{name} == x") is [{ Role: WordRole.Field } word] && word.Text == name
+            && UserSearch.TryRead($"_exists_:{name}", out _, out _));
+
     /// <summary>Returns the field that a name abbreviates or misspells; null if none is close.</summary>
     public static EventField? Closest(string name)
     {
@@ -61,10 +67,7 @@ public static class FieldSuggestions
     }
 
     /// <summary>Returns the field for which this is another name, as opposed to a misspelling; null if there is none.</summary>
-    internal static EventField? Synonym(string name) => Known.TryGetValue(Normalize(name), out var field) ? field : null;
-
-    /// <summary>Returns whether a name begins like the ECS names that hold numbers and addresses, unlike most host names.</summary>
-    internal static bool IsInFieldSet(string name) => name.Split('.') is ["related" or "source" or "destination" or "event", _, ..];
+    private static EventField? Synonym(string name) => Known.TryGetValue(Normalize(name), out var field) ? field : null;
 
     /// <summary>Returns the counterpart of a nested field of Wazuh; null if there is none.</summary>
     internal static string? OfOtherTool(string name) => name.Split('.') switch

@@ -24,12 +24,15 @@ internal sealed class TypedSubsearches(string filter, Func<string, UserQuery> pa
         {
             if (!UserSearch.TryRead(Rewrite(), out var condition, out var error, moment: moment))
                 return new(null, $"{error.TrimEnd('.')}.", []);
-            var innerFields = _queries.SelectMany(inner => inner.FilterFields.Concat(inner.Plan?.Fields ?? []));
+
+            // The stages of a subsearch have no offsets, so their fields are placed at the end of the filter.
+            var stageFields = _queries.SelectMany(inner => inner.Plan?.Fields ?? [])
+                .Select(name => new SearchWord(filter.Length, name, WordRole.Field));
             return query with
             {
                 Condition = condition,
                 Hints = [.. query.Hints, .. _queries.SelectMany(inner => inner.Hints).Select(hint => hint with { Corrected = null })],
-                FilterFields = [.. query.FilterFields, .. innerFields],
+                Names = [.. query.Names, .. _queries.SelectMany(inner => inner.Names), .. stageFields],
                 SubsearchColumns = _columns,
             };
         }

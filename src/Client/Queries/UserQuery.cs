@@ -1,14 +1,19 @@
 using System.Globalization;
 using Massif.Cep;
+using Massif.Cep.Lint;
 using Massif.Cep.Stages;
 using Massif.Client.Queries.Foreign;
 
 namespace Massif.Client.Queries;
 
 /// <summary>A warning that part of a query probably does not mean what its author intended.</summary>
-/// <param name="Message">The problem and its remedy, in complete sentences.</param>
-/// <param name="Corrected">The whole query with this part corrected; null if there is no single correction.</param>
-public sealed record QueryHint(string Message, string? Corrected = null);
+/// <param name="Message">The problem, in complete sentences.</param>
+/// <param name="Corrected">The whole query with this part corrected, if any. Show it only if <see cref="ResultCheck"/> confirms it.</param>
+public sealed record QueryHint(string Message, string? Corrected = null)
+{
+    /// <summary>Gets the other clock, if the same query has matches on it.</summary>
+    public SearchClock? Clock { get; init; }
+}
 
 /// <summary>How the calling command or page offers what the query language lacks.</summary>
 /// <param name="TimeRange">A sentence on how to select a time range.</param>
@@ -25,13 +30,13 @@ public sealed record UserQuery(string? Condition, string? Error, IReadOnlyList<Q
     private const int MaxHints = 5;
 
     /// <summary>Gets explanations of ambiguous terms, to show if the query finds nothing.</summary>
-    public IReadOnlyList<string> HintsIfEmpty { get; private init; } = [];
+    public IReadOnlyList<QueryHint> HintsIfEmpty { get; init; } = [];
 
     /// <summary>Gets the filter as it was typed, without the stages.</summary>
     public string Filter { get; private init; } = "";
 
-    /// <summary>Gets the fields that the filter names.</summary>
-    public IReadOnlyList<string> FilterFields { get; internal init; } = [];
+    /// <summary>Gets the names of fields in the filter, including aliases and short names.</summary>
+    internal IReadOnlyList<SearchWord> Names { get; init; } = [];
 
     /// <summary>Gets the value for <see cref="SearchRequest.SubsearchColumns"/>; null if it has no subsearch.</summary>
     public IReadOnlyDictionary<string, int>? SubsearchColumns { get; internal init; }
@@ -41,6 +46,9 @@ public sealed record UserQuery(string? Condition, string? Error, IReadOnlyList<Q
 
     /// <summary>Gets the stages, whose text is for <see cref="SearchRequest.Stages"/>; null if there are none.</summary>
     public StagePlan? Plan { get; private init; }
+
+    /// <summary>Gets what its relative times refer to.</summary>
+    private SearchMoment? Moment { get; init; }
 
     /// <summary>Parses a query; null or blank selects all events. Times in its filter become absolute, by default now and in UTC.</summary>
     public static UserQuery Parse(string? typed, QueryAdvice advice, SearchMoment? moment = null)
@@ -58,34 +66,51 @@ public sealed record UserQuery(string? Condition, string? Error, IReadOnlyList<Q
     private static UserQuery ParseOwn(string typed, QueryAdvice advice, SearchMoment? moment)
     {
         var pipe = StageSyntax.IndexOfStages(typed);
-        if (pipe < 0) return ParseFilter(typed, advice, moment) with { Filter = typed };
+        if (pipe < 0) return ParseFilter(typed, advice, moment) with { Filter = typed, Moment = moment };
         if (advice.Statistics is { } instead) return Invalid(new(pipe, "|", WordRole.Text), $"stages are not accepted here. {instead}");
-        var query = ParseFilter(typed[..pipe], advice, moment) with { Filter = typed[..pipe].TrimEnd() };
+        var query = ParseFilter(typed[..pipe], advice, moment) with { Filter = typed[..pipe].TrimEnd(), Moment = moment };
         if (query.Error is not null) return query;
         if (query.StrictError is { } mistyped) return new(null, mistyped, []);
         if (!StagePlan.TryParse(typed, new(), out var plan, out var error, pipe)) return new(null, $"{error.TrimEnd('.')}.", []);
-        var hints = query.Hints.Select(hint => hint.Corrected is null ? hint : hint with { Corrected = hint.Corrected + plan.Text });
-        return query with { Plan = plan, Hints = [.. hints] };
+        return query with
+        {
+            Plan = plan,
+            Hints = [.. query.Hints.Select(WithStages), .. WildcardHints.ForStages(plan).Take(MaxHints)],
+            HintsIfEmpty = [.. query.HintsIfEmpty.Select(WithStages)],
+        };
+
+        QueryHint WithStages(QueryHint hint) => hint.Corrected is null ? hint : hint with { Corrected = hint.Corrected + plan.Text };
     }
+
+    /// <summary>Returns the text of the whole query with something else in place of a part of its filter.</summary>
+    public string Replace(SearchTerm part, string replacement) =>
+        $"{Filter.Remove(part.Index, part.Text.Length).Insert(part.Index, replacement)} {Plan?.Text}".Trim();
+
+    /// <summary>Parses a part or a correction of this query.</summary>
+    internal UserQuery Variant(string typed) => Parse(typed, new("", null), Moment);
 
     private static UserQuery ParseFilter(string typed, QueryAdvice advice, SearchMoment? moment)
     {
         var stages = advice.Statistics ?? $"The stages are {string.Join(", ", StageSyntax.Stages)}.";
         if (string.IsNullOrWhiteSpace(typed)) return new(null, null, []);
-        var (words, hints) = (UserSearch.WordsOf(typed), new QueryHints(typed, advice));
+        var (words, hints) = (UserSearch.WordsOf(typed), new QueryHints(typed));
         var pipe = words.FirstOrDefault(hints.IsPipe);
-        var noStage = pipe is null ? null : Invalid(pipe, $"no stage follows '|'. {stages}");
+        var noStage = pipe is null ? null : Invalid(pipe, $"no stage follows '|'{hints.WordAfter(pipe)}. {stages}");
         words = [.. words.TakeWhile(word => word != pipe)];
         if (UserSearch.TryRead(typed, out var condition, out var error, moment: moment))
         {
-            var found = words.Select(hints.For).OfType<QueryHint>().Concat(hints.ForQuotes());
-            if (pipe is not null) found = found.Append(new($"No stage follows '|', so it is searched as text. {stages}"));
-            var ifEmpty = EmptyResultHints.For(typed, words.Where(word => hints.For(word) is null));
+            var found = WildcardHints.ForFilter(typed, condition)
+                .Concat(words.Select(hints.For).OfType<QueryHint>())
+                .Concat(hints.ForQuotes(condition));
+            if (PosixClasses.WarningFor(typed) is { } posix) found = found.Append(new(posix));
+            if (pipe is not null)
+                found = found.Prepend(new($"No stage follows '|'{hints.WordAfter(pipe)}, so it is searched as text. {stages}"));
+            var ifEmpty = new EmptyResultHints(typed).For(words.Where(word => hints.For(word) is null));
             return new(condition, null, [.. found.Take(MaxHints)])
             {
                 HintsIfEmpty = [.. ifEmpty.Distinct().Take(MaxHints)],
                 StrictError = noStage?.Error,
-                FilterFields = [.. words.Where(word => word.Role == WordRole.Field).Select(word => FieldSyntax.Unquote(word.Text))],
+                Names = [.. words.Where(word => word.Role is WordRole.Field or WordRole.FieldOrText)],
             };
         }
 

@@ -35,4 +35,26 @@ public static class DialectClient
             _ => (earlier, null),
         };
     }
+
+    /// <summary>Returns why the domain's cores cannot count events by a field; null if they can.</summary>
+    internal static async Task<string?> CheckCountedFieldAsync(this VotingClient client, string field, CancellationToken cancel)
+    {
+        if (FieldAliases.FieldsOf(field) is null) return (await client.AdaptAsync($"exists {field}", cancel)).Error;
+        var hasAliases = await client.GetDialectAsync(cancel) >= Dialect.Decoded;
+        return hasAliases ? null : Feature.DecodedValues.UpgradeMessage($"the alias {field} requires");
+    }
+
+    /// <summary>Returns whether a search meant something else because of the level. It asks the cores only if it has to.</summary>
+    /// <param name="client">The client.</param>
+    /// <param name="written">The condition before <see cref="AdaptAsync"/>.</param>
+    /// <param name="sent">The request as it was sent.</param>
+    /// <param name="cancel">Cancels the call.</param>
+    internal static async Task<bool> IsBelowDecodedAsync(
+        this VotingClient client, string? written, SearchRequest sent, CancellationToken cancel)
+    {
+        if (sent.Kind == SearchKind.Table) return sent.Dialect < Dialect.Decoded;
+        var comparisons = SearchOutline.ComparisonsOf(written).ToList();
+        if (comparisons.Exists(one => one.IsWord)) return !SearchOutline.ComparisonsOf(sent.Where).Any(one => one.IsWord);
+        return comparisons.Exists(one => one.IsWithEmptyText) && await client.GetDialectAsync(cancel) < Dialect.Decoded;
+    }
 }

@@ -256,6 +256,9 @@ public sealed record SearchAnswer(JsonElement? Json, SearchScope Scope, IReadOnl
     /// <summary>Gets whether the condition may have missed events, because the domain's level lacks typed fields.</summary>
     internal bool IsUntyped { get; init; }
 
+    /// <summary>Gets whether the domain's level is below 4, if that changes the meaning of the search.</summary>
+    internal bool IsBelowDecoded { get; init; }
+
     /// <summary>Gets whether the query itself was rejected, so that repeating it does not help.</summary>
     public bool IsInvalid { get; init; }
 

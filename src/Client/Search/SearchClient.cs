@@ -24,14 +24,16 @@ public static class SearchClient
 
         var (where, error) = await client.AdaptAsync(request.Where, cancel);
         if (request is { Kind: SearchKind.Values, Field: { } field } && !field.StartsWith("labels.", StringComparison.Ordinal))
-            error ??= (await client.AdaptAsync($"exists {field}", cancel)).Error;
+            error ??= await client.CheckCountedFieldAsync(field, cancel);
         if (error is not null) return new(null, new(0, 0), [], error);
         if (await client.CheckClockAsync(request, cancel) is { } refusal) return new(null, new(0, 0), [], refusal) { IsInvalid = true };
+        var written = request.Where;
         request = request with { Where = where };
         if (request.Kind == SearchKind.Table) request = request with { Dialect = await client.GetDialectAsync(cancel) };
         var answer = await client.InSearchSlotAsync(() => AskAsync(client, request, cancel), cancel);
         var dependsOnLevel = where is not null && EventFilter.UntypedWarning(where, foundNothing: true) is not null;
         var isUntyped = dependsOnLevel && await client.IsUntypedAsync(cancel);
+        answer = answer with { IsBelowDecoded = await client.IsBelowDecodedAsync(written, request, cancel) };
         var arrivedBefore = request.Clock == SearchClock.Arrival ? request.Until : null;
         return answer with { IsUntyped = isUntyped, Clock = request.Clock, Since = request.Since, Until = arrivedBefore };
     }

@@ -61,8 +61,8 @@ internal sealed class QueryRun(VotingClient client, QueryToken token, QueryParam
         }
 
         _warnings.AddRange(query.Hints.Select(hint => hint.Message));
-        _warnings.AddRange(await new FieldCheck(_cores.SearchAsync).RunAsync(query, request, first, cancel));
-        if (_rows.Count == 0) _warnings.AddRange(query.HintsIfEmpty);
+        _warnings.AddRange(await new ResultCheck(_cores.SearchAsync).WarnAsync(query, request, first, cancel));
+        if (_rows.Count == 0) _warnings.AddRange(query.HintsIfEmpty.Where(hint => hint.Corrected is null).Select(hint => hint.Message));
         var keys = _rows.SelectMany(row => row.EnumerateObject()).Select(field => new SearchColumn(field.Name, "value"));
         var columns = (page.Columns ?? []).Concat(keys).DistinctBy(column => column.Name);
         var isComplete = !isTruncated && !_hasGaps && !_notes.Exists(note => note.Kind == "omitted");

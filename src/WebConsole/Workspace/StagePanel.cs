@@ -30,7 +30,7 @@ internal static class StagePanel
             Answer = answer,
             Link = SearchLink.In($"{where} {plan.Text}".Trim(), span) + OwnEvents.Keep(where),
             Warnings = [.. query.Hints.Select(hint => hint.Message), .. table.Notes, .. chart?.Notes ?? []],
-            FieldCheck = new FieldCheck(client.SearchAsync).RunAsync(query, request, answer, cancel),
+            FieldCheck = new ResultCheck(client.SearchAsync).WarnAsync(query, request, answer, cancel),
         };
     }
 }

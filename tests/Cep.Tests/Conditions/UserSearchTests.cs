@@ -45,12 +45,4 @@ public sealed class UserSearchTests
         Assert.False(UserSearch.TryRead(typed, out _, out var error, Dialect.Typed));
         Assert.StartsWith(failure, error, StringComparison.Ordinal);
     }
-
-    [Theory]
-    [InlineData("user.name == DEPLOY", "user.name like DEPLOY")]
-    [InlineData("not (message contains \"a*\" or user.name in (a, b))", "not ( message like \"*a\\\\**\" or user.name like ( a , b ) )")]
-    [InlineData("host.name starts_with Web and source.ip == 10.0.0.1", "host.name like \"Web*\" and source.ip == 10.0.0.1")]
-    [InlineData("event.outcome == failure and user.name == 17", null)] // Words have one case, and numbers none.
-    [InlineData("user.name like DEPLOY", null)]
-    public void A_condition_can_ignore_case(string condition, string? ignoring) => Assert.Equal(ignoring, CaselessCondition.Of(condition));
 }

@@ -35,9 +35,10 @@ public sealed class SearchCommandTests : OperatorCommands
         Assert.StartsWith(Second + "1970-01-01T00:00:02", output, StringComparison.Ordinal);
 
         Assert.Equal((0, "5\n", ""), await RunAsync("search", "--count"));
-        Assert.Equal((0, "0\n", ""), await RunAsync("search", "--count", "--since", "1d"));
-        Assert.Equal((0, "", "No matching events.\n"), await RunAsync("search", "source.ip == 10.0.0.1"));
-        Assert.Equal((0, "", ""), await RunAsync("search", "source.ip == 10.0.0.1", "--json"));
+        Assert.Equal((0, "0\n", "Hint: The time range has no events at all.\n"), await RunAsync("search", "--count", "--since", "1d"));
+        const string Cause = "Hint: The term 'source.ip == 10.0.0.1' excludes everything: 5 events match without it.\n";
+        Assert.Equal((0, "", $"No matching events.\n{Cause}"), await RunAsync("search", "source.ip == 10.0.0.1"));
+        Assert.Equal((0, "", Cause), await RunAsync("search", "source.ip == 10.0.0.1", "--json"));
         Assert.Equal(["edge1/7/1/0", "edge1/7/1/1", "edge1/7/1/2", "edge1/7/2/0", "edge1/7/2/1"], (await RunAsync("search", "--json"))
             .Output.TrimEnd().Split('\n').Select(line => JsonDocument.Parse(line).RootElement.GetProperty("event.id").GetString()));
         Assert.Equal((0, "VALUE      COUNT\n192.0.2.1  3\n192.0.2.2  2\n", ""), await RunAsync("search", "--count-by", "source.ip"));
@@ -64,12 +65,14 @@ public sealed class SearchCommandTests : OperatorCommands
         Assert.Equal((0, "3\n", ""), await RunAsync("search", "192.0.2.1", "--count")); // Not those of 192.0.2.19.
         Assert.Equal((0, "5\n", ""), await RunAsync("search", "192.0.2.0/24", "--count"));
         Assert.Equal((0, "3\n", ""), await RunAsync("search", "source.ip:192.0.2.1 AND event.outcome=failure", "--count"));
-        const string Hint = "Field comparisons are case-sensitive. This query has matches: message like \"*Message*\"\n";
+        const string Hint = "Hint: The term 'message contains Message' excludes everything: 5 events match without it.\n" +
+            "Hint: The operator contains is case-sensitive. This query has matches: message like \"*Message*\"\n";
         Assert.Equal((0, "0\n", Hint), await RunAsync("search", "message contains Message", "--count"));
         Assert.Equal((0, "", "No matching events.\n" + Hint), await RunAsync("search", "message contains Message"));
         Assert.Equal((0, "2\n", ""), await RunAsync("search", "message like \"*Message*\"", "--count"));
         const string Missing = "Warning: No event in the time range has the field"; // Case is not the cause.
-        Assert.Equal((0, "", $"No matching events.\n{Missing} host.name.\n"), await RunAsync("search", "host.name:nosuchhost"));
+        const string Cause = "Hint: The term 'host.name:nosuchhost' excludes everything: 5 events match without it.\n";
+        Assert.Equal((0, "", $"No matching events.\n{Cause}{Missing} host.name.\n"), await RunAsync("search", "host.name:nosuchhost"));
         Assert.Equal(
             (0, "", $"No matching events have the field user.name.\n{Missing} user.name.\n"),
             await RunAsync("search", "message contains word", "--count-by", "user.name"));
@@ -78,14 +81,41 @@ public sealed class SearchCommandTests : OperatorCommands
     [Fact]
     public async Task A_mistyped_field_is_reported_on_standard_error_even_if_the_text_is_found()
     {
-        Deliver(1, FakeReplica.Logins(0, 1, message: "user=root"));
+        Deliver(1, FakeReplica.Logins(0, 1, message: "usr.name=root user=root"));
         await ArchiveAsync(last: 1);
-        const string Warning = "Warning: There is no field 'user', so 'user=root' is searched as text. Did you mean user.name:root?\n";
-        Assert.Equal((0, "1\n", Warning), await RunAsync("search", "user=root", "--count"));
-        var (code, _, error) = await RunAsync("tail", "--from", "beginning", "--count", "1", "--where", "user=root");
+        const string Warning = "Warning: 'usr.name' resembles the field user.name, but is searched as a label and as text.\n";
+        Assert.Equal((0, "1\n", Warning), await RunAsync("search", "usr.name=root", "--count"));
+        Assert.Equal((0, "1\n", ""), await RunAsync("search", "user=root", "--count"));
+        var (code, _, error) = await RunAsync("tail", "--from", "beginning", "--count", "1", "--where", "usr.name=root");
         Assert.Equal(0, code);
         Assert.StartsWith(Warning, error, StringComparison.Ordinal);
-        Assert.EndsWith(" --where 'user=root'\n", error, StringComparison.Ordinal);
+        Assert.EndsWith(" --where 'usr.name=root'\n", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Short_names_are_counted_and_corrections_are_run_before_they_are_offered()
+    {
+        var order = new FakeOrder(Configs[0].Domain);
+        foreach (var replica in Replicas) replica.Order = order;
+        Deliver(1, FakeReplica.Logins(0, 2, host: "web-1"));
+        await ArchiveAsync(last: 1);
+        Assert.Equal((0, "VALUE  COUNT\nweb-1  2\n", ""), await RunAsync("search", "--count-by", "host"));
+        Assert.EndsWith("has the field labels.route.\n", (await RunAsync("search", "--count-by", "route")).Error, StringComparison.Ordinal);
+
+        const string Cause = "Hint: The term 'zebra' excludes everything: 2 events match without it.\n";
+        Assert.Equal((0, "{\"count\":0}\n", Cause), await RunAsync("search", "zebra | stats count", "--json"));
+
+        var (_, _, error) = await RunAsync("search", "host.name == \"web*\"", "--count-by", "host");
+        Assert.Contains("* is not a wildcard", error, StringComparison.Ordinal);
+        Assert.EndsWith("Hint: This query has matches: host.name like \"web*\"\n", error, StringComparison.Ordinal);
+
+        (_, _, error) = await RunAsync("search", "host.name == \"db*\"", "--count-by", "host");
+        Assert.Contains("* is not a wildcard", error, StringComparison.Ordinal);
+        Assert.DoesNotContain("has matches", error, StringComparison.Ordinal);
+
+        (_, _, error) = await RunAsync("search", "event.action:logon");
+        Assert.Contains("No built-in parser sets event.action to 'logon'", error, StringComparison.Ordinal);
+        Assert.DoesNotContain("Did you mean login", error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -98,7 +128,7 @@ public sealed class SearchCommandTests : OperatorCommands
         Assert.Equal((0, "1\n", ""), await RunAsync("search", "http OR root", "-http", "--count"));
         Assert.Equal((0, "2\n", ""), await RunAsync("search", "/FOR ht+p/", "source.ip:[192.0.2.1 TO 192.0.2.9]", "*:*", "--count"));
         Assert.Equal((0, "1\n", ""), await RunAsync("search", "source.ip:/.*1|2/", "--count"));
-        Assert.StartsWith("Hint: There is no field 'n'", (await RunAsync("search", "n:5", "--count")).Error, StringComparison.Ordinal);
+        Assert.Contains("field n or the text 'n:5'", (await RunAsync("search", "n:5", "--count")).Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -139,10 +169,10 @@ public sealed class SearchCommandTests : OperatorCommands
     }
 
     [Theory]
-    [InlineData("CONDITION: column 1: there is no field 'x'.", "x == 1")]
+    [InlineData("CONDITION: column 1: there is no field 'usr.name'.", "usr.name == 1")]
     [InlineData("--count and --sql cannot be used together.", "--count", "--sql", "SELECT 1")]
     [InlineData("--since is recently;", "--since", "recently")]
-    [InlineData("--count-by: there is no field 'x'", "--count-by", "x")]
+    [InlineData("--count-by: there is no field 'x y'", "--count-by", "x y")]
     [InlineData("--count-by: there is no field 'source.ipp'. Did you mean source.ip?", "--count-by", "source.ipp")]
     [InlineData("CONDITION: column 12: 'soon' is not a time", "@timestamp>soon")]
     [InlineData("--timezone is Europe/Bonn; allowed: an IANA name", "--since", "2026-03-01", "--timezone", "Europe/Bonn")]

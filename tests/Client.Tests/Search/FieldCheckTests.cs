@@ -20,13 +20,13 @@ public sealed class FieldCheckTests
     {
         var (query, searches) = (UserQuery.Parse(typed, new("", null)), 0);
         Assert.Null(query.Error);
-        var check = new FieldCheck((_, _) =>
+        var check = new ResultCheck((_, _) =>
         {
             searches++;
             return Task.FromResult(new SearchAnswer(null, new(1, 1), [], "no response"));
         });
         var answer = new SearchAnswer(JsonElement.Parse($$"""{"rows":[{{row}}]}"""), new(1, 1), [], null);
-        var warnings = await check.RunAsync(query, new() { Kind = SearchKind.Table, Where = query.Condition }, answer, default);
+        var warnings = await check.WarnAsync(query, new() { Kind = SearchKind.Table, Where = query.Condition }, answer, default);
         Assert.Equal(doubtful is null ? [] : [$"Could not check whether any event has these fields: {doubtful}."], warnings);
         Assert.Equal(warnings.Count, searches);
     }

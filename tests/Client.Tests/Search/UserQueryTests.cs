@@ -12,40 +12,28 @@ public sealed class UserQueryTests
     {
         var alone = UserQuery.Parse("failed | limit 5", Advice with { Statistics = null });
         Assert.Null(alone.Error);
-        Assert.StartsWith("column 8: no stage follows", alone.StrictError, StringComparison.Ordinal);
+        Assert.StartsWith("column 8: no stage follows '|': 'limit' is unknown.", alone.StrictError, StringComparison.Ordinal);
         Assert.Equal(alone.StrictError, UserQuery.Parse("failed | limit 5 | stats count", Advice with { Statistics = null }).Error);
     }
 
     [Theory]
-    [InlineData("user:root", "user.name:root")]
-    [InlineData("user=root", "user.name:root")]
-    [InlineData("user = root", "user.name:root")]
-    [InlineData("user: root", "user.name:root")]
     [InlineData("usr.name:root", "user.name:root")]
-    [InlineData("User_Name:root", "user.name:root")]
-    [InlineData("user.name.keyword:root", "user.name:root")]
-    [InlineData("src_ip=1.2.3.4", "source.ip:1.2.3.4")]
+    [InlineData("usr.name = root", "user.name = root")]
     [InlineData("sorce.ip:10.0.0.0/8", "source.ip:10.0.0.0/8")]
-    [InlineData("ip:fe80::1", "source.ip:fe80::1")]
     [InlineData("source.prot:22", "source.port:22")]
-    [InlineData("host:LabSZ", "host.name:LabSZ")]
     [InlineData("labels.f[a]:b", "labels.\"f[a]\":b")]
-    [InlineData("path:/admin", "url.path:/admin")]
-    [InlineData("status=failed", "event.outcome:failure")]
-    [InlineData("status:404", "http.response.status_code:404")]
-    [InlineData("tag:dmz", "tags:dmz")]
-    [InlineData("x AND NOT (user:\"a b\")", "x AND NOT (user.name:\"a b\")")]
+    [InlineData("x AND NOT (usr.name:\"a b\")", "x AND NOT (user.name:\"a b\")")]
     [InlineData("exists usr.name", "exists user.name")]
-    [InlineData("user:(a OR b)", "user.name:(a OR b)")]
-    [InlineData("user : root", "user.name:root")]
-    [InlineData("-user:root", "-user.name:root")]
-    [InlineData("port:[1 TO 5]", "source.port:[1 TO 5]")]
+    [InlineData("-usr.name:(a OR b)", "-user.name:(a OR b)")]
     [InlineData("rm -rf", "rm \"-rf\"")]
     [InlineData("user.name:root~1", "user.name:root")]
     [InlineData("root^2 x", "root x")]
     [InlineData("“for root”", "\"for root\"")]
-    [InlineData(@"file.path:""C:\a\\b""", @"file.path:""C:\\a\\b""")]
-    [InlineData("user.name == ro*", "user.name:ro*")]
+    [InlineData(@"file.path == ""C:\a\\b""", @"file.path == ""C:\\a\\b""")]
+    [InlineData("user.name == ro*", "user.name like \"ro*\"")]
+    [InlineData("job labels.u!=\"ki*\"", "job not labels.u like \"ki*\"")]
+    [InlineData("labels.q like \"web%\"", "labels.q like \"web*\"")]
+    [InlineData("NOT labels.u in (\"ki*\", lee)", "not (labels.u like \"ki*\" or labels.u == lee)")]
     public void A_likely_error_is_searched_as_typed_and_gets_a_correction(string typed, string corrected)
     {
         var query = UserQuery.Parse(typed, Advice);
@@ -58,14 +46,12 @@ public sealed class UserQueryTests
     [Theory]
     [InlineData("failed | summarize count by host", "STATISTICS.")]
     [InlineData("failed|count", "STATISTICS.")]
+    [InlineData("failed | json", "'json' is unknown")]
     [InlineData("a OR b -root", "only one side of OR")]
     [InlineData("*.ip:10.0.0.1", "source.ip, destination.ip")]
     [InlineData("user:{name:x}", "Nested queries")]
     [InlineData("[1 TO 5]", "A range without a known field")]
-    [InlineData("country:CN", "There is no field 'country'")]
-    [InlineData("data.win.system.eventID:4625", "Did you mean event.code:4625?")]
-    [InlineData("NOT related.ipp:10.0.0.1", "There is no field 'related.ipp'")]
-    [InlineData("ip:nowhere", "Did you mean the field source.ip?")]
+    [InlineData("message matches \"[[:digit:]]\"", "POSIX")]
     [InlineData("user.name root", "user.name:VALUE")]
     public void Syntax_without_a_direct_equivalent_is_explained(string typed, string text)
     {
@@ -86,7 +72,10 @@ public sealed class UserQueryTests
     [InlineData("sshd: error: maximum sshd[42]: pam_unix(sshd:auth)")]
     [InlineData("failed -root --force CEF:0|Vendor|Product (a || b)")]
     [InlineData("user.name:root labels.site:a url.path:/admin/ exists source.ip host.name:web-*")]
-    [InlineData("user.name == \"ro*\" and x")]
+    [InlineData("user:root user = root User_Name:root src_ip=1.2.3.4 host:LabSZ status:404 status>=500 user:(a OR b) -user:root")]
+    [InlineData("user.name.keyword:root country:CN path:/admin port:[1 TO 5] data.win.system.eventID:4625 earliest=-1h")]
+    [InlineData("labels.cmd IN (\"whoami*\", \"net*\") labels.q LIKE \"web%\" user.name=\"ro*\" 100% message like \"*5%*\"")]
+    [InlineData(@"file.path:""C:\a\\b"" ""C:\Users\Public"" ""\\server\share"" ""SELECT \* FROM"" labels.q:a\*")]
     public void Ordinary_text_and_valid_syntax_get_no_hint(string typed)
     {
         var query = UserQuery.Parse(typed, Advice);
@@ -99,26 +88,59 @@ public sealed class UserQueryTests
     [InlineData("usr.name == root", "column 1: there is no field 'usr.name'. Did you mean user.name?")]
     [InlineData("user.name == (root OR admin)", "column 1: to match one of several values, write user.name in (root, admin)")]
     [InlineData("failed | where n > 5", "column 8: stages are not accepted here. STATISTICS.")]
-    [InlineData("_exists_:user", "column 10: there is no field 'user'. Did you mean user.name?")]
-    [InlineData("port:>5", "column 1: there is no field 'port'. Did you mean source.port?")]
-    [InlineData("zzz == 1", "column 1: there is no field 'zzz'.")]
+    [InlineData("_exists_:usr.name", "column 10: there is no field 'usr.name'. Did you mean user.name?")]
+    [InlineData("source.prot > 5", "column 1: there is no field 'source.prot'. Did you mean source.port?")]
+    [InlineData("zzz == 1 (", "column 11: a field name was expected")]
     public void An_error_is_about_what_was_typed(string typed, string error) =>
         Assert.StartsWith(error, UserQuery.Parse(typed, Advice).Error, StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("bytes:500", "There is no field 'bytes'")]
     [InlineData("source.port:22 80", "source.port:(22 OR 80)")]
-    [InlineData("user.name:(a AND b)", "only one user.name")]
-    [InlineData("user.name:a user.name:b", "only one user.name")]
+    [InlineData("user.name:(a AND b)", "both of these values of user.name")]
+    [InlineData("user.name:a user.name:b", "user.name:(a OR b)")]
     [InlineData("user.name:-root", "NOT user.name:root")]
-    [InlineData("host.name:\"web*\"", "not a wildcard")]
     [InlineData("/root/", "searched as a path")]
     [InlineData("user.name:/oo/", "the whole value")]
     public void An_ambiguous_term_is_explained_only_if_nothing_is_found(string typed, string text)
     {
         var query = UserQuery.Parse(typed, Advice);
         Assert.Empty(query.Hints);
-        Assert.Contains(text, Assert.Single(query.HintsIfEmpty), StringComparison.Ordinal);
+        var hint = Assert.Single(query.HintsIfEmpty);
+        Assert.Contains(text, $"{hint.Message} {hint.Corrected}", StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("host.name:\"web*\"", true)]
+    [InlineData("user.name == \"ro*\" and x", true)]
+    [InlineData("labels.u != \"ki*\"", true)]
+    [InlineData("u != \"ki*\"", false)]
+    [InlineData("labels.u not in (\"ki*\")", true)]
+    [InlineData("user in (\"ki*\")", true)]
+    [InlineData("message contains \"a*b\"", true)]
+    [InlineData("| where labels.u != \"ki*\"", true)]
+    [InlineData("| where u == \"ki*\"", true)]
+    [InlineData("| stats count by u | where u not in (\"ki*\")", true)]
+    [InlineData("| stats count by u | where u = \"ki*\"", true)]
+    [InlineData("| where labels.u = \"ki*\"", false)]
+    [InlineData("| where u like \"ki%\"", false)]
+    [InlineData("| eval n = 2 * 3 | where u:ki*", false)]
+    public void A_pattern_that_is_taken_literally_always_gets_a_warning(string typed, bool isLiteral)
+    {
+        var query = UserQuery.Parse(typed, Advice with { Statistics = null });
+        Assert.Null(query.Error);
+        Assert.Equal(isLiteral ? 1 : 0, query.Hints.Count(hint => hint.Message.Contains("wildcard", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("a  AND host:(x OR y) -\"b c\" NOT n >= 5", "a", "host:(x OR y)", "-\"b c\"", "NOT n >= 5")]
+    [InlineData("(a b^2) && (c OR d) error: x", "a", "b", "(c OR d)", "error: x")]
+    [InlineData(" a b OR c ", "a b OR c")]
+    [InlineData("user.name not in (a, b) and exists source.ip", "user.name not in (a, b)", "exists source.ip")]
+    public void The_terms_of_a_search_are_named_as_typed(string typed, params string[] expected)
+    {
+        var terms = SearchOutline.TermsOf(typed);
+        Assert.Equal(expected, terms.Select(term => term.Text));
+        Assert.Equal(expected, terms.Select(term => typed.Substring(term.Index, term.Text.Length)));
     }
 
     [Theory]
@@ -151,6 +173,7 @@ public sealed class UserQueryTests
             if (string.IsNullOrWhiteSpace(typed)) continue;
             var query = UserQuery.Parse(typed, Advice);
             Assert.True(query.Error is not null || EventFilter.TryParseSearch(query.Condition!, out _, out _), typed);
+            if (query.Error is null) Assert.NotEmpty(SearchOutline.TermsOf(typed));
         }
 
         Assert.NotNull(UserQuery.Parse(new string('(', 4000), Advice).Error);

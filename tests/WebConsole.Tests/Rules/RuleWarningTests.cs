@@ -118,10 +118,12 @@ public sealed class RuleWarningTests
     }
 
     [Fact]
-    public void An_empty_search_gets_the_nearest_value() => Assert.EndsWith(
-        "Did you mean login?",
-        Assert.Single(KnownValues.HintsFor("event.action in (logon, login) and event.dataset != x")),
-        StringComparison.Ordinal);
+    public void An_empty_search_gets_the_nearest_value()
+    {
+        var query = KnownValues.AddHints(Condition.Parse("event.action in (logon, login) and event.dataset != x"));
+        Assert.Equal(2, query.HintsIfEmpty.Count);
+        Assert.Equal(new("Did you mean login?", "event.action in (login, login) and event.dataset != x"), query.HintsIfEmpty[1]);
+    }
 
     [Fact]
     public void A_class_of_grep_is_explained_in_a_rule_and_in_a_search()
@@ -129,7 +131,7 @@ public sealed class RuleWarningTests
         const string Where = "message matches \"port [[:digit:]]{5}\"";
         const string Advice = "POSIX classes are not supported. Write [0-9] instead of [[:digit:]].";
         Assert.Equal([Advice], Warnings(Where, "threshold: 1"));
-        Assert.Contains(Advice, Client.Queries.UserQuery.Parse(Where, new("", null)).HintsIfEmpty);
+        Assert.Equal([new(Advice)], Condition.HintsFor(Where));
     }
 
     [Fact]

@@ -65,6 +65,8 @@ public sealed class StagePageTests(DashboardFixture domain) : IClassFixture<Dash
         await Link(page, "@timestamp (Asia/Tokyo), sorted descending").WaitForAsync();
         await SearchAsync(page, "NOT labels.nothing:1");
         await page.GetByText("has the field labels.nothing").WaitForAsync();
+        await SearchAsync(page, "zebra | stats count");
+        await page.GetByText("The term 'zebra' excludes everything").WaitForAsync();
         await SearchAsync(page, "| eval n = len(message) / 7 | sort -n");
         await page.GetByRole(AriaRole.Button, new() { Name = "Open", Exact = true }).First.ClickAsync();
         await Link(page, "Surrounding events").WaitForAsync();

@@ -69,6 +69,9 @@ internal sealed class StageScope(StageContext context)
 
     public List<string> Fields { get; } = [];
 
+    /// <summary>Gets the syntax trees of the <c>where</c> stages, as they were bound.</summary>
+    public List<Node> Conditions { get; } = [];
+
     /// <summary>Gets the full name of the field that each slot aggregates; empty for a count of events.</summary>
     public Dictionary<int, string> Aggregated { get; } = [];
 

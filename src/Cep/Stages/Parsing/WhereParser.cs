@@ -18,6 +18,7 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
             var condition = ReadExpression(parser, start);
             if (filter is null || parser.HasComputed)
             {
+                scope.Conditions.AddRange(parser.Tests);
                 scope.Steps.Add(row => condition.Of(row).IsTrue);
                 return;
             }
@@ -29,6 +30,7 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
         }
 
         scope.Forget(inputs, fields);
+        scope.Conditions.Add(filter.Tree);
         scope.Fields.AddRange(filter.Fields);
         scope.Lists.AddRange(filter.Lists);
         var test = scope.TestOf((filter.Lists.Any() ? filter.With(scope.Context.Lists) : filter).Condition, start);

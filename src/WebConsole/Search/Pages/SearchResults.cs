@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Admin;
 using Massif.Cep.Stages;
 using Massif.Client;
 using Massif.Client.Queries;
@@ -30,8 +31,8 @@ internal sealed class SearchResults(UserClient client, UserQuery query, SearchSp
     /// <summary>Gets the result of a query with stages.</summary>
     public ResultViews? Views { get; private set; }
 
-    /// <summary>Gets the warnings about fields that no event has. They arrive after the result.</summary>
-    public IReadOnlyList<string> FieldWarnings { get; private set; } = [];
+    /// <summary>Gets the warnings and explanations from the data. They arrive after the result.</summary>
+    public ResultAdvice Advice { get; private set; } = ResultAdvice.None;
 
     public SearchCoverage? Coverage { get; private set; }
 
@@ -46,9 +47,6 @@ internal sealed class SearchResults(UserClient client, UserQuery query, SearchSp
     public SearchAnswer? Failure { get; private set; }
 
     public string? CountError { get; private set; }
-
-    /// <summary>Gets the case-insensitive form of the query, if only that has matches.</summary>
-    public string? Caseless { get; private set; }
 
     public IReadOnlyList<ReplicaStatus> Outvoted { get; private set; } = [];
 
@@ -80,7 +78,7 @@ internal sealed class SearchResults(UserClient client, UserQuery query, SearchSp
         _changed = changed;
         if (await (query.Plan is { } plan ? LoadRowsAsync(plan, cancel) : LoadPageAsync(cancel)) is not { } first) return;
         changed();
-        await Task.WhenAll(DescribeAsync(first, changed, cancel), CheckFieldsAsync(first, changed, cancel));
+        await Task.WhenAll(DescribeAsync(first, changed, cancel), ExplainAsync(first, changed, cancel));
     });
 
     public Task LoadMoreAsync() => RunAsync(async cancel =>
@@ -115,12 +113,14 @@ internal sealed class SearchResults(UserClient client, UserQuery query, SearchSp
         if (answer.Json is { } times) Times = EventCounts.Fill(times, span.Since, span.Until, span.Step);
         else CountError = answer.Error;
         changed();
-        if (Events is []) Caseless = await LetterCaseCheck.FindAsync(_request, (one, end) => client.SearchAsync(Visible(one), end), cancel);
     }
 
-    private async Task CheckFieldsAsync(SearchAnswer first, Action changed, CancellationToken cancel)
+    private async Task ExplainAsync(SearchAnswer first, Action changed, CancellationToken cancel)
     {
-        FieldWarnings = await new FieldCheck(client.SearchAsync).RunAsync(query, _request, first, cancel);
+        // If the query selects Massif's own events, they still count where a further search leaves out that term.
+        var hides = hidesOwn && !OwnEvents.AreSelectedBy(query.Condition);
+        var check = new ResultCheck((one, end) => client.SearchAsync(hides ? Visible(one) : one, end));
+        Advice = await check.ExplainAsync(KnownValues.AddHints(query), _request, first, cancel);
         changed();
     }
 

@@ -32,7 +32,7 @@ public sealed class StageDomainTests(CommonDomain common)
         const string Typo = "Warning: No event in the time range has the field labels.took_sm. Did you mean labels.took_ms?\n";
         Assert.Equal(($"{Events}\n", Typo), await SearchAsync("NOT labels.took_sm:5", "--count"));
         Assert.Equal(Typo, (await SearchAsync("| stats avg(labels.took_sm)")).Error);
-        Assert.Matches("^Warning: Some values of labels.route are not", (await SearchAsync("labels.route > 1", "--count")).Error);
+        Assert.Matches("(?m)^Warning: Some values of labels.route are not", (await SearchAsync("labels.route > 1", "--count")).Error);
         Assert.Matches(@"labels\.peer +address +12,000 +4 +203\.0\.113\.0 \(3,000\)", (await RunAsync("fields")).Output);
 
         Assert.Contains("there are no assets", (await SearchAsync("| lookup assets host.name")).Error, StringComparison.Ordinal);
