@@ -71,17 +71,17 @@ internal static class LogRecord
     public static void AddFields(ref LogFields fields, scoped ReadOnlySpan<int> except, scoped in ReceiveContext context, EventDraft draft)
     {
         var excepted = 0UL; // Indexes beyond 63 share these bits.
-        var hasArrays = false;
+        var hasMembers = false;
         foreach (var index in except) excepted |= 1UL << index;
         for (var i = 0; i < fields.Count; i++)
         {
             if ((((excepted >> i) & 1) != 0 && except.Contains(i)) || fields.Value(i) is not { IsEmpty: false } value) continue;
             var name = fields.Name(i);
             draft.AddAttribute(fields.Meaning(i).IsReserved ? LabelNames.Further(name, 2) : name, value);
-            hasArrays |= value[0] == '[';
+            hasMembers |= value[0] == '[' && NestedLabels.MayHaveMembers(value);
         }
 
-        if (hasArrays) AddMembers(fields, draft);
+        if (hasMembers) AddMembers(fields, draft);
         if (fields.IsFull) draft.Flags |= EventFlags.FieldOverLimit;
         SchemaFields.Fill(ref fields, context, draft);
     }

@@ -35,11 +35,12 @@ public static class NestedLabels
     /// <summary>Adds the members of the labels of an input or shipper.</summary>
     internal static void Add(MessageFacts? known, EventDraft draft)
     {
-        for (var i = 0; i < known?.Labels.Count; i++)
+        if (known is not { Labels: { Count: var count } labels }) return;
+        for (var i = 0; i < count; i++)
         {
             // Invalid JSON is slow to detect, and a sender can choose a thousand labels.
-            var (name, value) = known.Labels[i];
-            if (MayHaveMembers(value.Span) && !TryAdd(name.Span, value.Span, draft)) return;
+            var value = labels[i].Value.Span;
+            if (MayHaveMembers(value) && !TryAdd(labels[i].Name.Span, value, draft)) return;
         }
     }
 

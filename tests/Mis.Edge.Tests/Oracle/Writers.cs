@@ -91,7 +91,7 @@ internal static class Writers
         ('\t', _) => "\\t",
         ('\f', not EscapeStyle.Go) => "\\f",
         ('\b', not EscapeStyle.Go) => "\\b",
-        (< ' ', _) or (> '~', EscapeStyle.Python or EscapeStyle.Php) or ('<' or '>' or '&' or '\u2028', EscapeStyle.Go) =>
+        ( < ' ', _) or ( > '~', EscapeStyle.Python or EscapeStyle.Php) or ('<' or '>' or '&' or '\u2028', EscapeStyle.Go) =>
             $"\\u{(int)character:x4}",
         _ => $"{character}",
     };
