@@ -76,3 +76,10 @@
       find: 'is [] or [(byte)''.'', ..]'
       replace: 'is []'
   test: NameTests.A_name_finds_its_field
+
+- name: The index of rules lacks their words
+  patches:
+    - file: src/Cep/Words/AnyValuePasses.cs
+      find: '[.. _needles.Texts]'
+      replace: '[]'
+  test: WordTests.Thousands_of_rules_with_words_leave_fuel_for_the_one_that_matches

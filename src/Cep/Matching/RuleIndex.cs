@@ -163,9 +163,19 @@ internal sealed class RuleIndex
 
         public void Find(in EventView view, ulong[] found, bool isTyped)
         {
-            Span<byte> buffer = stackalloc byte[FieldText.BytesMax];
-            if (!FieldText.TryRead(view, _field, _label, buffer, out var text)) return;
-            var isHidden = isTyped && _field.IsLabel && AnyItem.HidesNeedles(text);
+            Span<byte> buffer = stackalloc byte[Math.Max(FieldText.BytesMax, EventValues.BufferBytes)];
+            if (_field.IsAllValues)
+            {
+                for (var values = new EventValues(view, buffer); values.MoveNext();) FindIn(values.Current, found, isHidden: false);
+            }
+            else if (FieldText.TryRead(view, _field, _label, buffer, out var text))
+            {
+                FindIn(text, found, isHidden: isTyped && _field.IsLabel && AnyItem.HidesNeedles(text));
+            }
+        }
+
+        private void FindIn(ReadOnlySpan<byte> text, ulong[] found, bool isHidden)
+        {
             if (!isHidden && _index.Any(text, (_rulesOf, found), AddRules, out _) is not null) return;
             for (var i = 0; i < found.Length; i++) found[i] |= _rules[i];
         }

@@ -25,6 +25,8 @@ internal sealed class AnyValuePasses : Condition
 
     public override bool ReadsTexts => true;
 
+    public override Needles? Needles => Needles.Of(ConditionField.AllValues, [.. _needles.Texts]);
+
     public override T Translate<T>(IFilterTranslator<T> translator) => translator.Other();
 
     public override ColumnFilter OnColumns() =>

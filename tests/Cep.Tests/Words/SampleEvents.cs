@@ -34,12 +34,17 @@ internal static class SampleEvents
 
         var rule = TestBatches.Rule(1) with { Where = typed, Key = ["host.name"] };
         Assert.True(RuleSet.TryCreate([rule], out var rules, out var errors, dialect: dialect), string.Join("; ", errors));
-        var raised = new Raised();
-        var engine = new CorrelationEngine(rules) { Matcher = { HasFuel = dialect == Dialect.Decoded } };
-        engine.OnBatch(TestBatches.Edge, engine.LastSeqOf(TestBatches.Edge) + 1, payload, raised);
-        Assert.Equal(isFound ? 1 : 0, raised.Count);
+        Assert.Equal(isFound ? 1 : 0, AlarmsOf(rules, payload).Count);
         Assert.True(!isFound || RuleOutline.MayMatch(new EventMatcher(rules, []).Outline.Span, batch[0]));
         return isFound;
+    }
+
+    public static List<Alarm> AlarmsOf(RuleSet rules, byte[] payload)
+    {
+        var raised = new Raised();
+        var engine = new CorrelationEngine(rules) { Matcher = { HasFuel = rules.Dialect == Dialect.Decoded } };
+        engine.OnBatch(TestBatches.Edge, engine.LastSeqOf(TestBatches.Edge) + 1, payload, raised);
+        return raised;
     }
 
     private sealed class Raised : List<Alarm>, ICorrelationOutput

@@ -73,6 +73,15 @@ public sealed class WordTests
     }
 
     [Fact]
+    public void Thousands_of_rules_with_words_leave_fuel_for_the_one_that_matches()
+    {
+        var rules = Enumerable.Range(0, 3_000)
+            .Select(number => TestBatches.Rule(1) with { Id = $"r{number}", Where = $"tool{number}x", Key = ["host.name"] });
+        var payload = Of(string.Concat(Enumerable.Repeat("tool \\t ", 100)), "name=TOOL2999x");
+        Assert.Equal("r2999", Assert.Single(AlarmsOf(RuleSet.Of([.. rules]), payload)).RuleId);
+    }
+
+    [Fact]
     public void A_word_does_not_search_the_senders_address() =>
         Assert.False(Finds("192.0.2.7", Of("placed", "log.source.address=192.0.2.7")));
 
