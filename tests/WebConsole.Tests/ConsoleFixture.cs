@@ -17,7 +17,7 @@ public sealed class ConsoleFixture : IAsyncLifetime, IDisposable
     public async Task InitializeAsync()
     {
         if (!ToolFactAttribute.IsInstalled("chromium")) return; // All tests with a browser are skipped, or fail in CI.
-        Replicas = await TestReplicas.StartAsync(archive: _archive.Open);
+        Replicas = await TestReplicas.StartAsync(archive: _archive.Open, isNewest: true);
         foreach (var replica in Replicas.Replicas) replica.Lie = status => status with { VoteLog = "ok" };
         var time = DateTimeOffset.UtcNow.AddMinutes(-10);
         foreach (var batch in new[] { Logins("198.51.100.7", 3), Logins("203.0.113.9", 6), [Line(Hostile)] }) Deliver(time, batch);

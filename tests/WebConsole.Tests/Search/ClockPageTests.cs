@@ -11,7 +11,7 @@ public sealed class ClockPageTests
     public async Task A_zoom_keeps_the_clock_of_the_chart()
     {
         using var archive = new TestArchive();
-        await using var team = await TestTeam.StartAsync(archive: archive.Open, isNewest: true);
+        await using var team = await TestTeam.StartAsync(archive: archive.Open);
         var arrival = DateTimeOffset.UtcNow.AddMinutes(-10);
         var written = arrival.AddDays(-1);
         archive.Add(ConsoleFixture.Batch(arrival, [.. Enumerable.Repeat($"<14>1 {written.UtcDateTime:s}Z web-1 app - - - timeout", 33)]));

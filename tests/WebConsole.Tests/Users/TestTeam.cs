@@ -48,9 +48,10 @@ internal sealed class TestTeam : IAsyncDisposable
     public AdvancedClock Clock { get; } = new();
 
     public static async Task<TestTeam> StartAsync(
-        OpenIdProvider? openId = null, bool isEncrypted = false, EventArchive? archive = null, int pagesMax = 1_000, bool isNewest = false)
+        OpenIdProvider? openId = null, bool isEncrypted = false, EventArchive? archive = null, int pagesMax = 1_000)
     {
-        var replicas = await TestReplicas.StartAsync(archive: archive, isNewest: isNewest);
+        // The cores report the newest level, so they have to read searches at it.
+        var replicas = await TestReplicas.StartAsync(archive: archive, isNewest: archive is not null);
         var team = new TestTeam { Replicas = replicas, _openId = openId, _pagesMax = pagesMax };
         team._domain = team.Replicas.Domain.With(
             new("operator", OperatorRole.Admin, team._operatorKey.PublicKey),
