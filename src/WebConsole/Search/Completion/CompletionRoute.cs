@@ -23,8 +23,9 @@ internal sealed class CompletionRoute(
 
         // A condition with a relative time differs each time that it is read.
         var filter = Condition.ReadStored(completion.Filter).Where ?? (where is null ? null : completion.Filter);
+        var key = (user.Name, client.Limit, filter, since, until, range, span.Clock);
         var sample = hasStages
-            ? samples.GetAsync(user.Name, (user.Name, client.Limit, filter, since, until, range, span.Clock), () => SampleAsync(where, span))
+            ? samples.GetAsync(user.Name, key, () => SampleAsync(where, span))
             : Task.FromResult<IReadOnlyList<FieldSummary>>([]);
         var isPartial = !sample.IsCompleted && !query.ContainsKey("wait");
         var items = completion.Suggest(isPartial ? [] : await sample.WaitAsync(request.HttpContext.RequestAborted));
