@@ -84,7 +84,7 @@ internal sealed class CommandSettings(IParserHost? sources, Counters counters)
         var condition = command.Target == EdgeSetting.Filter
             ? command.Value
             : string.Create(CultureInfo.InvariantCulture, $"log.syslog.severity.code > {EdgeSetting.SeverityOf(command.Value)}");
-        return EventFilter.TryParse(condition, out var filter, out error, budget: new(PatternCost.OfFilter))
+        return EventFilter.TryParseLocal(condition, out var filter, out error, new(PatternCost.OfFilter))
             ? new("drop", filter, () => new DropStep(Reason)) { Setting = command.Target }
             : null;
     }

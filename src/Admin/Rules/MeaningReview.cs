@@ -1,4 +1,3 @@
-using Massif.Cep;
 using Massif.Cep.Level3;
 using Massif.Client;
 using Massif.Configuration;

@@ -73,7 +73,7 @@ internal sealed class ContentFilter
         var before = budget.Spent;
         var isValid = topicFilter == Topic.Alarms
             ? AlarmFields.TryParse(text, out alarms, out error, budget: budget)
-            : EventFilter.TryParse(text, out events, out error, budget: budget);
+            : EventFilter.TryParseLocal(text, out events, out error, budget);
         return isValid ? new(text, events, alarms) { Cost = budget.Since(before) } : null;
     }
 

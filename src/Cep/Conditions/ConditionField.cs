@@ -80,7 +80,9 @@ internal readonly record struct ConditionField(EventField Field, string Label)
 
     private static bool TryResolveAlias(string name, out ConditionField field)
     {
-        field = new(EventField.Attributes, name) { Sources = FieldAliases.SourcesOf(name) };
+        // A sender's label must not overrule the parsed field in a key, so it comes last.
+        var places = FieldAliases.SourcesOf(name)?.Fields.OrderBy(place => place.Label == name);
+        field = new(EventField.Attributes, name) { Sources = places is null ? null : new([.. places]) };
         return field.Sources is not null;
     }
 }

@@ -11,7 +11,7 @@ public static class MeaningChanges
     private const string Empty = "the empty text equals a missing field";
     private const string Case = "'like' ignores the case of all letters, not only a to z";
     private const string Length = "a regular expression reads the whole value, not only 8 KiB";
-    private const string Windows = "names in Windows events are equal in any letter case, and a computer's name equals its DNS name";
+    private const string Windows = "names in Windows events match in any case and without a domain, and process.name tests the executable";
     private const string Objects = "a label also exists if it is an object";
     private const string Padding = "a number also equals its form with leading zeros";
     private const string Signs = "negative numbers count";
@@ -65,8 +65,9 @@ public static class MeaningChanges
 
     private static ImmutableArray<ConditionField> PlacesOf(TestNode test) => FieldSources.Of(test.Field)?.Fields ?? [];
 
-    private static bool ComparesWindowsName(TestNode test) =>
-        IsEquality(test) && PlacesOf(test).Any(place => WindowsNames.Equal(place, [.. test.Literals]) is not null);
+    private static bool ComparesWindowsName(TestNode test) => IsEquality(test)
+        ? PlacesOf(test).Any(place => WindowsNames.Equal(place, [.. test.Literals]) is not null)
+        : test.Operator.Text == "like" && PlacesOf(test).Any(WindowsNames.IsProcessName);
 
     private static bool MayBeOfWindows(Node condition) => condition.Unwrapped switch
     {

@@ -17,7 +17,10 @@ internal sealed class SearchReader
     private static readonly Regex Alternatives = Form("""(?<value>"[^"]*"|[^\s()"]+)(\s+(?i:or)\s+(?<value>"[^"]*"|[^\s()"]+))+\s*\)""");
     private static readonly Regex AnyField = Form(@"(\*|_all)\s*:(?![0-9])"); // Not the listening address *:80.
     private static readonly Regex Proximity = Form("""(?<=["'])~[0-9]*""");
-    private static readonly Regex TimeBound = Form("""(?i:(?<first>earliest)|latest)\s*=\s*(?=["']?([-+@0-9]|now))""");
+
+    // Not "latest=1.2.3" or "latest=1". In Splunk, earliest=0 and earliest=1 mean all time.
+    private static readonly Regex TimeBound = Form(
+        """(?i:(?<first>earliest)|latest)\s*=\s*(?=["']?([-+@]|now|[0-9]{9}|[0-9]{4}-|[0-9]+/)|(?(first)[01](?![^\s)])|(?!)))""");
 
     // After a space, these begin a term of their own, as in "error: NOT timeout" and "sshd: user.name:root".
     private static readonly Regex OwnTerm = Form($@"(?<=\s)([-+!)]|&&|\|\||(?i:and|or|not|exists){WordEnd}|[\w.@]+\s*[:=<>!](?![\\/0-9]))");
@@ -144,6 +147,7 @@ internal sealed class SearchReader
     }
 
     /// <summary>Reads <c>NAME=VALUE</c> with a short name. It matches the field, or else the same characters as text.</summary>
+    /// <remarks>A strict condition tests only the field, because any sender could put the text of an exclusion into a line.</remarks>
     private bool TryShortPair(int at)
     {
         if (!_rules.HasShortNames) return false;
@@ -185,8 +189,8 @@ internal sealed class SearchReader
         }
 
         if (_comparisons.IsAtOperator) return false; // The value is the field of a comparison.
-        var text = AsText(start, _input.At);
-        if (text is not null && !_rules.IsStrict && !_rules.IsValid(test)) return false;
+        var text = _rules.IsStrict ? null : AsText(start, _input.At);
+        if (text is not null && !_rules.IsValid(test)) return false;
         if (text is ParenthesesNode && _input.Source[at] is '"' or '\'' && at == start + pair.Name.Length + 1) text = AsPhrase(start, at);
         _output.AddTerm(text is null ? test : Node.AnyOf(test.Unwrapped, text), start);
         return true;
@@ -235,7 +239,7 @@ internal sealed class SearchReader
         if (_output.Close(at) is not { } group) return;
         CheckPrefix(group);
         if (group.TextStart is not { } start) return;
-        if (AsText(start, at + 1) is { } text)
+        if (!_rules.IsStrict && AsText(start, at + 1) is { } text)
         {
             _output.Join(isOr: true, at);
             _output.AddTerm(text, start);

@@ -34,14 +34,15 @@ public static class Subsearches
     internal static ReadCondition<Condition>? Read(string typed, SearchRules rules)
     {
         if (rules.Dialect < Dialect.Decoded || !typed.Contains('[', StringComparison.Ordinal)) return null;
-        var search = Check(new SearchReader(typed, rules).Read());
+        var search = Check(new SearchReader(typed, rules).Read(), rules.Moment);
         if (search is null && typed.Length <= SearchReader.MaxLength) return null; // "message in [queue]" is text.
-        return Check(Parse(typed)) is { Error: null } rule ? rule : search;
+        return Check(Parse(typed), rules.Moment) is { Error: null } rule ? rule : search;
     }
 
-    private static ReadCondition<Condition>? Check(Node tree)
+    private static ReadCondition<Condition>? Check(Node tree, SearchMoment? moment)
     {
         if (!QueriesIn(tree).Any()) return null;
+        tree = moment?.Resolve(tree) ?? tree;
         var standIn = tree.WithTests(test => test.Values is [SubsearchNode] ? test with { Values = [] } : test);
         return Bind(standIn) with { Text = tree.ToString() };
     }

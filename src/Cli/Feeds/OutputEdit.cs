@@ -42,8 +42,8 @@ internal static class OutputEdit
             if (OutputCondition.ErrorIn(output) is { } error) output.Map.Error("where", error);
             else if (!Feature.TypedFields.IsAt(featureLevel) && OutputCondition.ErrorIn(output, FeatureLevels.Level2) is not null)
                 output.Map.Error("where", Feature.TypedFields.UpgradeMessage("this condition requires"));
-        else if (!Feature.DecodedValues.IsAt(featureLevel) && OutputCondition.ErrorIn(output, FeatureLevels.Level3) is not null)
-            output.Map.Error("where", Feature.DecodedValues.UpgradeMessage("this condition requires"));
+            else if (!Feature.DecodedValues.IsAt(featureLevel) && OutputCondition.ErrorIn(output, FeatureLevels.Level3) is not null)
+                output.Map.Error("where", Feature.DecodedValues.UpgradeMessage("this condition requires"));
             // Only the client can check this: at level 1, the cores must accept what release 0.1.0 accepts.
             if (!Feature.Idmef.IsAt(featureLevel) && FormatKinds.IsIdmef(output.Format))
                 output.Map.Error("format", Feature.Idmef.UpgradeMessage($"is {output.Format}, which requires"));

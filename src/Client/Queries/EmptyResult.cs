@@ -47,7 +47,8 @@ internal sealed class EmptyResult(UserQuery query, SearchRequest request, Probes
     private async Task CheckOtherClockAsync()
     {
         var other = request.Clock == SearchClock.Arrival ? SearchClock.Event : SearchClock.Arrival;
-        var response = await probes.ReadAsync(probes.Range with { Kind = SearchKind.Count, Where = request.Where, Clock = other });
+        var positions = probes.Range.Scope is { } scope ? scope with { SubsearchValues = null } : null; // They depend on the clock.
+        var response = await probes.ReadAsync(probes.Range with { Clock = other, Scope = positions, Kind = SearchKind.Count, Where = request.Where });
         if (response?.Count is not (> 0 and var count)) return;
         var clock = other == SearchClock.Event ? "the event's own time (@timestamp)" : "the time of arrival";
         _hints.Add(new($"{Match(count)} if the range applies to {clock}.") { Clock = other });

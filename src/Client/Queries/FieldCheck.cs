@@ -48,7 +48,9 @@ internal sealed partial class FieldCheck(UserQuery query, SearchRequest request,
 
     private IReadOnlyList<string> PlacesOf(string name)
     {
-        var hasAliases = !answer.IsBelowDecoded || query.Names.Any(word => NameOf(word) == name);
+        // Below level 4, the client expands an alias in the filter, but the cores read one in a stage as a label.
+        var isInStages = query.Plan?.Fields.Contains(name) == true;
+        var hasAliases = !answer.IsBelowDecoded || (!isInStages && query.Names.Any(word => NameOf(word) == name));
         return (hasAliases ? SearchOutline.FieldsOf(name) : null) ?? [StageSyntax.FullName(name)];
     }
 

@@ -3,7 +3,6 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using Massif.Cep.Results;
 using Massif.Cep.Stages;
-using Massif.Events;
 
 namespace Massif.Client;
 

@@ -117,12 +117,13 @@ internal sealed class AnyValueFilter(ValueNeedles needles, ValueTest test)
         }
 
         // Several labels can have one name.
-        shape.Keep(rows, new([], [[.. shape.Template.Slots[place.Start].Name]]), (in view) =>
+        byte[] name = [.. shape.Template.Slots[place.Start].Name];
+        var earlier = shape.Template.Slots[shape.Template.Values..place.Start].Count(label => label.Name.AsSpan().SequenceEqual(name));
+        shape.Keep(rows, new([], [name]), (in view) =>
         {
-            Span<byte> buffer = stackalloc byte[EventValues.BufferBytes];
-            for (var labels = view.Attributes; labels.MoveNext();)
-                if (passes(EventValues.TextOf(labels, buffer), mayHaveEscapes: true)) return true;
-            return false;
+            var labels = view.Attributes;
+            for (var read = 0; read <= earlier; read++) labels.MoveNext();
+            return passes(EventValues.TextOf(labels, stackalloc byte[EventValues.BufferBytes]), mayHaveEscapes: true);
         });
     }
 }

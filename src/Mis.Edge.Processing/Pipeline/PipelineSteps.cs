@@ -102,7 +102,7 @@ public static class PipelineSteps
     {
         var text = entry.Text("if");
         if (text.Length == 0) return null;
-        if (EventFilter.TryParse(text, out var condition, out var error, budget: budget)) return condition;
+        if (EventFilter.TryParseLocal(text, out var condition, out var error, budget)) return condition;
         entry.Error("if", error);
         return null;
     }

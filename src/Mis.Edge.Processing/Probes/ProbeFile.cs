@@ -82,7 +82,7 @@ public static class ProbeFile
             names.Add(name); // Also if its condition is wrong, so that states do not report it as unknown.
             var text = section.Text(name);
             if (text.Length == 0) continue;
-            if (EventFilter.TryParse(text, out var condition, out var error, budget: budget)) conditions.Add(condition);
+            if (EventFilter.TryParseLocal(text, out var condition, out var error, budget)) conditions.Add(condition);
             else section.Error(name, error);
         }
 

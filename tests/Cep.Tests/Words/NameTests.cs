@@ -1,4 +1,5 @@
 using Massif.Cep.Level3;
+using Massif.Events;
 using static Massif.Cep.Tests.SampleEvents;
 
 namespace Massif.Cep.Tests;
@@ -55,6 +56,7 @@ public sealed class NameTests
     [InlineData("tty=(none)", "tty=(none)")]
     [InlineData("msg=\"job done\"", "msg=\"job done\"")]
     [InlineData("logged in [a|b]", "logged in [a|b]")]
+    [InlineData("latest=1.2.3", "latest=1.2.3")]
     [InlineData("app.py:12", "at app.py:12")]
     public void A_pair_still_finds_its_text(string typed, string line)
     {
@@ -78,6 +80,39 @@ public sealed class NameTests
     }
 
     [Fact]
+    public void Text_in_a_line_does_not_satisfy_the_exclusion_of_a_rule()
+    {
+        var rules = RuleSet.Of(TestBatches.Rule(1) with { Where = "NOT user=backup", Key = ["host.name"] });
+        Assert.Single(AlarmsOf(rules, Of("agent: user=backup", "user.name=mallory")));
+        Assert.Empty(AlarmsOf(rules, Of("login", "user.name=backup")));
+    }
+
+    [Fact]
+    public void A_key_prefers_the_parsed_field_to_a_senders_label()
+    {
+        var rules = RuleSet.Of(TestBatches.Rule(1) with { Where = "login", Key = ["user"] });
+        Assert.Equal("sam", Assert.Single(AlarmsOf(rules, Of("login", "user.name=sam", "user=other"))).Key[0].Value);
+    }
+
+    [Theory]
+    [InlineData("labels.ref == \"\"", false)]
+    [InlineData("ref == \"\"", true)]
+    public void The_filter_of_an_edge_keeps_its_released_meaning(string condition, bool holds)
+    {
+        Assert.True(EventFilter.TryParseLocal(condition, out var filter, out var error, PatternBudget.Unlimited()), error);
+        Assert.True(BatchReader.TryOpen(Of("x"), out var batch, out _));
+        Assert.Equal(holds, filter.Holds(batch[0]));
+    }
+
+    [Fact]
+    public void A_subsearch_can_stand_beside_a_relative_time()
+    {
+        var moment = SearchMoment.At(new(2026, 12, 1, 12, 0, 0, TimeSpan.Zero), TimeZoneInfo.Utc);
+        Assert.True(UserSearch.TryRead("earliest=-1h user.name IN [search a]", out var condition, out var error, moment: moment), error);
+        Assert.Contains("2026-12-01T11:00:00", condition, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_computers_name_is_not_a_prefix() =>
         Assert.False(Finds("host.name:DC01", Of("x", "host.name=DC011.corp.example", "event.dataset=windows.security")));
 
@@ -97,6 +132,7 @@ public sealed class NameTests
     [InlineData("message like \"*ärger*\"", "all letters")]
     [InlineData("message matches \"a+b\"", "8 KiB")]
     [InlineData("user.name == root", "Windows")]
+    [InlineData("not process.name like \"svc*\"", "Windows")]
     [InlineData("exists labels.to", "object")]
     [InlineData("labels.hour == 8", "leading zeros")]
     [InlineData("url.path=\"/a*\"", "wildcards")]

@@ -53,20 +53,26 @@ internal sealed class ExpressionBinder(StageScope scope)
         return Join(values.Select(right => Comparisons.Create(test.Operator.Text, left, right, scope)), decisive: true);
     }
 
-    /// <summary>Returns the filter's own test if an unchanged field of the event is compared with texts; otherwise null.</summary>
+    /// <summary>Returns the filter's own test for an unchanged field and texts, or an alias and integers; otherwise null.</summary>
     private Operand? AsFilter(TestNode test)
     {
         var isEquality = test is { Subject: NameNode, Operator.Text: "==" or "!=" or "in" };
-        if (scope.Context.Dialect < Dialect.Decoded || !isEquality || !test.Values.All(IsPlainText)) return null;
+        var comparesAlias = FieldAliases.SourcesOf(test.Field) is not null && (isEquality || test.Operator.Text[0] is '<' or '>');
+        var suitsFilter = (isEquality && test.Values.All(IsPlainText)) || (comparesAlias && test.Values.All(IsInteger));
+        if (scope.Context.Dialect < Dialect.Decoded || !suitsFilter) return null;
         var fields = FieldAliases.FieldsOf(test.Field) ?? [EventInputs.FullName(test.Field)];
         if (!fields.Prepend(test.Field).All(name => scope.FindColumn(name) is null && scope.IsUnchanged(name))) return null;
 
         var (rules, at) = (UserSearch.RulesOf(scope.Context.Dialect), ((NameNode)test.Subject).Name.Column - 1);
+        var op = isEquality ? "in" : test.Operator.Text;
         var tree = ShortNames.InAny(fields, rules, field =>
-            TestNode.Of(at + 1, field, "in", test.Literals.Select(value => SearchTerms.Literal(rules.ShapeOf(field), value))));
+            TestNode.Of(at + 1, field, op, test.Literals.Select(value => SearchTerms.Literal(rules.ShapeOf(field), value))));
         if (ConditionReader.Bind(tree, FieldTests.SearchMaker.At(scope.Context.Dialect)).Condition is not { } condition) return null;
         scope.Fields.Add(test.Field);
         return scope.TestOf(condition, at);
+
+        static bool IsInteger(Node value) =>
+            value is ValueNode { Value.Kind: TokenKind.Number } number && number.Value.Text.All(char.IsAsciiDigit);
 
         static bool IsPlainText(Node value) => value is ValueNode { Value.Kind: TokenKind.Quoted or TokenKind.Word } literal
             && !IsValue.HasType(literal.Value.Text) && ValueOrder.TimeOf(FieldValue.Of(literal.Value.Text)) is null;

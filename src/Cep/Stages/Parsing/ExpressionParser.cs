@@ -27,7 +27,14 @@ internal sealed partial class ExpressionParser(StageScanner input, StageScope sc
     private int _depth, _operands;
 
     /// <summary>Gets whether it has read something that a filter would take for a name or a text.</summary>
-    public bool HasComputed { get; private set; }
+    public bool HasComputed
+    {
+        get => ComputedAt is not null;
+        private set => ComputedAt ??= value ? input.At : null;
+    }
+
+    /// <summary>Gets the offset at which <see cref="HasComputed"/> became true.</summary>
+    public int? ComputedAt { get; private set; }
 
     /// <summary>Gets the comparisons that it has read whole.</summary>
     public List<TestNode> Tests { get; } = [];

@@ -23,7 +23,7 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
                 return;
             }
         }
-        catch (PredicateException) when (filter is not null && !parser.HasComputed)
+        catch (PredicateException invalid) when (filter is not null && !IsAfterComputation(invalid, parser))
         {
             input.At = end;
             scope.CountExpressions(filter.Sources.Sum(source => source.AsSpan().Count(" matches ")), start);
@@ -50,6 +50,10 @@ internal sealed class WhereParser(StageScanner input, StageScope scope)
         var comparesFullText = filter.Fields.Any(SearchTerms.IsFullText) && text.Contains('=', StringComparison.Ordinal);
         return readsEvent && !comparesFullText ? filter : null;
     }
+
+    // Release 0.3.0 stops at "exists labels", which only a filter accepts, and does not see what follows.
+    private bool IsAfterComputation(PredicateException invalid, ExpressionParser parser) => parser.ComputedAt is { } computed
+        && (invalid.Error.Column > computed || !input.Source.AsSpan(invalid.Error.Column - 1).StartsWith("labels "));
 
     private Operand ReadExpression(ExpressionParser parser, int start)
     {
