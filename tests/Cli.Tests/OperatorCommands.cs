@@ -88,9 +88,9 @@ public abstract class OperatorCommands(int alarmsKept = OperatorCommands.AlarmsK
     protected virtual EventArchive? ArchiveOf(int replica) => _archives[replica]?.Archive ?? OwnArchives[replica];
 
     /// <summary>Makes all replicas keep their events for search, and waits until they have a position.</summary>
-    protected async Task ArchiveAsync(ulong last)
+    protected async Task ArchiveAsync(ulong last, bool isColumnar = false)
     {
-        for (var i = 0; i < 4; i++) _archives[i] = await KeptArchive.OfAsync(Replicas[i], last);
+        for (var i = 0; i < 4; i++) _archives[i] = await KeptArchive.OfAsync(Replicas[i], last, isColumnar);
     }
 
     protected void Deliver(ulong seq, byte[] payload)

@@ -12,9 +12,12 @@ public sealed class KeptArchive : IAsyncDisposable
     private readonly ArchiveKeeper _keeper;
     private readonly Task _run;
 
-    private KeptArchive(FakeReplica replica)
+    private KeptArchive(FakeReplica replica, bool isColumnar)
     {
-        _keeper = new(replica, new(_directory, 36_500, long.MaxValue), TimeProvider.System, NullLogger.Instance);
+        _keeper = new(replica, new(_directory, 36_500, long.MaxValue), TimeProvider.System, NullLogger.Instance)
+        {
+            IsColumnar = isColumnar,
+        };
         _run = _keeper.RunAsync(_stop.Token);
     }
 
@@ -25,9 +28,9 @@ public sealed class KeptArchive : IAsyncDisposable
     public string Home => _directory;
 
     /// <summary>Waits until the archive has a position.</summary>
-    public static async Task<KeptArchive> OfAsync(FakeReplica replica, ulong last)
+    public static async Task<KeptArchive> OfAsync(FakeReplica replica, ulong last, bool isColumnar = false)
     {
-        var kept = new KeptArchive(replica);
+        var kept = new KeptArchive(replica, isColumnar);
         await Wait.UntilAsync(() => kept._run.IsCompleted || kept.Archive?.Range.Last >= last);
         if (kept._run.IsCompleted) await kept._run;
         return kept;

@@ -98,7 +98,7 @@ public sealed class SearchCommandTests : OperatorCommands
         var order = new FakeOrder(Configs[0].Domain);
         foreach (var replica in Replicas) replica.Order = order;
         Deliver(1, FakeReplica.Logins(0, 2, host: "web-1"));
-        await ArchiveAsync(last: 1);
+        await ArchiveAsync(last: 1, isColumnar: true);
         Assert.Equal((0, "VALUE  COUNT\nweb-1  2\n", ""), await RunAsync("search", "--count-by", "host"));
         Assert.EndsWith("has the field labels.route.\n", (await RunAsync("search", "--count-by", "route")).Error, StringComparison.Ordinal);
 
