@@ -68,10 +68,11 @@ internal readonly partial record struct TimeLiteral(long Start, long? End = null
         if (UnitOf(step.Groups["unit"].Value) is not { } unit) return null;
         var sign = step.Value[0];
         var count = step.Groups["count"].Success ? int.Parse(step.Groups["count"].ValueSpan, CultureInfo.InvariantCulture) : 1;
-        if (step.Groups["weekday"] is { Success: true, Value: [var digit] })
+        if (sign == '@' && unit.Length == ZoneOffsets.Week)
         {
+            var weekday = step.Groups["weekday"].Value is [var digit] ? digit - '0' : 0; // As in Splunk, @w is Sunday.
             var today = FloorOf(zone.ToLocal(time), ZoneOffsets.Day);
-            var daysAgo = ((int)DateOf(today).DayOfWeek - (digit - '0') + 7) % 7;
+            var daysAgo = ((int)DateOf(today).DayOfWeek - weekday + 7) % 7;
             return new(zone.ToUtc(today - (daysAgo * ZoneOffsets.Day)));
         }
 

@@ -24,6 +24,8 @@ public sealed class TimeConditionTests
     [InlineData("-d@d+8h", "2026-03-29T07:00:00Z")]
     [InlineData("@w1", "2026-03-29T22:00:00Z")]
     [InlineData("@w0", "2026-03-28T23:00:00Z")]
+    [InlineData("@w", "2026-03-28T23:00:00Z")]
+    [InlineData("-1w@week", "2026-03-21T23:00:00Z")]
     [InlineData("@mon", "2026-02-28T23:00:00Z")]
     [InlineData("2026-03-01", "2026-02-28T23:00:00Z")]
     [InlineData("03/01/2026:08:00:00", "2026-03-01T07:00:00Z")]
