@@ -17,6 +17,13 @@ public sealed class ForeignQueryTests
     [InlineData("SecurityEvent | where EventID == 4625 | summarize count() by Account", "KQL",
         "EventID == 4625 | stats count() as count_ by Account")]
     [InlineData("Own\n| where TimeGenerated > ago(1d) // Today\n| top 3 by Size", "KQL", "@timestamp > now-1d | sort -Size | head 3")]
+    [InlineData("Syslog | where TimeGenerated > datetime(2026-12-01)", "KQL", "@timestamp > \"2026-12-01T00:00:00Z\"")]
+    [InlineData("Syslog | where TimeGenerated between (datetime(2026-12-01T08:00) .. datetime(2026-12-02T08:00:00Z))", "KQL",
+        "@timestamp >= \"2026-12-01T08:00Z\" and @timestamp <= \"2026-12-02T08:00:00Z\"")]
+    [InlineData("FROM logs-* | WHERE @timestamp <= \"2026-12-01\" AND day == \"2026-12-01\"", "ES|QL",
+        "@timestamp <= \"2026-12-01T00:00:00Z\" and day == \"2026-12-01\"")]
+    [InlineData("FROM logs-* | LIMIT 5 | WHERE event.created > \"2026-12-01T08:00:00.5\"", "ES|QL",
+        "| head 5 | where event.created > \"2026-12-01T08:00:00.5Z\"")]
     [InlineData("requests | summarize avg(duration) by name | render barchart", "KQL", "| stats avg(duration) as avg_duration by name")]
     [InlineData("{app=\"shop\"} |= \"error\"", "LogQL", "app == \"shop\" and event.original contains \"error\"")]
     [InlineData("sum by (service) (count_over_time({level=\"error\"}[5m]))", "LogQL",

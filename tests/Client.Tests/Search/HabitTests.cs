@@ -49,6 +49,9 @@ public sealed class HabitTests(HabitTests.Cores cores) : IClassFixture<HabitTest
     [InlineData("Syslog | where message has \"ERROR\" or message has \"time\"", "a")]
     [InlineData("Syslog | where message contains \"TIME\" or user =~ \"SVC_%\" or user startswith \"Bo\"", "a b")]
     [InlineData("Syslog | where status between (200 .. 500) | sort by status | project id", "a b")]
+    [InlineData("Syslog | extend s = strcat(service, \"/\", user.name) | sort by id asc | project s",
+        "billing/ann billing/bob shop/ /admin /svc_sql")]
+    [InlineData("Syslog | where id == \"a\" | extend s = strcat(source.ip, \":\", source.port, status) | project s", "10.0.0.1:500")]
     [InlineData("Syslog | summarize n = countif(status >= 500), dcount(service)", "2,2")]
     [InlineData("{service=\"billing\"} |= \"Error\"", "a")]
     [InlineData("{service=\"billing\"} |= \"error\"", "")]

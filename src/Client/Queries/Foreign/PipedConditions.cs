@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Massif.Events;
 using static Massif.Client.Queries.Foreign.ForeignScanner;
 
 namespace Massif.Client.Queries.Foreign;
@@ -56,16 +57,18 @@ internal sealed partial class PipedConditions(ForeignScanner input, PipedValues 
         return subject.IsName || (!isInFilter && subject.Literal is null) ? subject : throw input.Untranslated(at);
     }
 
-    private Term ReadValue()
+    private Term ReadValue(Term subject)
     {
         var at = input.At;
         var value = values.Read();
+        if (FieldNames.TryParse(subject.Text, out var field) && FieldNames.KindOf(field) == FieldKind.Time)
+            value = PipedValues.InUtc(value);
         return value with { Text = isInFilter ? value.Literal ?? throw input.Untranslated(at) : PipedValues.OnRightSide(value) };
     }
 
     private Outcomes Compare(Term subject, string comparison)
     {
-        var value = ReadValue();
+        var value = ReadValue(subject);
         var isEquality = comparison is "==" or "!=";
         var test = new Clause($"{subject.Text} {(isEquality ? "==" : comparison)} {value.Text}");
         var outcomes = isKusto && isEquality ? Certain(test) : UnlessNull(test, [.. subject.Fields, .. value.Fields]);
@@ -130,13 +133,14 @@ internal sealed partial class PipedConditions(ForeignScanner input, PipedValues 
     private Outcomes Between(Term subject)
     {
         input.Require("(");
-        var low = new Clause($"{subject.Text} >= {ReadValue().Text}");
+        var low = new Clause($"{subject.Text} >= {ReadValue(subject).Text}");
         input.Require("..");
-        var high = new Clause($"{subject.Text} <= {ReadValue().Text}");
+        var high = new Clause($"{subject.Text} <= {ReadValue(subject).Text}");
         return Closed(UnlessNull(Clause.All(low, high), subject.Fields));
     }
 
-    private Clause IsIn(Term subject) => new($"{subject.Text} in ({string.Join(", ", InParentheses(() => ReadValue().Text))})");
+    private Clause IsIn(Term subject) =>
+        new($"{subject.Text} in ({string.Join(", ", InParentheses(() => ReadValue(subject).Text))})");
 
     private List<T> InParentheses<T>(Func<T> read)
     {

@@ -89,6 +89,17 @@ internal sealed partial class PipedValues(ForeignScanner input, bool isKusto)
     // In a stage, a bare word after a comparison would be a value.
     public static string OnRightSide(Term term) => term.IsName && !term.Text.StartsWith('`') ? $"`{term.Text}`" : term.Text;
 
+    /// <summary>Returns a date or a time without a zone as an instant in UTC, and any other value as it is.</summary>
+    /// <remarks>Massif would read it in the user's zone, and a date in a filter as the whole day.</remarks>
+    public static Term InUtc(Term value)
+    {
+        if (TimeWithoutZone().Match(value.Text) is not { Success: true } match) return value;
+        var time = match.Groups["time"].Success ? match.Groups["time"].Value : "00:00:00";
+        return Constant(ForeignScanner.Quote($"{match.Groups["date"].Value}T{time}Z"));
+    }
+
+    private static Term EmptyIfMissing(Term term) => term.Literal is null ? new($"coalesce({term.Text}, \"\")") : term;
+
     private static Term Join(Term left, string sign, Term right) =>
         new($"{left.Text} {sign} {right.Text}", [.. left.Fields, .. right.Fields]);
 
@@ -116,7 +127,7 @@ internal sealed partial class PipedValues(ForeignScanner input, bool isKusto)
         if (input.Take(Number()) is { } number) return Constant(number.Value);
         if (input.TakeAny("true", "false") is { } truth) return Constant(truth);
         if (input.Take("null")) throw input.Untranslated(at);
-        if (input.Take(DateTimeLiteral()) is { } time) return Constant(ForeignScanner.Quote(time.Groups["time"].Value));
+        if (input.Take(DateTimeLiteral()) is { } time) return InUtc(Constant(ForeignScanner.Quote(time.Groups["time"].Value)));
         if (input.Take("("))
         {
             var inner = Nested(Read);
@@ -139,6 +150,7 @@ internal sealed partial class PipedValues(ForeignScanner input, bool isKusto)
         var arguments = input.List(Read);
         input.Require(")");
         if (name == "date_trunc") arguments.Reverse();
+        if (name == "strcat") arguments = arguments.ConvertAll(EmptyIfMissing);
 
         // With a number, BUCKET may mean a count of buckets.
         var needsDuration = name is "ago" or "bucket" or "date_trunc";
@@ -165,4 +177,7 @@ internal sealed partial class PipedValues(ForeignScanner input, bool isKusto)
 
     [GeneratedRegex("""\Gdatetime\(\s*["']?(?<time>[0-9][0-9TZ:.-]*)["']?\s*\)""")]
     private static partial Regex DateTimeLiteral();
+
+    [GeneratedRegex("""^"(?<date>[0-9]{4}-[0-9]{2}-[0-9]{2})([T ](?<time>[0-9]{2}:[0-9:.]+))?"$""")]
+    private static partial Regex TimeWithoutZone();
 }
