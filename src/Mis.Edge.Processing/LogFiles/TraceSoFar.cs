@@ -36,7 +36,9 @@ internal readonly ref struct TraceSoFar
         || line.StartsWith("The above exception was the direct cause of the following exception:"u8);
 
     private static bool BeginsGoroutine(ReadOnlySpan<byte> line) =>
-        (line.StartsWith("goroutine "u8) && line.EndsWith("]:"u8)) || line.SequenceEqual("runtime stack:"u8);
+        (line.StartsWith("goroutine "u8) && (line.EndsWith("]:"u8) || EndsWithLabels(line))) || line.SequenceEqual("runtime stack:"u8);
+
+    private static bool EndsWithLabels(ReadOnlySpan<byte> line) => line.EndsWith("}:"u8) && line.IndexOf("] {"u8) >= 0;
 
     private static bool IsPhpFrame(ReadOnlySpan<byte> line) => line is [(byte)'#', >= (byte)'0' and <= (byte)'9', ..];
 
@@ -48,7 +50,22 @@ internal readonly ref struct TraceSoFar
 
         // The exception follows the last frame. If the heading is indented, as in a group of exceptions, so was the exception.
         return _last.StartsWith(" "u8) && _message.LastIndexOf(Traceback) is >= 0 and var heading
-            && !LastLineOf(_message[..heading], _lineBreak).StartsWith(" "u8);
+            && !LastLineOf(_message[..heading], _lineBreak).StartsWith(" "u8) && HasOnlyFramesAfter(heading);
+    }
+
+    private bool HasOnlyFramesAfter(int heading)
+    {
+        var rest = _message[heading..];
+        while (rest.IndexOf(_lineBreak) is >= 0 and var end)
+        {
+            // In JSON, the \\n of a line of source code is no line break.
+            var backslashes = end - rest[..end].TrimEnd((byte)'\\').Length;
+            var isEscaped = _lineBreak.StartsWith(@"\"u8) && backslashes % 2 == 1;
+            rest = rest[(end + _lineBreak.Length)..];
+            if (!isEscaped && !rest.StartsWith(" "u8) && !rest.StartsWith(_lineBreak)) return false;
+        }
+
+        return true;
     }
 
     private bool IsOfGo(ReadOnlySpan<byte> line)
