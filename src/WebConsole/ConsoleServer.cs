@@ -33,6 +33,7 @@ public sealed class ConsoleServer : IAsyncDisposable
 {
     // The replicas may send up to 10,000 events at once to an export; a browser sends only clicks and short texts.
     private const long RequestBytesMax = 64 * 1024;
+    private const int RequestLineBytesMax = 96 * 1024; // The longest query, percent-encoded.
 
     // Browsers open connections before they need them.
     private static readonly TimeSpan FirstByteTimeout = TimeSpan.FromSeconds(10);
@@ -118,6 +119,7 @@ public sealed class ConsoleServer : IAsyncDisposable
         {
             kestrel.AddServerHeader = false;
             kestrel.Limits.MaxRequestBodySize = RequestBytesMax;
+            kestrel.Limits.MaxRequestLineSize = RequestLineBytesMax;
             kestrel.Listen(options.Listen, listen =>
             {
                 newcomers.Guard(listen);
