@@ -42,6 +42,8 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
     private async Task<int> RunAsync(CancellationToken cancel)
     {
+        if (WiderRange.For(request.Where, request.Since, request.Until, TimeProvider.System.GetUtcNow()) is { } wider)
+            await Error.WriteLineAsync($"Warning: {wider.WarningWithOptions}");
         if (await PrintAsync(cancel) is not ExitCodes.Ok and var code) return code;
         if (_isEmpty && request.Since >= (request.Until ?? TimeProvider.System.GetUtcNow()))
         {

@@ -26,6 +26,8 @@ public sealed class SearchClockTests : OperatorCommands
         Assert.Equal("2\n", await OutputAsync(["@timestamp:2026-03-01", .. InBerlin, "--count"]));
         Assert.Equal("0\n", await OutputAsync(["@timestamp >= now-15m", "--count"]));
         Assert.Equal("4\n", await OutputAsync(["@timestamp < now-15m", "--count"]));
+        var (_, _, warning) = await RunAsync("search", "earliest=2026-03-01", "--since", "1h", "--count");
+        Assert.Contains("To widen it, search with --since 2026-03-01T00:00:00Z", warning, StringComparison.Ordinal);
 
         var lines = await OutputAsync(["--clock", "event", .. day, .. InBerlin]);
         Assert.StartsWith("2026-03-01T00:00:00.000000000+01:00 edge1", lines, StringComparison.Ordinal);

@@ -34,6 +34,10 @@ public sealed class ClockPageTests
         await page.Locator(".time-picker select").SelectOptionAsync("");
         await HeadingAsync("0 events");
 
+        await SearchAsync("earliest=-2d latest=now timeout", "0 events");
+        await page.GetByRole(AriaRole.Link, new() { Name = "Widen it to match the filter" }).ClickAsync();
+        await HeadingAsync("33 events");
+
         async Task SearchAsync(string query, string heading)
         {
             await page.Locator("#condition").FillAsync(query);
