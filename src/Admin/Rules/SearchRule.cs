@@ -18,7 +18,7 @@ namespace Massif.Admin;
 /// <param name="Notes">What was chosen for the user, and where the rule can differ from the search.</param>
 internal sealed record SearchRule(string? Text, string? Error, IReadOnlyList<string> Notes)
 {
-    private static readonly QueryAdvice Advice = new("A rule has a window instead of a time range.", null, IsStored: true);
+    private static readonly QueryAdvice Advice = new(Statistics: null, IsStored: true);
 
     /// <summary>Translates a query as it was typed.</summary>
     public static SearchRule From(string typed)

@@ -10,8 +10,7 @@ namespace Massif.Cli;
 /// <summary>The condition and the times of a command that prints events without a domain.</summary>
 internal sealed class ExportSelection
 {
-    private static readonly QueryAdvice Advice = new(
-        "Select the time range with --since and --until.", "To aggregate, pipe the output into another program.");
+    private static readonly QueryAdvice Advice = new("To aggregate, pipe the output into another program.");
 
     private readonly Argument<string?> _where = new("CONDITION")
     {

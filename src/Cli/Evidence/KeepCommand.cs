@@ -11,7 +11,7 @@ namespace Massif.Cli;
 /// <summary><c>massif incident keep</c>: puts an incident into resilient storage.</summary>
 internal sealed class KeepCommand
 {
-    private static readonly QueryAdvice Advice = new("Select the time range with --since and --until.", "Only events can be kept.");
+    private static readonly QueryAdvice Advice = new("Only events can be kept.");
 
     private readonly Argument<string> _id = AlarmChoice.One();
     private readonly Option<DateTimeOffset?> _since = PastTime.Option("--since", "Start of the search: 7d, 12h, or a timestamp.");

@@ -12,7 +12,7 @@ internal static class FieldsCommand
 {
     private const int ValueLengthMax = 32;
 
-    private static readonly QueryAdvice Advice = new("Select the time range with --since and --until.", "Use massif search for stages.");
+    private static readonly QueryAdvice Advice = new("Use massif search for stages.");
 
     /// <summary>Makes the command.</summary>
     public static Command Create()

@@ -15,7 +15,7 @@ internal static class SearchCommand
 {
     private const int LimitMax = 1_000_000;
 
-    private static readonly QueryAdvice Advice = new("Select the time range with --since and --until.", null);
+    private static readonly QueryAdvice Advice = new(Statistics: null);
 
     /// <summary>Makes the command.</summary>
     public static Command Create()

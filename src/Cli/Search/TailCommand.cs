@@ -13,7 +13,7 @@ namespace Massif.Cli;
 /// <summary><c>massif tail</c>: prints events or alarms, new ones or from an earlier place on.</summary>
 internal static class TailCommand
 {
-    private static readonly QueryAdvice Advice = new("Select the start time with --from.", "To aggregate, use massif search.");
+    private static readonly QueryAdvice Advice = new("To aggregate, use massif search.");
 
     /// <summary>Makes the command.</summary>
     public static Command Create()

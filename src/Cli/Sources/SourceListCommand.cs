@@ -35,14 +35,15 @@ internal static class SourceListCommand
 
     private static async Task<int> RunAsync(ParseResult parse, bool json, CancellationToken cancel)
     {
-        var (range, terminal, query) = (TimeRange.Of(parse), new CommandTerminal(parse), UserQuery.Parse(Stages, new("", null)));
+        var (range, terminal) = (TimeRange.Of(parse), new CommandTerminal(parse));
+        var query = UserQuery.Parse(Stages, new(Statistics: null));
         var request = new SearchRequest { Where = Logs, Since = range.Since, Until = range.Until };
         using var client = await OperatorAccess.ConnectAsync(parse, cancel);
         if ((await client.GetFeaturesAsync(cancel)).ActiveLevel is { } level && !Feature.Stages.IsAt(level))
         {
             terminal.Say(Feature.Stages.UpgradeMessage("Only hosts are listed, because the other columns require"));
             request = request with { Kind = SearchKind.Values, Field = "host.name" };
-            query = UserQuery.Parse(Logs, new("", null));
+            query = UserQuery.Parse(Logs, new(Statistics: null));
             return await SearchPrinter.RunAsync(parse, request, RowsMax, new(json, false, null, query), cancel);
         }
 

@@ -16,10 +16,9 @@ public sealed record QueryHint(string Message, string? Corrected = null)
 }
 
 /// <summary>How the calling command or page offers what the query language lacks.</summary>
-/// <param name="TimeRange">A sentence on how to select a time range.</param>
 /// <param name="Statistics">A sentence on how to aggregate where stages are not accepted; null where they are.</param>
 /// <param name="IsStored">Whether the query is kept and evaluated later, so that times such as <c>now-1h</c> are errors.</param>
-public sealed record QueryAdvice(string TimeRange, string? Statistics, bool IsStored = false);
+public sealed record QueryAdvice(string? Statistics, bool IsStored = false);
 
 /// <summary>A query as a user typed it, checked for errors and for syntax of other search tools.</summary>
 /// <param name="Condition">The condition to send to the cores; null for all events, or if there is an error.</param>
@@ -87,7 +86,7 @@ public sealed record UserQuery(string? Condition, string? Error, IReadOnlyList<Q
         $"{Filter.Remove(part.Index, part.Text.Length).Insert(part.Index, replacement)} {Plan?.Text}".Trim();
 
     /// <summary>Parses a part or a correction of this query.</summary>
-    internal UserQuery Variant(string typed) => Parse(typed, new("", null), Moment);
+    internal UserQuery Variant(string typed) => Parse(typed, new(Statistics: null), Moment);
 
     private static UserQuery ParseFilter(string typed, QueryAdvice advice, SearchMoment? moment)
     {

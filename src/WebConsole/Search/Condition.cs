@@ -6,9 +6,7 @@ namespace Massif.WebConsole;
 /// <summary>Queries that users type into the console.</summary>
 internal static class Condition
 {
-    private static readonly QueryAdvice Advice = new(
-        "Select the time range next to the search box on the Search page.",
-        "Stages work on the Search page and in the panels of dashboards.");
+    private static readonly QueryAdvice Advice = new("Stages work on the Search page and in the panels of dashboards.");
 
     /// <summary>Returns the condition to send to the cores, null for all events, and the first error, if any.</summary>
     public static (string? Where, string? Error) Read(string? typed, TimeZoneInfo? zone = null)

@@ -19,7 +19,7 @@ internal sealed class QueryRun(VotingClient client, QueryToken token, QueryParam
 {
     private const long BytesMax = 16 * 1024 * 1024;
 
-    private static readonly QueryAdvice Advice = new("Select the time range with the parameters since and until.", null);
+    private static readonly QueryAdvice Advice = new(Statistics: null);
 
     private readonly VotingClient _cores = client.For(token.AsUser());
     private readonly List<JsonElement> _rows = [];

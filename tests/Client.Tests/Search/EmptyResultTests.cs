@@ -6,7 +6,7 @@ namespace Massif.Client.Tests;
 /// <summary>What further searches say about a result, with four cores.</summary>
 public sealed class EmptyResultTests(ThreeEvents cores) : IClassFixture<ThreeEvents>, IDisposable
 {
-    private static readonly QueryAdvice Advice = new("", null);
+    private static readonly QueryAdvice Advice = new(Statistics: null);
 
     private readonly List<SearchRequest> _asked = [];
     private readonly VotingClient _client = new(cores.Replicas.Options);

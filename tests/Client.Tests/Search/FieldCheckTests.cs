@@ -18,7 +18,7 @@ public sealed class FieldCheckTests
     [InlineData("| eval took = coalesce(took, 1) | stats max(took) as n by took", """{"took":1,"n":1}""", "took")]
     public async Task Only_fields_that_the_result_does_not_show_are_searched_for(string typed, string row, string? doubtful)
     {
-        var (query, searches) = (UserQuery.Parse(typed, new("", null)), 0);
+        var (query, searches) = (UserQuery.Parse(typed, new(Statistics: null)), 0);
         Assert.Null(query.Error);
         var check = new ResultCheck((_, _) =>
         {

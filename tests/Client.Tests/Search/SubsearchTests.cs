@@ -10,7 +10,7 @@ namespace Massif.Client.Tests;
 /// <summary>Subsearches with four replicas over real TLS.</summary>
 public sealed class SubsearchTests : IAsyncLifetime, IDisposable
 {
-    internal static readonly QueryAdvice Advice = new("", null);
+    internal static readonly QueryAdvice Advice = new(Statistics: null);
 
     private readonly string _directory = Scratch.CreateDirectory("massif-archive-").FullName;
     private EventArchive _archive = null!;

@@ -5,7 +5,7 @@ namespace Massif.Client.Tests;
 
 public sealed class UserQueryTests
 {
-    private static readonly QueryAdvice Advice = new("TIME.", "STATISTICS.");
+    private static readonly QueryAdvice Advice = new("STATISTICS.");
 
     [Fact]
     public void A_mistyped_first_stage_is_an_error_unless_a_release_accepted_the_query()

@@ -36,7 +36,7 @@ public sealed class SearchRuleTests
     [InlineData("| stats sum(`a: #'b?`) as s by `a: #'b?` | where s > 16")]
     public void The_rule_raises_alarms_for_the_groups_of_the_search(string typed)
     {
-        var query = UserQuery.Parse(typed, new("", null));
+        var query = UserQuery.Parse(typed, new(Statistics: null));
         var (alarms, batch) = (new HashSet<string>(), new BatchBuilder());
         var rule = new RuleRun(RulesOf(typed), alarm => alarms.Add(string.Join(' ', alarm.Key.Select(key => key.Value))), probes: false);
         foreach (var draft in Drafts())
