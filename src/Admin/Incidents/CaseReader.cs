@@ -12,7 +12,7 @@ namespace Massif.Admin;
 internal sealed class CaseReader(VotingClient cores)
 {
     public static readonly QueryAdvice Advice =
-        new("Select the time range with --since and --until.", "Only events can be attached.", IsStored: true);
+        new("Only events can be attached.", IsStored: true);
 
     private const int MaxMessages = 50;
 
