@@ -13,15 +13,16 @@ internal static class PastTime
 
     /// <summary>Makes such an option whose zone depends on the rest of the command line.</summary>
     public static Option<DateTimeOffset?> InZone(
-        string name, string description, Func<ArgumentResult, TimeZoneInfo?> zoneOf, params string[] aliases) => new(name, aliases)
-    {
-        Description = description,
-        HelpName = "TIME",
-        CustomParser = result =>
+        string name, string description, Func<ArgumentResult, TimeZoneInfo?> zoneOf, params string[] aliases) =>
+        new(name, aliases)
         {
-            if (UserTime.Parse(result.Tokens[0].Value, DateTimeOffset.UtcNow, zoneOf(result)) is { } time) return time;
-            result.AddError($"{name} is {result.Tokens[0].Value}; allowed: {UserTime.Examples}.");
-            return null;
-        },
-    };
+            Description = description,
+            HelpName = "TIME",
+            CustomParser = result =>
+            {
+                if (UserTime.Parse(result.Tokens[0].Value, DateTimeOffset.UtcNow, zoneOf(result)) is { } time) return time;
+                result.AddError($"{name} is {result.Tokens[0].Value}; allowed: {UserTime.Examples}.");
+                return null;
+            },
+        };
 }

@@ -14,7 +14,7 @@ public sealed class DashboardFixture : IAsyncLifetime, IDisposable
 
     public async Task InitializeAsync()
     {
-        Team = await TestTeam.StartAsync(archive: _archive.Open, isNewest: true);
+        Team = await TestTeam.StartAsync(archive: _archive.Open);
         Deliver(1, Failed("root", 1));
         Deliver(20, [.. Enumerable.Repeat(Failed("root", 2), 6)]);
         Deliver(600, $"message repeated 9 times: [ {Failed("deploy", 3)}]", Failed("a\"b\\c", 4));
