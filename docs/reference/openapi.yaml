@@ -231,6 +231,13 @@ paths:
         description: Its end.
         schema:
           type: string
+      - name: clock
+        in: query
+        required: false
+        description: Its clock.
+        schema:
+          type: string
+          enum: [arrival, event]
       - $ref: '#/components/parameters/User'
       responses:
         "200":
@@ -283,7 +290,7 @@ paths:
       - name: since
         in: query
         required: false
-        description: Only events at or after this RFC 3339 time. The time of an event is the one that rules use.
+        description: Only events at or after this RFC 3339 time, on `clock`.
         schema:
           type: string
       - name: until
@@ -385,7 +392,7 @@ paths:
       - name: now
         in: query
         required: false
-        description: The RFC 3339 time that `now()` returns in stages.
+        description: The RFC 3339 time that `now()` returns in stages, and that `now-15m` counts from.
         schema:
           type: string
       - name: assets
@@ -426,6 +433,22 @@ paths:
         schema:
           type: integer
           minimum: 0
+      - name: clock
+        in: query
+        required: false
+        description: The clock of `since`, `until` and `times`. `arrival`, the default, is the time that rules use. `event`
+          is `@timestamp`, and requires feature level 4.
+        schema:
+          type: string
+          enum: [arrival, event]
+      - name: zone
+        in: query
+        required: false
+        description: 'The time zone of days, weeks and times without one, in minutes joined by underscores: the offset from
+          UTC, then each change since 1970 and the offset after it, as in `60_29579100_120`. Requires feature level 4.'
+        schema:
+          type: string
+          maxLength: 8192
       - $ref: '#/components/parameters/User'
       responses:
         "200":

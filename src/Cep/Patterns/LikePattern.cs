@@ -37,7 +37,7 @@ internal sealed class LikePattern
     public required byte[] Needle { get; init; }
 
     /// <summary>Gets whether it is just its <see cref="Needle"/> between two <c>*</c>.</summary>
-    public bool IsNeedleAnywhere => _isOpenAtStart && _isOpenAtEnd && _parts is [var only] && only.Length == Needle.Length;
+    public bool IsNeedleAnywhere => _isOpenAtStart && _isOpenAtEnd && _parts is [var only] && only.Length == this.Needle.Length;
 
     /// <summary>Returns about how much memory a pattern takes, with its needle in an index.</summary>
     public static long BytesOf(string text) => 160 + (8L * Encoding.UTF8.GetByteCount(text)) + (64L * text.AsSpan().Count('*'));

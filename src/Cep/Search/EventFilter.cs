@@ -71,7 +71,7 @@ public sealed class EventFilter
     /// <inheritdoc cref="Expand(string)"/>
     public static string Expand(string condition, Dialect dialect) => Inspect(condition, dialect).Text;
 
-    /// <summary>Returns a condition for feature levels 1 to 3, which search words in the line; null if they lack one of its tests.</summary>
+    /// <summary>Returns a condition for feature levels 1 to 3, which search words in the line; null if they lack a test.</summary>
     public static string? ForEarlierLevels(string condition)
     {
         if (Inspect(condition, Dialect.Decoded).Tree is not { } tree) return condition;

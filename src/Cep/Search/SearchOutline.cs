@@ -1,5 +1,3 @@
-using Massif.Cep.Stages;
-
 namespace Massif.Cep;
 
 /// <summary>A part of a search that every match has to meet.</summary>
@@ -37,10 +35,6 @@ public static class SearchOutline
     /// <summary>Returns the comparisons of a condition in the rule language.</summary>
     public static IEnumerable<SearchComparison> ComparisonsOf(string? condition) =>
         condition is null ? [] : ComparisonsIn(Parse(condition), excludes: false);
-
-    /// <summary>Returns the comparisons of the <c>where</c> stages.</summary>
-    public static IEnumerable<SearchComparison> ComparisonsOf(StagePlan? plan) =>
-        plan?.Scope.Conditions.SelectMany(tree => ComparisonsIn(tree, excludes: false)) ?? [];
 
     /// <summary>Returns the pattern for <c>like</c> that a comparison seems to mean although it is literal; null for any other.</summary>
     public static string? PatternMeantBy(SearchComparison comparison)
@@ -97,7 +91,7 @@ public static class SearchOutline
     private static List<SearchTerm> TermsInParentheses(string typed, SearchTerm group) =>
         TermsIn(typed[..(group.Index + group.Text.Length - 1)], group.Index + 1) is { Count: > 1 } inner ? inner : [group];
 
-    private static IEnumerable<SearchComparison> ComparisonsIn(Node node, bool excludes) => node switch
+    internal static IEnumerable<SearchComparison> ComparisonsIn(Node node, bool excludes) => node switch
     {
         NotNode not => ComparisonsIn(not.Part, !excludes),
         TestNode test => test.Literals.Select(value => ComparisonOf(test, value, excludes)),

@@ -35,6 +35,10 @@ public sealed class StagePlan
     /// <summary>Gets the names of the indicator lists that it reads.</summary>
     public IEnumerable<string> Lists => Scope.Lists.Distinct();
 
+    /// <summary>Gets the comparisons of its <c>where</c> stages.</summary>
+    public IEnumerable<SearchComparison> WhereComparisons =>
+        Scope.Conditions.SelectMany(tree => SearchOutline.ComparisonsIn(tree, excludes: false));
+
     /// <summary>Gets whether it reads the assets.</summary>
     public bool ReadsAssets => Scope.ReadsAssets;
 

@@ -30,12 +30,12 @@ public sealed record SearchMoment(long? Now, ZoneOffsets Zone)
     }
 
     private bool NeedsMoment(Token literal) =>
-        TimeLiteral.ParseAbsolute(literal.Text) is null && TimeLiteral.Parse(literal.Text, Now, Zone) is not null;
+        TimeLiteral.ParseAbsolute(literal.Text) is null && TimeLiteral.Parse(literal.Text, Now, this.Zone) is not null;
 
     // As in Elasticsearch, a bound includes or excludes the whole of a period.
     private Node Compare(TestNode test, string op, Node value)
     {
-        if (value is not ValueNode { Value: var literal } || TimeLiteral.Parse(literal.Text, Now, Zone) is not { } time)
+        if (value is not ValueNode { Value: var literal } || TimeLiteral.Parse(literal.Text, Now, this.Zone) is not { } time)
             return With(op, value);
         var isInstant = DatesAreInstants && char.IsAsciiDigit(literal.Text[0]);
         if (isInstant || time.End is not { } end) return At(op, time.Start);

@@ -48,7 +48,8 @@ internal sealed class EmptyResult(UserQuery query, SearchRequest request, Probes
     {
         var other = request.Clock == SearchClock.Arrival ? SearchClock.Event : SearchClock.Arrival;
         var positions = probes.Range.Scope is { } scope ? scope with { SubsearchValues = null } : null; // They depend on the clock.
-        var response = await probes.ReadAsync(probes.Range with { Clock = other, Scope = positions, Kind = SearchKind.Count, Where = request.Where });
+        var probe = probes.Range with { Clock = other, Scope = positions, Kind = SearchKind.Count, Where = request.Where };
+        var response = await probes.ReadAsync(probe);
         if (response?.Count is not (> 0 and var count)) return;
         var clock = other == SearchClock.Event ? "the event's own time (@timestamp)" : "the time of arrival";
         _hints.Add(new($"{Match(count)} if the range applies to {clock}.") { Clock = other });

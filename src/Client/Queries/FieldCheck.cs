@@ -102,9 +102,14 @@ internal sealed partial class FieldCheck(UserQuery query, SearchRequest request,
                 filter = filter.Remove(word.Index, word.Text.Length).Insert(word.Index, other);
         }
 
-        var wholeName = $@"(?<![\w.@""']){Regex.Escape(FieldSyntax.Quote(name))}(?![\w.(""'])";
-        return $"{filter} {Regex.Replace(query.Plan?.Text ?? "", wholeName, _ => other)}".Trim();
+        var written = FieldSyntax.Quote(name);
+        var stages = NameInStages().Replace(query.Plan?.Text ?? "", found => found.Value == written ? other : found.Value);
+        return $"{filter} {stages}".Trim();
     }
+
+    // Not the name of a function, or a word in quotes.
+    [GeneratedRegex("""(?<![\w.@"'])(?>labels\."[^"]*"|[\w.@]+)(?![("'])""")]
+    private static partial Regex NameInStages();
 
     private async Task<List<string>> NamesAsync(string? where)
     {

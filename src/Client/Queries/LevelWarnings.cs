@@ -12,7 +12,7 @@ internal static class LevelWarnings
     {
         if (answer.IsUntyped && EventFilter.UntypedWarning(request.Where!, mayBeEmpty) is { } missed) yield return WithRemedy(missed);
         if (!answer.IsBelowDecoded) yield break;
-        var comparisons = SearchOutline.ComparisonsOf(request.Where).Concat(SearchOutline.ComparisonsOf(query.Plan)).ToList();
+        var comparisons = SearchOutline.ComparisonsOf(request.Where).Concat(query.Plan?.WhereComparisons ?? []).ToList();
         if (comparisons.Exists(one => one.IsWord && (mayBeEmpty || one.Excludes)))
             yield return WithRemedy($"{Below}, a word searches only the line as it was received, not its decoded values or other fields.");
         if (comparisons.Exists(one => one.IsWithEmptyText))

@@ -12,7 +12,7 @@ internal static class WildcardHints
 
     /// <summary>Returns the warnings for <c>where</c> stages, in which <c>like</c> has the wildcards of SQL too.</summary>
     public static IEnumerable<QueryHint> ForStages(StagePlan plan) =>
-        LiteralPatterns(plan.Text, SearchOutline.ComparisonsOf(plan).Where(comparison => comparison.Operator != "like"))
+        LiteralPatterns(plan.Text, plan.WhereComparisons.Where(comparison => comparison.Operator != "like"))
             .Select(comparison => new QueryHint(Describe(comparison)));
 
     private static IEnumerable<SearchComparison> LiteralPatterns(string typed, IEnumerable<SearchComparison> comparisons) => comparisons

@@ -79,7 +79,7 @@ public sealed class OpenApiTests(OpenApiTests.SharedArchive shared)
     [InlineData("/v1/search", "?first=1&last=1&result=times&step=60")]
     [InlineData("/v1/search", "?first=1&last=1&result=rows&sql=SELECT%20source_ip%20FROM%20events")]
     [InlineData("/v1/search", "", 400)]
-    [InlineData("/v1/search", "?first=1&last=1&where=x:1", 400)]
+    [InlineData("/v1/search", "?first=1&last=1&where=user.nmae:1", 400)]
     [InlineData("/v1/search", "?first=1&last=1&since=yesterday", 400)]
     [InlineData("/v1/search", "?first=1&last=1&result=values&field=x", 400)]
     [InlineData("/v1/search", "?first=1&last=1&result=times&step=0", 400)]

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Massif.Cep;
 using static Massif.Client.Queries.Foreign.ForeignScanner;
 
 namespace Massif.Client.Queries.Foreign;
@@ -29,15 +30,9 @@ internal sealed partial class LogQlTranslator(string typed)
         var exists = Clause.Exists(label, isInFilter: true);
         if (expression == ".+") return exists;
         var whole = $"^(?:{expression})$";
-        try
-        {
-            var test = Clause.Matches(label, whole);
-            return new Regex(whole, RegexOptions.NonBacktracking).IsMatch("") ? Clause.Any(test, exists.Negated()) : test;
-        }
-        catch (Exception error) when (error is ArgumentException or NotSupportedException)
-        {
-            throw invalid;
-        }
+        var pattern = Pattern.Compile(whole, out _) ?? throw invalid;
+        var test = Clause.Matches(label, whole);
+        return pattern.Match("") is null ? test : Clause.Any(test, exists.Negated());
     }
 
     private string ReadMetricQuery()
