@@ -230,7 +230,7 @@ internal sealed class SearchReader
         _output.AddTerm(ForDialect(SearchTerms.Anywhere(value, _rules.Dialect)), at);
     }
 
-    private Node ForDialect(Node term) => _rules.Dialect >= Dialect.Decoded ? term : LineWords.Lower(term);
+    private Node ForDialect(Node term) => _rules.ShapeOf(ConditionField.AllValuesName) is null ? LineWords.Lower(term) : term;
 
     private void Open(SearchPair? pair, int at) => _output.Open(new(pair) { ListsOptions = pair is not null && ListsOptions(pair) }, at);
 

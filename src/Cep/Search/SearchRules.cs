@@ -10,7 +10,7 @@ internal sealed record SearchRules(Dialect Dialect, Func<string, FieldShape?> Sh
     public bool IsStrict { get; init; }
 
     /// <summary>Gets whether a name that is no field can be an alias or a label. Only events have those.</summary>
-    public bool HasShortNames { get; init; } = Dialect >= Dialect.Decoded && ShapeOf(SearchTerms.Line) is not null;
+    public bool HasShortNames { get; init; } = ShapeOf(ConditionField.AllValuesName) is not null;
 
     /// <summary>Gets what resolves relative times and those without a zone; null if they are errors.</summary>
     public SearchMoment? Moment { get; init; }

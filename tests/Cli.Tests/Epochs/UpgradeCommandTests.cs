@@ -67,7 +67,7 @@ public sealed class UpgradeCommandTests : OperatorCommands
             """;
         const string Outputs = """
             outputs:
-              - {name: with-ref, gateway: gateway1, send: events, where: labels.ref != "", to: {file: {path: ref.jsonl}}}
+              - {name: with-ref, gateway: gateway1, send: events, where: 'labels.ref != ""', to: {kind: file}}
             """;
         var before = Regex.Replace(File.ReadAllText(DescriptionFile), "(?m)^feature_level:.*", "feature_level: 3");
         File.WriteAllText(DescriptionFile, before);
