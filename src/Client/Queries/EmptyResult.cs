@@ -26,9 +26,9 @@ internal sealed class EmptyResult(UserQuery query, SearchRequest request, Probes
         var hasEvents = request.Where is null ? false : await probes.HasMatchAsync(null);
         if (hasEvents == false && HasRange) _hints.Add(new("The time range has no events at all."));
         if (hasEvents == false && !HasRange && request.Where is not null) _hints.Add(new("There are no events to search."));
-        if (HasRange) await CheckOtherClockAsync();
         if (hasEvents != false) await ExplainFilterAsync();
         if (hasEvents != false) await AddHintsOfQueryAsync();
+        if (HasRange) await CheckOtherClockAsync(); // Last, because it may have to read cold objects far outside the range.
         return _hints;
     }
 

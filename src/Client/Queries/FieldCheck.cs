@@ -24,6 +24,7 @@ internal sealed partial class FieldCheck(UserQuery query, SearchRequest request,
         {
             // One request usually settles all fields.
             var any = string.Join(" or ", (compared.Count > 0 ? compared : doubtful.Take(FieldsMax)).Select(Exists));
+            if (compared.Count > 0 && OtherTerms() is { } others) any = $"({others}) and ({any})";
             var seen = (await probes.ReadAsync(probes.Range with { Kind = SearchKind.Fields, Where = any, Sample = TypeSampleSize }))
                 ?.Fields ?? [];
             doubtful.RemoveAll(name => seen.Any(field => PlacesOf(name).Contains(field.Name)));
@@ -44,6 +45,14 @@ internal sealed partial class FieldCheck(UserQuery query, SearchRequest request,
 
         if (unknown.Count > 0) warnings.Add(new($"Could not check whether any event has these fields: {string.Join(", ", unknown)}."));
         return warnings;
+    }
+
+    /// <summary>Returns the condition of the terms that compare no label with a number; null if there are none.</summary>
+    private string? OtherTerms()
+    {
+        var others = SearchOutline.TermsOf(query.Filter).Select(term => term.Text)
+            .Where(term => query.Variant(term).Condition is { } alone && !EventFilter.ComparedLabels(alone).Any());
+        return query.Variant(string.Join(" AND ", others)).Condition;
     }
 
     private IReadOnlyList<string> PlacesOf(string name)

@@ -64,6 +64,12 @@ internal sealed partial class QueryHints(string query)
         if (Range().IsMatch(query, word.Index))
             return new("A range without a known field is searched as text. Write it as in source.port:[1 TO 1023].");
         if (ForNested(word) is { } nested) return nested;
+        if (ArrayName().Match(query, word.Index) is { Success: true } array)
+        {
+            var name = array.Value.Replace("{}", "", StringComparison.Ordinal);
+            return new($"'{array.Value}' is searched as text. {name} tests each item.", Replace(word.Index, array.Length, name));
+        }
+
         if (FieldPattern().Match(query, word.Index) is { Success: true } pattern)
         {
             var name = pattern.Groups["name"].Value.Replace("\\", "", StringComparison.Ordinal);
@@ -131,6 +137,10 @@ internal sealed partial class QueryHints(string query)
 
     [GeneratedRegex(@"^labels\.[^:=]+(?=[:=])")]
     private static partial Regex OddLabel();
+
+    // As Splunk names the items of an array.
+    [GeneratedRegex(@"\G[\w.]+\{\}(\.\w+|\{\})*(?=\s*[=:!<>]|\s+(?i:in)\s*\()")]
+    private static partial Regex ArrayName();
 
     // Options such as -i and -rf, and negative numbers.
     [GeneratedRegex(@"\G-([A-Za-z]{1,3}|\d+)(?![^\s)])")]

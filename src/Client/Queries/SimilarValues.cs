@@ -97,6 +97,7 @@ internal sealed class SimilarValues(UserQuery query, SearchRequest request, Prob
         var anywhere = Both(others, Comparison("_all", "like", $"*{SearchOutline.PatternOf(comparison.Value)}*"));
         if (await probes.AskAsync(probes.Range with { Where = anywhere, NewestFirst = true, Limit = EventsMax }) is not { Json: { } page })
             return null;
+        if (page.GetProperty("events").GetArrayLength() == 0) return null;
         var holders = page.GetProperty("events").EnumerateArray().SelectMany(one => one.EnumerateObject()).Where(Holds);
         foreach (var holder in holders.Take(1))
         {
@@ -104,7 +105,9 @@ internal sealed class SimilarValues(UserQuery query, SearchRequest request, Prob
             if (await ConfirmAsync(replace(test)) is { } corrected) return new($"The value occurs in the field {holder.Name}.", corrected);
         }
 
-        return null;
+        return await ConfirmAsync(replace(SearchOutline.Quote(comparison.Value))) is { } asText
+            ? new("The value occurs as text.", asText)
+            : null;
 
         // A program's name is often known only as the end of its path.
         bool Holds(JsonProperty field) =>

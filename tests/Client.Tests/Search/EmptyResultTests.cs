@@ -44,6 +44,7 @@ public sealed class EmptyResultTests(ThreeEvents cores) : IClassFixture<ThreeEve
     [InlineData("host.name starts_with Web", "case-sensitive", "host.name like \"Web*\"")]
     [InlineData("message contains Payment", "case-sensitive", "message like \"*Payment*\"")]
     [InlineData("host.name:nginx", "occurs in the field process.name", "process.name == \"nginx\"")]
+    [InlineData("host=web-1 agent.type:accept", "occurs as text", "host=web-1 \"accept\"")]
     [InlineData("user.name:lee kim", "not as another value", "user.name:(lee OR kim)")]
     public async Task A_near_miss_is_shown_with_a_query_that_finds_it(string typed, string text, string corrected)
     {
@@ -99,6 +100,26 @@ public sealed class EmptyResultTests(ThreeEvents cores) : IClassFixture<ThreeEve
         Assert.Equal(other is null ? [] : [other], hints.Skip(1).Select(hint => hint.Clock));
         Assert.All(hints.Skip(1), hint => Assert.StartsWith("2 events match", hint.Message, StringComparison.Ordinal));
     }
+
+    [Fact]
+    public async Task The_other_clock_is_tried_last_because_it_may_read_all_history()
+    {
+        var since = DateTimeOffset.FromUnixTimeSeconds(ThreeEvents.Arrival);
+        await ExplainAsync("payment zebra", new() { Since = since, Until = since.AddMinutes(1) });
+        Assert.Equal(_asked.Count - 1, _asked.FindIndex(request => request.Clock == SearchClock.Event));
+    }
+
+    [Theory]
+    [InlineData("code>=500", 1)]
+    [InlineData("host=web-1 code>=500", 0)]
+    public async Task Values_that_are_no_numbers_count_only_in_events_that_the_other_terms_find(string typed, int count) =>
+        Assert.Equal(count, (await ExplainAsync(typed)).Warnings.Count(hint => hint.Message.StartsWith("Some", StringComparison.Ordinal)));
+
+    [Theory]
+    [InlineData("roles{}=admin", "roles=admin")]
+    [InlineData("NOT items{}.parts{}.sku=S1 payment", "NOT items.parts.sku=S1 payment")]
+    public void The_braces_of_an_array_are_no_part_of_its_name(string typed, string corrected) =>
+        Assert.Equal(corrected, Assert.Single(UserQuery.Parse(typed, Advice).Hints).Corrected);
 
     [Theory]
     [InlineData("payment")]

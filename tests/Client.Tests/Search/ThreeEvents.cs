@@ -40,6 +40,7 @@ public sealed class ThreeEvents : IAsyncLifetime
         draft.SetText(EventField.App, Encoding.UTF8.GetBytes(process));
         draft.SetText(EventField.UserName, Encoding.UTF8.GetBytes(user));
         draft.AddAttribute("took_ms"u8, 5);
+        draft.AddAttribute("code"u8, process == "nginx" ? "503"u8 : "denied"u8);
         Assert.True(batch.TryAdd(draft));
     }
 }
