@@ -52,9 +52,11 @@ internal sealed class DecodedTests(TypedTests typed) : IConditionMaker<Condition
     public Condition Like(ConditionField field, Token op, List<Token> patterns, PatternBudget budget)
     {
         if (field.IsAllValues) return AllValueTests.Like(patterns, budget);
-        if (!WindowsNames.IsProcessName(field)) return typed.Like(field, op, patterns, budget);
+        if (patterns.Exists(pattern => AllValueTests.MayBeEscaped(field, pattern)))
+            return AllValueTests.InMessage(field, new IsLike(patterns, budget, Dialect));
+        if (WindowsNames.ExecutableOf(field) is not { } executable) return typed.Like(field, op, patterns, budget);
         var test = new IsLike(patterns, budget, Dialect);
-        return new AnyOf([typed.Passes(field, test), WindowsNames.InExecutable(test)]);
+        return new AnyOf([typed.Passes(field, test), WindowsNames.InExecutable(executable, test)]);
     }
 
     public Condition Matches(ConditionField field, Token op, Token expression, PatternBudget budget) => field.IsAllValues

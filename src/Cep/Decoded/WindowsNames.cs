@@ -15,20 +15,32 @@ internal static class WindowsNames
     public static Condition? Equal(ConditionField place, List<Token> values)
     {
         var isHost = place is { IsLabel: false, Field: EventField.Host or EventField.SourceHost or EventField.DestinationHost };
-        if (!isHost && !HoldsNames(place)) return null;
-        var names = values.ConvertAll(value => value.Text).FindAll(text => !Ascii.IsValid(text) || text.Any(char.IsAsciiLetter));
+        Predicate<string> hasCases = isHost || HoldsNames(place)
+            ? text => !Ascii.IsValid(text) || text.Any(char.IsAsciiLetter)
+            : text => place.IsLabel && IsCodeWithLetters(text);
+        var names = values.ConvertAll(value => value.Text).FindAll(hasCases);
         if (names.Count == 0) return null;
         var test = new IsSameName(names, isHost);
         var inField = new AllOf([IsOfWindows, new TextPasses(place, IsAccount(place) ? new WithOrWithoutDomain(test) : test)]);
-        return IsProcessName(place) ? new AnyOf([inField, InExecutable(test)]) : inField;
+        return ExecutableOf(place) is { } executable ? new AnyOf([inField, InExecutable(executable, test)]) : inField;
     }
 
-    /// <summary>Returns whether a field is <c>process.name</c>. It holds who sent an event of Windows, not which program ran.</summary>
-    public static bool IsProcessName(ConditionField place) => place is { IsLabel: false, Field: EventField.App };
+    /// <summary>Returns the field with the path of the program that a field names; null if it names none.</summary>
+    /// <remarks><c>process.name</c> itself holds who sent an event of Windows, not which program ran.</remarks>
+    public static EventField? ExecutableOf(ConditionField place) => place switch
+    {
+        { IsLabel: false, Field: EventField.App } => EventField.ProcessExecutable,
+        { Label: "process.parent.name" } => EventField.ProcessParent,
+        _ => null,
+    };
 
-    /// <summary>Returns the test of the file name of the program that an event of Windows is about.</summary>
-    public static Condition InExecutable(TextTest test) =>
-        new AllOf([IsOfWindows, new TextPasses(new(EventField.ProcessExecutable, ""), new FileNamePasses(test))]);
+    /// <summary>Returns the test of the file name in such a path, for an event of Windows.</summary>
+    public static Condition InExecutable(EventField executable, TextTest test) =>
+        new AllOf([IsOfWindows, new TextPasses(new(executable, ""), new FileNamePasses(test))]);
+
+    // Events have 0xc000006d where Event Viewer and Microsoft's documentation show 0xC000006D.
+    private static bool IsCodeWithLetters(string text) =>
+        text is ['0', 'x' or 'X', .. var digits] && digits.All(char.IsAsciiHexDigit) && digits.Any(char.IsAsciiLetter);
 
     private static bool IsAccount(ConditionField place) =>
         place is { Label: "target_user" } or { Field: EventField.UserName or EventField.SourceUser or EventField.DestinationUser };

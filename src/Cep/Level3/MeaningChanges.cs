@@ -7,6 +7,7 @@ namespace Massif.Cep.Level3;
 public static class MeaningChanges
 {
     private const string Words = "a word or address is searched in every decoded value, not only in the line";
+    private const string Escaped = "a message in JSON is also searched with its escapes decoded";
     private const string Syntax = "wildcards after '=', IN and LIKE, or backslashes in quotes, are read as in a search";
     private const string Empty = "the empty text equals a missing field";
     private const string Case = "'like' ignores the case of all letters, not only a to z";
@@ -35,6 +36,7 @@ public static class MeaningChanges
         List<string> reasons = [.. tests.SelectMany(InValues)];
         if (tests.Exists(test => test.Field == ConditionField.AllValuesName)) reasons.Insert(0, Words);
         if (tests.Exists(test => test.Values.IsEmpty && PlacesOf(test).Any(place => place.IsLabel))) reasons.Add(Objects);
+        if (tests.Exists(MayBeEscaped)) reasons.Add(Escaped);
         if (MayBeOfWindows(tree) && tests.Exists(ComparesWindowsName)) reasons.Add(Windows);
         var earlier = ConditionReader.Read(condition, FieldTests.SearchMaker.At(Dialect.Typed), int.MaxValue).Tree;
         if (earlier?.ToString() != LineWords.Lower(tree).ToString()) reasons.Add(Syntax);
@@ -65,9 +67,12 @@ public static class MeaningChanges
 
     private static ImmutableArray<ConditionField> PlacesOf(TestNode test) => FieldSources.Of(test.Field)?.Fields ?? [];
 
+    private static bool MayBeEscaped(TestNode test) =>
+        test.Operator.Text == "like" && PlacesOf(test).Any(place => test.Literals.Any(value => AllValueTests.MayBeEscaped(place, value)));
+
     private static bool ComparesWindowsName(TestNode test) => IsEquality(test)
         ? PlacesOf(test).Any(place => WindowsNames.Equal(place, [.. test.Literals]) is not null)
-        : test.Operator.Text == "like" && PlacesOf(test).Any(WindowsNames.IsProcessName);
+        : test.Operator.Text == "like" && PlacesOf(test).Any(place => WindowsNames.ExecutableOf(place) is not null);
 
     private static bool MayBeOfWindows(Node condition) => condition.Unwrapped switch
     {

@@ -21,6 +21,19 @@ internal static class AllValueTests
         return levels == 0 ? inValues : new AnyOf([inValues, OfShipper(levels)]);
     }
 
+    /// <summary>Returns whether a pattern for a field could be hidden by the escapes in a message that is a JSON object.</summary>
+    public static bool MayBeEscaped(ConditionField field, Token pattern) => field is { IsLabel: false, Field: EventField.Message }
+        && pattern.Text is ['*', .., '*']
+        && pattern.Text.Any(one => one is '"' or '/' or '<' or '>' or '&' or '\\' || !char.IsAscii(one));
+
+    /// <summary>Returns the test of such a message as it is, or with its escapes decoded. Winlogbeat's events have that form.</summary>
+    public static Condition InMessage(ConditionField message, TextTest test)
+    {
+        var isJson = new TextStartsWith(EventField.Message, "{"u8.ToArray());
+        var anywhere = new AnyValuePasses(test); // It lets indexes skip events.
+        return new AnyOf([new TextPasses(message, test), new AllOf([isJson, anywhere, new TextPasses(message, new Unescaped(test))])]);
+    }
+
     /// <summary>Returns the test of a text, in which upper and lower case differ.</summary>
     public static Condition Contains(Token value) => new AnyValuePasses(new ContainsText(Encoding.UTF8.GetBytes(value.Text)), value.Text);
 

@@ -57,10 +57,34 @@ internal static class EventDataJson
     private static void ReadWinlog(ref Utf8JsonReader reader, ReadOnlySpan<byte> json, ref EventDataLabels labels)
     {
         if (reader.TokenType != JsonTokenType.StartObject) return;
+        ReadDescription(reader, json, ref labels);
         while (Next(ref reader, out var name))
         {
             if (IsIn(" event_data user_data "u8, name)) ReadData(ref reader, json, ref labels);
             if (!reader.TrySkip()) return;
+        }
+    }
+
+    // These come before the data, whose names the program that wrote the event chooses.
+    private static void ReadDescription(Utf8JsonReader reader, ReadOnlySpan<byte> json, ref EventDataLabels labels)
+    {
+        try
+        {
+            while (Next(ref reader, out var name))
+            {
+                if (IsIn(" channel keywords opcode provider_name record_id task "u8, name))
+                {
+                    var value = TextOf(ref reader, json);
+                    labels.Add([.. "winlog."u8, .. name], value);
+                    if (name.SequenceEqual("provider_name"u8)) labels.Add("event.provider"u8, value);
+                }
+
+                if (!reader.TrySkip()) return;
+            }
+        }
+        catch (JsonException)
+        {
+            // The data before the cut is still to be read.
         }
     }
 

@@ -21,8 +21,10 @@ public sealed class EventDataTests
     [InlineData(Nxlog + """ "source":"forged","sender":"forged","SourceName":"s"}""", "source=s|source__2=forged|sender__2=forged")]
     [InlineData(FluentBit + """ "StringInserts":["a"],"EventData":{"Computer":"a","Category":"b"}}""", "Computer=a|Category=b")]
     [InlineData(FluentBit + """ "StringInserts":["a",2]}""", "param1=a|param2=2")]
-    [InlineData(Winlogbeat + """ "user_data":{"A":"a"},"event_data":{"EventID":["x","y"]},"task":"t"}}""", """A=a|EventID=["x","y"]""")]
-    public void Only_the_data_becomes_labels(string line, string labels)
+    [InlineData(
+        Winlogbeat + """ "user_data":{"A":"a"},"event_data":{"EventID":["x","y"]},"api":"a","task":"t"}}""",
+        """winlog.channel=System|winlog.task=t|A=a|EventID=["x","y"]""")]
+    public void Only_the_data_and_what_describes_the_event_become_labels(string line, string labels)
     {
         Assert.Equal(labels, LabelsOf(line));
         Assert.Equal(labels, LabelsOf(Encoding.UTF8.GetString(SentLines.Read(Encoding.UTF8.GetBytes(line)).Single().Message.Span)));

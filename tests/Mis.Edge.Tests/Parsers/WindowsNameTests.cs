@@ -25,6 +25,12 @@ public sealed class WindowsNameTests
     [InlineData("host.name: DC0", false)]
     [InlineData("user.name: administrator", true)]
     [InlineData("user.name: admin", false)]
+    [InlineData("process.parent.name: Explorer.exe", true)]
+    [InlineData("process.parent.name: expl*", true)]
+    [InlineData("process.parent.name: powershell.exe", false)]
+    [InlineData(@"message:""C:\Windows\System32""", true)]
+    [InlineData(@"message:*system32\\WindowsPower*", true)]
+    [InlineData(@"message:""C:\System32""", false)]
     public void A_started_process_is_found(string search, bool isFound)
     {
         const string Parent = @"C:\Windows\explorer.exe";
@@ -36,6 +42,17 @@ public sealed class WindowsNameTests
         ];
         Assert.Equal(forms.Select(_ => isFound), forms.Select(form => Finds(search, form)));
     }
+
+    [Theory]
+    [InlineData("EventCode=4625 Status=0xC000006D", true)]
+    [InlineData("winlog.event_data.Status:0XC000006D", true)]
+    [InlineData("Status=0xC000006A", false)]
+    [InlineData("winlog.channel:Security", true)]
+    [InlineData("winlog.channel:System", false)]
+    [InlineData("winlog.provider_name:P event.provider:P", true)]
+    [InlineData("winlog.keywords:\"Audit Failure\" winlog.record_id:1084", true)]
+    public void A_failed_logon_of_Winlogbeat_is_found(string search, bool isFound) => Assert.Equal(isFound, Finds(search, Winlogbeat(
+        "Security", 4625, [("TargetUserName", "kim"), ("Status", "0xc000006d"), ("winlog.channel", "System"), ("event.provider", "Q")])));
 
     [Fact]
     public void A_record_of_an_evtx_file_is_found()
@@ -71,7 +88,8 @@ public sealed class WindowsNameTests
         var values = System.Text.Json.JsonSerializer.Serialize(data.ToDictionary(one => one.Name, one => one.Value));
         var record = SentLines.Read(Encoding.UTF8.GetBytes($$$"""
             {"@timestamp":"2026-12-01T10:00:00.000Z","message":"A new process has been created.","host":{"name":"DC01"},
-            "winlog":{"channel":"{{{channel}}}","computer_name":"DC01.corp.example","event_id":"{{{id}}}","event_data":{{{values}}} }}
+            "winlog":{"channel":"{{{channel}}}","computer_name":"DC01.corp.example","event_id":"{{{id}}}","event_data":{{{values}}},
+            "keywords":["Audit Failure"],"provider_name":"P","record_id":1084}}
             """.ReplaceLineEndings(""))).Single();
         return new(Encoding.UTF8.GetString(record.Message.Span), known: record.Facts);
     }
