@@ -177,6 +177,14 @@ public sealed class RowStageTests
             StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Running_lists_that_would_take_too_long_are_an_error()
+    {
+        var events = Batches(Enumerable.Range(0, 21_000).Select(i => $"id={i % 1_000}"));
+        var result = Run("streamstats values(id) as ids | stats count", events);
+        Assert.StartsWith("the windows of stage 1 (streamstats) exceed", result, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("fillnull value=debug")]
     [InlineData("mvexpand level")]

@@ -17,6 +17,7 @@ internal sealed class AnnotatedRows(RowOrder order, Grouping grouping, int[] arg
     private const long WindowValuesMax = 20_000_000;
 
     private long _values;
+    private long _listed; // The items in the results of values() and list(), which are copied for each row.
 
     protected override void DrainGroup(List<(int Number, FieldValue[] Slots)> group, StageRow row, Action next)
     {
@@ -58,9 +59,12 @@ internal sealed class AnnotatedRows(RowOrder order, Grouping grouping, int[] arg
             }
 
             for (; end < group.Count && PlaceOf(end) <= last; end++) Aggregate(states, group[end], uncounted);
-            if (frame.Size > 0 && _values > WindowValuesMax)
+            var results = ResultsOf(states, uncounted);
+            foreach (var result in results)
+                if (result.Type == FieldType.Array) _listed += result.Items.Length;
+            if ((frame.Size > 0 ? _values : 0) + _listed > WindowValuesMax)
                 throw new StageException($"the windows of {title} exceed 20 million values. Narrow the search, or use a smaller window");
-            EmitWith(ResultsOf(states, uncounted), group[current].Slots, row, next);
+            EmitWith(results, group[current].Slots, row, next);
         }
 
         foreach (var (column, error) in uncounted.Estimates) row.Estimates[column] = error;
