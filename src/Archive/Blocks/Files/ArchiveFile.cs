@@ -122,5 +122,5 @@ internal abstract class ArchiveFile(string channel)
     }
 
     /// <summary>Empties the list of blocks.</summary>
-    protected void Clear() => (Blocks, Runs, Length, Events, _damaged) = ([], [], 0, 0, []);
+    protected void Clear() => (Blocks, Runs, Length, Events, _damaged, _ownTimes) = ([], [], 0, 0, [], _ownTimes.Clear());
 }

@@ -14,17 +14,24 @@ internal sealed class OwnTimesIndex
     public const string FileName = "cold-times";
 
     private const byte Format = 1;
+    private const int RowsPerChange = 1_024; // The file is written whole, so a large one waits for more changes.
 
     private readonly ConcurrentDictionary<string, Known> _byHash = new(StringComparer.Ordinal);
     private readonly string? _path;
-    private bool _isChanged;
+    private long _changes;
 
     /// <summary>Reads the index of an archive. Without a directory, it stays in memory.</summary>
-    /// <exception cref="IOException">The file cannot be read.</exception>
     public OwnTimesIndex(string? directory)
     {
         _path = directory is null ? null : Path.Combine(directory, FileName);
-        if (File.Exists(_path)) Load(File.ReadAllBytes(_path));
+        try
+        {
+            if (File.Exists(_path)) Load(File.ReadAllBytes(_path));
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // The bounds are learned again, and the next write reports a failing disk.
+        }
     }
 
     /// <summary>Returns the bounds of an object, by the hash that covers its contents; all times if they are unknown.</summary>
@@ -33,14 +40,15 @@ internal sealed class OwnTimesIndex
     /// <summary>Records the bounds of the object with a hash and a last position.</summary>
     public void Add(string hash, ulong last, TimeBounds times)
     {
-        if (times != TimeBounds.All && _byHash.TryAdd(hash, new(last, times))) Volatile.Write(ref _isChanged, true);
+        if (times != TimeBounds.All && _byHash.TryAdd(hash, new(last, times))) Interlocked.Increment(ref _changes);
     }
 
-    /// <summary>Writes the file if there are new bounds, without those of objects that end before a position.</summary>
+    /// <summary>Writes the file if enough bounds are new, without those of objects that end before a position.</summary>
     /// <exception cref="IOException">It cannot be written.</exception>
     public void Save(ulong first)
     {
-        if (_path is null || !Interlocked.Exchange(ref _isChanged, false)) return;
+        var changes = Volatile.Read(ref _changes);
+        if (_path is null || changes == 0 || changes * RowsPerChange < _byHash.Count) return;
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes);
         writer.Write(Format);
@@ -55,6 +63,7 @@ internal sealed class OwnTimesIndex
 
         writer.Write(Crc32C.Of(bytes.ToArray()));
         AtomicFile.Write(_path, bytes.ToArray());
+        Interlocked.Add(ref _changes, -changes);
     }
 
     // Wrong bounds would hide events, so a damaged file is ignored whole.
