@@ -29,6 +29,7 @@ internal static class Blocks
     {
         form ??= static record => record;
         var (taken, failures, isEnd, isOpen, isStopped) = (0, 0, false, true, false);
+        var lastFailure = "none";
         var writing = Task.Run(async () =>
         {
             while (!Volatile.Read(ref isEnd))
@@ -40,8 +41,9 @@ internal static class Blocks
                     Assert.Empty((await destination.WriteAsync([.. Of(edge, (ulong)taken + 1, count).Select(form)], default)).Refused);
                     if (Interlocked.Increment(ref taken) == 4 && betweenBlocks) await StopAsync();
                 }
-                catch (DestinationException)
+                catch (DestinationException failure)
                 {
+                    lastFailure = failure.Message;
                     if (Volatile.Read(ref isStopped)) Interlocked.Increment(ref failures); // Earlier ones are from a busy machine.
                     isOpen = false;
                     await RealTime.PassAsync(TimeSpan.FromMilliseconds(10), because: "the gateway pauses before it opens it again");
@@ -58,7 +60,8 @@ internal static class Blocks
         await writing;
         return taken;
 
-        Task Until(Func<bool> holds) => Wait.UntilAsync(() => writing.IsFaulted || holds());
+        Task Until(Func<bool> holds) =>
+            Wait.UntilAsync(() => Task.FromResult(writing.IsFaulted || holds()), () => $"the last failure: {lastFailure}");
 
         async Task StopAsync()
         {
