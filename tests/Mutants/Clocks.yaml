@@ -5,7 +5,7 @@
     - file: src/Archive/Search/BlockCounter.cs
       find: '{question.Result} {question.Clock} '
       replace: '{question.Result} '
-  test: OwnTimeTests.Every_result_follows_the_clock
+  test: OwnTimeTests.A_block_with_the_same_bounds_on_both_clocks_has_a_tally_for_each
 
 - name: Columns select on the time of arrival
   patches:

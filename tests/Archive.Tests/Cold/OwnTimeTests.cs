@@ -57,6 +57,31 @@ public sealed class OwnTimeTests
         int CountOf(SearchQuestion question) => Ask(question).GetProperty("count").GetInt32();
     }
 
+    [Fact]
+    public void A_block_with_the_same_bounds_on_both_clocks_has_a_tally_for_each()
+    {
+        using var archive = new TestArchive(3, 100);
+        var hours = new Queue<(long Arrival, long Own)>([(0, 0), (0, 2), (2, 2)]);
+        var lines = Enumerable.Repeat(Encoding.UTF8.GetBytes("<13>1 - host app - - - late"), hours.Count);
+        archive.Add(Samples.Batch(Start, lines, draft =>
+        {
+            var (arrival, own) = hours.Dequeue();
+            draft.TimeObserved = Start + (arrival * Hour);
+            draft.Time = Start + (own * Hour);
+        }));
+        archive.Open.Commit(2);
+        archive.Time.Pass(TimeSpan.FromDays(1));
+        archive.Open.Tidy(DateTimeOffset.UnixEpoch.AddTicks(archive.Ordered / 100).AddDays(1), long.MaxValue); // It packs the block.
+
+        // No summary answers this condition, so its tallies are cached.
+        var question = archive.All("event.original matches \"l[a-c]+te\"") with { Result = SearchResult.Times, Step = Hour };
+        Assert.Equal([2, 1], CountsOf(question));
+        Assert.Equal([1, 2], CountsOf(question with { Clock = EventClock.Own }));
+
+        IEnumerable<int> CountsOf(SearchQuestion asked) =>
+            JsonElement.Parse(archive.Ask(asked)).GetProperty("times").EnumerateArray().Select(one => one.GetProperty("count").GetInt32());
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
