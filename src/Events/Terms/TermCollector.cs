@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Buffers.Binary;
 using System.Globalization;
 using System.Numerics;
 using System.Runtime.CompilerServices;
@@ -11,14 +12,15 @@ namespace Massif.Events.Terms;
 public sealed class TermCollector
 {
     /// <summary>The most terms of a block.</summary>
-    public const int MaxTerms = MaxNames + MaxIds + MaxAddresses + 1;
+    public const int MaxTerms = MaxNames + MaxIds + MaxAddresses + MaxLongParts + 1;
 
     // For each event of a full segment: 2 names, 16 parts of IDs and 4 addresses that no other event has.
     private const int MaxNames = 1 << 17, MaxIds = 1 << 20, MaxAddresses = 1 << 18;
+    private const int MaxLongParts = 1 << 13; // They add at most 0.2 bytes for each event of a full segment.
     private const int OctetDigits = 3, MinColonsWithoutGap = 6;
 
     private readonly TermSorter _sorter = new();
-    private readonly TermSet _names, _ids, _addresses;
+    private readonly TermSet _names, _ids, _addresses, _longParts;
     private readonly ArrayBufferWriter<uint> _all = new();
     private bool _hasEscapedArray;
 
@@ -28,6 +30,7 @@ public sealed class TermCollector
         _names = new(MaxNames, _sorter);
         _ids = new(MaxIds, _sorter);
         _addresses = new(MaxAddresses, _sorter);
+        _longParts = new(MaxLongParts, _sorter);
     }
 
     /// <summary>Returns whether the text of a field has terms. The channel and the words of the header have none.</summary>
@@ -40,6 +43,7 @@ public sealed class TermCollector
         _names.Clear();
         _ids.Clear();
         _addresses.Clear();
+        _longParts.Clear();
         _hasEscapedArray = false;
     }
 
@@ -76,6 +80,7 @@ public sealed class TermCollector
         _all.Write(_names.TryGet(out var names) ? names : [TermHash.AnyName]);
         _all.Write(_ids.TryGet(out var ids) ? ids : [TermHash.AnyId]);
         _all.Write(_addresses.TryGet(out var addresses) ? addresses : [TermHash.AnyAddress]);
+        _all.Write(_longParts.TryGet(out var parts) ? parts : [TermHash.ManyLongNumbers]);
         if (_hasEscapedArray) _all.Write([TermHash.EscapedArray]);
         var all = MemoryMarshal.AsMemory(_all.WrittenMemory);
         return all[.._sorter.SortDistinct(all.Span)];
@@ -88,12 +93,15 @@ public sealed class TermCollector
         var (kinds, window) = (TermHash.Kinds, 0UL);
         var (inWord, inId, afterLetter) = (0, 0, TermHash.NameBytes);
         var (dots, colons) = (0, 0);
-        foreach (var next in text)
+        for (var at = 0; at < text.Length; at++)
         {
+            var next = text[at];
             var kind = kinds[next];
+            if (kind <= TermByte.Dot && inId >= TermHash.MinIdLength) AddId(text[(at - inId)..at]);
+            inId = kind <= TermByte.Dot ? 0 : inId + 1;
             if (kind < TermByte.Dot)
             {
-                (inWord, inId) = (0, 0);
+                inWord = 0;
                 if (kind == TermByte.Colon) colons++;
                 continue;
             }
@@ -101,17 +109,10 @@ public sealed class TermCollector
             window = TermHash.Shift(window, next);
             afterLetter = kind == TermByte.Letter ? 0 : afterLetter + 1;
             if (++inWord >= TermHash.NameBytes && afterLetter < TermHash.NameBytes) _names.Add(TermHash.OfName(window));
-            if (kind == TermByte.Dot)
-            {
-                (inId, dots) = (0, dots + 1);
-            }
-            else if (++inId == TermHash.MinIdLength)
-            {
-                _ids.Add(TermHash.OfId(window));
-                inId -= TermHash.IdStride;
-            }
+            if (kind == TermByte.Dot) dots++;
         }
 
+        if (inId >= TermHash.MinIdLength) AddId(text[^inId..]);
         if (dots >= 3) AddIpv4In(text);
         if (colons >= 2) AddIpv6In(text);
     }
@@ -132,6 +133,40 @@ public sealed class TermCollector
 
     /// <summary>Notes whether a label may be an array with escapes. A number in its text may be left out.</summary>
     internal void NoteLabel(ReadOnlySpan<byte> text) => _hasEscapedArray |= text is [(byte)'[', ..] && text.Contains((byte)'\\');
+
+    /// <summary>Returns the eight bytes that begin at an index, as <see cref="TermHash.Shift"/> collects them.</summary>
+    private static ulong WindowAt(ReadOnlySpan<byte> run, int start) =>
+        BinaryPrimitives.ReadUInt64BigEndian(run[start..]) | 0x2020_2020_2020_2020;
+
+    /// <summary>Adds a whole run between the dots of a word. A search for digits uses only the terms of its numbers.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddId(ReadOnlySpan<byte> run)
+    {
+        var digits = 0;
+        for (var at = 0; at < run.Length; at++)
+        {
+            var isDigit = char.IsAsciiDigit((char)run[at]);
+            if (digits >= TermHash.MinIdLength && !isDigit) AddDigits(run[(at - digits)..at]);
+            digits = isDigit ? digits + 1 : 0;
+        }
+
+        if (digits >= TermHash.MinIdLength) AddDigits(run[^digits..]);
+        if (digits == run.Length) return;
+        for (var start = 0; start + TermHash.MinIdLength <= run.Length; start += TermHash.IdStride)
+            _ids.Add(TermHash.OfId(WindowAt(run, start)));
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddDigits(ReadOnlySpan<byte> number)
+    {
+        var isLong = number.Length > TermHash.MaxNumberDigits;
+        for (var start = 0; start + TermHash.MinIdLength <= number.Length; start++)
+        {
+            var window = WindowAt(number, start);
+            (isLong ? _longParts : _ids).Add(TermHash.OfNumber(window));
+            if (isLong && start % TermHash.IdStride == 0) _ids.Add(TermHash.OfLongNumber(window));
+        }
+    }
 
     private void AddAddress(IpAddress? found)
     {

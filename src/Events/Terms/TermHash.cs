@@ -31,6 +31,9 @@ public static class TermHash
     /// <summary>The term of a label that is an array with escapes, whose items can have other words than its text.</summary>
     internal const uint EscapedArray = 3;
 
+    /// <summary>The term of a block with so many long numbers that they are only cut like IDs.</summary>
+    internal const uint ManyLongNumbers = 4;
+
     /// <summary>Every run of so many bytes in a word is a name term, if it has a <see cref="TermByte.Letter"/>.</summary>
     internal const int NameBytes = 5;
 
@@ -39,8 +42,14 @@ public static class TermHash
     /// </summary>
     internal const int IdBytes = 6, IdStride = 3, MinIdLength = IdBytes + IdStride - 1;
 
-    private const uint FirstHash = EscapedArray + 1;
-    private const ulong NameSeed = 1UL << 56, IdSeed = 2UL << 56, Ipv4Seed = 3UL << 56;
+    /// <summary>
+    /// Six digits occur in too many blocks, so every run of <see cref="MinIdLength"/> digits is a term. For numbers above this
+    /// length, such as times, that triples the terms. They are cut like IDs, and have both kinds only where they are few.
+    /// </summary>
+    internal const int MaxNumberDigits = 12;
+
+    private const uint FirstHash = ManyLongNumbers + 1;
+    private const ulong NameSeed = 1UL << 56, IdSeed = 2UL << 56, Ipv4Seed = 3UL << 56, LongNumberSeed = 4UL << 56;
 
     /// <summary>Gets the kind of each byte.</summary>
     internal static TermByte[] Kinds { get; } = [.. Enumerable.Range(0, 256).Select(one => KindOf((char)one))];
@@ -54,6 +63,13 @@ public static class TermHash
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static uint OfId(ulong window) => Reduce(IdSeed | (window & ((1UL << (8 * IdBytes)) - 1)));
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static uint OfLongNumber(ulong window) => Reduce(LongNumberSeed | (window & ((1UL << (8 * IdBytes)) - 1)));
+
+    /// <summary>Returns the term of eight digits. Their first byte differs from every seed.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static uint OfNumber(ulong window) => Reduce(window);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static uint OfIpv4(uint bits) => Reduce(Ipv4Seed | bits);

@@ -101,14 +101,28 @@ public sealed class TermQuery
            select TermHash.OfName(WindowOf(gram)),
     ]);
 
+    // Digits can be a part of a short number or of a long one.
+    private static TermQuery OfId(byte[] run)
+    {
+        if (run.AsSpan().ContainsAnyExceptInRange((byte)'0', (byte)'9')) return OfStrides(run, TermHash.OfId);
+        var inLong = OfStrides(run, TermHash.OfLongNumber);
+        if (run.Length > TermHash.MaxNumberDigits) return inLong;
+        var first = TermHash.OfNumber(WindowOf(run[..TermHash.MinIdLength]));
+        var last = TermHash.OfNumber(WindowOf(run[^TermHash.MinIdLength..]));
+        return Any([AllOfSample([first, last]), All([new(TermHash.ManyLongNumbers), inLong])]);
+    }
+
     // The run can begin anywhere in a longer one, so each offset within the stride is an alternative.
-    private static TermQuery OfId(byte[] run) => Any(Enumerable.Range(0, TermHash.IdStride).Select(offset =>
+    private static TermQuery OfStrides(byte[] run, Func<ulong, uint> hash) =>
+        Any(Enumerable.Range(0, TermHash.IdStride).Select(offset => OfStride(run, offset, hash)));
+
+    private static TermQuery OfStride(byte[] run, int offset, Func<ulong, uint> hash)
     {
         var terms = new List<uint>();
         for (var start = offset; start + TermHash.IdBytes <= run.Length; start += TermHash.IdStride)
-            terms.Add(TermHash.OfId(WindowOf(run[start..(start + TermHash.IdBytes)])));
+            terms.Add(hash(WindowOf(run[start..(start + TermHash.IdBytes)])));
         return AllOfSample(terms);
-    }));
+    }
 
     private static ulong WindowOf(byte[] gram) => gram.Aggregate(0UL, TermHash.Shift);
 
