@@ -1,12 +1,21 @@
 namespace Massif.Archive;
 
 /// <summary>The state of an archive's index.</summary>
-/// <param name="Bytes">The size of its files.</param>
+/// <param name="Bytes">The size of its files on the disk.</param>
 /// <param name="Events">The number of indexed events.</param>
 /// <param name="UnindexedEvents">The number of compacted events that are not indexed.</param>
 /// <param name="Error">The last failure of the past 20 minutes; null if there was none.</param>
 public sealed record IndexStatus(long Bytes, long Events, long UnindexedEvents, string? Error)
 {
+    /// <summary>Gets its size in the cold store.</summary>
+    public long ColdBytes { get; init; }
+
+    /// <summary>Gets the number of files whose pages are in the cold store.</summary>
+    public int ColdFiles { get; init; }
+
+    /// <summary>Gets the number of requests that searches have made for those pages.</summary>
+    public long ColdRequests { get; init; }
+
     /// <summary>Gets how many index files were damaged, missing or unreadable.</summary>
     public long DamagedFiles { get; init; }
 
@@ -33,6 +42,7 @@ public sealed class ArchiveIndexer
     private readonly Func<ArchiveView> _view;
     private readonly IndexBacklog _backlog;
     private readonly IndexExpiry _expiry;
+    private readonly IndexOffload _offload;
     private volatile Failure? _failure;
     private long? _reviewed, _failed;
     private ulong[] _firsts = []; // Of the channels at the last review.
@@ -41,9 +51,10 @@ public sealed class ArchiveIndexer
     internal ArchiveIndexer(ArchiveOptions options, Func<ArchiveView> view, ColdReader reader)
     {
         (_options, _view) = (options, view);
-        Index = new(options.Directory);
+        Index = new(options.Directory, new(reader));
         _backlog = new(Index, reader, error => Count(ref _unreadable, error));
         _expiry = new(Index, options.Time);
+        _offload = new(Index, _expiry, options, error => Count(ref _failedSteps, error));
     }
 
     /// <summary>Gets its state.</summary>
@@ -53,8 +64,12 @@ public sealed class ArchiveIndexer
         {
             var events = Index.Files.Where(file => !file.IsDamaged).Sum(file => file.Events);
             var error = _failure is { } last && Time.GetElapsedTime(last.Time) < 2 * ReviewInterval ? last.Error : null;
+            var stored = Index.Files.Select(file => file.Stored).OfType<StoredPages>().ToList();
             return new(Index.Bytes, events, Math.Max(0, _view().PackedEvents - events), error)
             {
+                ColdBytes = stored.Sum(pages => pages.Length),
+                ColdFiles = stored.Count,
+                ColdRequests = Index.Store!.Requests,
                 DamagedFiles = Index.DamagedFiles,
                 UnreadableBlocks = Volatile.Read(ref _unreadable),
                 FailedSteps = Volatile.Read(ref _failedSteps),
@@ -65,6 +80,8 @@ public sealed class ArchiveIndexer
     internal IndexDirectory Index { get; }
 
     private TimeProvider Time => _options.Time;
+
+    private IEnumerable<IndexFile> LocalFiles => Index.Files.Where(file => file.Stored is null);
 
     /// <summary>Does a bounded piece of the work that is due. Returns whether there may be more. Errors go to the status.</summary>
     /// <param name="limitBytes">The size limit of the archive. The index may take half as much in addition.</param>
@@ -77,12 +94,16 @@ public sealed class ArchiveIndexer
             if (Index.RemoveDamaged()) _backlog.Restart();
             var spare = _options.Space().Room - FreeBytes;
             var allowed = Index.Bytes + Math.Min((limitBytes / LimitShare) - Index.Bytes, spare);
-            Trim(allowed);
+            TrimStored(limitBytes / LimitShare);
+            if (spare < 0 || _offload.FindMovable(allowed) is null) TrimLocal(allowed);
             if (defersWork || (_failed is { } failed && Time.GetElapsedTime(failed) < Backoff)) return false;
             var view = _view();
             Review(view, allowed);
             if (allowed <= 0) return false;
-            return TryMerge(spare, cancel) || _backlog.TryIndexLocal(view.PackedFiles, cancel) || _backlog.TryIndexCold(view.Cold, cancel);
+            return TryMerge(spare, cancel)
+                || _offload.TryStep(view.Newest ?? Time.GetUtcNow(), allowed, cancel)
+                || _backlog.TryIndexLocal(view.PackedFiles, cancel)
+                || _backlog.TryIndexCold(view.Cold, cancel);
         }
         catch (Exception failure) when (!cancel.IsCancellationRequested)
         {
@@ -97,14 +118,28 @@ public sealed class ArchiveIndexer
         }
     }
 
-    /// <summary>Gives up the index of the oldest events until the rest fits.</summary>
-    private void Trim(long allowed)
+    /// <summary>Gives up the oldest local files until the rest fits. Those in the store would free too little.</summary>
+    private void TrimLocal(long allowed)
     {
-        while (Index.Bytes > allowed && Index.Files.MinBy(file => file.Last) is { } oldest)
+        while (Index.Bytes > allowed && LocalFiles.MinBy(file => file.Last) is { } oldest) GiveUp(oldest);
+    }
+
+    /// <summary>Gives up the oldest files in the store, until what they keep on the disk leaves a quarter to new files.</summary>
+    private void TrimStored(long shareBytes)
+    {
+        var stored = Index.Files.Where(file => file.Stored is not null).OrderBy(file => file.Last).ToList();
+        var excess = stored.Sum(file => file.Length) - (shareBytes / 4 * 3);
+        foreach (var oldest in stored.TakeWhile(_ => excess > 0))
         {
-            _backlog.Floor = Math.Max(_backlog.Floor, oldest.Last);
-            Index.Remove(oldest);
+            GiveUp(oldest);
+            excess -= oldest.Length;
         }
+    }
+
+    private void GiveUp(IndexFile file)
+    {
+        _backlog.Floor = Math.Max(_backlog.Floor, file.Last);
+        Index.Remove(file);
     }
 
     /// <summary>Applies expiry when the archive has deleted events, and at an interval. Only then are failed blocks tried again.</summary>
@@ -128,11 +163,13 @@ public sealed class ArchiveIndexer
 
     private bool TryMerge(long spareBytes, CancellationToken cancel)
     {
-        var files = _expiry.FindDue() is { } due ? [due] : IndexMerge.Choose(Index.Files);
+        var files = LocalFiles.FirstOrDefault(_expiry.IsDue) is { } due
+            ? [due]
+            : IndexMerge.Choose(LocalFiles, IndexMerge.LocalLevels);
         if (files.Count == 0 || files.Sum(file => file.Length) > spareBytes + (FreeBytes / 2)) return false;
         try
         {
-            Index.Merge(files, cancel);
+            Index.Merge(files, upload: null, cancel);
         }
         catch (IOException) when (files.Exists(file => file.IsDamaged))
         {

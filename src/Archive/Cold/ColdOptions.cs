@@ -10,6 +10,9 @@ public sealed record ColdOptions(IColdStore Store, Func<IReadOnlyList<byte[]>> R
     /// <summary>Gets the name of the domain. Objects of another name or key are never deleted.</summary>
     public string Domain { get; init; } = "";
 
+    /// <summary>Gets the ID of the core, which tells the objects of its index from those of the others.</summary>
+    public string Core { get; init; } = "";
+
     /// <summary>Gets whether an object counts as stored only if it is locked for its retention.</summary>
     public bool ObjectLock { get; init; }
 

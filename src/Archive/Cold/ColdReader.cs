@@ -65,20 +65,31 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null)
         ?? (entry.Version is null ? null : await Options.Store.FindAsync(entry.Name, null, cancel));
 
     /// <summary>Reads one part through the cache. Readers share the request, so none of them can cancel it.</summary>
-    public Task<byte[][]> ReadCachedAsync(ColdObject entry, ColdPart part)
+    public Task<byte[][]> ReadCachedAsync(ColdObject entry, ColdPart part) =>
+        ReadCachedAsync(part.Hash, part.Length, () => ReadAsync(entry, [part], CancellationToken.None));
+
+    /// <summary>Returns the cached bytes with a key, or fetches them.</summary>
+    public Task<byte[][]> ReadCachedAsync(string key, int length, Func<Task<byte[][]>> fetch)
     {
         Lazy<Task<byte[][]>>? read;
         lock (_gate)
         {
-            read = _recent.GetValueOrDefault(part.Hash) ?? _older.GetValueOrDefault(part.Hash);
+            read = _recent.GetValueOrDefault(key) ?? _older.GetValueOrDefault(key);
             if (read is null or { IsValueCreated: true, Value: { IsCompleted: true, IsCompletedSuccessfully: false } })
-                read = new(() => ReadAsync(entry, [part], CancellationToken.None));
-            if (!_recent.ContainsKey(part.Hash) && (_recentBytes += part.Length + EntryBytes) > CacheBytes / 2)
-                (_older, _recent, _recentBytes) = (_recent, [], part.Length + EntryBytes);
-            _recent[part.Hash] = read;
+                read = new(fetch);
+            if (!_recent.ContainsKey(key) && (_recentBytes += length + EntryBytes) > CacheBytes / 2)
+                (_older, _recent, _recentBytes) = (_recent, [], length + EntryBytes);
+            _recent[key] = read;
         }
 
         return read.Value;
+    }
+
+    /// <summary>Counts a request of a search, proof or copy.</summary>
+    public void CountRequest(long bytes)
+    {
+        Interlocked.Increment(ref _requests);
+        Interlocked.Add(ref _fetched, bytes);
     }
 
     /// <summary>Reads consecutive parts with one request.</summary>
@@ -86,8 +97,7 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null)
     {
         try
         {
-            Interlocked.Increment(ref _requests);
-            Interlocked.Add(ref _fetched, parts[^1].End - parts[0].Offset);
+            CountRequest(parts[^1].End - parts[0].Offset);
             return await FetchAnyVersionAsync(entry, parts, cancel);
         }
         catch (ColdStoreException lost) when (lost.IsLost)

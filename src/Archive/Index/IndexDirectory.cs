@@ -18,8 +18,9 @@ internal sealed class IndexDirectory
     private long _lastNumber, _damaged, _bytes;
 
     /// <summary>Reads the headers. It changes nothing, and what cannot be read counts as damaged.</summary>
-    public IndexDirectory(string archive)
+    public IndexDirectory(string archive, IndexStore? store = null)
     {
+        Store = store;
         _path = Path.Combine(archive, "index");
         Objects = new(Path.Combine(_path, "objects"));
         if (!Objects.TryLoad()) _damaged++;
@@ -39,7 +40,10 @@ internal sealed class IndexDirectory
     /// <summary>Gets which blocks the cold objects have.</summary>
     public ObjectKeys Objects { get; }
 
-    /// <summary>Gets the size of the files.</summary>
+    /// <summary>Gets what reaches the pages in the cold store; null if no file has any.</summary>
+    public IndexStore? Store { get; }
+
+    /// <summary>Gets the size of the files on the disk.</summary>
     public long Bytes => Volatile.Read(ref _bytes);
 
     /// <summary>Gets how many files were given up because they were damaged, missing or unreadable.</summary>
@@ -52,30 +56,33 @@ internal sealed class IndexDirectory
     /// <exception cref="IOException">The disk cannot be written.</exception>
     public void Add(string channel, BlockHead head, ReadOnlyMemory<uint> terms)
     {
-        var file = Describe(channel, [new(IndexedBlock.KeyOf(head), head.First, head.Last, head.Events, terms.Length)]);
+        var file = Describe(channel, [new(IndexedBlock.KeyOf(head), head.First, head.Last, head.Events, terms.Length)], null);
         AtomicFile.Write(file.Path, WritePostings, temporary: Path.Combine(_path, TemporaryName), sync: false);
         Replace([], file);
 
         void WritePostings(FileStream stream)
         {
-            var writer = new PostingWriter(file, stream);
+            var writer = new PostingWriter(file, stream, upload: null);
             foreach (var term in terms.Span) writer.Add(term);
             writer.Finish();
         }
     }
 
     /// <summary>Replaces files of one channel with one that has their blocks, except for the expired ones.</summary>
-    /// <exception cref="IOException">One of them is damaged, or the disk cannot be written.</exception>
-    public void Merge(IReadOnlyList<IndexFile> files, CancellationToken cancel)
+    /// <param name="files">The files.</param>
+    /// <param name="upload">Receives the pages; null to keep them on the disk.</param>
+    /// <param name="cancel">Ends it.</param>
+    /// <exception cref="IOException">One of them is damaged, or the disk or the store does not work.</exception>
+    public void Merge(IReadOnlyList<IndexFile> files, PageUpload? upload, CancellationToken cancel)
     {
-        var merged = Describe(files[0].Channel, IndexMerge.BlocksOf(files));
+        var merged = Describe(files[0].Channel, IndexMerge.BlocksOf(files), upload?.Pages);
         AtomicFile.Write(merged.Path, WritePostings, temporary: Path.Combine(_path, TemporaryName));
         Replace(files, merged);
 
         void WritePostings(FileStream stream)
         {
-            var writer = new PostingWriter(merged, stream);
-            IndexMerge.Write(files, merged.Blocks, writer, cancel);
+            var writer = new PostingWriter(merged, stream, upload);
+            IndexMerge.Write(files, Store, merged.Blocks, writer, cancel);
             writer.Finish();
         }
     }
@@ -140,10 +147,10 @@ internal sealed class IndexDirectory
         }
     }
 
-    private IndexFile Describe(string channel, IndexedBlock[] blocks)
+    private IndexFile Describe(string channel, IndexedBlock[] blocks, StoredPages? stored)
     {
         Directory.CreateDirectory(_path);
-        return new(Path.Combine(_path, FormattableString.Invariant($"{++_lastNumber:d12}{Extension}")), channel, blocks);
+        return new(Path.Combine(_path, FormattableString.Invariant($"{++_lastNumber:d12}{Extension}")), channel, blocks, stored);
     }
 
     private void Replace(IReadOnlyList<IndexFile> removed, IndexFile? added)

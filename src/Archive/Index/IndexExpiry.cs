@@ -10,6 +10,7 @@ internal sealed class IndexExpiry(IndexDirectory index, TimeProvider time)
     private const int ExpiredShare = 4;
 
     private static readonly TimeSpan MaxDelay = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MaxStoredDelay = TimeSpan.FromDays(1); // A rewrite transfers the file twice.
 
     /// <summary>Marks those blocks in their files, and removes the files that have no others.</summary>
     /// <param name="local">The blocks of each packed file.</param>
@@ -41,7 +42,11 @@ internal sealed class IndexExpiry(IndexDirectory index, TimeProvider time)
         }
     }
 
-    /// <summary>Returns a file that is due to be rewritten without its marked blocks; null if there is none.</summary>
-    public IndexFile? FindDue() => index.Files.Find(file => file.ExpiredAt is { } since
-        && (ExpiredShare * file.Expired.Count >= file.Blocks.Length || time.GetElapsedTime(since) >= MaxDelay));
+    /// <summary>Returns whether a file is due to be rewritten without its marked blocks.</summary>
+    public bool IsDue(IndexFile file)
+    {
+        if (file.ExpiredAt is not { } since) return false;
+        var maxDelay = file.Stored is null ? MaxDelay : MaxStoredDelay;
+        return ExpiredShare * file.Expired.Count >= file.Blocks.Length || time.GetElapsedTime(since) >= maxDelay;
+    }
 }

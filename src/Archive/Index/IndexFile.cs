@@ -28,9 +28,10 @@ internal readonly record struct IndexedBlock(ulong Key, ulong First, ulong Last,
 /// <summary>Describes an immutable file that maps terms to some blocks of one channel.</summary>
 /// <remarks>
 /// <code>
-/// header     u32 version, u32 CRC-32C of the rest, i32 length of the channel, i32 blocks; the channel; each <see cref="IndexedBlock"/>
+/// header     u32 version, u32 CRC-32C of the rest, i32 length of the channel, i32 length of the stem, i32 blocks;
+///            the channel; the stem and the key of any <see cref="StoredPages"/>; each <see cref="IndexedBlock"/>
 /// each page  u32 CRC-32C of the header's, the page's number and the rest; i32 postings; their Rice-coded gaps from the page's start
-/// directory  the offset of each page and of the directory, as i32
+/// directory  the offset of each page and of the end of the last one, as i64
 /// </code>
 /// A posting is <c>term * blocks + block</c>. The pages divide the terms equally. Numbers are little-endian, as the processors are.
 /// </remarks>
@@ -38,18 +39,23 @@ internal sealed class IndexFile
 {
     public const int PageHeadBytes = 8;
 
-    private const uint Version = 0x3158_494D; // "MIX1"
-    private const int HeadBytes = 16, MaxChannelBytes = 255, MaxBlocks = 4_096;
+    /// <summary>More than a page of a local file has even if senders choose terms with similar hashes.</summary>
+    public const int MaxPageBytes = 32 * 1024 * 1024;
+
+    private const uint Version = 0x3258_494D; // "MIX2"
+    private const int HeadBytes = 20, MaxNameBytes = 255, MaxBlocks = 8_192;
+    private const long MaxStoredBytes = MaxBlocks * 2L * 1024 * 1024;
     private const int PostingsPerPage = 512; // A page has up to twice as many, in about 1 KiB that a search decodes for a term.
+    private const int PostingsPerStoredPage = 2_048; // A request costs more than decoding, and the directory stays on the disk.
 
     private volatile bool _isDamaged;
 
-    public IndexFile(string path, string channel, IndexedBlock[] blocks)
+    public IndexFile(string path, string channel, IndexedBlock[] blocks, StoredPages? stored)
     {
-        (Path, Channel, Blocks) = (path, channel, blocks);
+        (Path, Channel, Blocks, Stored) = (path, channel, blocks, stored);
         (First, Last) = (blocks.Min(block => block.First), blocks.Max(block => block.Last));
         var (postings, range) = (Math.Max(1, blocks.Sum(block => (long)block.Terms)), (long)blocks.Length << TermHash.Bits);
-        Pages = 1 << BitOperations.Log2((ulong)(postings / PostingsPerPage));
+        Pages = 1 << BitOperations.Log2((ulong)(postings / (stored is null ? PostingsPerPage : PostingsPerStoredPage)));
         PageRange = range / Pages;
         RiceBits = BitOperations.Log2((ulong)(range / postings));
         Events = blocks.Sum(block => (long)block.Events);
@@ -61,6 +67,9 @@ internal sealed class IndexFile
     public string Channel { get; }
 
     public IndexedBlock[] Blocks { get; }
+
+    /// <summary>Gets its pages in the cold store; null if they are in the file.</summary>
+    public StoredPages? Stored { get; }
 
     public ulong First { get; }
 
@@ -102,13 +111,27 @@ internal sealed class IndexFile
         using var stream = RegularFile.Open(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
         Span<uint> head = stackalloc uint[HeadBytes / sizeof(uint)];
         stream.ReadExactly(MemoryMarshal.AsBytes(head));
-        if (head is not [Version, var check, <= MaxChannelBytes and var nameBytes, > 0 and <= MaxBlocks and var count]) throw Damaged(path);
-        var (name, blocks) = (new byte[nameBytes], new IndexedBlock[count]);
-        stream.ReadExactly(name);
+        if (head is not [Version, var check, var channelBytes, var stemBytes, var count]) throw Damaged(path);
+        if (channelBytes > MaxNameBytes || stemBytes > MaxNameBytes || count is 0 or > MaxBlocks) throw Damaged(path);
+        var channel = Encoding.UTF8.GetString(Read(channelBytes));
+        var stem = Encoding.UTF8.GetString(Read(stemBytes));
+        var stored = stemBytes == 0 ? null : new StoredPages(stem, Read(StoredPages.KeyBytes));
+        var blocks = new IndexedBlock[count];
         stream.ReadExactly(MemoryMarshal.AsBytes(blocks.AsSpan()));
         if (Array.Exists(blocks, block => (uint)block.Terms > TermCollector.MaxTerms)) throw Damaged(path);
-        var file = new IndexFile(path, Encoding.UTF8.GetString(name), blocks) { Length = stream.Length };
-        return file.Check == check ? file : throw Damaged(path);
+        var file = new IndexFile(path, channel, blocks, stored) { Length = stream.Length };
+        if (file.Check != check) throw Damaged(path);
+        if (stored is null) return file;
+        stream.Position = stream.Length - sizeof(long);
+        stored.Length = BitConverter.ToInt64(Read(sizeof(long)));
+        return stored.Length is > 0 and <= MaxStoredBytes ? file : throw Damaged(path);
+
+        byte[] Read(uint length)
+        {
+            var bytes = new byte[length];
+            stream.ReadExactly(bytes);
+            return bytes;
+        }
     }
 
     public static IOException Damaged(string path) => new($"{path} is damaged");
@@ -125,8 +148,15 @@ internal sealed class IndexFile
 
     public byte[] WriteHeader()
     {
-        var name = Encoding.UTF8.GetBytes(Channel);
-        byte[] rest = [.. MemoryMarshal.AsBytes<int>([name.Length, Blocks.Length]), .. name, .. MemoryMarshal.AsBytes(Blocks.AsSpan())];
+        var (channel, stem) = (Encoding.UTF8.GetBytes(Channel), Encoding.UTF8.GetBytes(Stored?.Stem ?? ""));
+        byte[] rest =
+        [
+            .. MemoryMarshal.AsBytes<int>([channel.Length, stem.Length, Blocks.Length]),
+            .. channel,
+            .. stem,
+            .. Stored is null ? [] : Stored.Key,
+            .. MemoryMarshal.AsBytes(Blocks.AsSpan()),
+        ];
         return [.. MemoryMarshal.AsBytes<uint>([Version, Crc32C.Of(rest)]), .. rest];
     }
 

@@ -8,7 +8,11 @@ namespace Massif.Archive;
 /// <summary>Finds the blocks that one search can skip. It reads an index file when it first needs it. Not thread-safe.</summary>
 internal sealed class IndexLookup
 {
+    // The events may still be on the disk, and a store that hangs must not make a search of those fail.
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(5);
+
     private readonly ObjectKeys _objects;
+    private readonly IndexStore? _store;
     private readonly SearchQuestion _question;
     private readonly TermQuery _query;
     private readonly CancellationToken _cancel;
@@ -18,6 +22,7 @@ internal sealed class IndexLookup
     private IndexLookup(IndexDirectory index, SearchQuestion question, TermQuery query, CancellationToken cancel)
     {
         (_objects, _question, _query, _cancel) = (index.Objects, question, query, cancel);
+        _store = index.Store;
         var first = question.Channels.Values.Append(question.First).Min();
         _unread = [.. index.Files.Where(file => file.First <= question.Last && file.Last >= first && !file.IsDamaged)];
     }
@@ -45,7 +50,7 @@ internal sealed class IndexLookup
     private bool Excludes(ulong key, string channel, ulong first, ulong last)
     {
         if (_mayMatch.TryGetValue(key, out var mayMatch)) return !mayMatch;
-        foreach (var file in _unread.FindAll(file => file.Overlaps(channel, first, last)))
+        while (_unread.Find(file => file.Overlaps(channel, first, last)) is { } file)
         {
             _unread.Remove(file);
             Read(file);
@@ -58,7 +63,7 @@ internal sealed class IndexLookup
     {
         _cancel.ThrowIfCancellationRequested();
         _question.Turn?.Yield();
-        using var reader = new PostingReader(file);
+        using var reader = new PostingReader(file, (offset, length) => Fetch(file.Stored!, offset, length));
         var found = new Dictionary<uint, BitArray>();
         try
         {
@@ -67,9 +72,21 @@ internal sealed class IndexLookup
         }
         catch (IOException)
         {
-            // Its blocks are scanned. The reader has marked the file, which has also vanished if it has just been merged.
+            // Its blocks are scanned. Unless the store is down, the reader has marked the file, which may just have been merged.
+            if (!file.IsDamaged) _unread.RemoveAll(other => other.Stored is not null);
         }
 
         BitArray Find(uint term) => found.GetValueOrDefault(term) ?? (found[term] = reader.Find(term));
+    }
+
+    private byte[] Fetch(StoredPages pages, long offset, int length)
+    {
+        var read = _store!.ReadCachedAsync(pages, offset, length);
+        if (read.IsCompleted) return read.GetAwaiter().GetResult()[0];
+        _question.Turn?.Release();
+        ((Task)read).WaitAsync(MaxWait, _cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
+        _cancel.ThrowIfCancellationRequested();
+        _question.Turn?.Yield();
+        return read.IsCompleted ? read.GetAwaiter().GetResult()[0] : throw new IOException("the cold store does not respond");
     }
 }

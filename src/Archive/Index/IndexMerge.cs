@@ -6,15 +6,19 @@ namespace Massif.Archive;
 /// <summary>Chooses index files to merge, and merges their postings.</summary>
 internal static class IndexMerge
 {
-    // A posting is written three times, and a search of a billion events reads about 90 files. Larger ones take seconds to merge.
-    private static readonly int[] BlocksByLevel = [16, 256];
+    /// <summary>Gets the blocks of a merged file on the disk, by level. Merging larger ones would need much space.</summary>
+    public static IReadOnlyList<int> LocalLevels { get; } = [16, 256];
+
+    /// <summary>Gets the same for the cold store, where each file costs requests. A billion events take about 15 files.</summary>
+    public static IReadOnlyList<int> StoredLevels { get; } = [256, 4_096];
 
     /// <summary>Returns neighboring files of one channel that together reach the next level; empty if there are none.</summary>
-    /// <param name="files">All files by their first position.</param>
-    public static List<IndexFile> Choose(IEnumerable<IndexFile> files)
+    /// <param name="files">Files by their first position.</param>
+    /// <param name="levels">The blocks of a merged file, by level.</param>
+    public static List<IndexFile> Choose(IEnumerable<IndexFile> files, IReadOnlyList<int> levels)
     {
         var channels = files.ToLookup(file => file.Channel);
-        foreach (var target in BlocksByLevel)
+        foreach (var target in levels)
         {
             foreach (var channel in channels)
             {
@@ -36,11 +40,12 @@ internal static class IndexMerge
         [.. files.SelectMany(file => file.Blocks.Where(block => !file.Expired.Contains(block.Key)))];
 
     /// <summary>Writes the postings of those blocks.</summary>
-    /// <exception cref="IOException">One of the files is damaged, or the disk cannot be written.</exception>
+    /// <exception cref="IOException">One of the files is damaged, or the disk or the store does not work.</exception>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static void Write(IReadOnlyList<IndexFile> files, IndexedBlock[] merged, PostingWriter writer, CancellationToken cancel)
+    public static void Write(
+        IReadOnlyList<IndexFile> files, IndexStore? store, IndexedBlock[] merged, PostingWriter writer, CancellationToken cancel)
     {
-        var inputs = files.Select(file => new MergedInput(file, merged)).ToList();
+        var inputs = files.Select(file => new MergedInput(file, FetchOf(file), merged)).ToList();
         try
         {
             // A tournament tree, in which each node has the least of its two children. The low bits name the input.
@@ -59,6 +64,8 @@ internal static class IndexMerge
         {
             inputs.ForEach(input => input.Dispose());
         }
+
+        PageFetch? FetchOf(IndexFile file) => file.Stored is { } pages ? store!.ReadInOrder(pages, cancel) : null;
     }
 
     /// <summary>Puts the next posting of an input into the tree. It has no branch on the order, which is unpredictable.</summary>
@@ -75,9 +82,9 @@ internal static class IndexMerge
     }
 
     /// <summary>Reads the postings of a file as those of the merged one.</summary>
-    private sealed class MergedInput(IndexFile file, IndexedBlock[] merged) : IDisposable
+    private sealed class MergedInput(IndexFile file, PageFetch? fetch, IndexedBlock[] merged) : IDisposable
     {
-        private readonly PostingReader _reader = new(file);
+        private readonly PostingReader _reader = new(file, fetch);
         private readonly int[] _numbers = Array.ConvertAll(file.Blocks, block => Array.IndexOf(merged, block));
         private readonly ulong _reciprocal = ((1UL << 63) / (ulong)file.Blocks.Length) + 1; // A division takes longer than all the rest.
 

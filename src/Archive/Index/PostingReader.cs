@@ -9,10 +9,11 @@ using Microsoft.Win32.SafeHandles;
 namespace Massif.Archive;
 
 /// <summary>Reads the pages of an <see cref="IndexFile"/>. Not thread-safe.</summary>
-/// <remarks>If a page cannot be read or is damaged, it marks the file and throws <see cref="IOException"/>.</remarks>
-internal sealed class PostingReader(IndexFile file) : IDisposable
+/// <remarks>For a bad page it throws <see cref="IOException"/>, and marks the file unless the store is down.</remarks>
+/// <param name="file">The file.</param>
+/// <param name="fetch">Reads from the cold store. Only a file whose pages are there needs it.</param>
+internal sealed class PostingReader(IndexFile file, PageFetch? fetch = null) : IDisposable
 {
-    private const int MaxPageBytes = 32 * 1024 * 1024; // More than a page has even if senders choose terms with similar hashes.
     private const int WordBits = 56; // What one read of eight bytes provides at any bit.
 
     private SafeFileHandle? _handle;
@@ -67,16 +68,32 @@ internal sealed class PostingReader(IndexFile file) : IDisposable
 
     private void Load(int number)
     {
-        Span<int> bounds = stackalloc int[2];
-        Read(file.Length - (sizeof(int) * (file.Pages + 1L - number)), MemoryMarshal.AsBytes(bounds));
-        var length = bounds[1] - bounds[0];
-        if (length is < IndexFile.PageHeadBytes or > MaxPageBytes || bounds[1] > file.Length) throw MarkDamaged();
+        Span<long> bounds = stackalloc long[2];
+        Read(file.Length - (sizeof(long) * (file.Pages + 1L - number)), MemoryMarshal.AsBytes(bounds));
+        if (bounds[0] < 0 || bounds[0] > bounds[1] || bounds[1] > (file.Stored?.Length ?? file.Length)) throw MarkDamaged();
+        var length = bounds[1] - bounds[0] - (file.Stored is null ? 0 : StoredPages.TagBytes);
+        if (length is < IndexFile.PageHeadBytes or > IndexFile.MaxPageBytes) throw MarkDamaged();
         if (length + sizeof(long) > _page.Length) _page = new byte[length + (length / 4)];
-        var page = _page.AsSpan(0, length);
-        Read(bounds[0], page);
+        var page = _page.AsSpan(0, (int)length);
+        if (file.Stored is { } stored) Download(stored, number, bounds[0], page);
+        else Read(bounds[0], page);
         if (BinaryPrimitives.ReadUInt32LittleEndian(page) != file.CheckOf(number, page)) throw MarkDamaged();
         _left = BinaryPrimitives.ReadInt32LittleEndian(page[sizeof(uint)..]);
         (_number, _bit, _posting) = (number, 8 * IndexFile.PageHeadBytes, number * file.PageRange);
+    }
+
+    private void Download(StoredPages stored, int number, long offset, Span<byte> page)
+    {
+        try
+        {
+            if (stored.TryDecrypt(number, fetch!(offset, page.Length + StoredPages.TagBytes).Span, page)) return;
+        }
+        catch (ColdStoreException failure) when (failure.IsLost)
+        {
+            // The file is rebuilt.
+        }
+
+        throw MarkDamaged();
     }
 
     private void Read(long offset, Span<byte> bytes)

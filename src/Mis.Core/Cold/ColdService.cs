@@ -34,6 +34,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     /// <inheritdoc cref="ColdSigner.Chain"/>
     public LocalChain? Chain { get; set; }
 
+    /// <inheritdoc cref="ColdOptions.Core"/>
+    public string Core { get; init; } = "";
+
     /// <summary>Gets the clock.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
@@ -70,6 +73,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
             return new(OpenStore(settings), settings.ReadKeys)
             {
                 Domain = domain.Name,
+                Core = Core,
                 ObjectLock = settings.ObjectLock,
                 ScrubInterval = settings.ScrubInterval,
             };

@@ -28,6 +28,7 @@ internal sealed class IndexService(Func<EventArchive?> findArchive, long limitBy
     {
         var status = archive.Indexer.Status;
         yield return Metric.Of("massif_archive_index_bytes", status.Bytes);
+        yield return Metric.Of("massif_archive_index_cold_bytes", status.ColdBytes);
         yield return Metric.Of("massif_archive_unindexed_events", status.UnindexedEvents);
         yield return Metric.By(
             "reason",

@@ -55,7 +55,10 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         if (settings is null || host.Pacer is not { } pacer) return;
         if (options.JournalLimitBytes < pacer.Budget.SafeJournalBytes)
             LogSmallJournal(core.Logger, (long)Math.Ceiling(pacer.Budget.SafeJournalBytes / (1024.0 * 1024)));
-        _cold = new(settings.Cold, core.Domain, ledger.Ledger is { } own ? new(own.Client, core.Domain) : null, core.Logger);
+        _cold = new(settings.Cold, core.Domain, ledger.Ledger is { } own ? new(own.Client, core.Domain) : null, core.Logger)
+        {
+            Core = core.Config.Self.Id,
+        };
         var losses = _losses = new(() => host.State.Get<AgreedWriteOffs>().Current);
         losses.FindTimes = position => ledger.Ledger?.FindTimes(position);
         if (ledger.Ledger?.Cold is { } seals)

@@ -45,6 +45,38 @@ public sealed class IndexTests : IDisposable
         Assert.Equal(blocks, _archive.BlocksFor(where));
     }
 
+    [Theory]
+    [InlineData("12345678", 2)]
+    [InlineData("01234567", 1)]
+    [InlineData("x1234567", 1)]
+    [InlineData("55443322", 1)]
+    [InlineData("9988776655443", 1)]
+    [InlineData("87654321", 0)]
+    public void A_number_is_told_from_others_that_share_six_of_its_digits(string digits, int blocks)
+    {
+        string[] texts =
+            ["order 012345678", "idx12345678y", "at 1799887766554433221", "99654321 99876543 99765432 ab654321 9965432199999"];
+        foreach (var text in texts) _archive.AddBlock([$"<13>1 - web app - - - {text}"]);
+        _archive.Open.Tidy(_archive.Now(), long.MaxValue);
+        _archive.BuildIndex();
+        Assert.Equal(blocks, _archive.BlocksFor(digits));
+    }
+
+    [Fact]
+    public void Each_part_of_a_long_number_is_found_among_many()
+    {
+        var random = new Random(1);
+        var numbers = Enumerable.Range(0, 1_000).Select(_ => random.GetString("0123456789", 19)).ToList();
+        _archive.AddBlock([$"<13>1 - web app - - - {string.Join(' ', numbers)}"]);
+        _archive.Open.Tidy(_archive.Now(), long.MaxValue);
+        Assert.InRange(_archive.BuildIndex().Bytes, 1, 12 * numbers.Count);
+        var parts = from length in Enumerable.Range(8, 12)
+                    from start in Enumerable.Range(0, 20 - length)
+                    select numbers[0].Substring(start, length);
+        Assert.All(parts, part => Assert.Equal(1, _archive.BlocksFor(part)));
+        Assert.Equal(0, _archive.BlocksFor("123456789012"));
+    }
+
     [Fact]
     public void Files_are_merged_and_survive_a_restart_and_a_crash_during_the_merge()
     {
@@ -74,7 +106,7 @@ public sealed class IndexTests : IDisposable
             var some = Enumerable.Range(0, random.Next(4) * 8).Select(_ => (uint)random.Next(1 << TermHash.Bits) >> random.Next(27));
             terms.Add([.. some.Concat(position % 2 == 0 ? [0, (1 << TermHash.Bits) - 1] : []).Distinct().Order()]);
             index.Add("", new(1, position, position, 0, 0, 0, 1, 1, 1, 0), terms[^1]);
-            while (IndexMerge.Choose(index.Files) is [_, ..] files) index.Merge(files, default);
+            while (IndexMerge.Choose(index.Files, IndexMerge.LocalLevels) is [_, ..] files) index.Merge(files, null, default);
         }
 
         Assert.Equal([256, 16, 1], index.Files.Select(file => file.Blocks.Length));
