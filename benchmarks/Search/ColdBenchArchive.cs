@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Diagnostics;
 using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using Massif.Archive;
 using Massif.Archive.Search;
@@ -13,20 +12,12 @@ namespace Massif.Benchmarks;
 /// <remarks>It stores a pool of batches again and again at new positions and agreed times, because parsing would take an hour.</remarks>
 internal sealed class ColdBenchArchive : IDisposable
 {
-    /// <summary>Occurs in one event. It lies among the addresses of the other lines, so that only a filter can exclude a segment.</summary>
-    public const string RareAddress = "57.113.20.255";
-
-    /// <summary>Occurs in the same event.</summary>
-    public const string RareUser = "mallory";
-
-    private const int PoolEvents = 2_000_000, EventsPerRound = 1_000_000, EventsPerSecond = 5_000, RarePosition = 100;
+    private const int PoolEvents = 2_000_000, EventsPerRound = 1_000_000, EventsPerSecond = 5_000, RarePosition = 10;
     private const long LimitBytes = 256 << 20, MaxTransientBytes = 8L << 30;
     private const ulong PositionsPerSlice = 16_384;
 
     private readonly List<PublishedBatch> _pool;
-    private readonly PublishedBatch _rare = BenchArchive.MakeBatches(
-        [Encoding.UTF8.GetBytes($"Dec 24 04:00:00 host1 sshd[812]: Failed password for {RareUser} from {RareAddress} port 4001 ssh2")])
-        .Single();
+    private readonly PublishedBatch _rare = BenchArchive.MakeBatches(RareValues.Lines).Single();
 
     private readonly byte[] _key = RandomNumberGenerator.GetBytes(32);
     private readonly DateTimeOffset _start = TimeProvider.System.GetUtcNow();
@@ -57,13 +48,13 @@ internal sealed class ColdBenchArchive : IDisposable
     public long Events { get; private set; }
 
     /// <summary>Gets the size of the files in the core's directory, without the index.</summary>
-    public long LocalBytes => SizeOf(Local) - IndexBytes;
+    public long LocalBytes => SizeOf(Local) - Index.Bytes;
 
-    /// <summary>Gets the size of the index.</summary>
-    public long IndexBytes => _archive.Indexer.Status.Bytes;
+    /// <summary>Gets the state of the index, with its requests since the archive was opened.</summary>
+    public IndexStatus Index => _archive.Indexer.Status;
 
-    /// <summary>Gets the size of the files in the store.</summary>
-    public long BucketBytes => SizeOf(Bucket);
+    /// <summary>Gets the size of the files in the store, without the index.</summary>
+    public long BucketBytes => SizeOf(Bucket) - Index.ColdBytes;
 
     /// <summary>Gets the state of the cold tier, with what it has fetched since the archive was opened.</summary>
     public ColdStatus Status => _archive.Cold!.Status;
@@ -96,7 +87,8 @@ internal sealed class ColdBenchArchive : IDisposable
         _archive.Cold!.Offload(_last);
         _archive.Tidy(Now, LimitBytes);
         Upload(Now, cancel);
-        Index(cancel);
+        BuildIndex(cancel);
+        if (Index.UnindexedEvents > 0) throw new BenchException($"not all {Events} events are indexed: {Index}");
         if (Status.LocalBytes > 0 || Status.Events != Events) throw new BenchException($"not all {Events} events are cold: {Status}");
     }
 
@@ -145,15 +137,15 @@ internal sealed class ColdBenchArchive : IDisposable
 
     private void Upload(DateTimeOffset now, CancellationToken cancel)
     {
-        Index(cancel);
+        BuildIndex(cancel);
         while (_archive.Cold!.Step(now, cancel)) cancel.ThrowIfCancellationRequested();
         if (Status.Error is { } error) throw new BenchException($"the cold tier failed: {error}");
     }
 
-    private void Index(CancellationToken cancel)
+    private void BuildIndex(CancellationToken cancel)
     {
-        while (_archive.Indexer.Step(long.MaxValue, defersWork: false, cancel)) cancel.ThrowIfCancellationRequested();
-        if (_archive.Indexer.Status.Error is { } error) throw new BenchException($"indexing failed: {error}");
+        while (_archive.Indexer.Step(LimitBytes, defersWork: false, cancel)) cancel.ThrowIfCancellationRequested();
+        if (Index.Error is { } error) throw new BenchException($"indexing failed: {error}");
     }
 
     private IEnumerable<JsonElement> Search(string where, SearchResult result, CancellationToken cancel)

@@ -8,42 +8,40 @@ internal static class HistoryBenchmark
     /// <summary>The name on the command line.</summary>
     public const string Name = "history";
 
-    private const double SecondsPerYear = 365 * 86_400;
+    private const double SecondsPerYear = 365 * 86_400, Billion = 1e9;
+    private const int RareValuesPerSecond = 16;
 
-    private static readonly (string Name, string Where, bool IsRare)[] Counts =
+    // A billion events have up to 15 index files of 256 segments in the store, and 3 of 4,096. One of those takes up to twice the
+    // requests, because it needs one more term to exclude 16 times the segments.
+    private const int IndexFilesOfBillion = 15 + (3 * 2);
+
+    private static readonly (string Name, string Where)[] Frequent =
     [
-        ("a rare address as a field", $"source.ip:{ColdBenchArchive.RareAddress}", true),
-        ("a rare address as a word", ColdBenchArchive.RareAddress, true),
-        ("a rare word", ColdBenchArchive.RareUser, true),
-        ("count a value of a field", "event.outcome:failure", false),
-        ("count a word that all segments have", "user1234", false),
+        ("count a value of a field", "event.outcome:failure"),
+        ("count a word that all segments have", "user1234"),
     ];
 
-    /// <summary>Measures. Each halving of the default duration stores an eighth of the events.</summary>
+    /// <summary>Measures. Each halving of the default duration stores a tenth of the events.</summary>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
     {
-        var total = (long)(1e9 * Math.Pow(Math.Min(1, (double)run.Slices / BenchRequest.SecondsDefault), 3));
+        var halvings = Math.Max(0, Math.Log2((double)BenchRequest.SecondsDefault / run.Slices));
+        var total = (long)Math.Round(Billion / Math.Pow(10, halvings));
         run.Request.Progress($"{Name}: {total:N0} events from a repeated pool into one archive with a cold tier in a directory");
         using var archive = new ColdBenchArchive(total);
-        var (rows, times, empty) = (new List<BenchRow>(), new Dictionary<string, TimeSpan>(), OwnMemory.Live());
-        var prefix = "";
-        foreach (var events in ((long[])[10_000_000, 100_000_000]).Where(size => size < total).Append(total))
+        var (rows, empty, prefix) = (new List<BenchRow>(), OwnMemory.Live(), "");
+        var (costs, smaller) = (new Dictionary<string, Cost>(), new Dictionary<string, Cost>());
+        foreach (var events in total < Billion ? [total / 10, total] : (long[])[total / 100, total / 10, total])
         {
-            prefix = FormattableString.Invariant($"{events / 1e6:#,0} million");
+            prefix = FormattableString.Invariant($"{events / 1e6:#,0.#} million");
             await FillAsync(events);
-            Search();
+            (smaller, costs) = (costs, []);
+            SearchRare();
+            SearchFrequent();
         }
 
-        foreach (var rate in (int[])[5_000, 50_000])
-        {
-            prefix = FormattableString.Invariant($"a year at {rate:N0} events/s (extrapolated)");
-            var factor = rate * SecondsPerYear / archive.Events;
-            Add("bucket", factor * archive.BucketBytes / 1e12, "TB");
-            Add("local disk besides limit_gib", factor * archive.LocalBytes / 1e6, "MB");
-            Add("index of all events", factor * archive.IndexBytes / 1e9, "GB");
-            foreach (var (name, time) in times) Add(name, factor * time.TotalSeconds, "s");
-        }
-
+        if (total < Billion && archive.Index.ColdFiles > 0) ExtrapolateBillion();
+        ExtrapolateYear(5_000);
+        ExtrapolateYear(50_000);
         return rows;
 
         async Task FillAsync(long events)
@@ -57,33 +55,76 @@ internal static class HistoryBenchmark
             archive.Offload(cancel);
             Add("local disk with all events cold", archive.LocalBytes / 1e3, "kB");
             Add("bucket", archive.BucketBytes / 1e6, "MB");
-            Add("index", archive.IndexBytes / 1e6, "MB");
+            Add("index on the disk", archive.Index.Bytes / 1e6, "MB");
+            Add("index in the bucket", archive.Index.ColdBytes / 1e6, "MB");
             Add("start-up", archive.Reopen().TotalMilliseconds, "ms");
         }
 
-        void Search()
+        void SearchRare()
         {
-            foreach (var (name, where, isRare) in Counts)
+            foreach (var (name, all) in RareValues.Kinds)
             {
-                times[name] = Time(name, () => archive.Count(where, cancel), isRare ? 1 : null);
-                Add($"{name}, fetched", 100.0 * archive.Status.FetchedBytes / archive.BucketBytes, "%");
-                Add($"{name}, requests", archive.Status.Requests, "requests");
+                var searches = all.Take(RareValuesPerSecond * run.Slices).ToList();
+                if (smaller.Count == 0) Measure(archive, searches, isRare: true, cancel); // Warms up the code.
+                var cost = Report(name, Measure(archive, searches, isRare: true, cancel));
+                Add($"{name}, requests for the index", cost.IndexRequests, "requests");
+                if (smaller.TryGetValue(name, out var before))
+                    Add($"{name}, CPU time against a tenth", cost.Cpu / before.Cpu, "times");
             }
+        }
 
+        void SearchFrequent()
+        {
+            foreach (var (name, where) in Frequent) Report(name, Measure(archive, [where], isRare: false, cancel));
             Add("growth of the live heap after a full search", OwnMemory.Live() - empty, "MiB");
             Add("open files after a full search", archive.OpenFiles, "files");
-            Time("the newest 100 events with a frequent word", () => archive.ReadNewest("password", cancel), 100);
+            archive.Reopen();
+            var watch = Stopwatch.StartNew();
+            if (archive.ReadNewest("password", cancel) != 100) throw new BenchException("the newest 100 events were not found");
+            Add("the newest 100 events with a frequent word", watch.Elapsed.TotalMilliseconds, "ms");
             Add("peak memory, with the pool", OwnMemory.Peak().Values.Single(), "MiB");
         }
 
-        TimeSpan Time(string name, Func<long> search, long? expected)
+        Cost Report(string name, Cost cost)
         {
-            archive.Reopen();
-            var watch = Stopwatch.StartNew();
-            var (found, time) = (search(), watch.Elapsed);
-            if (found == 0 || found != (expected ?? found)) throw new BenchException($"\"{name}\" found {found} events");
-            Add(name, time.TotalMilliseconds, "ms");
-            return time;
+            Add(name, cost.Milliseconds, "ms");
+            Add($"{name}, CPU time", cost.Cpu, "ms");
+            Add($"{name}, fetched", 100.0 * cost.FetchedBytes / archive.BucketBytes, "%");
+            Add($"{name}, requests", cost.Requests, "requests");
+            return costs[name] = cost;
+        }
+
+        // A search reads the value's own segment, some pages of each index file, and a fixed share of the other segments in vain.
+        void ExtrapolateBillion()
+        {
+            prefix = "a billion (extrapolated)";
+            foreach (var (name, _) in RareValues.Kinds)
+            {
+                var cost = costs[name];
+                var pages = cost.IndexRequests / archive.Index.ColdFiles * IndexFilesOfBillion;
+                var inVain = (cost.Requests - cost.IndexRequests - cost.OwnRequests) * Billion / archive.Events;
+                Add($"{name}, requests", cost.OwnRequests + pages + inVain, "requests");
+                Add($"{name}, CPU time", Extend(name, Billion, one => one.Cpu), "ms");
+            }
+        }
+
+        void ExtrapolateYear(int rate)
+        {
+            prefix = FormattableString.Invariant($"a year at {rate:N0} events/s (extrapolated)");
+            var events = rate * SecondsPerYear;
+            var factor = events / archive.Events;
+            Add("bucket", factor * archive.BucketBytes / 1e12, "TB");
+            Add("local disk besides limit_gib", factor * archive.LocalBytes / 1e6, "MB");
+            Add("index of all events", factor * (archive.Index.Bytes + archive.Index.ColdBytes) / 1e9, "GB");
+            foreach (var name in costs.Keys) Add(name, Extend(name, events, one => one.Milliseconds) / 1e3, "s");
+        }
+
+        // Continues the straight line through the last two sizes.
+        double Extend(string name, double events, Func<Cost, double> value)
+        {
+            var (low, high) = (smaller[name], costs[name]);
+            var slope = Math.Max(0, value(high) - value(low)) / (high.Events - low.Events);
+            return value(high) + (slope * (events - high.Events));
         }
 
         void Add(string name, double value, string unit)
@@ -91,5 +132,56 @@ internal static class HistoryBenchmark
             run.Request.Progress($"  {prefix}, {name}: {value:#,0.###} {unit}");
             rows.Add(BenchRow.OfRate($"{Name}: {prefix}, {name}", value, unit));
         }
+    }
+
+    /// <summary>Counts the matches of each search with empty caches, and returns the mean cost.</summary>
+    private static Cost Measure(ColdBenchArchive archive, IReadOnlyList<string> searches, bool isRare, CancellationToken cancel)
+    {
+        var each = searches.Select(MeasureOne).ToList();
+        return new(archive.Events)
+        {
+            Milliseconds = each.Average(one => one.Milliseconds),
+            Cpu = each.Average(one => one.Cpu),
+            FetchedBytes = each.Average(one => one.FetchedBytes),
+            Requests = each.Average(one => one.Requests),
+            IndexRequests = each.Average(one => one.IndexRequests),
+            OwnRequests = each.Min(one => one.Requests - one.IndexRequests),
+        };
+
+        Cost MeasureOne(string where)
+        {
+            archive.Reopen();
+            var (cpu, watch) = (Environment.CpuUsage.TotalTime, Stopwatch.StartNew());
+            var found = archive.Count(where, cancel);
+            var (time, used) = (watch.Elapsed, Environment.CpuUsage.TotalTime - cpu);
+            if (found == 0 || (isRare && found > 1)) throw new BenchException($"\"{where}\" found {found} events");
+            return new(archive.Events)
+            {
+                Milliseconds = time.TotalMilliseconds,
+                Cpu = used.TotalMilliseconds,
+                FetchedBytes = archive.Status.FetchedBytes,
+                Requests = archive.Status.Requests,
+                IndexRequests = archive.Index.ColdRequests,
+            };
+        }
+    }
+
+    /// <summary>What a search of some events takes.</summary>
+    private sealed record Cost(long Events)
+    {
+        public double Milliseconds { get; init; }
+
+        /// <summary>Gets the CPU time of the process in milliseconds.</summary>
+        public double Cpu { get; init; }
+
+        public double FetchedBytes { get; init; }
+
+        /// <summary>Gets all requests to the store, including those for the index.</summary>
+        public double Requests { get; init; }
+
+        public double IndexRequests { get; init; }
+
+        /// <summary>Gets the requests for the one segment that has a rare value.</summary>
+        public double OwnRequests { get; init; }
     }
 }

@@ -87,8 +87,10 @@ public sealed class BenchCommandTests
     public async Task History_searches_cold_events_and_extrapolates_a_year()
     {
         var values = await MeasureAsync("history");
-        Assert.InRange(values["history: 2 million, a rare address as a field, fetched"], 0.001, 50);
-        var bytesPerEvent = values["history: 2 million, bucket"] / 1.953;
+        Assert.InRange(values["history: 1 million, a rare address as a field, fetched"], 0.001, 50);
+        Assert.InRange(values["history: 1 million, a rare ID of 8 digits, requests"], 1, 50);
+        Assert.Contains("history: 1 million, a rare word, CPU time against a tenth", values);
+        var bytesPerEvent = values["history: 1 million, bucket"];
         Assert.Equal(bytesPerEvent * 0.15768, values["history: a year at 5,000 events/s (extrapolated), bucket"], tolerance: 0.02);
     }
 
