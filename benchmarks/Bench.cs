@@ -57,6 +57,7 @@ public static class Bench
         (QueriesBenchmark.Name, QueriesBenchmark.RunAsync),
         (SlicesBenchmark.Name, SlicesBenchmark.RunAsync),
         (HistoryBenchmark.Name, HistoryBenchmark.RunAsync),
+        (ProcessorsBenchmark.Name, ProcessorsBenchmark.RunAsync),
     ];
 
     /// <summary>Gets the names of the benchmarks, and <c>scale</c>, which selects all that start with it.</summary>
@@ -106,7 +107,7 @@ public static class Bench
         var group = name.StartsWith(Scale, StringComparison.Ordinal) ? Scale : name;
         return only.Count == 0
             ? group is not (Scale or Soak or AgedBenchmark.Name or GrowthBenchmark.Name or QueriesBenchmark.Name
-                or SlicesBenchmark.Name or HistoryBenchmark.Name)
+                or SlicesBenchmark.Name or HistoryBenchmark.Name or ProcessorsBenchmark.Name)
             : only.Contains(name) || only.Contains(group);
     }
 }

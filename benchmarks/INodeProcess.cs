@@ -9,6 +9,9 @@ public interface INodeProcess : IDisposable
     /// <summary>Gets whether it has exited with code 0.</summary>
     bool HasSucceeded { get; }
 
+    /// <summary>Sets an environment variable for its next start.</summary>
+    void SetVariable(string name, string value);
+
     /// <summary>Starts it.</summary>
     void Start();
 

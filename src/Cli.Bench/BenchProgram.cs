@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Diagnostics;
 using System.Globalization;
 using Massif.Admin;
 using Massif.Benchmarks;
@@ -79,5 +80,17 @@ internal static class BenchProgram
     private static string Text(double value) => value.ToString(value < 100 ? "0.##" : "N0", CultureInfo.InvariantCulture);
 
     private sealed class BenchProcess(string id, IReadOnlyList<string> arguments, string logFile)
-        : NodeProcess(id, arguments, logFile), INodeProcess;
+        : NodeProcess(id, arguments, logFile), INodeProcess
+    {
+        private readonly Dictionary<string, string> _variables = [];
+
+        public void SetVariable(string name, string value) => _variables[name] = value;
+
+        protected override ProcessStartInfo Describe()
+        {
+            var start = base.Describe();
+            foreach (var (name, value) in _variables) start.Environment[name] = value;
+            return start;
+        }
+    }
 }

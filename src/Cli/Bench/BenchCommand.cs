@@ -24,7 +24,7 @@ internal static class BenchCommand
         "paths", "coder", "urgent", "forwarding", "broker", "idle", "archive", "intel", "dashboard", "logs-mixed", "logs-json",
         "exposure", "evidence", "backfill", "restore", "ledger", "correlate", "patterns", "processes", "members",
         "members-edge", "scale-edges", "scale-cores", "scale-connections", "scale-keys", "scale-archive", "soak", "aged",
-        "growth", "queries", "slices", "history", "scale",
+        "growth", "queries", "slices", "history", "processors", "scale",
     ];
 
     /// <summary>Gets the values of <c>--peer</c>.</summary>
@@ -39,7 +39,7 @@ internal static class BenchCommand
         var only = new Option<string[]>("--only")
         {
             Description = $"Run only this benchmark: {string.Join(", ", Names)}. Repeatable. scale selects all scale-* " +
-                "benchmarks; they, soak, aged, growth, queries, slices and history run only when selected.",
+                "benchmarks; they, soak, aged, growth, queries, slices, history and processors run only when selected.",
             HelpName = "NAME",
             AllowMultipleArgumentsPerToken = true,
         };
@@ -73,7 +73,7 @@ internal static class BenchCommand
         {
             Description = "Disable the cores' search archive. In a benchmark all cores share one disk, which is slower than one disk " +
                 "per core. Does not apply to sustained, relay-faults, paths, urgent, forwarding, broker, scale, soak, aged, growth, " +
-                "and the benchmarks of searches.",
+                "processors, and the benchmarks of searches.",
         };
         var archiveLines = new Option<FileInfo>("--archive-lines")
         {

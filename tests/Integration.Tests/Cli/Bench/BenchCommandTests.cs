@@ -65,6 +65,7 @@ public sealed class BenchCommandTests
     [InlineData("logs-mixed", 12, "logs-mixed: all searches")]
     [InlineData("logs-json", 9, "logs-json: all searches")]
     [InlineData("slices", 7, "slices: 7 cores compared with 4")]
+    [InlineData("processors", 10, "processors: core, prediction for 32 processors")]
     public async Task A_benchmark_reports_all_its_rows(string name, int rows, string row)
     {
         var values = await MeasureAsync(name);

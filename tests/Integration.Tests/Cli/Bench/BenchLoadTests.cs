@@ -77,6 +77,12 @@ public sealed class BenchLoadTests
         Assert.InRange(SoakBenchmark.Growth([.. Enumerable.Range(0, 90).Select(i => ((double)i, 100.0 + (i % 2 * 40)))]), 0, 2);
     }
 
+    [Theory]
+    [InlineData(1, 200_000)]
+    [InlineData(16, 800_000)]
+    public void A_prediction_divides_only_the_time_outside_the_host_among_the_processors(int processors, double rate) =>
+        Assert.Equal(rate, ProcessorsBenchmark.Predict(host: 1, total: 5, processors), tolerance: 1e-6);
+
     private static string[] Lines(int seed, int count)
     {
         var block = new VariedLines(seed) { Time = Now }.Write(new byte[count * VariedLines.LineBytesMax], count);
