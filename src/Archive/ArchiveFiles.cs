@@ -17,6 +17,7 @@ internal sealed class ArchiveFiles : IDisposable
     private readonly Retention _retention;
     private readonly IBlockPacker _packer;
     private readonly ChannelSplitter _splitter;
+    private readonly SegmentBuilds _builds;
     private readonly List<ArchiveFile> _packed;
     private readonly List<BlockFile> _fresh;
 
@@ -27,6 +28,7 @@ internal sealed class ArchiveFiles : IDisposable
         (_options, _retention) = (options, retention);
         _packer = options.IsColumnar ? IBlockPacker.Columnar(options.HasSegments) : new Level1Packer();
         _splitter = new(options.Channels.Select(channel => channel.Name));
+        _builds = new(options.HasSegments ? options.SegmentWorkers : [], [.. options.Channels.Select(channel => channel.Name)]);
         (Cold, ColdReader) = (ColdCatalog.Open(options.Directory), new(options.Cold, options.Directory));
         Catalog = new(options.Directory, options.Members);
         List<BlockFile> packed = [.. BlockFile.OpenAll(options.Directory, arePacked: true)];
@@ -99,16 +101,25 @@ internal sealed class ArchiveFiles : IDisposable
         Open.Append(block);
     }
 
+    /// <summary>Has idle workers pack the closed files that follow the oldest, until <see cref="EndPackingAhead"/>.</summary>
+    /// <param name="staysOnCore">Returns whether no member is going to pack a file.</param>
+    public void PackAhead(Func<BlockFile, bool> staysOnCore) => _builds.Start(_fresh.Take(Closed).Skip(1).TakeWhile(staysOnCore));
+
+    /// <inheritdoc cref="SegmentBuilds.Abandon"/>
+    public void EndPackingAhead() => _builds.Abandon();
+
     /// <summary>Packs the oldest fresh file on the core.</summary>
     /// <param name="onDamaged">From feature level 2, called for a block that is moved to the shared files as it is, to be repaired.</param>
     public void Pack(Action<BlockHead> onDamaged)
     {
         var fresh = _fresh[0];
+        var built = _builds.Take(fresh);
         var damaged = fresh.Blocks
             .Where(block => (_options.IsColumnar && !block.IsWhole()) || (_options.Cold is not null && block.IsDamaged))
             .Select(block => block.Head).ToList();
         damaged.ForEach(onDamaged);
-        AppendPacked(fresh, Compaction.Pack(fresh, _splitter, _packer, damaged));
+        if (damaged.Count > 0) built = null;
+        AppendPacked(fresh, built ?? Compaction.Pack(fresh, _splitter, _packer, damaged));
         Remove([fresh]);
         foreach (var head in damaged)
             foreach (var block in _packed.SelectMany(file => file.Blocks).Where(block => block.Head == head))

@@ -36,6 +36,9 @@ public sealed record ArchiveOptions(string Directory, int Days)
     /// <summary>Gets whether a columnar archive packs its blocks as segments.</summary>
     public bool HasSegments { get; init; }
 
+    /// <summary>Gets the functions that send work to the actors that build segments beside the archive's thread.</summary>
+    public IReadOnlyList<Action<Action>> SegmentWorkers { get; init; } = [];
+
     /// <summary>Gets the cold tier, which requires segments; null for none. With one, size limits bound only the local copies.</summary>
     public ColdOptions? Cold { get; init; }
 

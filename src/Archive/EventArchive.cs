@@ -249,12 +249,7 @@ public sealed class EventArchive : IDisposable
         // A core that catches up has old events in its open file, and must still cut where the others did.
         if (_files.Open is { } open && (_options.Cold is null ? _retention.IsLongFresh(open, Retention.TimeOf(now)) : IsIdle))
             _files.Close();
-        while (HasFullFile && !IsOutOfSpace)
-        {
-            _files.Pack(damaged => _starts.Miss(damaged.First, damaged.Last));
-            Publish(); // Searches see either the fresh blocks or the packed ones.
-        }
-
+        PackFullFiles();
         Delete(_retention.Expired(_files.Packed, _files.Fresh, now, limitBytes, evicts: !HasColdHistory));
         Publish();
     }
@@ -414,6 +409,23 @@ public sealed class EventArchive : IDisposable
     {
         if (_unnoted is { } newest) _retention.NoteNewest(newest);
         _unnoted = null;
+    }
+
+    private void PackFullFiles()
+    {
+        try
+        {
+            while (HasFullFile && !IsOutOfSpace)
+            {
+                _files.PackAhead(file => _offloader?.Takes(file) is not true);
+                _files.Pack(damaged => _starts.Miss(damaged.First, damaged.Last));
+                Publish(); // Searches see either the fresh blocks or the packed ones.
+            }
+        }
+        finally
+        {
+            _files.EndPackingAhead();
+        }
     }
 
     private void ResumeSegment()

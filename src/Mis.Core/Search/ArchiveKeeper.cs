@@ -174,6 +174,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             StreamsSql = StreamsSql,
             IsColumnar = IsColumnar,
             HasSegments = HasSegments,
+            SegmentWorkers = Open.SegmentWorkers,
             Members = Members is null ? null : new ArchiveMembers(Members, time, logger),
             Cold = Cold?.CreateOptions(),
             Time = time,

@@ -8,6 +8,9 @@ public sealed class OpenArchive : IDisposable
     private volatile EventArchive? _archive;
     private volatile ArchiveGaps? _gaps;
 
+    /// <inheritdoc cref="ArchiveOptions.SegmentWorkers"/>
+    internal IReadOnlyList<Action<Action>> SegmentWorkers { get; init; } = [];
+
     /// <summary>Gets or sets the archive; null while it is not open.</summary>
     internal EventArchive? Archive { get => _archive; set => _archive = value; }
 
