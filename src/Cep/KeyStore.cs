@@ -14,7 +14,7 @@ namespace Massif.Cep;
 internal sealed class KeyStore(Rule rule, OccurrencePool pool, int keysMax)
 {
     /// <summary>Bytes per unit of capacity: a key, at most four slots of the index, and a window without its array.</summary>
-    public const int BytesPerKey = 48 + (4 * sizeof(uint)) + 48;
+    public const int BytesPerKey = 48 + (4 * sizeof(uint)) + 56;
 
     private const int KeysMin = 16, WindowsMin = 4, NameBytesMin = 256;
     private const int OneEvent = -1, NoEvent = -2; // Values of Key.Window.

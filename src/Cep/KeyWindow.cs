@@ -8,11 +8,13 @@ namespace Massif.Cep;
 internal struct KeyWindow
 {
     private const int LaterWindowsTested = 16;
+    private const int MinFilteredItems = 8; // Fewer are compared as fast as a filter is read.
 
     private Occurrence[] _items;
     private int _length;
     private int _recent; // The first item inside the window of the newest one.
     private Amount _sum; // The sum of the weights from there on.
+    private ValueFilter _values; // Built when a value is looked up, and dropped when the array grows or many items change.
 
     /// <summary>Creates a window with a copy of some events.</summary>
     /// <exception cref="FormatException">The items are not in the order of time.</exception>
@@ -65,7 +67,7 @@ internal struct KeyWindow
     {
         start = end = 0;
         var isLatest = true;
-        for (var i = _length - 1; i >= 0; i--)
+        for (var i = MayContain(item.Value) ? _length - 1 : -1; i >= 0; i--)
         {
             ref var other = ref _items[i];
             if (other.Value != item.Value) continue;
@@ -230,6 +232,7 @@ internal struct KeyWindow
     private bool Replace(in Occurrence item, Rule rule, out Occurrence? before)
     {
         before = null;
+        if (!MayContain(item.Value)) return true;
         for (var i = _length - 1; i >= 0; i--)
         {
             if (_items[i].Value != item.Value) continue;
@@ -240,6 +243,12 @@ internal struct KeyWindow
         }
 
         return true;
+    }
+
+    private bool MayContain(long value)
+    {
+        if (!_values.IsBuilt && _length >= MinFilteredItems) _values = new(Items, _items.Length);
+        return _values.MayContain(value);
     }
 
     /// <summary>Removes an event, in whose place one comes that is not older.</summary>
@@ -267,6 +276,7 @@ internal struct KeyWindow
     private bool Place(in Occurrence item, Rule rule, OccurrencePool pool, out int end)
     {
         MakeRoom(pool);
+        _values.Add(item.Value);
         var inOrder = _length == 0 || item.Time >= _items[_length - 1].Time;
         end = inOrder ? Append(item, rule) : Insert(item, rule);
         return inOrder;
@@ -279,6 +289,7 @@ internal struct KeyWindow
         _items.CopyTo(larger, 0);
         pool.Return(_items);
         _items = larger;
+        _values = default;
     }
 
     private int Append(in Occurrence item, Rule rule)
@@ -345,6 +356,7 @@ internal struct KeyWindow
 
     private void SumRecent(Rule rule)
     {
+        _values = default;
         _sum = default;
         _recent = 0;
         if (_length == 0) return;

@@ -35,6 +35,20 @@ public sealed class FirstSeenAttackTests
         Assert.Equal("root", Assert.Single(engine.Alarms).Key[0].Value);
     }
 
+    [Theory]
+    [InlineData(9)]
+    [InlineData(12)]
+    [InlineData(200)]
+    public void A_key_with_many_values_knows_each_of_them_and_no_other(int values)
+    {
+        var engine = new TestEngine(Rule);
+        foreach (var time in new[] { 1, 200 })
+            engine.TakeBatch([.. Enumerable.Range(1, values).Select(host => new TestEvent(time, $"192.0.2.{host}"))]);
+        Assert.Empty(engine.Alarms);
+        engine.Take(new TestEvent(201, "198.51.100.1"));
+        Assert.Single(engine.Alarms);
+    }
+
     private static void Flood(TestEngine engine, int from, params string[] addresses)
     {
         for (var i = 0; i < 2_000; i++)

@@ -110,6 +110,9 @@ public sealed class CorrelationEngine
         }
     }
 
+    /// <summary>Gets the number of events in <see cref="Counters"/>, without visiting the tables.</summary>
+    public long Events => _events;
+
     /// <summary>Gets the statistics of each process, in the order of the rules.</summary>
     public IReadOnlyList<ProcessStatistics> Processes =>
     [

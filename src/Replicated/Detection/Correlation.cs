@@ -349,7 +349,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         if (outcome == BatchOutcome.Correlated) _costAlarms.Raise(matches, Rules, stream, header.Instance.Seq, _inTime.Agreed);
         _targets.EndBatch();
         Prepared.Forget(header);
-        _delivered.Value = _correlated.Value = _eventsBefore + _engine.Counters.Events;
+        _delivered.Value = _correlated.Value = _eventsBefore + _engine.Events;
     }
 
     private void SkipDisabled()
@@ -368,7 +368,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private void Use(RuleSet rules)
     {
         rules = rules.At(Dialect);
-        _eventsBefore += _engine.Counters.Events;
+        _eventsBefore += _engine.Events;
         _forgottenBefore += _engine.ForgottenKeys;
         var lists = _engine.Matcher.Lists;
         _engine = new(AtLevel(rules)) { LatestTime = _engine.LatestTime, Channels = _channels, Matcher = { Lists = lists } };
