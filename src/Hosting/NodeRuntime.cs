@@ -94,6 +94,9 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
     /// </summary>
     public Action<ShownDescription> OnShown { get; set; }
 
+    /// <summary>Gets or sets work on each frame that its link does before the host gets it; null for none.</summary>
+    public Action<NodeIndex, ReadOnlyMemory<byte>>? BeforeFrame { get; set; }
+
     /// <summary>Ends the node with an error.</summary>
     public void Fail(Exception failure) => _next.TrySetException(failure);
 
@@ -344,8 +347,11 @@ public sealed partial class NodeRuntime<TInput> : IAsyncDisposable
             (_domain, _shown, _news) = (domain, new(domain, _node.Config.Index), new(domain.Nodes.Count, NewsAtOnce));
         }
 
-        public async ValueTask OnFrameAsync(NodeIndex from, ReadOnlyMemory<byte> frame, CancellationToken closed) =>
+        public async ValueTask OnFrameAsync(NodeIndex from, ReadOnlyMemory<byte> frame, CancellationToken closed)
+        {
+            _node.BeforeFrame?.Invoke(from, frame);
             await _inboxes[from.Value].PostAsync(_node._wrap(HostInput.OfFrame(from, frame)), closed);
+        }
 
         public async ValueTask OnUpAsync(NodeIndex peer, ulong startNonce)
         {

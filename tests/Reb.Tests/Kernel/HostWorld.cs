@@ -36,6 +36,9 @@ internal sealed class HostWorld : IDisposable
 
     public bool HasArchive { get; set; }
 
+    /// <summary>Gets or sets the verifier of the replicas that start next; null for the usual one.</summary>
+    public StatementVerifier? Verifier { get; set; }
+
     public static NodeIndex Core(int i) => new((ushort)i);
 
     public PairwiseKeys KeysOf(NodeIndex node)
@@ -113,8 +116,8 @@ internal sealed class HostWorld : IDisposable
     {
         var key = _test.KeysOf(Domain.Replicas[index].Id).Signature;
         return new(
-            Domain, Core(index), KeysOf(Core(index)), new(Domain, Core(index), key), new(Domain), links, disk, journalLimit, 5,
-            () => ++_nonce, counters)
+            Domain, Core(index), KeysOf(Core(index)), new(Domain, Core(index), key), Verifier ?? new(Domain), links, disk,
+            journalLimit, 5, () => ++_nonce, counters)
         {
             HasArchive = HasArchive,
         };

@@ -192,6 +192,24 @@ public sealed partial class OrderProtocol : IProtocol
         }
     }
 
+    /// <summary>Verifies a report or vote before the host, which then finds the signature remembered. For any thread.</summary>
+    /// <remarks><see cref="OnFrame"/> still checks the frame, so a stale height here only costs time.</remarks>
+    public void VerifyAhead(NodeIndex from, ReadOnlySpan<byte> frame)
+    {
+        var type = (FrameType)Frames.TypeOf(frame);
+        if (type is not (FrameType.OrderReport or FrameType.OrderVote) || _kernel.Parts.Domain.ReplicaOf(from) is null) return;
+        var reader = new WireReader(Frames.BodyOf(frame)) { IsLevel1 = !HasStatements };
+        if (type == FrameType.OrderReport)
+        {
+            if (OrderFrames.ReadReport(ref reader) is { } report && reader.OkAndEmpty && Refuse(report.At) is null)
+                _ = _signatures.Verify(report);
+        }
+        else if (OrderFrames.ReadVote(ref reader) is { } vote && reader.OkAndEmpty && Refuse(vote.At) is null)
+        {
+            _ = _signatures.Verify(vote);
+        }
+    }
+
     /// <inheritdoc />
     public void OnLink(NodeIndex node, bool isUp, in ClockReading now)
     {

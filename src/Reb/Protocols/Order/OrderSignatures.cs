@@ -7,12 +7,13 @@ namespace Massif.Reb.Protocols.Order;
 /// <summary>Signs what this replica says in the total order, and checks what others signed, however deep it stands in a message.</summary>
 /// <remarks>
 /// A report comes from its replica and again in the leader's value, and votes come again in proofs: what was found true lately is
-/// remembered by its hash, because a signature costs as much as hashing 50 KB.
+/// remembered by its hash, because a signature costs as much as hashing 50 KB. Any thread may verify reports and votes.
 /// </remarks>
 internal sealed class OrderSignatures(ReplicaParts parts, OperatorRequests requests) : IOrderSigner
 {
     private const int Remembered = 1_024;
 
+    private readonly Lock _lock = new();
     private readonly HashSet<Digest> _true = [];
     private readonly Queue<Digest> _oldest = new();
 
@@ -44,7 +45,7 @@ internal sealed class OrderSignatures(ReplicaParts parts, OperatorRequests reque
     {
         if (replica.Index >= parts.Domain.Replicas.Count) return false;
         var key = KeyOf(replica, statement, signature);
-        if (_true.Contains(key)) return true;
+        if (IsRemembered(key)) return true;
         if (!parts.Verifier.Verify(parts.Domain.NodeOf(replica), statement, signature.AsSpan())) return false;
         Remember(key);
         return true;
@@ -53,8 +54,14 @@ internal sealed class OrderSignatures(ReplicaParts parts, OperatorRequests reque
     private static Digest KeyOf(ReplicaId replica, ReadOnlySpan<byte> statement, ImmutableArray<byte> signature) =>
         Digest.Of([replica.Index, .. statement, .. signature]);
 
+    private bool IsRemembered(Digest key)
+    {
+        lock (_lock) return _true.Contains(key);
+    }
+
     private void Remember(Digest key)
     {
+        using var scope = _lock.EnterScope();
         if (!_true.Add(key)) return;
         _oldest.Enqueue(key);
         if (_oldest.Count > Remembered) _true.Remove(_oldest.Dequeue());
