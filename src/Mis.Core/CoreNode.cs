@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
+using Massif.Archive;
 using Massif.Cep;
 using Massif.Domain;
 using Massif.Hosting;
@@ -22,6 +23,9 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
 {
     private const long DrainTicket = long.MaxValue;
 
+    // With the archive's thread, they build segments faster than the host can order events. Each needs the memory of one.
+    private const int MaxSegmentWorkers = 4;
+
     private static readonly Dictionary<string, long> NoRefusals = [];
 
     private readonly NodeRuntime<HostInput> _runtime;
@@ -35,7 +39,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private readonly FileDisk _disk;
     private readonly CoreReadModel _model;
     private readonly EpochServices _services;
-    private readonly OpenArchive _archive = new();
+    private readonly OpenArchive _archive;
 
     [SuppressMessage("Usage", "CA2213:Dispose fields", Justification = "It has no timer or wait handle.")]
     private readonly CancellationTokenSource _stopping = new();
@@ -60,8 +64,12 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         var memberFile = Path.Combine(Path.GetDirectoryName(config.Options.File)!, MemberList.FileName);
         _members = new(memberFile, config.Options.Id, () => config.Identity.Certificate, CoreMember.Build, logger);
         var count = BatchWorkers.CountFor(Environment.ProcessorCount);
-        _workers = new(name => actors.Start<Action>(name, work => work()).Tell, count, _members, _members.Exclude, _files.Rules);
+        _workers = new(StartWorker, count, _members, _members.Exclude, _files.Rules, new(TimeProvider.System, WakeHost));
+        var builders = Math.Min(count, MaxSegmentWorkers);
+        var names = Enumerable.Range(1, builders).Select(number => $"segment-worker-{number}");
+        _archive = new() { SegmentWorkers = [.. names.Select(StartWorker)] };
         _epoch = CreateEpoch(config, _runtime.Links, null);
+        if (count > 0) _runtime.BeforeFrame = (from, frame) => Host.Replica.Order.VerifyAhead(from, frame.Span);
         var version = typeof(CoreNode).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
         _model = new(_runtime.AskAsync, Host.Feed, config.Domain, config.Options.Descriptions, version)
         {
@@ -71,7 +79,10 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         Host.Replica.Kernel.AddTo(_runtime.Memory);
         foreach (var (what, bytes) in Host.State.Memory) _runtime.Memory.Add(what, bytes);
         _workers.AddTo(_runtime.Memory);
+        if (builders > 0) _runtime.Memory.Add("segments that workers build", builders, EventArchive.WriteBytesMax);
         CoreApi.AddMemory(_runtime.Memory, config.Domain.Protocol.BatchBytesMax, config.Domain.Replicas.Count);
+
+        Action<Action> StartWorker(string name) => actors.Start<Action>(name, work => work()).Tell;
     }
 
     private CoreHost Host => _epoch.Host;
@@ -193,9 +204,14 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     {
         var epoch = new CoreEpoch(config, _rules, _runtime, links, _disk, ended?.Host.Replica) { Modules = CoreModules.Create(_archive) };
         ended?.Host.Correlation.Prepared.Workers = null;
-        epoch.Host.Correlation.Prepared.Workers = _workers;
+        var prepared = epoch.Host.Correlation.Prepared;
+        prepared.Workers = _workers;
+        epoch.Host.Replica.Order.Core.Postpones = (source, seq) =>
+            _workers.ShouldWaitFor(prepared.FindJob(new(config.Domain.Epoch, source.Stream, source.Number, seq)));
         return epoch;
     }
+
+    private void WakeHost() => _ = _runtime.AskAsync(HostInput.OfRequest(new WakeUp()), default).AsTask();
 
     /// <summary>Returns whether the replica alone can be replaced. Otherwise the whole node starts again, or ends.</summary>
     private bool CanContinueWith(SignedText next)
@@ -296,6 +312,14 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         {
             var replica = ((CoreHost)host).Replica;
             if (shown.Text.Epoch >= replica.Kernel.Parts.Domain.Epoch) replica.Order.Epoch.OnShown(shown);
+        }
+    }
+
+    /// <summary>Causes a turn, at the end of which the order hands on the batch that it has postponed.</summary>
+    private sealed class WakeUp : IHostRequest
+    {
+        public void Answer(object host)
+        {
         }
     }
 

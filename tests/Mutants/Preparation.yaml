@@ -118,3 +118,38 @@
       find: ' && !BypassesMembers();'
       replace: ';'
   test: MemberJobTests.Local_workers_take_over_while_a_member_is_late
+
+- name: The host computes a batch that a member is preparing
+  patches:
+    - file: src/Mis.Core/Preparation/MemberJobs.cs
+      find: 'if (!AreLate) job.AwaitedSince'
+      replace: 'if (AreLate) job.AwaitedSince'
+  test: MemberJobTests.The_host_waits_for_a_member_and_is_woken_by_its_reply
+
+- name: The host waits for members that are late
+  patches:
+    - file: src/Mis.Core/Preparation/MemberJobs.cs
+      find: 'if (!AreLate) job.AwaitedSince'
+      replace: 'job.AwaitedSince'
+  test: MemberJobTests.The_host_waits_for_a_late_member_only_after_a_quick_reply
+
+- name: The waits for a member's batches add up
+  patches:
+    - file: src/Mis.Core/Preparation/MemberWait.cs
+      find: 'MaxWait - time.GetElapsedTime(sent)'
+      replace: 'MaxWait - time.GetElapsedTime(sent, sent)'
+  test: MemberJobTests.A_member_that_never_responds_delays_all_its_batches_by_one_wait
+
+- name: The order hands on a postponed batch
+  patches:
+    - file: src/Reb.Protocol/Order/TotalOrder.Reports.cs
+      find: 'if (Postpones?.Invoke(range.Incarnation, next) == true) return false;'
+      replace: ''
+  test: OrderProtocolTests.A_replica_that_postpones_a_batch_still_votes_and_later_hands_on_all_in_order
+
+- name: The filter of a window lacks its latest values
+  patches:
+    - file: src/Cep/KeyWindow.cs
+      find: '_values.Add(item.Value);'
+      replace: ''
+  test: FirstSeenAttackTests.A_key_with_many_values_knows_each_of_them_and_no_other

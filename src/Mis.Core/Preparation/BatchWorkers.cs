@@ -20,6 +20,7 @@ internal sealed class BatchWorkers : IBatchWorkers
 
     private readonly JobQueue _queue;
     private readonly MemberJobs _members;
+    private readonly MemberWait _wait;
     private readonly Action<Action>[] _actors;
     private readonly BatchPreparer?[] _preparers;
     private volatile MatchSetup? _setup;
@@ -31,12 +32,16 @@ internal sealed class BatchWorkers : IBatchWorkers
     /// <param name="members">The members.</param>
     /// <param name="exclude">Stops using a member.</param>
     /// <param name="ownRules">The text of the core's own rule file.</param>
-    public BatchWorkers(Func<string, Action<Action>> startActor, int count, IMembers members, Action<string> exclude, string ownRules)
+    /// <param name="wait">Decides how long the host waits for members.</param>
+    public BatchWorkers(
+        Func<string, Action<Action>> startActor, int count, IMembers members, Action<string> exclude, string ownRules,
+        MemberWait wait)
     {
+        _wait = wait;
         _preparers = new BatchPreparer?[count];
         _actors = [.. Enumerable.Range(1, count).Select(number => startActor($"batch-worker-{number}"))];
         _queue = new(count, worker => _actors[worker](() => Work(worker)));
-        _members = new(members, exclude, ownRules, _queue, startActor("member-check"));
+        _members = new(members, exclude, ownRules, _queue, startActor("member-check"), wait);
     }
 
     /// <summary>Gets the memory of the jobs, in bytes.</summary>
@@ -61,6 +66,9 @@ internal sealed class BatchWorkers : IBatchWorkers
         else _queue.Enqueue(job);
         return job;
     }
+
+    /// <inheritdoc cref="MemberWait.ShouldWaitFor"/>
+    public bool ShouldWaitFor(IBatchJob? job) => job is BatchJob own && _wait.ShouldWaitFor(own);
 
     /// <summary>Adds the limits of its memory. Members can be added at any time, so some apply to every core.</summary>
     public void AddTo(MemoryBound memory)

@@ -145,7 +145,7 @@ internal sealed class JobQueue(int workers, Action<int> wake)
 /// <param name="Member">The member that has computed it; null for a local worker.</param>
 internal sealed record JobResult(PreparedBatch Batch, byte[]? Buffer = null, MemberRecord? Member = null);
 
-/// <summary>The preparation of one batch. Only its queue changes it, under the lock of the queue.</summary>
+/// <summary>The preparation of one batch. Its queue changes it under the lock of the queue, except where stated.</summary>
 internal sealed class BatchJob(JobQueue queue, PackedBatch batch, ImmutableArray<OutputFilter> outputs) : IBatchJob
 {
     private volatile JobResult? _finished;
@@ -175,6 +175,9 @@ internal sealed class BatchJob(JobQueue queue, PackedBatch batch, ImmutableArray
     public string? Failure { get; set; }
 
     public long Bytes { get; set; }
+
+    /// <summary>Gets or sets when it went to a member; null if nobody waits for it. <see cref="MemberWait"/> guards it.</summary>
+    public long? AwaitedSince { get; set; }
 
     public LinkedListNode<BatchJob> Node => field ??= new(this);
 

@@ -12,7 +12,9 @@ namespace Massif.Mis.Core.Preparation;
 /// <param name="ownRules">The text of the core's own rule file.</param>
 /// <param name="queue">Gets the results, and the jobs at which a member has failed.</param>
 /// <param name="checker">Sends work to the actor.</param>
-internal sealed class MemberJobs(IMembers members, Action<string> exclude, string ownRules, JobQueue queue, Action<Action> checker)
+/// <param name="wait">Decides how long the host waits for a result.</param>
+internal sealed class MemberJobs(
+    IMembers members, Action<string> exclude, string ownRules, JobQueue queue, Action<Action> checker, MemberWait wait)
 {
     // Checking one result in so many costs the core under 2% of the work, and finds a steady fault within seconds under load.
     private const int ResultsPerCheck = 64;
@@ -34,7 +36,7 @@ internal sealed class MemberJobs(IMembers members, Action<string> exclude, strin
     /// <summary>Gets whether a member is ready for the current rules.</summary>
     public bool CanStart => members.CanRoute;
 
-    /// <summary>Gets whether the latest replies all came after the host had computed their batches.</summary>
+    /// <summary>Gets whether the latest replies all took longer than the host waits.</summary>
     public bool AreLate => Volatile.Read(ref _lateResults) >= MaxLateResults;
 
     /// <summary>Gets the number of checks by outcome.</summary>
@@ -49,30 +51,29 @@ internal sealed class MemberJobs(IMembers members, Action<string> exclude, strin
         members.Configure(PreparationWork.SetupOf(_setup, ownRules));
     }
 
-    /// <summary>Sends a job to a member.</summary>
-    public void Start(BatchJob job) => _ = RunAsync(job, new(job.Batch, MemberRequest.Limit(job.Outputs)), _setup!);
+    /// <summary>Sends a job to a member. The host does not wait for members that are late.</summary>
+    public void Start(BatchJob job)
+    {
+        if (!AreLate) job.AwaitedSince = wait.Now();
+        _ = RunAsync(job, new(job.Batch, MemberRequest.Limit(job.Outputs)), _setup!);
+    }
 
     private async Task RunAsync(BatchJob job, MemberRequest request, MatchSetup setup)
     {
+        var sent = wait.Now();
         var reply = await members.RouteAsync(request.ToBytes(), Timeout).ConfigureAwait(false);
-        if (job.IsClosed)
+        NoteDelay(sent, reply);
+        if (job.IsClosed || reply.Error is not null)
         {
-            if (!AreLate) Interlocked.Increment(ref _lateResults);
+            GiveUp(job);
             return;
         }
 
-        if (reply.Error is not null)
-        {
-            queue.Enqueue(job);
-            return;
-        }
-
-        Volatile.Write(ref _lateResults, 0);
         var member = _records.GetOrAdd(reply.Member, _ => new());
         if (member.IsWrong)
         {
             exclude(reply.Member); // It may have been removed from the list and added again.
-            queue.Enqueue(job);
+            GiveUp(job);
             return;
         }
 
@@ -81,9 +82,28 @@ internal sealed class MemberJobs(IMembers members, Action<string> exclude, strin
         var result = MemberResponse.Read(reply.Body.Span, setup, request.Outputs);
         var isUsable = result is { IsRejected: false } && ReferenceEquals(member.CheckedWith, setup);
         var needsCheck = !isUsable || RandomNumberGenerator.GetInt32(ResultsPerCheck) == 0;
-        if (!needsCheck) queue.Finish(job, new(result!, Member: member));
+        if (!needsCheck) Finish(job, result!, member);
         else if (TryReserveCheck()) checker(() => Check(job, request, setup, reply, result));
-        else queue.Enqueue(job);
+        else GiveUp(job);
+    }
+
+    private void NoteDelay(long sent, MemberReply reply)
+    {
+        var isOverdue = wait.IsOverdue(sent);
+        if (isOverdue && !AreLate) Interlocked.Increment(ref _lateResults);
+        if (!isOverdue && reply.Error is null) Volatile.Write(ref _lateResults, 0);
+    }
+
+    private void Finish(BatchJob job, PreparedBatch result, MemberRecord member)
+    {
+        queue.Finish(job, new(result, Member: member));
+        wait.End(job);
+    }
+
+    private void GiveUp(BatchJob job)
+    {
+        queue.Enqueue(job);
+        wait.End(job);
     }
 
     private bool TryReserveCheck()
@@ -110,8 +130,8 @@ internal sealed class MemberJobs(IMembers members, Action<string> exclude, strin
 
         _checks.AddOrUpdate(isEqual ? "equal" : "wrong", 1, (_, count) => count + 1);
         Interlocked.Decrement(ref _waitingChecks);
-        if (isEqual && result is not null) queue.Finish(job, new(result, Member: member));
-        else queue.Enqueue(job);
+        if (isEqual && result is not null) Finish(job, result, member);
+        else GiveUp(job);
     }
 }
 

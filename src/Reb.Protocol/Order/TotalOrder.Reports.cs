@@ -36,6 +36,9 @@ public sealed partial class TotalOrder
     /// <summary>Gets or sets whether a few cuts after a pause may follow each other at once (H5).</summary>
     public bool MayUseSkippedCuts { get; set; }
 
+    /// <summary>Gets or sets a test that postpones the next batch. Its owner must cause a turn when that ends.</summary>
+    public Func<StreamIncarnation, ulong, bool>? Postpones { get; set; }
+
     /// <summary>Gets whether a batch that comes next in the order cannot be had any more: only a checkpoint helps (T11).</summary>
     public bool IsStranded { get; private set; }
 
@@ -138,6 +141,7 @@ public sealed partial class TotalOrder
             }
 
             if (next > _delivered.GetValueOrDefault(range.Incarnation)) return false;
+            if (Postpones?.Invoke(range.Incarnation, next) == true) return false;
             if (_batchesLeft-- <= 0) return false; // The rest in the next turn: votes and answers must not wait for a backlog.
             IsStranded = !effects.Order(range.Incarnation, next);
             if (IsStranded) return false;

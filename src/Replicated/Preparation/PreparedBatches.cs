@@ -60,6 +60,9 @@ internal sealed class PreparedBatches(int featureLevel)
             _entries.Add(header.Instance, new(header, _cuts) { Job = job });
     }
 
+    /// <summary>Returns the job of an offered batch; null if it has none.</summary>
+    public IBatchJob? FindJob(in InstanceId batch) => _entries.GetValueOrDefault(batch)?.Job;
+
     /// <summary>Returns whether the format rejects a batch; null if no worker has found out yet.</summary>
     public bool? IsRejected(in BatchHeader header) => Find(header)?.Job?.Result?.IsRejected;
 

@@ -45,7 +45,9 @@ public sealed class MemberTests : IDisposable
             new(one.Address.Id, one.Address.Address, core), one.Certificate, Path.Combine(home, one.Address.Id), NullLogger.Instance))
             .ToList();
         var (helped, alone) = (Make(), Make());
-        helped.Prepared.Workers = new BatchWorkers(_ => work => { lock (members) work(); }, count: 0, members, members.Exclude, RulesText);
+        helped.Prepared.Workers = new BatchWorkers(
+            _ => work => { lock (members) work(); }, count: 0, members, members.Exclude, RulesText,
+            new(TimeProvider.System, () => { }));
         using var stop = new CancellationTokenSource();
         var running = members.Service.RunAsync(stop.Token);
         try

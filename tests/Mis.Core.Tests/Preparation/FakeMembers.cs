@@ -27,7 +27,8 @@ internal sealed class FakeMembers : IMembers
     /// <summary>Makes this the only member of a core without local workers.</summary>
     public BatchWorkers Join(Correlation core, string ownRules = "")
     {
-        var workers = new BatchWorkers(_ => work => work(), count: 0, this, Exclude, ownRules);
+        var wait = new MemberWait(TimeProvider.System, () => { });
+        var workers = new BatchWorkers(_ => work => work(), count: 0, this, Exclude, ownRules, wait);
         core.Prepared.Workers = workers;
         return workers;
     }

@@ -11,12 +11,36 @@ public sealed class MemberJobTests
 {
     private const string Checks = "massif_member_checks_total";
 
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMilliseconds(500);
+
+    [Theory]
+    [InlineData(null, "member 1")]
+    [InlineData("m1 became unavailable", "late 1")]
+    public async Task The_host_waits_for_a_member_and_is_woken_by_its_reply(string? error, string counts)
+    {
+        var rig = new PreparationRig(workers: 0, hasMember: true);
+        var (batch, reply) = Hold(rig);
+        Assert.True(rig.WaitsFor(batch));
+        Assert.False(rig.Woken.IsCompleted);
+        await reply(error);
+        rig.RunActors();
+        Assert.True(rig.Woken.IsCompleted);
+        Assert.False(rig.WaitsFor(batch));
+        rig.Cut([batch]);
+        Assert.Equal(counts, rig.Counts());
+    }
+
     [Fact]
-    public void A_member_that_never_responds_delays_nothing()
+    public async Task A_member_that_never_responds_delays_all_its_batches_by_one_wait()
     {
         var rig = new PreparationRig(workers: 0, hasMember: true);
         rig.Members.Transmit = _ => new TaskCompletionSource<MemberReply>().Task;
-        rig.Cut([rig.Deliver(), rig.Deliver()]);
+        TestBatch[] batches = [rig.Deliver(), rig.Deliver()];
+        Assert.True(rig.WaitsFor(batches[0]));
+        rig.Time.Advance(MaxWait);
+        await rig.Woken.WaitAsync(TimeSpan.FromMinutes(1));
+        Assert.DoesNotContain(batches, rig.WaitsFor);
+        rig.Cut(batches);
         Assert.Equal((2, "late 2", 0), (rig.Alarms, rig.Counts(), rig.Workers.Bytes));
     }
 
@@ -33,24 +57,32 @@ public sealed class MemberJobTests
     public async Task Local_workers_take_over_while_a_member_is_late()
     {
         var rig = new PreparationRig(workers: 1, hasMember: true);
-        for (var batch = 0; batch < 8; batch++)
-        {
-            var (held, reply) = (new TaskCompletionSource<MemberReply>(), default(MemberReply));
-            rig.Members.Transmit = computed =>
-            {
-                reply = computed;
-                return held.Task;
-            };
-            Send(rig);
-            await Task.Run(() => held.SetResult(reply!)); // Without the test's context, the reply is handled within this call.
-        }
-
+        await MakeLateAsync(rig);
         rig.Members.Transmit = Task.FromResult;
         Send(rig);
         Assert.Equal(("late 8, worker 1", 8), (rig.Counts(), rig.Members.Requests));
 
         for (var batch = 0; batch < 32; batch++) Send(rig);
         Assert.Equal(10, rig.Members.Requests); // The trial, and the batch after it.
+    }
+
+    [Fact]
+    public async Task The_host_waits_for_a_late_member_only_after_a_quick_reply()
+    {
+        var rig = new PreparationRig(workers: 0, hasMember: true);
+        await MakeLateAsync(rig);
+        var (batch, reply) = Hold(rig);
+        Assert.False(rig.WaitsFor(batch));
+        rig.Cut([batch]);
+        await reply(null);
+        Assert.True(rig.WaitsFor(Hold(rig).Batch));
+    }
+
+    [Fact]
+    public void The_host_does_not_wait_for_local_workers()
+    {
+        var rig = new PreparationRig(workers: 1);
+        Assert.False(rig.WaitsFor(rig.Deliver()));
     }
 
     [Fact]
@@ -153,6 +185,31 @@ public sealed class MemberJobTests
         var batch = rig.Deliver();
         rig.RunActors();
         rig.Cut([batch]);
+    }
+
+    /// <summary>Delivers a batch, and returns the function that lets its reply or an error arrive.</summary>
+    private static (TestBatch Batch, Func<string?, Task> Reply) Hold(PreparationRig rig)
+    {
+        var (held, reply) = (new TaskCompletionSource<MemberReply>(), default(MemberReply));
+        rig.Members.Transmit = computed =>
+        {
+            reply = computed;
+            return held.Task;
+        };
+
+        // Without the test's context, the reply is handled within the call.
+        return (rig.Deliver(), error => Task.Run(() => held.SetResult(reply! with { Error = error })));
+    }
+
+    private static async Task MakeLateAsync(PreparationRig rig)
+    {
+        for (var late = 0; late < 8; late++)
+        {
+            var (batch, reply) = Hold(rig);
+            rig.Time.Advance(MaxWait);
+            rig.Cut([batch]);
+            await reply(null);
+        }
     }
 
     private static Task<MemberReply> WithWrongHash(MemberReply reply)

@@ -26,6 +26,7 @@ internal sealed class PreparationRig
     private const long Second = 1_000_000_000;
 
     private readonly Queue<Action> _mail = new();
+    private readonly TaskCompletionSource _woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ulong _seq;
     private long _time = 1_000_000 * Second;
 
@@ -37,7 +38,8 @@ internal sealed class PreparationRig
         var rules = RuleFile.Parse("rules", RulesText, new())!;
         (Helped, Alone) = (new(domain, rules), new(domain, rules));
         Members.CanRoute = hasMember;
-        Workers = new(start ?? (_ => _mail.Enqueue), workers, Members, Members.Exclude, RulesText);
+        var wait = new MemberWait(Time, () => _woken.TrySetResult());
+        Workers = new(start ?? (_ => _mail.Enqueue), workers, Members, Members.Exclude, RulesText, wait);
         Prepared.Workers = Workers;
     }
 
@@ -48,6 +50,11 @@ internal sealed class PreparationRig
     public FakeMembers Members { get; } = new();
 
     public BatchWorkers Workers { get; }
+
+    public SteppedTime Time { get; } = new();
+
+    /// <summary>Gets a task that completes when the host is first woken.</summary>
+    public Task Woken => _woken.Task;
 
     public PreparedBatches Prepared => Helped.State.Correlation.Prepared;
 
@@ -89,6 +96,8 @@ internal sealed class PreparationRig
         Prepared.Offer(batch.Header, batch.Payload);
         return batch;
     }
+
+    public bool WaitsFor(TestBatch batch) => Workers.ShouldWaitFor(Prepared.FindJob(batch.Header.Instance));
 
     public void RunActors()
     {

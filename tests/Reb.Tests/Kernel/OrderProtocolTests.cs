@@ -33,6 +33,24 @@ public sealed class OrderProtocolTests : IDisposable
     }
 
     [Fact]
+    public void A_replica_that_postpones_a_batch_still_votes_and_later_hands_on_all_in_order()
+    {
+        _world.HasOrder = static _ => true;
+        _world.StartAll();
+        _world.Kill(3); // The others need the votes of the first.
+        var order = _world.Replicas[0]!.Host.Order!.Core;
+        order.Postpones = static (_, seq) => seq == 3;
+        Publish(5);
+        _world.Pass(3_000);
+        Publish(5);
+        _world.Pass(1_000);
+        Assert.Equal((2, 10), (_sequences[new(0)].Seqs.Count, _sequences[new(1)].Seqs.Count));
+        order.Postpones = null;
+        _world.Pass(3_000);
+        Assert.Equal(_sequences[new(1)].Seqs, _sequences[new(0)].Seqs);
+    }
+
+    [Fact]
     public void The_time_until_a_batch_is_in_order_is_measured_once()
     {
         _world.HasOrder = static _ => true;
