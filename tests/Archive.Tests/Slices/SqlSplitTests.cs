@@ -48,6 +48,25 @@ public sealed class SqlSplitTests : IDisposable
     [Fact]
     public void Groups_are_merged() => Compare(SliceStatements.Groups, "groups");
 
+    // Sums above 53 bits are rounded as a DOUBLE, and the constants have quotients that differ if they are rounded twice.
+    [Theory]
+    [InlineData("(hash(message) >> 8)::BIGINT")]
+    [InlineData("-(hash(message) >> 9)::BIGINT")]
+    [InlineData("((hash(message) >> 8)::BIGINT * 0.001)::DECIMAL(30,3)")]
+    [InlineData("1.000444::DECIMAL(18,6)")]
+    [InlineData("1.000444::DECIMAL(7,6)")]
+    [InlineData("((message::INT - 500) * 0.001)::DECIMAL(4,3)")]
+    [InlineData("(destination_port - 1)::SMALLINT")]
+    [InlineData("position * 0")]
+    public void An_average_has_the_same_last_digit(string value) =>
+        Compare([$"SELECT message::INT % 97 AS g, avg({value}) FROM events GROUP BY g ORDER BY g"], "groups");
+
+    [Fact]
+    public void An_average_with_a_sum_above_64_bits_fails_the_merge() => Assert.Contains(
+        "out of range for the destination type UINT64",
+        Record.Exception(() => Compare(["SELECT avg(epoch_us(time) * 1000) FROM events"], "groups"))?.Message,
+        StringComparison.Ordinal);
+
     [Fact]
     public void A_limit_keeps_the_first_events_of_each_slice() => Compare(SliceStatements.FirstEvents, "first");
 

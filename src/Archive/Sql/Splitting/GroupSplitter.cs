@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using static System.FormattableString;
@@ -123,13 +124,27 @@ internal sealed partial class GroupSplitter(SqlParser parser, SelectScope scope)
         };
     }
 
-    // Both sides are whole numbers, so that only the division rounds.
+    /// <summary>Returns a division of whole numbers that rounds as DuckDB's <c>avg</c> does.</summary>
+    /// <remarks>
+    /// On x64, that divides all but 16-bit integers as <c>long double</c>, and so rounds to 64 bits before it rounds to a
+    /// DOUBLE. A sum of more than 64 bits fails the merge, so the statement then runs in one piece.
+    /// </remarks>
     private string AverageOf(JsonObject aggregate)
     {
         var (sum, scale) = AddExactSum(aggregate);
         if (scale > MaxScale) throw new NotSupportedException("an average has too many decimal places");
         var factor = "1" + new string('0', scale);
-        return $"({sum} * {factor})::HUGEINT::DOUBLE / ({AddAggregate(aggregate, "count", "sum")} * {factor})::DOUBLE";
+        var dividend = $"abs({sum} * {factor})::UBIGINT::HUGEINT";
+        var divisor = $"({AddAggregate(aggregate, "count", "sum")} * {factor})";
+        var shift = $"pow(2, 63 - floor(log2(greatest({dividend}, 1)::DOUBLE / {divisor}::DOUBLE)))"; // For 64 bits.
+        var shifted = $"({dividend} * {shift}::HUGEINT)";
+
+        var type = parser.Describe($"SELECT {Call(aggregate, "min")} FROM {SqlSplit.Events}")[0].Type;
+        var roundsTwice = RuntimeInformation.ProcessArchitecture == Architecture.X64 && !ShortNumber().IsMatch(type);
+        var quotient = roundsTwice
+            ? $"({shifted} + {divisor} // 2) // {divisor}"
+            : $"({shifted} // {divisor}) | sign({shifted} % {divisor})"; // So a remainder does not look like a tie.
+        return $"sign({sum}) * ({quotient})::DOUBLE / {shift}";
     }
 
     /// <summary>Adds the sum of an aggregate's argument, and returns it with its number of decimal places.</summary>
@@ -170,6 +185,9 @@ internal sealed partial class GroupSplitter(SqlParser parser, SelectScope scope)
 
     [GeneratedRegex(@"^(?:HUGEINT|DECIMAL\(\d+,(?<scale>\d+)\))\z")]
     private static partial Regex ExactSum();
+
+    [GeneratedRegex(@"^(?:BOOLEAN|U?TINYINT|SMALLINT|DECIMAL\([1-4],\d\))\z")]
+    private static partial Regex ShortNumber();
 
     // Partial rows are sent as text. Values of these types come back unchanged.
     [GeneratedRegex(
