@@ -36,10 +36,11 @@ internal static class DashboardBenchmark
         using var domain = BenchDomain.CreateDefault(run.Request);
         await domain.StartAllAsync(cancel);
         await Searchable.MeasureAsync(domain, load, [domain.Syslog], cancel);
+        await Searchable.MeasureIndexedBytesAsync(domain, cancel); // Otherwise indexing competes with the searches.
         using var client = new OperatorClient(domain);
         var rows = new List<BenchRow>();
         await MeasureAsync("eight panels", Panels);
-        await MeasureAsync("Web", WebPanels());
+        await MeasureAsync("Web", [.. WebPanels().Distinct()]); // The console sends equal searches once.
         await MeasureAsync("top of all addresses", [new() { Kind = SearchKind.Values, Field = "source.ip" }]);
         await MeasureAsync("a panel that reads events", [new() { Kind = SearchKind.Values, Field = "url.path" }]);
         rows.Add(BenchRow.OfTime($"{Name}: eight panels beside a slow search", await BesideSlowSearchAsync(client.Voting, cancel)));
@@ -68,7 +69,6 @@ internal static class DashboardBenchmark
             return (panel.Text("chart", ""), panel.Text("field", "")) switch
             {
                 ("number", "") => search with { Kind = SearchKind.Count },
-                ("number", var field) => search with { Kind = SearchKind.Values, Field = field, Limit = 1 },
                 ("columns" or "lines", var field) => search with { Kind = SearchKind.Times, SplitBy = field },
                 (_, var field) => search with { Kind = SearchKind.Values, Field = field },
             };

@@ -22,6 +22,7 @@ public sealed class DashboardRun
     private const int MaxResults = 4 * Dashboard.MaxPanels;
 
     private readonly Dictionary<Panel, Task<PanelResult>> _results = [];
+    private readonly Dictionary<SearchRequest, Task<SearchAnswer>> _searches = [];
     private readonly Dictionary<SearchScope, (ulong Last, Task<IReadOnlyList<CoverageWarning>> Warnings)> _coverage = [];
     private readonly Lock _gate = new();
     private readonly PanelSource _source;
@@ -59,6 +60,17 @@ public sealed class DashboardRun
         }
     }
 
+    /// <summary>Runs a search, or joins the same one of another panel.</summary>
+    private Task<SearchAnswer> SearchAsync(SearchRequest request)
+    {
+        lock (_gate)
+        {
+            if (_searches.TryGetValue(request, out var known)) return known;
+            if (_searches.Count == MaxResults) _searches.Clear();
+            return _searches[request] = Task.Run(() => _source.Client.SearchAsync(request, _cancel), _cancel);
+        }
+    }
+
     private async Task<IReadOnlyList<CoverageWarning>> FindGapsAsync(SearchAnswer answer)
     {
         var client = _source.Client;
@@ -80,7 +92,7 @@ public sealed class DashboardRun
         var query = Condition.ParseWithStages(panel.Search, Span.Zone);
         var where = Conditions.And(query.Condition, _filter);
         if (HidesOwn) where = OwnEvents.Hide(where);
-        var events = new EventTally(_source.Client, panel, where, Span, !Feature.ColumnarArchive.IsAt(_source.FeatureLevel), _cancel);
+        var events = new EventTally(SearchAsync, panel, where, Span, !Feature.ColumnarArchive.IsAt(_source.FeatureLevel));
         try
         {
             if (query.Plan is { } plan) return await StagePanel.RunAsync(_source.Client, panel, plan, where, Span, _cancel);

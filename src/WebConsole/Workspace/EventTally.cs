@@ -2,13 +2,13 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
-using Massif.WebConsole.Access;
 using static System.FormattableString;
 
 namespace Massif.WebConsole;
 
 /// <summary>Counts the events of one panel. All its searches cover the same feed positions.</summary>
-internal sealed class EventTally(UserClient client, Panel panel, string? where, SearchSpan span, bool isLevel1, CancellationToken cancel)
+internal sealed class EventTally(
+    Func<SearchRequest, Task<SearchAnswer>> search, Panel panel, string? where, SearchSpan span, bool isLevel1)
 {
     private const int MaxRows = 10_000;
     private const string Repeated = "massif.count > 1";
@@ -28,7 +28,9 @@ internal sealed class EventTally(UserClient client, Panel panel, string? where, 
     public async Task<Tally> RunAsync()
     {
         if (isLevel1 && IsLabel) throw new IOException(Feature.ColumnarArchive.UpgradeMessage("Grouping by a label requires"));
-        if (panel is { Chart: PanelChart.Number, Field.Length: > 0 }) return await CountValuesAsync(1);
+
+        // With the usual limit, a top list of the same field shares the search.
+        if (panel is { Chart: PanelChart.Number, Field.Length: > 0 }) return await CountValuesAsync(Panel.DefaultLimit);
         var repeats = panel.Count == PanelCount.Occurrences ? await CountRepeatsAsync() : new([]);
         var events = panel.IsOverTime ? await CountOverTimeAsync()
             : panel.Chart == PanelChart.Number ? new([new(0, null, await CountAsync(null))])
@@ -93,9 +95,8 @@ internal sealed class EventTally(UserClient client, Panel panel, string? where, 
     private async Task<SearchResponse> SearchAsync(SearchRequest request, string? also = null)
     {
         var scope = First?.Scope is { First: > 0 } known && known.First <= known.Last ? known : null;
-        var answer = await client.SearchAsync(
-            span.Select(request) with { Where = Conditions.And(where, also), Scope = scope, IsUrgent = true },
-            cancel);
+        var answer = await search(
+            span.Select(request) with { Where = Conditions.And(where, also), Scope = scope, IsUrgent = true });
         First ??= answer;
         var response = answer.Read() ?? throw new IOException(answer.Error);
         if (response.UncountedMax is { } most)

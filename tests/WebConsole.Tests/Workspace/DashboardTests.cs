@@ -71,6 +71,16 @@ public sealed class DashboardTests(DashboardFixture domain) : IClassFixture<Dash
     }
 
     [Fact]
+    public async Task A_number_of_values_shares_its_search_with_their_top_list()
+    {
+        var top = new Panel("Top", PanelChart.Bars, Field: "source.ip");
+        var results = (await ReportAsync([top with { Chart = PanelChart.Number }, top, top with { Search = "sshd" }])).Results;
+        Assert.Equal(results[1].Series[0].Points.Count, results[0].Total);
+        Assert.Same(results[1].Answer, results[0].Answer);
+        Assert.NotSame(results[1].Answer, results[2].Answer);
+    }
+
+    [Fact]
     public async Task A_report_is_inert_and_shows_a_failed_panel_beside_the_others()
     {
         var report = await ReportAsync(
