@@ -82,7 +82,8 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
     private byte[] ToPart(byte[] pass, CancellationToken cancel)
     {
         if (question.Result == SearchResult.Fields) return FieldSearch.ToPart(blocks, question, pass, cancel);
-        var sums = NewAggregation(pass);
+        var isAbridging = question.Result == SearchResult.Table && StageTable.AbridgingPass.SequenceEqual(pass);
+        var sums = NewAggregation(isAbridging ? [] : pass);
         try
         {
             if (question.Result == SearchResult.Table) return Stages.ToPart(cancel);

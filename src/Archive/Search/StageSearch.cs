@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Archive.Blocks;
+using Massif.Cep.Results;
 using Massif.Cep.Stages;
 using Massif.Events;
 using Massif.Events.Shaped;
@@ -14,10 +15,11 @@ namespace Massif.Archive.Search;
 internal sealed class StageSearch
 {
     private const int CallsPerYield = 64;
+    private const int CostlyPartBytes = 128 * 1024; // For dc, such a part costs more than reading its block directly.
 
     private readonly SearchQuestion _question;
     private readonly BlockScan _scan;
-    private volatile bool _hasLargeParts;
+    private volatile bool _hasLargeParts, _hasCostlyParts;
 
     public StageSearch(IReadOnlyList<ArchiveBlock> blocks, SearchQuestion question)
     {
@@ -25,6 +27,8 @@ internal sealed class StageSearch
         _question = question with { Last = Math.Min(question.Last, run.LastPosition) };
         _scan = new(blocks, _question with { Result = SearchResult.Events, NewestFirst = run.PrefersNewestFirst });
     }
+
+    private bool MayAbridge => _question.Pass is [_, ..];
 
     public void Write(Utf8JsonWriter json, Func<bool> isFull, CancellationToken cancel) => ReadAll(cancel).Write(json, isFull);
 
@@ -39,12 +43,19 @@ internal sealed class StageSearch
     }
 
     /// <summary>Returns the part for a slice; empty if it would be large.</summary>
-    public byte[] ToPart(CancellationToken cancel) => ReadAll(cancel) is { OutgrowsPart: false } run ? run.ToPart(isCanonical: true) : [];
+    public byte[] ToPart(CancellationToken cancel)
+    {
+        var run = ReadAll(cancel);
+        if (run.OutgrowsPart(MayAbridge)) return [];
+        if (MayAbridge) run.Abridge(PartialResult.MaxPartBytes);
+        return run.ToPart(isCanonical: true);
+    }
 
     /// <summary>Returns the part for a block; empty if it would be large.</summary>
     public byte[] Reduce(ArchiveBlock block, CancellationToken cancel)
     {
         if (_hasLargeParts) return [];
+        if (_hasCostlyParts && !block.File.IsCold) return []; // Other threads still hide the latency of cold blocks.
         var run = NewRun(isWhole: false, cancel);
         try
         {
@@ -66,9 +77,10 @@ internal sealed class StageSearch
         foreach (var block in _scan.Blocks.TakeWhile(block => block.Head.Last >= run.FirstPosition))
         {
             parts.MoveNext();
+            if (parts.Current.Length > CostlyPartBytes && run.CountsDistinct) _hasCostlyParts = true;
             if (parts.Current.Length > 0) run.Merge(parts.Current);
             else Read(block, run, long.MaxValue, cancel);
-            if (_question.Pass is not null && run.OutgrowsPart) break;
+            if (_question.Pass is not null && run.OutgrowsPart(MayAbridge)) break;
         }
 
         return run;

@@ -15,6 +15,9 @@ public abstract class PartialResult
     /// <summary>The size of a state above which a search must reserve memory.</summary>
     public const int SmallBytes = 4 * 1024 * 1024;
 
+    /// <summary>Gets what the slices are told in the first pass; empty for nothing.</summary>
+    public virtual ReadOnlySpan<byte> FirstPass => [];
+
     /// <summary>Gets whether the first slices may be enough. They must then be merged in the order of the result.</summary>
     public virtual bool MayEndEarly => false;
 

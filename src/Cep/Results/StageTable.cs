@@ -6,7 +6,19 @@ namespace Massif.Cep.Results;
 /// <summary>Merges the parts of stages, newest first. The arguments are those of <see cref="StageRun"/>.</summary>
 public sealed class StageTable(StagePlan plan, int limit, string? from, Action<long> pace) : PartialResult
 {
+    private const int MaxUndecidedParts = 6; // So many of the smallest abridged sets decide a count, unless their values repeat.
+
     private readonly StageRun _run = new(plan, limit, from, pace);
+    private int _undecidedParts;
+
+    /// <summary>Gets the pass in which a slice may <see cref="StageRun.Abridge"/> its part.</summary>
+    public static ReadOnlySpan<byte> AbridgingPass => [1];
+
+    /// <summary>Gets whether the cores know that pass.</summary>
+    public bool MayAbridge { get; init; }
+
+    /// <inheritdoc />
+    public override ReadOnlySpan<byte> FirstPass => MayAbridge ? AbridgingPass : [];
 
     /// <inheritdoc />
     public override ulong LastPosition => _run.LastPosition;
@@ -18,7 +30,17 @@ public sealed class StageTable(StagePlan plan, int limit, string? from, Action<l
     public override bool IsComplete => _run.FirstPosition > 0;
 
     /// <inheritdoc />
-    public override void Merge(ReadOnlySpan<byte> part) => _run.Merge(part);
+    /// <exception cref="InsufficientMemoryException">A count may be exact, so the search has to run in one piece.</exception>
+    public override void Merge(ReadOnlySpan<byte> part)
+    {
+        _run.Merge(part);
+        _undecidedParts = _run.IsUndecided ? _undecidedParts + 1 : 0;
+        if (_undecidedParts > MaxUndecidedParts) throw new InsufficientMemoryException();
+    }
+
+    /// <inheritdoc />
+    /// <exception cref="InsufficientMemoryException">A count may be exact, so the search has to run in one piece.</exception>
+    public override byte[]? NextPass() => _undecidedParts > 0 ? throw new InsufficientMemoryException() : null;
 
     /// <inheritdoc />
     public override PartialResult? Preview()

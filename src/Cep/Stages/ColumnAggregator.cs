@@ -15,6 +15,7 @@ internal sealed class ColumnAggregator
 {
     private const int TargetsMax = 64 * 1024; // Arrays can put each row in a thousand groups.
     private const int ValuesPerPace = 16;
+    private const int HashesPerBatch = 64; // Large sets are not in the processor's cache, and it can fetch many places at a time.
 
     private readonly GroupedRows _groups;
     private readonly StageRow _row;
@@ -24,7 +25,8 @@ internal sealed class ColumnAggregator
     private readonly FieldSet _sharedFields;
     private readonly List<AggregateState[]> _targets = [];
     private readonly List<int> _targetStarts = []; // For each combination from the first one, and after the last.
-    private int _first;
+    private readonly (DistinctState State, ulong Hash)[] _hashes = new (DistinctState, ulong)[HashesPerBatch];
+    private int _first, _hashCount;
 
     /// <summary>Prepares for the first stage of a run that has no events in its rows.</summary>
     /// <param name="scope">The stages.</param>
@@ -64,6 +66,7 @@ internal sealed class ColumnAggregator
 
             if (_targets.Count == 0) continue;
             foreach (var input in _direct) AddValues(shape, combinations, input);
+            FlushHashes();
         }
 
         _row.Repeats = 1;
@@ -98,7 +101,7 @@ internal sealed class ColumnAggregator
             {
                 var hash = DistinctState.HashOfAscii(text);
                 foreach (var states in targets)
-                    foreach (var state in input.States) _groups.Add((DistinctState)states[state], hash);
+                    foreach (var state in input.States) AddHash((DistinctState)states[state], hash);
                 continue;
             }
 
@@ -109,6 +112,20 @@ internal sealed class ColumnAggregator
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void AddHash(DistinctState state, ulong hash)
+    {
+        _hashes[_hashCount++] = (state, hash);
+        if (_hashCount == HashesPerBatch) FlushHashes();
+    }
+
+    private void FlushHashes()
+    {
+        _groups.Add(_hashes.AsSpan(0, _hashCount));
+        _hashCount = 0;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ReadOnlySpan<AggregateState[]> TargetsOf(int combination) =>
         combination - _first is >= 0 and var at && at + 1 < _targetStarts.Count
             ? CollectionsMarshal.AsSpan(_targets)[_targetStarts[at].._targetStarts[at + 1]]

@@ -17,6 +17,7 @@ public sealed class ColumnCensus(FieldCensus census, Action afterGrowth)
 
     private ColumnTable _table = new();
     private SampledShape[] _shapes = [];
+    private ulong[] _draws = [];
 
     private delegate void TakeEqual(in EventView view, Sighting seen);
 
@@ -45,12 +46,12 @@ public sealed class ColumnCensus(FieldCensus census, Action afterGrowth)
         Pace();
         var (first, end) = _table.EventsOf(batch);
         ReadOnlySpan<long> order = _table.Order[first..end], rows = _table.Rows[first..end];
-        var draws = StableHash.BeginPair(position);
+        var draws = DrawsOf(position, order.Length, indexes);
         for (var i = 0; i < order.Length; i++)
         {
             var (shape, row) = (_shapes[order[i]], (int)rows[i]);
             if (!shape.Selected.Has(row)) continue;
-            var draw = draws.EndPair(indexes.IsEmpty ? (ulong)i : indexes[i]);
+            var draw = draws[i];
             if (shape.Rows.MillisecondsLate(row, cutoff) is > 0 and var late) census.AddLate(late, new(Count: 1, draw));
             if (shape.IsCounted && !shape.MayEnterSample(draw)) continue;
 
@@ -63,6 +64,15 @@ public sealed class ColumnCensus(FieldCensus census, Action afterGrowth)
     // The other fields are the same in the whole shape, or are times, whose values are not listed.
     private static bool HasColumn(EventField field) =>
         FieldNames.KindOf(field) != FieldKind.Time && field is < EventField.Channel or EventField.Original or EventField.TimeError;
+
+    private ReadOnlySpan<ulong> DrawsOf(ulong position, int events, ReadOnlySpan<ushort> indexes)
+    {
+        if (_draws.Length < events) _draws = new ulong[events];
+        var draws = _draws.AsSpan(0, events);
+        for (var i = 0; i < draws.Length; i++) draws[i] = indexes.IsEmpty ? (ulong)i : indexes[i];
+        StableHash.BeginPair(position).EndPairs(draws);
+        return draws;
+    }
 
     private void CountFields(SampledShape shape)
     {
@@ -86,7 +96,34 @@ public sealed class ColumnCensus(FieldCensus census, Action afterGrowth)
         if (hasMethod) CountLabel(shape, FieldCensus.MethodLabel, FieldSet.Of(EventField.Method), census.AddMethod);
         if (hasInvalidUser) CountLabel(shape, FieldCensus.InvalidUserLabel, FieldSet.Of(EventField.InvalidUser), census.AddInvalidUser);
         foreach (var name in shape.Rows.LabelNames.Select(name => name.ToArray()).Distinct(new KeyComparer()))
-            CountLabel(shape, name, new([], [name]), census.AddAttributes);
+            if (!TryCountTypes(shape, name)) CountLabel(shape, name, new([], [name]), census.AddAttributes);
+    }
+
+    /// <summary>Counts only the types of a label that has too many values. False if it needs events.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private bool TryCountTypes(SampledShape shape, byte[] name)
+    {
+        if (census.ProfileOf(name) is not { CountsValues: false } profile) return false;
+        var label = new FieldSet([], [name]);
+        var isRepeated = shape.Rows.LabelNames.Count(other => other.AsSpan().SequenceEqual(name)) > 1;
+        if (isRepeated || FieldColumn.Of(shape.Rows, label) is not { } column) return false;
+        shape.Profiles.Add(profile);
+        if (!column.IsText)
+        {
+            profile.Count(FieldType.Number, shape.Events);
+            return true;
+        }
+
+        using var values = shape.Rows.Divide(shape.Selected, label);
+        for (var group = 0; group < values.Count; group++)
+        {
+            if (values.SizeOf(group) == 0) continue;
+            var text = column.Read(values.RowOf(group));
+            profile.Add(FieldValue.TypeOf(text), text, new(values.SizeOf(group)));
+        }
+
+        Pace();
+        return true;
     }
 
     private void CountLabel(SampledShape shape, ReadOnlySpan<byte> name, FieldSet fields, TakeEqual take)

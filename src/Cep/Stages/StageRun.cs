@@ -70,13 +70,18 @@ public sealed class StageRun
     /// <summary>Gets the position before which further events cannot change the result.</summary>
     public ulong FirstPosition => NewestRows?.Following is { } row ? (ulong)row[StageRow.PositionSlot].Integer : 0;
 
-    /// <summary>Gets whether its groups are too large to send. That never ends, and is the same for any order of the events.</summary>
-    public bool OutgrowsPart => _collector is not FirstRows && Bytes > PageBytesMax;
+    /// <summary>Gets whether its groups so far have a <c>dc</c>.</summary>
+    public bool CountsDistinct => DistinctStates.Any();
 
     /// <inheritdoc cref="StageRow.Omitted"/>
     internal IReadOnlyList<long> Omitted => _row.Omitted;
 
     internal bool KeepsNewestRows => NewestRows is not null;
+
+    /// <summary>Gets whether abridged parts have left out hashes that an exact <c>dc</c> may need.</summary>
+    internal bool IsUndecided => DistinctStates.Any(state => state.IsUndecided);
+
+    private IEnumerable<DistinctState> DistinctStates => (_collector as GroupedRows)?.DistinctStates ?? [];
 
     private FirstRows? NewestRows => _phases[0].Order is { IsNewestFirst: true } ? _collector as FirstRows : null;
 
@@ -126,6 +131,18 @@ public sealed class StageRun
         foreach (var (_, position) in _newestOmissions) part.WriteVariable(position < first ? 0 : position);
         _collector.Write(part, isCanonical);
         return part.WrittenSpan.ToArray();
+    }
+
+    /// <summary>Returns whether its groups are too large to send. That never ends, whatever the order of the events.</summary>
+    /// <param name="mayAbridge">Whether it will be asked to <see cref="Abridge"/> first.</param>
+    public bool OutgrowsPart(bool mayAbridge) => _collector is not FirstRows && Bytes > PageBytesMax
+        && (!mayAbridge || Bytes - DistinctStates.Sum(state => state.AbridgeableWeight) > PageBytesMax);
+
+    /// <summary>Abridges the large sets of <c>dc</c> if all sets together exceed a length. No events may follow.</summary>
+    public void Abridge(long maxBytes)
+    {
+        if (DistinctStates.Sum(state => state.HashBytes) <= maxBytes) return;
+        foreach (var state in DistinctStates) state.AbridgeIfLarge();
     }
 
     /// <summary>Adds the part of a run with the same arguments and other events.</summary>

@@ -107,7 +107,7 @@ internal sealed class SlicedSearch(
     private void Begin(PartialResult? result)
     {
         (_result, _passes) = (result, 0);
-        BeginPass(null);
+        BeginPass(result is { FirstPass: [_, ..] pass } ? Base64Url.EncodeToString(pass) : null);
     }
 
     private void BeginPass(string? pass)

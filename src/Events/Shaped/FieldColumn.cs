@@ -22,6 +22,9 @@ public sealed class FieldColumn
 
     private FieldColumn(byte[] buffer, Column numbers, SlotKind kind) => (_buffer, _numbers, _kind) = (buffer, numbers.Load(), kind);
 
+    /// <summary>Gets whether it is stored as text, and not as an integer or an address.</summary>
+    public bool IsText => _text is not null;
+
     /// <summary>Returns the reader of the only one among some fields and labels that a shape has.</summary>
     /// <returns>Null if it has none or several, or if that is not a text, an integer or an IPv4 address with a column.</returns>
     public static FieldColumn? Of(ShapeRows shape, FieldSet fields)

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Runtime.CompilerServices;
 
 namespace Massif.Cep.Stages;
 
@@ -35,6 +36,11 @@ internal class GroupedRows(Grouping grouping) : RowCollector
 
     public IReadOnlyList<AggregateInput> Inputs => grouping.Inputs;
 
+    /// <summary>Gets the states of <c>dc</c> in all groups.</summary>
+    public IEnumerable<DistinctState> DistinctStates => _groups.Values
+        .TakeWhile(states => Array.Exists(states, state => state is DistinctState)) // All groups have the same kinds of states.
+        .SelectMany(states => states.OfType<DistinctState>());
+
     /// <summary>Gets or sets a list that receives the states of each group to which a row is added.</summary>
     public List<AggregateState[]>? Found { get; set; }
 
@@ -70,12 +76,12 @@ internal class GroupedRows(Grouping grouping) : RowCollector
         Weight += state.Weight;
     }
 
-    /// <summary>Adds the hash of a value to one of the states of a group.</summary>
-    public void Add(DistinctState state, ulong hash)
+    /// <summary>Adds the hashes of values to states of groups.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void Add(ReadOnlySpan<(DistinctState State, ulong Hash)> values)
     {
-        Weight -= state.Weight;
-        state.Add(hash);
-        Weight += state.Weight;
+        foreach (var (state, hash) in values) state.Prefetch(hash);
+        foreach (var (state, hash) in values) Weight += state.Add(hash);
     }
 
     public override void Write(IBufferWriter<byte> destination, bool isCanonical)

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 
 namespace Massif.Cep.Stages;
 
@@ -22,14 +23,16 @@ internal struct StableHash()
     public static ulong OfWidened(ReadOnlySpan<byte> text)
     {
         var (state, last) = (new StableHash(), (ulong)(sizeof(char) * text.Length) << 56);
-        for (; text.Length >= sizeof(uint); text = text[sizeof(uint)..])
+        if (text.Length < sizeof(uint))
         {
-            ulong word = BinaryPrimitives.ReadUInt32LittleEndian(text);
-            word = (word | (word << 16)) & 0x0000_FFFF_0000_FFFF;
-            state.Absorb((word | (word << 8)) & 0x00FF_00FF_00FF_00FF);
+            for (var i = 0; i < text.Length; i++) last |= (ulong)text[i] << (16 * i);
+            return state.Finish(last);
         }
 
-        for (var i = 0; i < text.Length; i++) last |= (ulong)text[i] << (16 * i);
+        // The last bytes are read at once, because the processor cannot predict their number.
+        last |= Widen((ulong)BinaryPrimitives.ReadUInt32LittleEndian(text[^sizeof(uint)..]) >> (8 * (4 - (text.Length & 3))));
+        for (; text.Length >= sizeof(uint); text = text[sizeof(uint)..])
+            state.Absorb(Widen(BinaryPrimitives.ReadUInt32LittleEndian(text)));
         return state.Finish(last);
     }
 
@@ -49,6 +52,50 @@ internal struct StableHash()
         var state = this;
         state.Absorb(second);
         return state.Finish((ulong)(2 * sizeof(ulong)) << 56);
+    }
+
+    /// <summary>Replaces each number by what <see cref="EndPair"/> returns for it, several at a time.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public readonly void EndPairs(Span<ulong> seconds)
+    {
+        var last = new Vector<ulong>((ulong)(2 * sizeof(ulong)) << 56);
+        foreach (ref var words in MemoryMarshal.Cast<ulong, Vector<ulong>>(seconds))
+        {
+            Vector<ulong> a = new(_a), b = new(_b), c = new(_c), d = new Vector<ulong>(_d) ^ words;
+            Mix(ref a, ref b, ref c, ref d, rounds: 2);
+            a ^= words;
+            d ^= last;
+            Mix(ref a, ref b, ref c, ref d, rounds: 2);
+            a ^= last;
+            c ^= new Vector<ulong>(0xFF);
+            Mix(ref a, ref b, ref c, ref d, rounds: 4);
+            words = a ^ b ^ c ^ d;
+        }
+
+        foreach (ref var second in seconds[^(seconds.Length % Vector<ulong>.Count)..]) second = EndPair(second);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static ulong Widen(ulong fourBytes)
+    {
+        var word = (fourBytes | (fourBytes << 16)) & 0x0000_FFFF_0000_FFFF;
+        return (word | (word << 8)) & 0x00FF_00FF_00FF_00FF;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vector<ulong> Rotate(Vector<ulong> words, int bits) => (words << bits) | (words >> (64 - bits));
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void Mix(ref Vector<ulong> a, ref Vector<ulong> b, ref Vector<ulong> c, ref Vector<ulong> d, int rounds)
+    {
+        for (; rounds > 0; rounds--)
+        {
+            (a, c) = (a + b, c + d);
+            (b, d) = (Rotate(b, 13) ^ a, Rotate(d, 16) ^ c);
+            (a, c) = (Rotate(a, 32) + d, c + b);
+            (b, d) = (Rotate(b, 17) ^ c, Rotate(d, 21) ^ a);
+            c = Rotate(c, 32);
+        }
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
