@@ -90,8 +90,11 @@ public sealed record ClientOptions(
     /// <summary>Gets about the most events in a slice.</summary>
     internal long MaxSliceEvents { get; init; } = 8 * 1024 * 1024;
 
-    /// <summary>Gets the number of events from which slices save more time than a merge on the cores or a download for one takes.</summary>
+    /// <summary>Gets the number of events from which slices save more time than a download for their merge takes.</summary>
     internal long MergedFromEvents { get; init; } = 2 * 1024 * 1024;
+
+    /// <summary>Gets the same for SQL. Each slice and the merge start a process, which costs as much as a long scan.</summary>
+    internal long SlicedSqlFromEvents { get; init; } = 16 * 1024 * 1024;
 
     /// <summary>Gets whether epochs end without anybody's action, so that all cores can be briefly unavailable at any time.</summary>
     internal bool ExpectsRenewals => Follower is { Current.HasWardens: true };

@@ -87,7 +87,7 @@ public static class SqlWorker
                 new ScanFunction(input, output, job.Columns, labels).Register(connection);
                 return Start(connection, job, asStream);
             });
-            WriteRows(reader, output);
+            WriteRows(reader, output, isPart: job.EnoughRows is not null);
         }
         catch (Exception failure) when (failure is not IOException)
         {
@@ -144,12 +144,12 @@ public static class SqlWorker
         return command.ExecuteReader(CommandBehavior.SingleResult);
     }
 
-    private static void WriteRows(DuckDBDataReader reader, BinaryWriter output)
+    private static void WriteRows(DuckDBDataReader reader, BinaryWriter output, bool isPart)
     {
         while (reader.Read())
         {
             output.WriteToken(SqlToken.Row);
-            output.Flush(); // The core may need no more than this, and the next row can take long.
+            if (!isPart) output.Flush(); // The core may need no more than this, and the next row can take long.
             SqlValue.WriteRow(output, reader);
         }
 

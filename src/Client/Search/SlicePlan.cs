@@ -23,6 +23,9 @@ internal sealed record SlicePlan(long Events, IReadOnlyList<ulong> Cuts)
     /// <summary>Gets whether there are enough events to pay for a merge that needs further requests.</summary>
     public bool IsLong { get; init; }
 
+    /// <summary>Gets whether there are enough to pay for the further processes of a SQL statement.</summary>
+    public bool IsLongForSql { get; init; }
+
     /// <summary>Combines the hints of the cores, so that no number exceeds those of all correct ones. Null without slices.</summary>
     public static SlicePlan? From(IEnumerable<ArchiveCuts?> claims, ClientOptions options)
     {
@@ -37,6 +40,7 @@ internal sealed record SlicePlan(long Events, IReadOnlyList<ulong> Cuts)
         {
             HasAllResults = hints.Count(hint => hint.AllResults == true) >= options.OneCorrect,
             IsLong = events >= options.MergedFromEvents,
+            IsLongForSql = events >= options.SlicedSqlFromEvents,
         };
     }
 

@@ -87,6 +87,16 @@ public sealed class SlicedResultTests : IAsyncLifetime, IDisposable
         Assert.NotEqual(0, reports);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Only_cores_of_their_level_are_asked_to_abridge_distinct_values(bool isAtLevel)
+    {
+        var request = new SearchRequest { Kind = SearchKind.Table, Stages = "stats dc(source.ip)" };
+        var result = SliceResults.For(request, SlicePlan.Unknown with { HasAllResults = isAtLevel }, lookups: null, default);
+        Assert.Equal(isAtLevel, !result!.FirstPass.IsEmpty);
+    }
+
     [Fact]
     public async Task Sql_is_merged_by_the_cores_despite_a_liar()
     {
@@ -134,7 +144,8 @@ public sealed class SlicedResultTests : IAsyncLifetime, IDisposable
 
     private VotingClient Sliced(int sliceEvents)
     {
-        var client = new VotingClient(_replicas.Options with { SlicedFromEvents = 1, MergedFromEvents = 1, MaxSliceEvents = sliceEvents });
+        var options = _replicas.Options with { SlicedFromEvents = 1, MergedFromEvents = 1, SlicedSqlFromEvents = 1 };
+        var client = new VotingClient(options with { MaxSliceEvents = sliceEvents });
         _owned.Add(client);
         return client;
     }
