@@ -86,8 +86,8 @@
 - name: What f + 1 replicas have deleted is left out at once (F7)
   patches:
     - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
-      find: '_gapDue ??= now.PlusMilliseconds(_options.GapMs);'
-      replace: '(_gapDue, _allAsked) = (_gapDue ?? now, true);'
+      find: 'if (!_allAsked && HasNobodyToAsk(next))'
+      replace: 'if (!_allAsked && (HasNobodyToAsk(next) || next > 0))'
   test: ForwardingTests.A_replica_that_stands_still_for_a_while_may_have_what_others_have_deleted
 
 - name: The time until a gap goes on running although items come (F7)
@@ -130,6 +130,84 @@
   patches:
     - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
       find: "            AskAll(next, effects);\n"
-      replace: "            _allAsked = true;\n"
+      replace: "            if (next == 0) AskAll(next, effects);\n"
   test: ForwardingTests.Faults_delay_an_output_and_never_change_it
   arguments: [7, 500]
+
+- name: The wait begins anew at each gap (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
+      find: '_patience.OnGap(now);'
+      replace: ''
+  test: GapSeriesTests.A_silent_replica_is_waited_for_once_and_then_only_asked
+  arguments: [false, 1900]
+
+- name: A response just in time uses none of the wait (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/GapPatience.cs
+      find: '_silentMs[i] <= options.TimeOutMaxMs && !_silent'
+      replace: '!_silent'
+  test: GapSeriesTests.A_replica_that_responds_just_in_time_uses_up_its_wait_too
+
+- name: One silent replica uses up the wait of all (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/GapPatience.cs
+      find: 'options.GapMs - _usedMs[replica.Index]'
+      replace: 'options.GapMs - _usedMs.Max()'
+  test: GapSeriesTests.A_liar_does_not_use_up_the_wait_for_a_correct_replica
+
+- name: A wait that is used up is never renewed (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/GapPatience.cs
+      find: 'if (now >= _renewedAt[i])'
+      replace: 'if (now == _renewedAt[i])'
+  test: GapSeriesTests.A_replica_gets_the_whole_wait_again_after_half_a_minute
+
+- name: Forwarded items earn back none of the wait (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/GapPatience.cs
+      find: '_usedMs[replica.Index] - options.TimeOutMs'
+      replace: '_usedMs[replica.Index]'
+  test: GapSeriesTests.A_replica_earns_back_its_wait_with_the_items_that_it_forwards
+
+- name: An attested item gets no time to arrive (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
+      find: 'isAttested ? _options.TimeOutMaxMs : _options.TimeOutMs'
+      replace: '_options.TimeOutMs'
+  test: GapSeriesTests.A_replica_that_has_used_up_its_wait_has_two_time_outs_to_send_what_it_alone_has
+
+- name: A replica that has named its digest is still waited for (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
+      find: '(isAttested || !slot.IsNamedBy(replica))'
+      replace: '(isAttested || !slot.IsNamedBy(replica) || next > 0)'
+  test: GapSeriesTests.A_replica_that_alone_can_attest_is_not_waited_for
+
+- name: A replica that stays down costs time-outs at each gap (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
+      find: '_patience.IsUsedUp(replica))'
+      replace: 'next == 0)'
+  test: GapSeriesTests.A_replica_that_is_down_is_waited_for_once
+
+- name: A replica that is down is not waited for (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
+      find: ' && _patience.IsUsedUp(replica))'
+      replace: ')'
+  test: GapSeriesTests.A_replica_that_restarts_may_have_what_others_have_deleted
+
+- name: The questions about a gap are not repeated (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
+      find: '_repeatDue = now.PlusMilliseconds(_options.TimeOutMaxMs / 2);'
+      replace: ''
+  test: GapSeriesTests.A_question_that_a_replica_ignores_does_not_lengthen_a_gap
+
+- name: A gap ends without having asked for digests (F7)
+  patches:
+    - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
+      find: 'effects.SendQuestion(next);'
+      replace: ''
+  test: GapSeriesTests.The_gateway_asks_for_the_digests_before_it_leaves_out_a_position

@@ -29,7 +29,7 @@ public sealed record ForwardingOptions
     /// </summary>
     public int AckMaxMs { get; init; } = 16_000;
 
-    /// <summary>Gets how long a gateway looks for what f + 1 replicas have deleted, in milliseconds (F7).</summary>
+    /// <summary>Gets how long a gateway waits for a replica in a series of gaps, in milliseconds (F7).</summary>
     public int GapMs { get; init; } = 10_000;
 
     /// <summary>Gets how long a forwarder that stalled or lied is passed over, in milliseconds.</summary>

@@ -9,13 +9,17 @@ public sealed partial class ForwardingReceiver
     private readonly ulong[] _above; // By replica: the lowest position above the probe that it has, as it said; 0 when it said nothing.
     private readonly int[] _steps; // By replica: how often its answer was probed.
     private readonly ForwardingSlot _probe; // Of the first position behind a gap.
+    private readonly GapPatience _patience;
     private Instant? _gapDue;
+    private Instant? _repeatDue; // Of the last questions about the gap.
     private bool _allAsked; // For what f + 1 replicas have deleted.
     private ulong _probeAt;
     private ReplicaId _probed;
     private bool _probesLowest; // The probe is at what that replica reported as its lowest position.
     private ReplicaSet _tried;
     private ReplicaSet _triedAgain;
+
+    private Instant? GapDeadline => Instant.Earlier(_gapDue, _repeatDue);
 
     /// <summary>A replica has deleted everything below a position.</summary>
     public Verdict OnGone(ReplicaId from, ulong low, Instant now)
@@ -39,7 +43,7 @@ public sealed partial class ForwardingReceiver
     /// f + 1 replicas have deleted the next position. After a while in which nobody had it, the gateway goes on with the lowest one that a
     /// replica really has (F7).
     /// </summary>
-    private void WatchGap(ulong next, Instant now, IForwardingReceiverEffects effects)
+    private void WatchGap(ForwardingSlot slot, ulong next, Instant now, IForwardingReceiverEffects effects)
     {
         var gone = 0;
         foreach (var low in _low) gone += low > next ? 1 : 0;
@@ -49,26 +53,66 @@ public sealed partial class ForwardingReceiver
             return;
         }
 
+        var isAttested = slot.Attested(OneCorrect) is not null;
+        _patience.Watch(Silent(slot, next, isAttested), now);
         if (_probeAt > next && _probe.Attested(OneCorrect) is { } digest && (digest == default || _probe.Has(digest)))
         {
+            _patience.OnGap(now);
             LeaveOut(_probeAt - 1, effects);
             return;
         }
 
-        _gapDue ??= now.PlusMilliseconds(_options.GapMs);
-        if (gone == _quorums.Replicas && !_allAsked) (_allAsked, _gapDue) = (true, now); // There is nothing to wait for.
-        if (now < _gapDue) return;
-        if (!_allAsked)
+        // An attested item may be on its way over a slow line, and asking again would have it sent twice.
+        if (!_allAsked) _gapDue = _patience.End(leastMs: isAttested ? _options.TimeOutMaxMs : _options.TimeOutMs);
+        if (!_allAsked && HasNobodyToAsk(next)) (_allAsked, _gapDue) = (true, now);
+        if (now >= _gapDue)
+        {
+            if (_allAsked) BeginProbe(next);
+            _allAsked = true;
+            _gapDue = now.PlusMilliseconds(_options.TimeOutMaxMs);
+            _repeatDue = now.PlusMilliseconds(_options.TimeOutMaxMs / 2);
+            SendGapQuestions(next, effects);
+        }
+        else if (now >= _repeatDue)
+        {
+            // A replica ignores questions beyond its rate, and the gap would then include what it has.
+            _repeatDue = null;
+            SendGapQuestions(next, effects);
+        }
+    }
+
+    /// <summary>Returns the replicas that owe the item at a position, or their digest if it is not attested.</summary>
+    private ReplicaSet Silent(ForwardingSlot slot, ulong next, bool isAttested)
+    {
+        ReplicaSet silent = default;
+        foreach (var replica in _ranks)
+            if (_low[replica.Index] <= next && (isAttested || !slot.IsNamedBy(replica))) silent = silent.With(replica);
+        return silent;
+    }
+
+    /// <summary>Returns whether each replica has deleted a position, or is down and has been waited for.</summary>
+    private bool HasNobodyToAsk(ulong next)
+    {
+        foreach (var replica in _ranks)
+            if (_low[replica.Index] <= next && !(_down.Contains(replica) && _patience.IsUsedUp(replica))) return false;
+        return true;
+    }
+
+    private void BeginProbe(ulong next)
+    {
+        (_probed, _probeAt, _probesLowest) = NextProbe(next);
+        Array.Clear(_above);
+        _probe.Clear();
+    }
+
+    private void SendGapQuestions(ulong next, IForwardingReceiverEffects effects)
+    {
+        if (_probeAt == 0)
         {
             AskAll(next, effects);
-            _gapDue = now.PlusMilliseconds(_options.TimeOutMaxMs);
             return;
         }
 
-        (_probed, _probeAt, _probesLowest) = NextProbe(next);
-        _gapDue = now.PlusMilliseconds(_options.TimeOutMaxMs);
-        Array.Clear(_above);
-        _probe.Clear();
         if (_probesLowest) effects.SendFind(_probed, next); // A replica that is fetching entries corrects its report only when asked.
         effects.SendFetch(_probed, _probeAt);
         effects.SendQuestion(_probeAt);
@@ -80,13 +124,14 @@ public sealed partial class ForwardingReceiver
     /// </summary>
     private void AskAll(ulong next, IForwardingReceiverEffects effects)
     {
-        _allAsked = true;
         foreach (var replica in _ranks)
         {
             if (_down.Contains(replica) || _low[replica.Index] > next) continue;
             _asked = _asked.With(replica);
             effects.SendFind(replica, next);
         }
+
+        effects.SendQuestion(next); // Unasked, replicas repeat only the digests behind what is written, up to their next hole.
     }
 
     private void LeaveOut(ulong last, IForwardingReceiverEffects effects)
@@ -142,5 +187,7 @@ public sealed partial class ForwardingReceiver
         (_gapDue, _allAsked, _probeAt, _tried, _triedAgain) = (null, false, 0, default, default);
         Array.Clear(_above);
         Array.Clear(_steps);
+        _repeatDue = null;
+        _patience.Forget();
     }
 }

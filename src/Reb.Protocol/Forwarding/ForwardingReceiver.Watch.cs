@@ -45,7 +45,7 @@ public sealed partial class ForwardingReceiver
         Turn(next, now);
         WatchItem(slot, next, now, effects);
         WatchDigests(slot, next, now, effects);
-        WatchGap(next, now, effects);
+        WatchGap(slot, next, now, effects);
     }
 
     /// <summary>The item is attested and has to come from the forwarder of its block.</summary>

@@ -31,6 +31,7 @@ public sealed partial class ForwardingReceiver
         (_low, _above, _steps) = (new ulong[quorums.Replicas], new ulong[quorums.Replicas], new int[quorums.Replicas]);
         _suspectUntil = new Instant[quorums.Replicas];
         _probe = new(quorums.Replicas);
+        _patience = new(quorums.Replicas, options);
     }
 
     /// <summary>Gets the highest position that was handed on.</summary>
@@ -46,7 +47,7 @@ public sealed partial class ForwardingReceiver
     public bool IsBehind => Taken > Written || SlotOf(Taken + 1)?.Attested(OneCorrect) is not null;
 
     /// <summary>Gets when <see cref="Advance"/> must be called although nothing arrives.</summary>
-    public Instant NextDeadline => Instant.Earlier(_ackAt, Instant.Earlier(_itemDue, Instant.Earlier(_digestDue, _gapDue)))!.Value;
+    public Instant NextDeadline => Instant.Earlier(_ackAt, Instant.Earlier(_itemDue, Instant.Earlier(_digestDue, GapDeadline)))!.Value;
 
     private int OneCorrect => _quorums.OneCorrect;
 
@@ -104,6 +105,7 @@ public sealed partial class ForwardingReceiver
             if (digest == default) effects.Skip(Taken);
             else effects.Deliver(Taken, digest);
             effects.Forget(Taken);
+            if (digest != default && _server is { } server) _patience.OnSupplied(server);
         }
 
         if (Taken > Written) _ackAt = Instant.Earlier(_ackAt, now.PlusMilliseconds(_options.AckMs))!.Value;

@@ -10,6 +10,9 @@ internal sealed class ForwardingSlot(int replicas)
     /// <summary>Gets whether any replica has named a digest.</summary>
     public bool IsNamed { get; private set; }
 
+    /// <summary>Returns whether a replica has named a digest.</summary>
+    public bool IsNamedBy(ReplicaId replica) => _said[replica.Index] is not null;
+
     /// <summary>Notes the digest that a replica names. The first one counts.</summary>
     public Verdict Name(ReplicaId from, in Digest digest)
     {

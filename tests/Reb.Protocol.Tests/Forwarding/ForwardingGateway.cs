@@ -133,21 +133,21 @@ internal sealed class ForwardingGateway : IForwardingReceiverEffects
     {
         if (from > 0) _world.Trace($"asks {to} to forward from {from}");
         var replica = _world.Replicas[to.Index];
-        replica.Link.ToReplica(() => replica.Core.OnFetch(from, replica.Head, replica));
+        replica.Ask(from, () => replica.Core.OnFetch(from, replica.Head, replica));
     }
 
     public void SendFind(ReplicaId to, ulong from)
     {
         _world.Trace($"asks {to} what it has from {from} on");
         var replica = _world.Replicas[to.Index];
-        replica.Link.ToReplica(() => replica.Core.OnFind(from, replica.Head, replica));
+        replica.Ask(from, () => replica.Core.OnFind(from, replica.Head, replica));
     }
 
     public void SendQuestion(ulong from)
     {
         _world.Trace($"asks all for digests from {from}");
         foreach (var replica in _world.Replicas)
-            replica.Link.ToReplica(() => replica.Core.OnQuestion(from, replica.Head, replica));
+            replica.Ask(from, () => replica.Core.OnQuestion(from, replica.Head, replica));
     }
 
     public void SendAck(ulong position)
@@ -199,7 +199,7 @@ internal sealed class ForwardingGateway : IForwardingReceiverEffects
         var reachable = _world.Replicas.Where(replica =>
             !replica.IsByzantine && !replica.IsFrozen && replica.Link.IsUp && replica.Head >= position && replica.ReachableSince <= since
             && !(replica.LastButOneDeletion?.PlusMilliseconds(_world.Options.GapMs) > since)).ToList();
-        return reachable.Any(replica => replica.Low <= position)
-            && reachable.Count(replica => replica.LowDigest <= position) >= _world.Quorums.OneCorrect;
+        return reachable.Any(replica => replica.HasItem(position))
+            && reachable.Count(replica => replica.HasDigest(position)) >= _world.Quorums.OneCorrect;
     }
 }

@@ -32,6 +32,7 @@ internal sealed class ForwardingReplica : IForwardingSenderEffects
     private readonly List<Action> _waiting = [];
     private bool _isFrozen;
     private long _slowUntil;
+    private RateCredit _questions = new(20);
 
     public ForwardingReplica(ForwardingWorld world, ReplicaId id)
     {
@@ -53,6 +54,15 @@ internal sealed class ForwardingReplica : IForwardingSenderEffects
 
     /// <summary>Gets the lowest position whose digest it still has.</summary>
     public ulong LowDigest { get; private set; } = 1;
+
+    /// <summary>Gets the positions above <see cref="Low"/> that retention has deleted out of order.</summary>
+    public HashSet<ulong> Holes { get; } = [];
+
+    /// <summary>Gets or sets whether it ignores more than 20 questions a second, as a core does.</summary>
+    public bool LimitsQuestions { get; set; }
+
+    /// <summary>Gets the last position that the gateway asked for.</summary>
+    public ulong Wanted { get; private set; }
 
     public bool IsDown { get; private set; }
 
@@ -97,6 +107,27 @@ internal sealed class ForwardingReplica : IForwardingSenderEffects
         (Low, LastDeletion, LastButOneDeletion) = (low, _world.Now, LastDeletion);
         if (!_world.KeepsDigests) LowDigest = Low;
     }
+
+    public bool HasItem(ulong position) => position >= Low && !Holes.Contains(position);
+
+    public bool HasDigest(ulong position) => position >= LowDigest && (_world.KeepsDigests || !Holes.Contains(position));
+
+    /// <summary>It has had so many questions that it ignores those of the next 100 ms.</summary>
+    public void UseUpQuestions()
+    {
+        _questions.Refill(_world.Now);
+        _questions.Left = -1;
+    }
+
+    /// <summary>The gateway sends a question.</summary>
+    public void Ask(ulong position, Action answer) => Link.ToReplica(() =>
+    {
+        _questions.Refill(_world.Now);
+        if (LimitsQuestions && _questions.Left <= 0) return;
+        _questions.Left--;
+        Wanted = position;
+        answer();
+    });
 
     public void OnLink()
     {
@@ -143,13 +174,13 @@ internal sealed class ForwardingReplica : IForwardingSenderEffects
         for (var i = 0; i < digests.Length; i++)
             digests[i] = isForged ? ForwardingWorld.ForgedAt(first + (ulong)i) : ForwardingWorld.ItemAt(first + (ulong)i);
         if (isForged) Tell(first, digests);
-        if (!IsByzantine && first < LowDigest)
+        if (!IsByzantine && !HasDigest(first))
         {
-            SendGone(Low);
+            SendGone(LowFrom(first));
             return;
         }
 
-        Tell(first, digests);
+        Tell(first, [.. digests.TakeWhile((_, i) => IsByzantine || HasDigest(first + (ulong)i))]);
     }
 
     public bool SendItem(ulong position)
@@ -160,6 +191,9 @@ internal sealed class ForwardingReplica : IForwardingSenderEffects
         var isForged = Lies.HasFlag(Lies.Items) && _world.Random.Next(4) > 0;
         var digest = isForged ? ForwardingWorld.ForgedAt(position) : ForwardingWorld.ItemAt(position);
         if (position < Low) return SendGone(Low);
+
+        // A core reports a hole only when the gateway has come to it.
+        if (Holes.Contains(position)) return (position > Core.Acked + 1 && position != Wanted) || SendGone(LowFrom(position));
         if (digest == default) return true;
         if (!Lies.HasFlag(Lies.Slowness)) return Tell(position, digest);
         Later(() => Tell(position, digest));
@@ -169,10 +203,16 @@ internal sealed class ForwardingReplica : IForwardingSenderEffects
     public void SendLow(ulong position)
     {
         if ((Lies & (Lies.Silence | Lies.NoItems)) != 0) return;
-        var low = Math.Max(Low, position);
+        var low = LowFrom(position);
         // For a deleted position, a core names the same lowest one whichever way it is asked.
-        while (position >= Low && low <= Head && ForwardingWorld.ItemAt(low) == default) low++;
+        while (HasItem(position) && low <= Head && ForwardingWorld.ItemAt(low) == default) low++;
         if (low > position) SendGone(low);
+    }
+
+    private ulong LowFrom(ulong position)
+    {
+        while (!HasItem(position)) position++;
+        return position;
     }
 
     private ForwardingSender NewCore() => new(Id, _world.Quorums, 1, 1, _world.Options);

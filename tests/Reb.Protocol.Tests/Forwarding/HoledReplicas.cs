@@ -13,7 +13,7 @@ internal sealed class HoledReplicas(ulong[][] kept) : IForwardingReceiverEffects
     /// <summary>Gets the gaps that were reported.</summary>
     public List<(ulong From, ulong To)> Gaps { get; } = [];
 
-    /// <summary>Gets the positions that the gateway tried behind the first gap.</summary>
+    /// <summary>Gets the positions that the gateway tried behind the first gap. A question that is repeated counts once.</summary>
     public List<ulong> Tried { get; } = [];
 
     /// <summary>Gets or sets the replica that is fetching skipped entries, and reports what it lacks only when asked for that.</summary>
@@ -49,7 +49,7 @@ internal sealed class HoledReplicas(ulong[][] kept) : IForwardingReceiverEffects
 
     void IForwardingReceiverEffects.SendFetch(ReplicaId to, ulong from)
     {
-        if (Gaps.Count == 0 && from > 1) Tried.Add(from);
+        if (Gaps.Count == 0 && from > 1 && Tried.LastOrDefault() != from) Tried.Add(from);
         Answer(to, from, () => _receiver.OnItem(to, from, Item));
     }
 
