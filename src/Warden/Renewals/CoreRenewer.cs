@@ -202,6 +202,8 @@ internal sealed class CoreRenewer(WardenConfig config, DomainFollower follower, 
     // On a full disk, the new instance would drop the oldest events that it has copied, and then count as complete.
     private void MakeRoom(DomainStatus status)
     {
+        if (!Progress.KeepOld && _directories.IsShortOfSpace && _directories.DeleteLentIndex())
+            log.Warn("disk_short", $"the disk has no room for two instances of {Id}; deleting the old index");
         if (!_directories.IsShortOfSpace) return;
         if (RenewalGate.SpareAfter(status, Id, Progress.KeepOld) is { } position && _directories.DeleteLentAfter(position))
             log.Warn("disk_short", $"the disk has no room for two instances of {Id}; deleting the old events that the new one has");

@@ -101,6 +101,15 @@ internal sealed class InstanceDirectories(WardenOptions options)
             Delete(entry);
     }
 
+    /// <summary>Deletes the index of the lent archive, which the new instance never reads. Returns whether there was one.</summary>
+    public bool DeleteLentIndex()
+    {
+        var lent = List(options.NodeDirectory, LentDirectories.NameOf(LentDirectories.Archive));
+        if (lent.FirstOrDefault(entry => Path.GetFileName(entry) == "index") is not { } index) return false;
+        Delete(index);
+        return true;
+    }
+
     /// <summary>Deletes the lent files whose names say that they begin after a position. Returns whether there were any.</summary>
     public bool DeleteLentAfter(ulong position)
     {

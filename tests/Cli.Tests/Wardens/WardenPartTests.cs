@@ -107,6 +107,18 @@ public sealed class WardenPartTests
     }
 
     [Fact]
+    public void The_lent_index_is_deleted_for_space_because_the_new_instance_computes_its_own()
+    {
+        using var root = new TemporaryDirectory();
+        var directories = new InstanceDirectories(new(root["warden"], "core1", root["core1"], default, null, "", [], 2));
+        var index = Directory.CreateDirectory(root["core1/previous-archive/index"]).FullName;
+        File.WriteAllText(Path.Combine(index, "000000000001.terms"), "");
+        Assert.True(directories.DeleteLentIndex());
+        Assert.False(Directory.Exists(index));
+        Assert.False(directories.DeleteLentIndex());
+    }
+
+    [Fact]
     public void The_wait_for_another_core_begins_after_the_wait_for_an_output()
     {
         RenewalHold output = new("output", TimeSpan.FromHours(5), IsOutput: true), core = new("core", TimeSpan.FromHours(1));
