@@ -47,7 +47,8 @@ public sealed partial class ForwardingReceiver
     public bool IsBehind => Taken > Written || SlotOf(Taken + 1)?.Attested(OneCorrect) is not null;
 
     /// <summary>Gets when <see cref="Advance"/> must be called although nothing arrives.</summary>
-    public Instant NextDeadline => Instant.Earlier(_ackAt, Instant.Earlier(_itemDue, Instant.Earlier(_digestDue, GapDeadline)))!.Value;
+    public Instant NextDeadline =>
+        Instant.Earlier(_ackAt, Instant.Earlier(_itemDue, Instant.Earlier(_digestDue, GapDeadline)))!.Value;
 
     private int OneCorrect => _quorums.OneCorrect;
 

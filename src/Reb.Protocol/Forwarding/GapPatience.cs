@@ -1,9 +1,9 @@
 namespace Massif.Reb.Protocol;
 
-/// <summary>How long a gateway waits for replicas that are silent about a position which f + 1 others have deleted (F7).</summary>
+/// <summary>How long a gateway waits for replicas that are silent about what f + 1 others have deleted (F7).</summary>
 /// <remarks>
-/// Retention leaves many holes in a row. If the wait began anew at each of them, one silent replica would hold up the output for minutes.
-/// So each replica has one wait for the whole series, and only its own silence uses that up.
+/// Retention leaves many holes in a row. If the wait began anew at each of them, one silent replica would hold up the output
+/// for minutes. So each replica has one wait for the whole series, and only its own silence uses that up.
 /// </remarks>
 internal sealed class GapPatience(int replicas, ForwardingOptions options)
 {
@@ -45,7 +45,7 @@ internal sealed class GapPatience(int replicas, ForwardingOptions options)
         }
     }
 
-    /// <summary>A replica has forwarded an item, and earns back one time-out. With more, a liar could buy a whole wait per item.</summary>
+    /// <summary>A forwarded item earns back one time-out. With more, a liar could buy a whole wait per item.</summary>
     public void OnSupplied(ReplicaId replica) => _usedMs[replica.Index] = Math.Max(0, _usedMs[replica.Index] - options.TimeOutMs);
 
     /// <summary>The gateway no longer waits at the present position.</summary>

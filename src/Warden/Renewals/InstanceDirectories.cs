@@ -101,7 +101,7 @@ internal sealed class InstanceDirectories(WardenOptions options)
             Delete(entry);
     }
 
-    /// <summary>Deletes the index of the lent archive, which the new instance never reads. Returns whether there was one.</summary>
+    /// <summary>Deletes the lent index, which the new instance never reads. Returns whether there was one.</summary>
     public bool DeleteLentIndex()
     {
         var lent = List(options.NodeDirectory, LentDirectories.NameOf(LentDirectories.Archive));

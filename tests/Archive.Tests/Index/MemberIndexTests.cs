@@ -43,7 +43,8 @@ public sealed class MemberIndexTests : IDisposable
     {
         _archive.BuildIndex();
         _members.Set("m1", isAvailable: false);
-        var failures = Enumerable.Range(0, Blocks).Select(number => Record.Exception(() => _archive.AssertFindsOnce(Word(number))))
+        var failures = Enumerable.Range(0, Blocks)
+            .Select(number => Record.Exception(() => _archive.AssertFindsOnce(Word(number))))
             .OfType<Exception>().ToList();
         Assert.Equal(_members.FilesOf("m1").Length, failures.Count);
         Assert.All(failures, failure => Assert.IsAssignableFrom<IOException>(failure));

@@ -1,8 +1,8 @@
 namespace Massif.Reb.Protocol.Tests.Forwarding;
 
 /// <summary>
-/// Retention has left many holes in a row (F7). Times are virtual, and <see cref="ForwardingGateway"/> fails a test if a gap includes an
-/// item that is within reach.
+/// Retention has left many holes in a row (F7). Times are virtual, and <see cref="ForwardingGateway"/> fails a test if a gap
+/// includes an item that is within reach.
 /// </summary>
 public sealed class GapSeriesTests
 {
@@ -112,7 +112,7 @@ public sealed class GapSeriesTests
         Assert.Equal([Hole(1)], world.Gateway.Gaps);
     }
 
-    /// <summary>Replicas repeat digests from the acknowledged position on, and those end at the hole that is not written yet.</summary>
+    /// <summary>Replicas repeat digests from the acknowledged position on, up to the hole that is not written yet.</summary>
     [Fact]
     public void The_gateway_asks_for_the_digests_before_it_leaves_out_a_position()
     {

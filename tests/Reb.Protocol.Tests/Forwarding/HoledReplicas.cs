@@ -13,7 +13,7 @@ internal sealed class HoledReplicas(ulong[][] kept) : IForwardingReceiverEffects
     /// <summary>Gets the gaps that were reported.</summary>
     public List<(ulong From, ulong To)> Gaps { get; } = [];
 
-    /// <summary>Gets the positions that the gateway tried behind the first gap. A question that is repeated counts once.</summary>
+    /// <summary>Gets the positions that the gateway tried behind the first gap. A repeat counts once.</summary>
     public List<ulong> Tried { get; } = [];
 
     /// <summary>Gets or sets the replica that is fetching skipped entries, and reports what it lacks only when asked for that.</summary>
