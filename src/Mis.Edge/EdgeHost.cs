@@ -12,6 +12,7 @@ using Massif.Mis.Edge.Inputs.Central;
 using Massif.Mis.Edge.Inputs.Relp;
 using Massif.Mis.Edge.Inputs.Sockets;
 using Massif.Mis.Edge.Modules;
+using Massif.Mis.Edge.Packers;
 using Massif.Mis.Edge.Pairs;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Processing.Pipeline;
@@ -63,6 +64,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <param name="enforcement">Where commands take effect; null if they only have to be reported.</param>
     /// <param name="accessPoints">Parse messages beside the host; null if it parses all of them itself.</param>
     /// <param name="members">Parse messages on other machines; null if the edge cannot have any.</param>
+    /// <param name="packers">Compress batches beside the host; null if it compresses all of them itself.</param>
     /// <exception cref="StorageFormatException">The spool has another format version.</exception>
     public EdgeHost(
         EdgeOptions options,
@@ -71,13 +73,14 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         in ClockReading now,
         IEnforcement? enforcement = null,
         IAccessPoints? accessPoints = null,
-        IMembers? members = null)
+        IMembers? members = null,
+        IBatchPackers? packers = null)
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(parts);
         (_options, _localParsers) = (options, options.Parsers);
         parts = parts with { Machine = pair?.Machine };
-        _streams = new(options, parts, now);
+        _streams = new(options, parts, packers, now);
         if (pair is not null) _pair = new(pair, parts, () => _streams.All.Select(stream => stream.Source), now);
         _sources = new(options.Inputs, options.Parsers, parts.Counters);
         Modules = new(options, parts, _streams, _sources, enforcement, now);
@@ -177,7 +180,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <summary>Processes one input.</summary>
     public void Step(in EdgeInput input, in ClockReading now)
     {
-        if (!input.IsOfSender) _path.PassLocal();
+        if (!input.IsOfSender && (HasUrgentEvents || !input.IsOfClosedBatches)) _path.PassLocal();
         if (!Accepts && AcceptsUrgent) _path.PassWaiting();
         _path.Overflowed = false;
         var (bulk, urgent) = (_streams.Bulk.Events, _streams.Urgent?.Events);
@@ -189,6 +192,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
             case EdgeInputKind.Closed: _connections.Close(input.Connection, now); break;
             case EdgeInputKind.Datagram or EdgeInputKind.Message: _path.TakeMessage(input, now); break;
             case EdgeInputKind.Published: TakePublished(input, now); break;
+            case EdgeInputKind.Packed: break;
             case EdgeInputKind.Lost: _reports.OnLost(input, now); break;
             case EdgeInputKind.Gap: _reports.ReportGap(input, now); break;
             case EdgeInputKind.Durable: _durability.AskOrDefer(input, now); break;
@@ -320,6 +324,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _path.Release(now, KeptEvents.All);
         _reports.Report(EventActions.Stopped, "edge stopped", now);
         foreach (var stream in _streams.All) stream.Close(_path.Trusted.Nanoseconds, now);
+        _streams.Bulk.PublishClosed();
         EndTurn(now);
     }
 

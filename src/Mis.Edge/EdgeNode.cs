@@ -11,6 +11,7 @@ using Massif.Mis.Edge.GeoIp;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Central;
 using Massif.Mis.Edge.Members;
+using Massif.Mis.Edge.Packers;
 using Massif.Mis.Edge.Pairs;
 using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
@@ -70,6 +71,8 @@ public sealed partial class EdgeNode : INode
 
         var parts = _pair is null ? null : new PairParts(machine, Nonces.Next(), pair!.IsAwaited, _pair);
         var accessPoints = AccessPointActors.Start(actors, Environment.ProcessorCount);
+        var packers = PackerActors.Start(actors, _runtime.Host, Environment.ProcessorCount);
+        packers?.AddTo(_runtime.Memory);
         var membersFile = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(config.Options.File))!, MemberList.FileName);
         _members = new(membersFile, config.Options.Id, () => config.Identity.Certificate, EdgeMember.Build, logger);
         var reader = new SurroundingsReader
@@ -79,7 +82,8 @@ public sealed partial class EdgeNode : INode
         };
         _commands = new(
             options.Commands, config.Options.DataDirectory, _runtime.Counters, () => _runtime.Config.Domain, PostAsync, logger, reader);
-        _host = new(options, PartsOf(config, _runtime.Links), parts, _runtime.Clock.Read(), _commands.Enforcement, accessPoints, _members);
+        var now = _runtime.Clock.Read();
+        _host = new(options, PartsOf(config, _runtime.Links), parts, now, _commands.Enforcement, accessPoints, _members, packers);
         _fleetFile = FleetFile.Open(_host.Modules.Fleet.Link, config.Options.DataDirectory);
         _host.MemberReports = () => _members.Reports;
         _sources = new(_runtime, config.Options.DataDirectory, logger) { CentralSteps = () => _applier?.Current.Steps ?? [] };

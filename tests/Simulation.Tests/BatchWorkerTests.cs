@@ -16,4 +16,17 @@ public sealed class BatchWorkerTests
         Assert.Equal(alone.Hash, helped.Hash);
         Assert.All([Marks.ResultInTime, Marks.ResultLate, Marks.ResultLost], mark => Assert.Contains(mark, helped.Marks!));
     }
+
+    /// <summary>The checkers find lines that are lost, repeated or out of order, and promises that overtake a batch.</summary>
+    [Theory]
+    [InlineData("Lines")]
+    [InlineData("CommandsInEpochs")]
+    public void Late_and_lost_results_of_an_edges_packers_lose_no_line(string name)
+    {
+        var draw = Scenario.Find(name)!.Draw!;
+        var outcome = DomainWorld.Run(new(1, 4), (settings, prng) => draw(settings, prng) with { HasPackers = true }, lines: null);
+
+        Assert.Null(outcome.Detail);
+        Assert.All([Marks.PackedBatchLate, Marks.PackedBatchLost], mark => Assert.Contains(mark, outcome.Marks!));
+    }
 }

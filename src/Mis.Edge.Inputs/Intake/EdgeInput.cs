@@ -43,6 +43,9 @@ public enum EdgeInputKind : byte
 
     /// <summary>A gateway sends a bundle of published messages. It is answered like a <see cref="Durable"/>.</summary>
     Published,
+
+    /// <summary>A worker has compressed a batch, which is published at the end of the turn.</summary>
+    Packed,
 }
 
 /// <summary>One input of an edge host. It is a value, so that queueing allocates nothing.</summary>
@@ -83,6 +86,10 @@ public readonly record struct EdgeInput(
     /// <summary>Gets whether it brings only what a sender did: its connection, its bytes or its message.</summary>
     internal bool IsOfSender =>
         Kind is EdgeInputKind.Opened or EdgeInputKind.Chunk or EdgeInputKind.Closed or EdgeInputKind.Datagram or EdgeInputKind.Message;
+
+    /// <summary>Gets whether it only advances batches that are closed already, so that waiting messages need not precede it.</summary>
+    internal bool IsOfClosedBatches => Kind == EdgeInputKind.Packed
+        || (Kind == EdgeInputKind.Bus && Bus.Kind is HostInputKind.Frame or HostInputKind.DiskSynced);
 
     /// <summary>Returns the input for a gap.</summary>
     public static EdgeInput OfGap(int input, InputGap gap)

@@ -105,17 +105,24 @@ public sealed class EdgeProbes
     /// <summary>Fills the draft with the next alert.</summary>
     public bool TryRead(EventDraft draft, in TrustedTime trusted)
     {
+        if (!_mayHaveAlerts || !TryTake(out var alert)) return false;
+        Fill(draft, alert, trusted);
+        return true;
+    }
+
+    /// <summary>Removes the next alert. Later events do not change it.</summary>
+    public bool TryTake(out ProbeAlert alert)
+    {
+        alert = default;
         if (!_mayHaveAlerts) return false;
         foreach (var probe in _probes)
-        {
-            if (!probe.TryRead(out var alert)) continue;
-            _alert.Fill(draft, alert, trusted);
-            return true;
-        }
-
+            if (probe.TryRead(out alert)) return true;
         _mayHaveAlerts = false;
         return false;
     }
+
+    /// <summary>Fills the draft with an alert. Another thread may process events meanwhile.</summary>
+    public void Fill(EventDraft draft, in ProbeAlert alert, in TrustedTime trusted) => _alert.Fill(draft, alert, trusted);
 
     private (RunningProbe, PossibleEvents)[] ChooseProbes(in Header header, in EventView view)
     {

@@ -1,4 +1,6 @@
+using Massif.Cep.Probes;
 using Massif.Events;
+using Massif.Get.Audit;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 using Massif.Reb.Kernel;
@@ -63,7 +65,9 @@ public sealed class MessageBundle
     private int _textUsed;
     private int _factsUsed;
     private int _receiptsUsed;
+    private bool _needsHost; // Whether an access point has left an event, or its completion, to the host.
     private volatile int _read;
+    private volatile bool _isProbed;
     private volatile bool _isTakenBack;
     private volatile bool _isOffered;
 
@@ -85,6 +89,18 @@ public sealed class MessageBundle
     /// <summary>Gets how many messages, from the first, the access point is done with.</summary>
     internal int ParsedCount => _read;
 
+    /// <summary>Gets whether an access point has made the final event of every message.</summary>
+    internal bool HasAllEvents => _read == Count && !_needsHost;
+
+    /// <summary>Gets or sets whether it was added to <see cref="BundleProbes"/>.</summary>
+    internal bool IsForProbes { get; set; }
+
+    /// <summary>Gets whether they are done with it.</summary>
+    internal bool IsProbed => _isProbed;
+
+    /// <summary>Gets their alerts, each with the number of the message that it follows.</summary>
+    internal Queue<(int After, ProbeAlert Alert)> Alerts { get; } = [];
+
     /// <summary>Gets whether the host parses the remaining messages itself.</summary>
     internal bool IsTakenBack => _isTakenBack;
 
@@ -97,6 +113,9 @@ public sealed class MessageBundle
 
     internal ref readonly Receipt ReceiptOf(in BundleMessage message) => ref _receipts[message.Receipt];
 
+    /// <summary>Gets whether an access point has it.</summary>
+    internal bool IsOffered => _isOffered;
+
     /// <summary>Gets whether neither the host nor an access point uses it.</summary>
     internal bool IsFree => !IsAtHost && !_isOffered;
 
@@ -105,6 +124,7 @@ public sealed class MessageBundle
     {
         Clear();
         (Translator, _read, _isTakenBack, IsAtHost) = (translator, 0, false, true);
+        (_needsHost, IsForProbes, _isProbed) = (false, false, false);
     }
 
     /// <summary>Makes a free one empty, so that it keeps no other objects in memory.</summary>
@@ -135,6 +155,8 @@ public sealed class MessageBundle
 
     internal void Offer() => _isOffered = true;
 
+    internal void OnProbed() => _isProbed = true;
+
     internal void TakeBack() => _isTakenBack = true;
 
     /// <summary>Returns the event of a message below <see cref="ParsedCount"/>; null if it was left to the host.</summary>
@@ -144,6 +166,7 @@ public sealed class MessageBundle
     internal bool SetEvent(int number, EventDraft? draft)
     {
         _hasEvent[number] = draft is not null && _events.TrySet(number, draft);
+        if (!_hasEvent[number] || AuditRecords.Completes(draft!.Dataset)) _needsHost = true;
         return draft is null || _hasEvent[number];
     }
 

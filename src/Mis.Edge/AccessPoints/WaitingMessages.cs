@@ -1,4 +1,5 @@
 using Massif.Events;
+using Massif.Get.Parsers;
 using Massif.Get.Recognition;
 
 namespace Massif.Mis.Edge.AccessPoints;
@@ -7,7 +8,10 @@ namespace Massif.Mis.Edge.AccessPoints;
 /// <remarks>While a bundle waits behind others, an access point reads it. Only the thread of the host uses this class.</remarks>
 /// <param name="accessPoints">Get the bundles that are full.</param>
 /// <param name="pass">Makes the events of the oldest bundle and passes them on.</param>
-internal sealed class WaitingMessages(IAccessPoints accessPoints, Action<MessageBundle> pass)
+/// <param name="probes">Run ahead of the host if it waits for access points; null if the edge has none.</param>
+/// <param name="failures">While they leave a parser out, the host discards the events of access points.</param>
+internal sealed class WaitingMessages(
+    IAccessPoints accessPoints, Action<MessageBundle> pass, BundleProbes? probes, ParserFailures failures)
 {
     /// <summary>Most memory in bytes.</summary>
     public const int MemoryBytes = BundlesMax * MessageBundle.MemoryBytes;
@@ -22,6 +26,9 @@ internal sealed class WaitingMessages(IAccessPoints accessPoints, Action<Message
 
     /// <summary>Gets whether no message waits.</summary>
     public bool IsEmpty => _open is null && _full.Count == 0;
+
+    /// <summary>Gets whether a worker may be running the probes.</summary>
+    public bool IsProbing => _full.TryPeek(out var oldest) && oldest.IsForProbes;
 
     /// <summary>
     /// Adds a copy of a message. False if it is too large, or if access points hold all bundles; then nothing waits any more, and the host
@@ -54,6 +61,7 @@ internal sealed class WaitingMessages(IAccessPoints accessPoints, Action<Message
     /// <summary>Passes all messages on.</summary>
     public void PassAll()
     {
+        if (_open is not null && _full.Count > 0 && accessPoints.AreAwaited) Close(); // It is read while the host passes the others.
         while (_full.TryDequeue(out var oldest)) Pass(oldest);
         if (_open is { } last)
         {
@@ -70,7 +78,8 @@ internal sealed class WaitingMessages(IAccessPoints accessPoints, Action<Message
         var bundle = _open!;
         _open = null;
         _full.Enqueue(bundle);
-        if (_full.Count == 1) return; // The host begins with this one, so an access point would come too late.
+        // The host begins with the first one, so an access point that it does not wait for would come too late.
+        if (_full.Count == 1 && !accessPoints.AreAwaited) return;
         bundle.Offer();
         accessPoints.Offer(bundle);
         if (_full.Count > WaitingMax) Pass(_full.Dequeue());
@@ -95,7 +104,29 @@ internal sealed class WaitingMessages(IAccessPoints accessPoints, Action<Message
 
     private void Pass(MessageBundle bundle)
     {
+        if (bundle.IsOffered && accessPoints.AreAwaited) accessPoints.Await(bundle);
+        if (probes is not null && accessPoints.AreAwaited && !failures.LeavesOutAny) OfferToProbes(bundle, probes);
+        if (bundle.IsForProbes)
+        {
+            if (!bundle.IsProbed && accessPoints.AreAwaited) accessPoints.AwaitProbes(bundle);
+            probes!.Finish(bundle);
+        }
+
         pass(bundle);
         bundle.IsAtHost = false;
+    }
+
+    /// <summary>It stops at the first bundle with an event that the host must make, because probes need the events in order.</summary>
+    private void OfferToProbes(MessageBundle oldest, BundleProbes probes)
+    {
+        if (!oldest.HasAllEvents) return;
+        if (!oldest.IsForProbes) probes.Add(oldest);
+        foreach (var bundle in _full)
+        {
+            if (!bundle.HasAllEvents) break;
+            if (!bundle.IsForProbes) probes.Add(bundle);
+        }
+
+        accessPoints.OfferProbes(probes);
     }
 }

@@ -1,5 +1,5 @@
-using Massif.Domain;
 using Massif.Events;
+using Massif.Mis.Edge.Packers;
 using Massif.Mis.Edge.Quiet;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
@@ -9,28 +9,27 @@ using Massif.Telemetry;
 namespace Massif.Mis.Edge;
 
 /// <summary>One stream of an edge, for the channels of one class: its open batch and its source of the bus.</summary>
-internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, BatchHold hold, in ClockReading now)
+internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold hold, IBatchPackers? packers, Counters counters)
 {
     private const int PromptBatchesMax = 4, LaggingBatches = 12, PartedBatchesMax = 32;
     private const int LargeBatchBytes = 64 * 1024; // Unpacked; a busy edge reaches it at about 10,000 events/s.
 
     private readonly BatchBuilder _batch = new();
-    private readonly byte[] _written = new byte[BatchBuilder.BytesMax];
-    private readonly BatchPacker _packer = new();
-    private readonly Counters.Counter _published = parts.Counters.Of("massif_batches_published_bytes_total");
+    private readonly ClosedBatches _closed = new(source, packers, counters);
     private bool _isPrompt, _isPublishing;
     private long _closedEvents;
     private ulong _lastLargeBatch;
     private int _held; // Events of the open batch that the timer takes for sent.
 
     /// <summary>Gets the source of the bus.</summary>
-    public SourceHost Source { get; } = new(parts, now);
+    public SourceHost Source { get; } = source;
 
     /// <summary>Gets when <see cref="CloseIfDue"/> or the source has something to do.</summary>
-    public Instant? NextDeadline => Instant.Earlier(Source.NextDeadline, timer.Due ?? (_held > 0 ? hold.Until : null));
+    public Instant? NextDeadline =>
+        Instant.Earlier(Instant.Earlier(Source.NextDeadline, _closed.NextDeadline), timer.Due ?? (_held > 0 ? hold.Until : null));
 
     /// <summary>Gets the number of the batch with the last event.</summary>
-    public ulong LastBatch => Source.LastBatch + (_batch.Count > 0 ? 1UL : 0);
+    public ulong LastBatch => Source.LastBatch + (ulong)_closed.Count + (_batch.Count > 0 ? 1UL : 0);
 
     /// <summary>Gets how many events were added since the start.</summary>
     public long Events => _closedEvents + _batch.Count;
@@ -54,6 +53,7 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, BatchHold 
     {
         BatchParts.Recover(Source, _batch);
         Close(Source.LastWallNanoseconds, now);
+        PublishClosed();
     }
 
     /// <summary>Adds the memory limits.</summary>
@@ -111,14 +111,15 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, BatchHold 
     /// <remarks>The timer runs as if nothing were held, so an event that a rule may match leaves at the same time either way.</remarks>
     public void CloseIfDue(long trusted, in ClockReading now)
     {
+        _closed.PublishReady(now.Now);
         // Its publishers do not wait for this batch, and it would only queue behind those that the cores are working on.
         if (_isPrompt && WritesParts && Source.NextSeq > Source.Released + 1) timer.Prolong(now.Now);
-        var isEarly = _isPrompt && Source.LastDurableBatch == Source.LastBatch && Source.NextSeq <= Source.Released + PromptBatchesMax
-            && !(timer.IsBusy && WritesParts);
+        var isEarly = _isPrompt && _closed.Count == 0 && Source.LastDurableBatch == Source.LastBatch
+            && Source.NextSeq <= Source.Released + PromptBatchesMax && !(timer.IsBusy && WritesParts);
         if (!isEarly && timer.Due is { } due && due > now.Now)
         {
             hold.Announce(trusted + (due.Nanoseconds - now.Now.Nanoseconds), now.Now);
-            if (WritesParts) Parts!.Write(trusted);
+            if (WritesParts && _closed.Count == 0) Parts!.Write(trusted); // In the spool, a part belongs to the next batch.
         }
         else if (isEarly || (_batch.Count > 0 && !hold.Holds(now.Now)))
         {
@@ -131,7 +132,10 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, BatchHold 
         }
     }
 
-    /// <summary>Publishes the open batch, if it has an event.</summary>
+    /// <summary>Publishes the batches that workers are compressing.</summary>
+    public void PublishClosed() => _closed.PublishAll();
+
+    /// <summary>Closes the open batch, if it has an event. It is published at once, or when a worker has compressed it.</summary>
     public void Close(long trusted, in ClockReading now)
     {
         _isPrompt = false;
@@ -140,13 +144,9 @@ internal sealed class EdgeStream(SourceParts parts, BatchTimer timer, BatchHold 
         var wasHeld = _held > 0 && hold.IsUnhurried;
         _held = 0;
         hold.OnClosed(trusted, now.Now);
-        _batch.Write(_written);
-        var (allowsColumns, allowsShapes) = (Feature.ColumnarBatches.IsAt(Source.FeatureLevel), Feature.Segments.IsAt(Source.FeatureLevel));
-        var packed = _packer.Pack(_written.AsSpan(0, _batch.Bytes), allowsColumns, wasHeld, allowsShapes);
-        Source.Publish(packed, _batch.Bytes, now with { WallNanoseconds = trusted });
-        _published.Add(packed.Length);
+        _closed.Add(_batch, wasHeld, now with { WallNanoseconds = trusted });
         _closedEvents += _batch.Count;
-        if (_batch.Bytes >= LargeBatchBytes) _lastLargeBatch = Source.LastBatch;
+        if (_batch.Bytes >= LargeBatchBytes) _lastLargeBatch = Source.LastBatch + (ulong)_closed.Count;
         _batch.Reset();
         Parts?.OnClosed();
     }

@@ -1,6 +1,7 @@
 using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Packers;
 using Massif.Mis.Edge.Quiet;
 using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
@@ -23,11 +24,12 @@ internal sealed class EdgeStreams
 
     /// <summary>Opens the spools.</summary>
     /// <exception cref="Storage.StorageFormatException">A spool has another format version.</exception>
-    public EdgeStreams(EdgeOptions options, SourceParts parts, in ClockReading now)
+    public EdgeStreams(EdgeOptions options, SourceParts parts, IBatchPackers? packers, in ClockReading now)
     {
         (_options, _parts) = (options, parts = parts with { EmptyPayload = Empty });
         _bulkHold = new(options.QuietBatchDelayMilliseconds);
-        Bulk = new(parts, new(options.BatchDelayMilliseconds, options.BusyBatchDelayMilliseconds), _bulkHold, now);
+        var timer = new BatchTimer(options.BatchDelayMilliseconds, options.BusyBatchDelayMilliseconds);
+        Bulk = new(new(parts, now), timer, _bulkHold, packers, parts.Counters);
         Bulk.Recover(now);
         All = [Bulk];
         OpenUrgent(parts, now);
@@ -100,6 +102,7 @@ internal sealed class EdgeStreams
     public void ChangeDomain(SourceParts parts, in ClockReading now)
     {
         _parts = parts = parts with { EmptyPayload = Empty };
+        Bulk.PublishClosed();
         Bulk.Source.ChangeDomain(parts, now);
         Urgent?.Source.ChangeDomain(parts with { Channel = UrgentChannelOf(parts.Domain)!.Value, Beside = Bulk.Source }, now);
         OpenUrgent(parts, now);
@@ -121,7 +124,8 @@ internal sealed class EdgeStreams
     private void OpenUrgent(byte channel, in ClockReading now)
     {
         var timer = new BatchTimer(_options.BatchDelayMilliseconds, busyDelayMilliseconds: 0);
-        All = [Bulk, new(_parts with { Channel = channel, Beside = Bulk.Source }, timer, _urgentHold, now)];
+        var source = new SourceHost(_parts with { Channel = channel, Beside = Bulk.Source }, now);
+        All = [Bulk, new(source, timer, _urgentHold, packers: null, _parts.Counters)]; // They must not queue behind bulk batches.
         Urgent!.Source.OnLinkChange(now); // The links may be up already.
     }
 

@@ -72,7 +72,8 @@ internal sealed class EventPath
         _events = parts.Counters.Of("massif_events_received_total");
         _internalEvents = parts.Counters.Of("massif_internal_events_total");
         _parsedAhead = parts.Counters.Of("massif_access_point_events_total");
-        if (accessPoints is not null) _waiting = new(accessPoints, PassBundle);
+        var bundleProbes = _probes is null ? null : new BundleProbes(_probes);
+        if (accessPoints is not null) _waiting = new(accessPoints, PassBundle, bundleProbes, sources.Failures);
         if (members is not null) _routed = new(members, options.Parsers, parts.Counters, PassBundle);
     }
 
@@ -96,8 +97,9 @@ internal sealed class EventPath
     /// <summary>Gets whether no message is on its way to a batch, and the streams are idle too.</summary>
     public bool IsIdle => _waiting?.IsEmpty != false && _routed?.IsEmpty != false && _streams.AreIdle;
 
-    // The pipeline and the probes wait for the messages that members are parsing.
-    public Instant? NextDeadline => _routed?.NextDeadline ?? Instant.Earlier(_pipeline?.NextRelease, _probes?.NextDeadline);
+    // The pipeline and the probes wait for the messages that members are parsing. A worker has the probes only until the turn ends.
+    public Instant? NextDeadline => _routed?.NextDeadline
+        ?? Instant.Earlier(_pipeline?.NextRelease, _waiting is { IsProbing: true } ? null : _probes?.NextDeadline);
 
     public void Configure(IReadOnlyList<InputOptions> inputs, IReadOnlyList<StepOptions> central, in ClockReading now)
     {
@@ -239,6 +241,12 @@ internal sealed class EventPath
     /// <summary>Takes the events that an access point or a member has made by now, and makes the others.</summary>
     private void PassBundle(MessageBundle bundle)
     {
+        if (bundle.IsForProbes)
+        {
+            PassProbed(bundle);
+            return;
+        }
+
         for (var (number, read) = (0, 0); number < bundle.Count; number++)
         {
             if (number == read && (read = bundle.ParsedCount) == number) bundle.TakeBack();
@@ -253,6 +261,25 @@ internal sealed class EventPath
             // Batches were closed while the bundle was away, and their times must not go back.
             if (bundle.IsRouted) PassEvent(one, message.IsCut, receipt, _trusted.Nanoseconds, _now);
             else PassEvent(one, message.IsCut, receipt, receipt.Context.Trusted.Nanoseconds, receipt.Now);
+        }
+    }
+
+    private void PassProbed(MessageBundle bundle)
+    {
+        _parsedAhead.Add(bundle.Count);
+        for (var number = 0; number < bundle.Count; number++)
+        {
+            ref readonly var message = ref bundle[number];
+            ref readonly var receipt = ref bundle.ReceiptOf(message);
+            var one = bundle.EventOf(number)!;
+            var trusted = receipt.Context.Trusted;
+            AddEvent(one, one.View, message.IsCut, receipt, trusted.Nanoseconds, receipt.Now);
+            while (bundle.Alerts.TryPeek(out var next) && next.After == number)
+            {
+                _probes!.Fill(_draft, bundle.Alerts.Dequeue().Alert, trusted);
+                _internalEvents.Add();
+                Add(trusted.Nanoseconds, receipt.Now);
+            }
         }
     }
 
@@ -275,7 +302,7 @@ internal sealed class EventPath
         return _event;
     }
 
-    /// <summary>Passes on an event. It needs a draft only if there are steps, which can change it.</summary>
+    /// <summary>Passes on an event, and after it the alerts that it raises.</summary>
     /// <param name="one">The event.</param>
     /// <param name="isCut">Whether the input has cut its message.</param>
     /// <param name="receipt">How the message arrived. Sources, probes and pipeline use this time.</param>
@@ -283,13 +310,20 @@ internal sealed class EventPath
     /// <param name="now">The time for the batch.</param>
     private void PassEvent(EncodedEvent one, bool isCut, in Receipt receipt, long batchTime, in ClockReading now)
     {
+        var view = one.View;
+        _probes?.Take(one, view, receipt.Now.Now);
+        AddEvent(one, view, isCut, receipt, batchTime, now);
+        AddAlerts(receipt.Context.Trusted, batchTime, now);
+    }
+
+    /// <summary>Adds an event that the probes have seen. It needs a draft only if there are steps, which can change it.</summary>
+    private void AddEvent(EncodedEvent one, in EventView view, bool isCut, in Receipt receipt, long batchTime, in ClockReading now)
+    {
         var arrived = receipt.Now.Now;
         var input = _inputs[receipt.Input];
         input.Count(isCut);
         _events.Add();
-        var view = one.View;
         var source = _sources.Take(one, view, input.Number, receipt.Context, arrived);
-        _probes?.Take(one, view, arrived);
         if (_pipeline is null && _commands.Settings.Pipeline is null)
         {
             _streams.Bulk.Add(view, batchTime, now);
@@ -303,8 +337,6 @@ internal sealed class EventPath
             if (result.GoesOn) Add(batchTime, now);
             else if (result.Result == StepResult.Dropped) source.Dropped++;
         }
-
-        AddAlerts(receipt.Context.Trusted, batchTime, now);
     }
 
     private void AddAlerts(in TrustedTime trusted, long batchTime, in ClockReading now)

@@ -68,6 +68,9 @@ internal sealed record RunPlan
     /// <summary>Whether some cores have workers and members that prepare their batches of events.</summary>
     public bool HasBatchWorkers { get; init; } = true;
 
+    /// <summary>Whether edges with lines have workers that compress their batches.</summary>
+    public bool HasPackers { get; init; }
+
     /// <summary>Whether the cores wait for archives, which a driver must then run.</summary>
     public bool HasArchives { get; init; }
 

@@ -10,6 +10,7 @@ using Massif.Get.Records;
 using Massif.Hosting.Members;
 using Massif.Mis.Edge.AccessPoints;
 using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Packers;
 using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Settings;
 using Massif.Reb.Kernel;
@@ -54,14 +55,20 @@ internal sealed class FedEdge : IDisposable
     private readonly PairwiseKeys _keys;
     private int _transaction = RelpCommand.OpenTransaction;
 
-    public FedEdge(TestDomain test, string settings, ParserSet parsers, IAccessPoints? accessPoints, IMembers? members = null)
+    public FedEdge(
+        TestDomain test,
+        string settings,
+        ParserSet parsers,
+        IAccessPoints? accessPoints,
+        IMembers? members = null,
+        IBatchPackers? packers = null)
     {
         var (domain, self, errors) = (test.Describe(), TestDomain.Index("edge1"), new ConfigErrors());
         var options = EdgeOptions.Read(YamlDocument.Parse("node.yaml", settings + Inputs, errors)!);
         Assert.Empty(errors.Items);
         _keys = new(domain, self, test.KeysOf("edge1").Agreement);
         var parts = new SourceParts(domain, self, 0, _keys, Links, _disk, 1 << 30, 5, Guid.Empty, () => 4711, Counters);
-        Host = new(options with { Parsers = parsers }, parts, null, Now, accessPoints: accessPoints, members: members);
+        Host = new(options with { Parsers = parsers }, parts, null, Now, null, accessPoints, members, packers);
         Host.Step(new(EdgeInputKind.Bus, HostInput.OfLinkUp(TestDomain.Index("core1"))), Now);
         foreach (var input in (int[])[Tcp, OldLog, Zoned, Agents])
             Host.Step(new(EdgeInputKind.Opened, InputNumber: input, Connection: input + 1, Peer: Peer), Now);

@@ -17,6 +17,12 @@ public enum Pace
 
     /// <summary>Three threads read as fast as they can.</summary>
     Threads,
+
+    /// <summary>A bundle is read only when the host waits for it.</summary>
+    Awaited,
+
+    /// <summary>Like <see cref="Ahead"/>, and the probes run as far ahead of the host as they may.</summary>
+    Probed,
 }
 
 /// <summary>The access points of production, at a chosen pace.</summary>
@@ -39,8 +45,25 @@ internal sealed class TestAccessPoints : IAccessPoints, IDisposable
     /// <summary>Gets the number of bundles that wait for an access point.</summary>
     public int Waiting => _offered.Count;
 
+    public bool AreAwaited => _pace is Pace.Awaited or Pace.Probed;
+
+    /// <summary>Gets the number of bundles on which they have run the probes.</summary>
+    public int Probed { get; private set; }
+
+    public void Await(MessageBundle bundle) => _own.Read(bundle);
+
+    public void OfferProbes(BundleProbes probes)
+    {
+        while (_pace == Pace.Probed && probes.RunNext() is not null) Probed++;
+    }
+
+    public void AwaitProbes(MessageBundle bundle)
+    {
+    }
+
     public void Offer(MessageBundle bundle)
     {
+        if (_pace == Pace.Awaited) return;
         if (_pace is Pace.Frozen or Pace.Threads) _offered.Add(bundle);
         else _own.Read(bundle, _pace == Pace.Half ? bundle.Count / 2 : bundle.Count);
     }

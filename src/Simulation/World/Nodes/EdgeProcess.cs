@@ -169,8 +169,11 @@ internal sealed class LineEdge : EdgeProcess
 {
     private readonly Queue<int[]> _chunkLines = new();
     private readonly List<int> _inMemory = [];
+    private readonly Queue<ClosedBatch> _atPackers = [];
     private readonly LineFeed _feed;
     private EdgeHost? _host;
+    private SimulatedPackers? _packers;
+    private Prng? _packerPrng;
 
     public LineEdge(DomainWorld world, int index)
         : base(world, index)
@@ -192,7 +195,7 @@ internal sealed class LineEdge : EdgeProcess
     public override SourceHost? Source => _host?.Source;
 
     public override bool IsDrained => _host is { } host && _feed.IsDone && _inMemory.Count == 0 && Collectors.Count == 0
-        && host.Source.Released + 1 == host.Source.NextSeq;
+        && _atPackers.Count == 0 && host.Source.Released + 1 == host.Source.NextSeq;
 
     public override bool CanTake => Alive && _host!.Accepts && Collectors.Count < 16;
 
@@ -230,7 +233,8 @@ internal sealed class LineEdge : EdgeProcess
     {
         var options = DomainKit.EdgeOptions(World.Plan.SpoolLimit, World.Plan.BatchDelay);
         if (Enforcer is not null) options = options with { Commands = CommandOrders.Limits };
-        _host = new(options, NewParts(), null, now, Enforcer, new SimulatedAccessPoints());
+        if (World.Plan.HasPackers) _packers = new(_packerPrng ??= Prng.Fork("packers"), World.Trace, OnOffered);
+        _host = new(options, NewParts(), null, now, Enforcer, new SimulatedAccessPoints(), packers: _packers);
         // It would refuse a block of itself. Here the cores have to prevent it, also at the other edges.
         if (Enforcer is not null)
         {
@@ -253,14 +257,21 @@ internal sealed class LineEdge : EdgeProcess
         _host = null;
         _chunkLines.Clear();
         _inMemory.Clear();
+        _atPackers.Clear();
         _feed.Disconnect();
     }
 
-    protected override void ChangeDomain(SourceParts parts, in ClockReading now) => _host!.ChangeDomain(parts, now);
+    protected override void ChangeDomain(SourceParts parts, in ClockReading now)
+    {
+        var before = _host!.Source.NextSeq;
+        _host.ChangeDomain(parts, now);
+        Closed(before, now);
+    }
 
     protected override void Step(in EdgeInput input, in ClockReading now)
     {
         var before = _host!.Source.NextSeq;
+        if (input.Kind == EdgeInputKind.Packed) _packers!.FinishOne();
         _host.Step(input, now);
         Invariant.Holds(_host.Source.NextSeq == before); // Chunks are too small to fill a batch: one closes at the end of a turn.
         if (input.Kind == EdgeInputKind.Chunk) _inMemory.AddRange(_chunkLines.Dequeue());
@@ -286,17 +297,38 @@ internal sealed class LineEdge : EdgeProcess
     {
         var after = _host!.Source.NextSeq;
         if (after == before) return;
-        Invariant.Holds(after == before + 1);
+        Invariant.Holds(after <= before + 1 + (ulong)_atPackers.Count);
+        var last = default(ClosedBatch);
+        for (var seq = before; seq < after; seq++)
+        {
+            if (!_atPackers.TryDequeue(out last)) last = CloseLines(now);
+            Published(seq, last.Lines);
+        }
+
         var time = _host.Source.LastWallNanoseconds;
         Demand.That( // The clock may have jumped after the last event of the batch.
-            IsNear(time, now.WallNanoseconds) || IsNear(time, now.WallNanoseconds - Clock.LastJump),
+            IsNear(time, last.Wall) || IsNear(time, last.Wall - last.Jump),
             "TimeFollowsClock",
-            $"{Name} gives a batch the time {time}, and its clock shows {now.WallNanoseconds}");
-        Published(before, [.. _inMemory]);
+            $"{Name} gives a batch the time {time}, and its clock shows {last.Wall}");
+    }
+
+    private void OnOffered(bool hasResult)
+    {
+        _atPackers.Enqueue(CloseLines(Clock.Read()));
+        if (hasResult) PostCollected(new(EdgeInputKind.Packed));
+    }
+
+    private ClosedBatch CloseLines(in ClockReading now)
+    {
+        var batch = new ClosedBatch([.. _inMemory], now.WallNanoseconds, Clock.LastJump);
         _inMemory.Clear();
+        return batch;
     }
 
     private static bool IsNear(long time, long wall) => Math.Abs(time - wall) <= 2 * TrustedClock.LongestStopNanoseconds;
+
+    /// <summary>The lines of a batch, with the wall time and the last jump of the clock when it was closed.</summary>
+    private readonly record struct ClosedBatch(int[] Lines, long Wall, long Jump);
 }
 
 /// <summary>The source of the bus alone: batches whose contents nobody reads.</summary>

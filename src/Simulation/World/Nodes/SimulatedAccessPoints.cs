@@ -14,6 +14,28 @@ internal sealed class SimulatedAccessPoints : IAccessPoints
     public int BundleMessages => 2;
 
     /// <inheritdoc />
+    public bool AreAwaited => _offers / 5 % 2 == 1; // As when a host pauses its waiting.
+
+    /// <inheritdoc />
+    public void Await(MessageBundle bundle)
+    {
+        if (bundle != _late || _offers % 2 == 0) return;
+        _accessPoint.Read(bundle);
+        _late = null;
+    }
+
+    /// <inheritdoc />
+    public void OfferProbes(BundleProbes probes)
+    {
+        if (_offers % 2 == 0) probes.RunNext();
+    }
+
+    /// <inheritdoc />
+    public void AwaitProbes(MessageBundle bundle)
+    {
+    }
+
+    /// <inheritdoc />
     public void Offer(MessageBundle bundle)
     {
         if (_late is not null) _accessPoint.Read(_late);

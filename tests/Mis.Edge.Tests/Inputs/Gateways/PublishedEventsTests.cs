@@ -5,6 +5,7 @@ using Massif.Events;
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Tests.AccessPoints;
+using Massif.Mis.Edge.Tests.Packers;
 using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Source;
@@ -25,6 +26,7 @@ public sealed class PublishedEventsTests : IDisposable
     private readonly int _input;
     private HostDisk _disk = new();
     private EdgeHost _host;
+    private TestPackers? _packers;
 
     public PublishedEventsTests()
     {
@@ -34,7 +36,7 @@ public sealed class PublishedEventsTests : IDisposable
         var edge = EdgeOptions.Of(config.Options);
         (_keys, _input) = (new(config.Domain, config.Index, config.Keys.Agreement), edge.Inputs.Count - 1);
         var parts = new SourceParts(config.Domain, config.Index, 0, _keys, _links, _disk, 1 << 30, 5, Guid.Empty, () => 4711, new());
-        _start = () => new(edge, parts with { Disk = _disk }, Now);
+        _start = () => new(edge, parts with { Disk = _disk }, null, Now, packers: _packers);
         _host = _start();
         _host.Step(new(EdgeInputKind.Bus, HostInput.OfLinkUp(new(0))), Now);
         Sync();
@@ -167,6 +169,21 @@ public sealed class PublishedEventsTests : IDisposable
         _host.EndTurn(Now);
         Assert.True(_host.TryTakeDurable(out _));
         Assert.False(_host.TryTakeDurable(out _));
+        Sync();
+        Assert.True(_host.TryTakeDurable(out _));
+    }
+
+    [Fact]
+    public void No_part_is_written_or_acknowledged_while_a_packer_has_the_batch_before_it()
+    {
+        _packers = new() { EventsMin = BatchBuilder.EventsMax };
+        _host = _start();
+        Sync();
+        Publish(Bundle(Enumerable.Repeat<byte[]>([1], BatchBuilder.EventsMax + 10)));
+        Assert.False(_host.TryTakeDurable(out _));
+        Assert.Empty(_host.Source.OpenParts);
+
+        _packers.Finish(Assert.Single(_packers.Jobs));
         Sync();
         Assert.True(_host.TryTakeDurable(out _));
     }

@@ -1,0 +1,50 @@
+using System.Collections.Concurrent;
+using Massif.Mis.Edge.Processing.Probes;
+using Massif.Reb.Protocol;
+
+namespace Massif.Mis.Edge.AccessPoints;
+
+/// <summary>Shows parsed bundles to the probes in their order, while the host passes on earlier ones.</summary>
+/// <remarks>
+/// Probes have state, so one thread at a time runs them: a worker, or the host if the worker is late. The host uses the probes in other
+/// ways only while no bundle is here.
+/// </remarks>
+public sealed class BundleProbes
+{
+    private readonly EdgeProbes _probes;
+    private readonly ConcurrentQueue<MessageBundle> _waiting = []; // The number of bundles limits it.
+    private readonly Lock _running = new();
+
+    internal BundleProbes(EdgeProbes probes) => _probes = probes;
+
+    /// <summary>Runs the probes on the oldest bundle, and returns it; null if none waits.</summary>
+    public MessageBundle? RunNext()
+    {
+        lock (_running)
+        {
+            if (!_waiting.TryDequeue(out var bundle)) return null;
+            for (var number = 0; number < bundle.Count; number++)
+            {
+                var one = bundle.EventOf(number)!;
+                _probes.Take(one, one.View, bundle.ReceiptOf(bundle[number]).Now.Now);
+                while (_probes.TryTake(out var alert)) bundle.Alerts.Enqueue((number, alert));
+            }
+
+            bundle.OnProbed();
+            return bundle;
+        }
+    }
+
+    /// <summary>Adds a bundle that has all of its events. The probes must have seen all earlier events that are not here.</summary>
+    internal void Add(MessageBundle bundle)
+    {
+        bundle.IsForProbes = true;
+        _waiting.Enqueue(bundle);
+    }
+
+    /// <summary>Does what the worker has not done for a bundle that was added.</summary>
+    internal void Finish(MessageBundle bundle)
+    {
+        while (!bundle.IsProbed) Invariant.Holds(RunNext() is not null || bundle.IsProbed);
+    }
+}
