@@ -85,11 +85,11 @@ internal sealed class Candidates
     /// <summary>Walks through a selection.</summary>
     internal ref struct Enumerator(Selection selection, ReadOnlySpan<byte> message)
     {
-        private const int TriesBeforeKeywords = 3; // A few searches for keywords are cheaper than the filter.
-
         private readonly ReadOnlySpan<byte> _message = message;
         private int _next;
-        private int _tries;
+
+        // A few searches for keywords are cheaper than the filter, except in JSON: its keywords are quoted, as most of its words are.
+        private int _triesBeforeKeywords = message[0] == '{' ? 0 : 3;
         private ulong _bits;
         private ulong _keywords = ulong.MaxValue;
 
@@ -102,7 +102,7 @@ internal sealed class Candidates
                 if (at >= selection.Unfiltered)
                 {
                     if ((selection.Bits[at] & _bits) == 0) continue;
-                    if (_tries++ == TriesBeforeKeywords) _keywords = selection.KeywordBitsOf(_message);
+                    if (_triesBeforeKeywords-- == 0) _keywords = selection.KeywordBitsOf(_message);
                     var ruledOut = BitOperations.TrailingZeroCount(BitOperations.RotateRight(_keywords, at - selection.Unfiltered));
                     _next = at + Math.Max(1, ruledOut);
                     if (ruledOut > 0) continue;
