@@ -5,16 +5,18 @@ namespace Massif.Cep.Probes;
 /// <summary>The keys of a probe whose state ends at some time, the earliest first.</summary>
 /// <remarks>
 /// A binary heap from which any key can be removed. It moves the numbers of keys, because touching a key is usually a cache miss. A
-/// deadline that moves later keeps its place until then, because most of them move often.
+/// deadline that moves later keeps its place until then, because most of them move often. So does that of a removed key, until a third
+/// of the entries are such: a full table removes the top for each new key, and one sweep costs much less than that.
 /// </remarks>
 internal sealed class ProbeDeadlines
 {
     private (long Time, int Number)[] _heap = []; // The unused numbers follow the entries.
     private int[] _places = []; // By number.
-    private ProbeKey?[] _keys = [];
+    private ProbeKey?[] _keys = []; // Null if the key was removed.
+    private int _used; // Places of the heap.
 
     /// <summary>Gets the earliest deadline, or an earlier time; null if there is none.</summary>
-    public long? Next => Entries > 0 ? _heap[0].Time : null;
+    public long? Next => _used > 0 ? _heap[0].Time : null;
 
     /// <summary>Gets the number of keys.</summary>
     public int Entries { get; private set; }
@@ -30,10 +32,11 @@ internal sealed class ProbeDeadlines
             return;
         }
 
-        if (Entries == _heap.Length) Grow();
-        var number = _heap[Entries].Number;
+        if (_used == _heap.Length) Grow();
+        var number = _heap[_used].Number;
         (key.Number, _keys[number]) = (number, key);
-        Settle(Entries++, (deadline, number));
+        Entries++;
+        Settle(_used++, (deadline, number));
     }
 
     /// <summary>Removes a key.</summary>
@@ -41,9 +44,8 @@ internal sealed class ProbeDeadlines
     {
         if (key.Number is not { } number) return;
         (key.Number, _keys[number]) = (null, null);
-        var last = _heap[--Entries];
-        _heap[Entries].Number = number;
-        if (last.Number != number) Settle(_places[number], last);
+        Entries--;
+        if (_used - Entries > Entries / 2) Sweep();
     }
 
     /// <summary>Returns a key whose deadline has passed, and removes the deadline.</summary>
@@ -51,7 +53,9 @@ internal sealed class ProbeDeadlines
     {
         while (Next <= now)
         {
-            key = _keys[_heap[0].Number]!;
+            key = _keys[_heap[0].Number];
+            RemoveTop();
+            if (key is null) continue;
             Remove(key);
             if (key.Deadline <= now) return true;
             Set(key, key.Deadline);
@@ -61,10 +65,31 @@ internal sealed class ProbeDeadlines
         return false;
     }
 
+    private void RemoveTop()
+    {
+        var (number, last) = (_heap[0].Number, _heap[--_used]);
+        _heap[_used].Number = number;
+        if (_used > 0) Settle(0, last);
+    }
+
+    /// <summary>Builds the heap again, without the entries of removed keys.</summary>
+    private void Sweep()
+    {
+        var before = _used;
+        _used = 0;
+        for (var place = 0; place < before; place++)
+        {
+            var entry = _heap[place];
+            if (_keys[entry.Number] is null) continue;
+            _heap[place].Number = _heap[_used].Number;
+            Settle(_used++, entry);
+        }
+    }
+
     /// <summary>Puts an entry into a free place, or as far above or below it as the order needs.</summary>
     private void Settle(int free, (long Time, int Number) entry)
     {
-        var heap = _heap.AsSpan(0, Entries);
+        var heap = _heap.AsSpan(0, _used);
         for (; free > 0 && heap[(free - 1) / 2].Time > entry.Time; free = (free - 1) / 2) Put(free, heap[(free - 1) / 2]);
         for (var child = (2 * free) + 1; child < heap.Length; (free, child) = (child, (2 * child) + 1))
         {
@@ -80,10 +105,10 @@ internal sealed class ProbeDeadlines
 
     private void Grow()
     {
-        var length = Entries + (Entries / 4) + 16;
+        var length = _used + (_used / 4) + 16;
         Array.Resize(ref _heap, length);
         Array.Resize(ref _places, length);
         Array.Resize(ref _keys, length);
-        for (var i = Entries; i < length; i++) _heap[i].Number = i;
+        for (var i = _used; i < length; i++) _heap[i].Number = i;
     }
 }
