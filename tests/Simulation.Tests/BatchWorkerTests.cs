@@ -24,7 +24,8 @@ public sealed class BatchWorkerTests
     public void Late_and_lost_results_of_an_edges_packers_lose_no_line(string name)
     {
         var draw = Scenario.Find(name)!.Draw!;
-        var outcome = DomainWorld.Run(new(1, 4), (settings, prng) => draw(settings, prng) with { HasPackers = true }, lines: null);
+        var outcome = DomainWorld.Run(
+            new(1, 4), (settings, prng) => draw(settings, prng) with { HasPackers = true }, lines: null);
 
         Assert.Null(outcome.Detail);
         Assert.All([Marks.PackedBatchLate, Marks.PackedBatchLost], mark => Assert.Contains(mark, outcome.Marks!));

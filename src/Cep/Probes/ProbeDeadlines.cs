@@ -5,8 +5,8 @@ namespace Massif.Cep.Probes;
 /// <summary>The keys of a probe whose state ends at some time, the earliest first.</summary>
 /// <remarks>
 /// A binary heap from which any key can be removed. It moves the numbers of keys, because touching a key is usually a cache miss. A
-/// deadline that moves later keeps its place until then, because most of them move often. So does that of a removed key, until a third
-/// of the entries are such: a full table removes the top for each new key, and one sweep costs much less than that.
+/// deadline that moves later keeps its place until then, because most of them move often. So does that of a removed key, until
+/// a third of the entries are such: a full table removes the top for each new key, and one sweep costs much less than that.
 /// </remarks>
 internal sealed class ProbeDeadlines
 {

@@ -88,7 +88,7 @@ internal sealed class Candidates
         private readonly ReadOnlySpan<byte> _message = message;
         private int _next;
 
-        // A few searches for keywords are cheaper than the filter, except in JSON: its keywords are quoted, as most of its words are.
+        // A few searches for keywords are cheaper than the filter, except in JSON, where every quote may begin one.
         private int _triesBeforeKeywords = message[0] == '{' ? 0 : 3;
         private ulong _bits;
         private ulong _keywords = ulong.MaxValue;

@@ -87,7 +87,7 @@ public readonly record struct EdgeInput(
     internal bool IsOfSender =>
         Kind is EdgeInputKind.Opened or EdgeInputKind.Chunk or EdgeInputKind.Closed or EdgeInputKind.Datagram or EdgeInputKind.Message;
 
-    /// <summary>Gets whether it only advances batches that are closed already, so that waiting messages need not precede it.</summary>
+    /// <summary>Gets whether it only advances closed batches, so that waiting messages need not precede it.</summary>
     internal bool IsOfClosedBatches => Kind == EdgeInputKind.Packed
         || (Kind == EdgeInputKind.Bus && Bus.Kind is HostInputKind.Frame or HostInputKind.DiskSynced);
 

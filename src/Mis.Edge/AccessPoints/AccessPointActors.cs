@@ -2,7 +2,7 @@ using Massif.Hosting;
 
 namespace Massif.Mis.Edge.AccessPoints;
 
-/// <summary>The access points of a running edge: an actor for each, which get the bundles in turn, and one for the probes.</summary>
+/// <summary>The access points of a running edge: actors that get the bundles in turn, and one for the probes.</summary>
 internal sealed class AccessPointActors : IAccessPoints
 {
     /// <summary>Most access points. Every event also passes the host, which limits what more could add.</summary>
@@ -37,7 +37,8 @@ internal sealed class AccessPointActors : IAccessPoints
     public bool AreAwaited => _prober is not null && Environment.TickCount64 >= _pausedUntil;
 
     /// <summary>Starts one for each processor besides that of the host. Returns null if there is no such processor.</summary>
-    public static AccessPointActors? Start(NodeSupervisor actors, int processors) => processors > 1 ? new(actors, processors) : null;
+    public static AccessPointActors? Start(NodeSupervisor actors, int processors) =>
+        processors > 1 ? new(actors, processors) : null;
 
     /// <inheritdoc />
     public void Offer(MessageBundle bundle)

@@ -6,8 +6,8 @@ namespace Massif.Mis.Edge.AccessPoints;
 
 /// <summary>Shows parsed bundles to the probes in their order, while the host passes on earlier ones.</summary>
 /// <remarks>
-/// Probes have state, so one thread at a time runs them: a worker, or the host if the worker is late. The host uses the probes in other
-/// ways only while no bundle is here.
+/// Probes have state, so one thread at a time runs them: a worker, or the host if the worker is late. The host uses the probes
+/// in other ways only while no bundle is here.
 /// </remarks>
 public sealed class BundleProbes
 {
@@ -35,7 +35,7 @@ public sealed class BundleProbes
         }
     }
 
-    /// <summary>Adds a bundle that has all of its events. The probes must have seen all earlier events that are not here.</summary>
+    /// <summary>Adds a bundle that has all of its events. Earlier events must have been added or seen already.</summary>
     internal void Add(MessageBundle bundle)
     {
         bundle.IsForProbes = true;

@@ -61,7 +61,8 @@ internal sealed class WaitingMessages(
     /// <summary>Passes all messages on.</summary>
     public void PassAll()
     {
-        if (_open is not null && _full.Count > 0 && accessPoints.AreAwaited) Close(); // It is read while the host passes the others.
+        // The open one is read while the host passes on the others.
+        if (_open is not null && _full.Count > 0 && accessPoints.AreAwaited) Close();
         while (_full.TryDequeue(out var oldest)) Pass(oldest);
         if (_open is { } last)
         {
@@ -116,7 +117,7 @@ internal sealed class WaitingMessages(
         bundle.IsAtHost = false;
     }
 
-    /// <summary>It stops at the first bundle with an event that the host must make, because probes need the events in order.</summary>
+    /// <summary>It stops at the first bundle that needs the host, because probes must see the events in order.</summary>
     private void OfferToProbes(MessageBundle oldest, BundleProbes probes)
     {
         if (!oldest.HasAllEvents) return;

@@ -32,7 +32,8 @@ internal sealed class ClosedBatches(SourceHost source, IBatchPackers? packers, C
     public int Count => _waiting.Count;
 
     /// <summary>Gets when the host stops waiting for the oldest batch; null if none waits.</summary>
-    public Instant? NextDeadline => _waiting.TryPeek(out var oldest) ? oldest.ClosedAt.Now.PlusMilliseconds(WaitMilliseconds) : null;
+    public Instant? NextDeadline =>
+        _waiting.TryPeek(out var oldest) ? oldest.ClosedAt.Now.PlusMilliseconds(WaitMilliseconds) : null;
 
     /// <summary>Adds a copy of a batch. A small one is published at once, unless others are before it.</summary>
     /// <param name="batch">The batch.</param>

@@ -6,7 +6,7 @@ public interface IBatchPackers
     /// <summary>Gets the number of events from which a batch is worth giving to a worker.</summary>
     int EventsMin { get; }
 
-    /// <summary>Gives a job to a worker, without waiting. The host gets a turn when it is done, and copes if it never is.</summary>
+    /// <summary>Gives a job to a worker, without waiting. The host gets a turn if and when it is done.</summary>
     void Offer(PackJob job);
 
     /// <summary>Waits for an offered job, for a limited time.</summary>

@@ -27,7 +27,7 @@ internal sealed class PackerActors : IBatchPackers
     }
 
     /// <inheritdoc />
-    /// <remarks>These take the host about a millisecond. For fewer, two changes of thread would add more delay than they save.</remarks>
+    /// <remarks>These take the host about a millisecond. For fewer, two changes of thread are not worth their delay.</remarks>
     public int EventsMin => BatchBuilder.EventsMax / 4;
 
     /// <summary>Starts one for each processor besides those of the host and a parser worker. Null if there is none.</summary>

@@ -97,7 +97,8 @@ internal sealed class EventPath
     /// <summary>Gets whether no message is on its way to a batch, and the streams are idle too.</summary>
     public bool IsIdle => _waiting?.IsEmpty != false && _routed?.IsEmpty != false && _streams.AreIdle;
 
-    // The pipeline and the probes wait for the messages that members are parsing. A worker has the probes only until the turn ends.
+    // The pipeline and the probes wait for the messages that members are parsing.
+    // A worker has the probes only until the turn ends.
     public Instant? NextDeadline => _routed?.NextDeadline
         ?? Instant.Earlier(_pipeline?.NextRelease, _waiting is { IsProbing: true } ? null : _probes?.NextDeadline);
 
@@ -317,7 +318,8 @@ internal sealed class EventPath
     }
 
     /// <summary>Adds an event that the probes have seen. It needs a draft only if there are steps, which can change it.</summary>
-    private void AddEvent(EncodedEvent one, in EventView view, bool isCut, in Receipt receipt, long batchTime, in ClockReading now)
+    private void AddEvent(
+        EncodedEvent one, in EventView view, bool isCut, in Receipt receipt, long batchTime, in ClockReading now)
     {
         var arrived = receipt.Now.Now;
         var input = _inputs[receipt.Input];

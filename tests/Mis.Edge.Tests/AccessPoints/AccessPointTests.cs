@@ -81,7 +81,8 @@ public sealed class AccessPointTests : IDisposable
     public async Task The_actors_of_a_large_machine_change_no_event()
     {
         var started = new TaskCompletionSource<NodeSupervisor>();
-        await using var node = await NodeHost.StartAsync("edge", (actors, _) => IdleNode.StartAsync(actors, started), NullLogger.Instance);
+        await using var node = await NodeHost.StartAsync(
+            "edge", (actors, _) => IdleNode.StartAsync(actors, started), NullLogger.Instance);
         var accessPoints = AccessPointActors.Start(await started.Task, processors: 16);
         var packers = PackerActors.Start(await started.Task, new(), processors: 16);
         using FedEdge alone = new(_test, Probes, ParserSet.Standard, null);
@@ -214,7 +215,7 @@ public sealed class AccessPointTests : IDisposable
     /// <summary>Every third session of sshd has no login, which is an alert. The host must complete the audit records.</summary>
     private static string[] Sessions(int count, int auditEvery = 7) => [.. Enumerable.Range(0, count).SelectMany(i => (string[])
     [
-        .. i % 3 == 0 ? (string[])[] : [$"<38>Dec  1 10:05:00 a sshd[{i}]: Accepted password for root from 203.0.113.9 port 22 ssh2"],
+        .. i % 3 == 0 ? (string[])[] : [$"<38>Dec  1 10:05:00 a sshd[{i}]: Accepted password for al from 192.0.2.9 port 22 ssh2"],
         .. i % auditEvery > 0 ? (string[])[] : [$"type=EXECVE msg=audit(1700000000.000:{i}): argc=1 a0=\"id\""],
         $"<86>Dec  1 10:05:00 a sshd[{i}]: pam_unix(sshd:session): session opened for user root(uid=0) by (uid=0)",
     ])];

@@ -86,7 +86,8 @@ public sealed class PackerTests : IDisposable
     private static string[] LinesOf(int batch, int count) =>
         [.. Enumerable.Range(0, count).Select(line => $"<14>Dec  1 10:00:00 web shop: order {line} of batch {batch}")];
 
-    private static IEnumerable<string> FramesOf(FedEdge edge) => edge.Links.Sent.Select(sent => Convert.ToBase64String(sent.Frame.Span));
+    private static IEnumerable<string> FramesOf(FedEdge edge) =>
+        edge.Links.Sent.Select(sent => Convert.ToBase64String(sent.Frame.Span));
 
     /// <summary>Returns an edge that has published the event of its start.</summary>
     private FedEdge Start(TestPackers? packers)

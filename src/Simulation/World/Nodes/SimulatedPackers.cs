@@ -3,7 +3,7 @@ using Massif.Mis.Edge.Packers;
 
 namespace Massif.Simulation;
 
-/// <summary>The packers of an edge, with the code of production. Their results come in a later turn, in any order, or never.</summary>
+/// <summary>The packers of an edge, with the code of production. Their results come late, in any order, or never.</summary>
 /// <param name="prng">The generator.</param>
 /// <param name="trace">Gets the marks.</param>
 /// <param name="offered">Called for each batch, with whether the host is to be told of a result.</param>
