@@ -32,6 +32,7 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
         [.. DecisionKinds.All.Where(row => row.FrequentRank > 0).OrderBy(row => row.FrequentRank).Select(row => row.Name)];
 
     private ImmutableList<PastDecision> _decisions = [];
+    private int _automatic; // How many of them are automatic, from feature level 2 on. Counting would cost every alarm a pass.
 
     /// <summary>Gets the decisions that are kept, oldest first.</summary>
     public IReadOnlyList<PastDecision> Decisions => _decisions;
@@ -74,7 +75,7 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
         entry = (entry with { Number = _decisions.Count == 0 ? 1 : _decisions[^1].Number + 1, Details = details }).Rendered();
         if (!domain.Has(Feature.CodedHistory)) entry = entry with { Details = null, Proof = null };
         _decisions = _decisions.Add(entry);
-        if (domain.Has(Feature.Audit)) Trim();
+        if (domain.Has(Feature.Audit)) Trim(added: entry);
         else if (_decisions.Count > Most) _decisions = _decisions.RemoveAt(OldestToDrop());
         recorded(entry, text);
         return entry;
@@ -83,12 +84,17 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
     private KeyValuePair<string, string> Fit(KeyValuePair<string, string> arg) => new(arg.Key, StateText.Fit(domain, arg.Value));
 
     /// <summary>Removes an entry if there are too many. Only a decision displaces a decision.</summary>
-    private void Trim()
+    private void Trim(PastDecision added)
     {
+        if (PastDecision.IsAutomatic(added)) _automatic++;
         if (_decisions.Count <= Most) return;
-        var automatic = _decisions.Count(PastDecision.IsAutomatic);
-        if (automatic > AutomaticReserve) _decisions = _decisions.RemoveAt(_decisions.FindIndex(PastDecision.IsAutomatic));
-        if (_decisions.Count(one => !PastDecision.IsAutomatic(one)) <= Most) return;
+        if (_automatic > AutomaticReserve)
+        {
+            _decisions = _decisions.RemoveAt(_decisions.FindIndex(PastDecision.IsAutomatic));
+            _automatic--;
+        }
+
+        if (_decisions.Count - _automatic <= Most) return;
         // Frequent kinds have a share each and one together, so that they cannot displace changes of users and the domain.
         var counts = Array.ConvertAll(FrequentKinds, kind => _decisions.Count(one => IsOf(one, kind)));
         var many = counts.Max() > ManyMost || counts.Sum() > 2 * ManyMost ? FrequentKinds[Array.IndexOf(counts, counts.Max())] : null;
@@ -112,6 +118,9 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
     public override void Snapshot(IBufferWriter<byte> destination) => Json.Write(destination, _decisions.ConvertAll(one => one.Stored()));
 
     /// <inheritdoc />
-    protected override void Read(ReadOnlySpan<byte> state, StateJson json) =>
+    protected override void Read(ReadOnlySpan<byte> state, StateJson json)
+    {
         _decisions = json.Read<ImmutableList<PastDecision>>(state).ConvertAll(one => one.Rendered());
+        _automatic = _decisions.Count(PastDecision.IsAutomatic);
+    }
 }
