@@ -17,6 +17,9 @@ internal sealed class PreparedBatches(int featureLevel)
     /// <summary>The limit of the matches that the host stores for waiting batches, and also that of their events.</summary>
     public const long MaxOwnBytes = 8 * 1024 * 1024;
 
+    // An alarm reads the event that raised it. This much holds the batches of a usual cut, so only a backlog is unpacked again.
+    private const long MaxBytesForAlarms = 2 * 1024 * 1024;
+
     // A batch that so many cuts have passed over is unlikely to be ordered, and must not use the workers' memory forever.
     private const int CutsPerSweep = 1_024;
 
@@ -88,7 +91,8 @@ internal sealed class PreparedBatches(int featureLevel)
 
         // Matching can cost far more than the rest, so a worker that has begun gets until the release of the batch.
         var matchesHere = _matchBytes < MaxOwnBytes && entry.Job?.TryCancel() != false;
-        if (!matchesHere && entry.Job is not null && _eventBytes < MaxOwnBytes) entry.Buffer = EventBuffers.Rent(batch);
+        var isMatchedLater = !matchesHere && entry.Job is not null;
+        if (_eventBytes < (isMatchedLater ? MaxOwnBytes : MaxBytesForAlarms)) entry.Buffer = EventBuffers.Rent(batch);
         var own = _preparer.PrepareAccepted(batch, Outputs, matchesHere, entry.Buffer);
         entry.Own = new()
         {
