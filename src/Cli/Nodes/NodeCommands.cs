@@ -36,6 +36,7 @@ internal static partial class NodeCommands
             var rules = LocalRules.Load(config.Options.Core!.RulesFile, errors);
             if (rules is not null) RuleFile.CheckLevel(config.Options.Core.RulesFile, rules, config.Domain, errors);
             if (rules is null || !errors.None) throw new ConfigException(errors.Items);
+            AlarmWarmUp.Schedule(config.Domain, logger);
             return CoreNode.StartAsync(config, actors, rules, logger);
         });
 
