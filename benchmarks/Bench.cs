@@ -82,15 +82,22 @@ public static class Bench
         request.Progress("machine: memory copy, SHA-256, loopback TCP, TLS 1.3");
         var machine = await MachineLimits.MeasureAsync(cancel);
         var run = new BenchRun(request, machine, rsyslog, openSearch) { VictoriaLogs = victoriaLogs };
-        var rows = new List<BenchRow>(machine.Rows);
+        var rows = new List<BenchRow>();
+        Add([.. machine.Rows]);
         foreach (var (name, benchmark) in All)
         {
-            if (IsSelected(only, name)) rows.AddRange(await benchmark(run, cancel));
+            if (IsSelected(only, name)) Add(await benchmark(run, cancel));
         }
 
         if (rsyslog is not null && !rows.Exists(row => row.Name.StartsWith($"peer {Rsyslog.Name}", StringComparison.Ordinal)))
-            rows.Add(await RsyslogPeer.RunAsync(run, IngestWay.Tcp, cancel));
+            Add([await RsyslogPeer.RunAsync(run, IngestWay.Tcp, cancel)]);
         return rows;
+
+        void Add(IReadOnlyList<BenchRow> measured)
+        {
+            rows.AddRange(measured);
+            request.Measured(measured);
+        }
     }
 
     /// <summary>Adds the benchmarks for VictoriaLogs if none of them is named. As the only option, that peer selects no others.</summary>

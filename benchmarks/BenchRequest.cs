@@ -35,6 +35,9 @@ public sealed record BenchRequest
 
     /// <summary>Gets the callback for progress messages, one line each.</summary>
     public Action<string> Progress { get; init; } = _ => { };
+
+    /// <summary>Gets the callback for the rows of each benchmark, as soon as it has ended.</summary>
+    public Action<IReadOnlyList<BenchRow>> Measured { get; init; } = _ => { };
 }
 
 /// <summary>A benchmark failed: a node did not start, or there was no progress.</summary>

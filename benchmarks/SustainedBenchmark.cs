@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace Massif.Benchmarks;
 
 /// <summary>The domain of <c>massif init</c> with varied lines, from the first byte until the last event is searchable.</summary>
@@ -33,12 +35,14 @@ internal static class SustainedBenchmark
         var measured = await Searchable.MeasureAsync(domain, load, [domain.Syslog], cancel);
         run.Request.Progress($"  {measured.PerSecond:N0} events/s, {measured.CpuByNode.Values.Sum():F2} us of CPU time per event");
         var (memory, lineBytes) = (domain.Memory(), (double)load.Bytes / load.Events);
+        var indexing = Stopwatch.StartNew();
         var archived = await Searchable.MeasureIndexedBytesAsync(domain, cancel) / load.Events;
         List<BenchRow> rows =
         [
             BenchRow.OfNodes(Name, measured, run.Machine.Tcp / lineBytes, "loopback TCP", memory),
             BenchRow.OfRate($"{Name}: peak memory of a core", domain.Replicas.Max(core => memory[core]), "MiB"),
             BenchRow.OfRate($"{Name}: archive size", archived, "B/event", lineBytes, "length of a line"),
+            BenchRow.OfTime($"{Name}: indexing afterward", indexing.Elapsed.TotalMilliseconds),
             BenchRow.OfTime($"{Name}: start until ready", ready.TotalMilliseconds),
         ];
         using var sender = new SyslogSender(domain.Syslog, allowed: 0, next: new VariedLines(seed: 2).Live(lines: 100));

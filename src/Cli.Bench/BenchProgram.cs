@@ -22,6 +22,7 @@ internal static class BenchProgram
         var ruleErrors = new ConfigErrors();
         var rules = options.Rules is { } file ? RuleSource.Load(file.FullName, ruleErrors) : null;
         if (Report.Errors(ruleErrors.Items, parse) is { } code) return code;
+        var markdown = options.Markdown ? new MarkdownTable(parse.InvocationConfiguration.Output) : null;
         var request = new BenchRequest
         {
             Only = options.Only,
@@ -33,12 +34,13 @@ internal static class BenchProgram
             RulesText = rules?.Text ?? ShippedRules.Text,
             Launch = (id, arguments, logFile) => new BenchProcess(id, arguments, logFile),
             Progress = error.WriteLine,
+            Measured = rows => markdown?.Write(rows),
         };
         try
         {
             var rows = await Benchmarks.Bench.RunAsync(request, cancel);
             if (options.Json) await parse.InvocationConfiguration.Output.WriteLineAsync(BenchRow.ToJson(rows));
-            else Print(parse, rows);
+            else if (markdown is null) Print(parse, rows);
             return ExitCodes.Ok;
         }
         catch (BenchException failure)

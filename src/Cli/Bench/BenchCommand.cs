@@ -5,7 +5,7 @@ namespace Massif.Cli;
 
 /// <summary>The values of the options of <c>massif bench</c>. <paramref name="Seconds"/> is null unless it was given.</summary>
 internal sealed record BenchOptions(
-    string[] Only, string[] Peers, int? Seconds, bool HasArchive, FileInfo? ArchiveLines, FileInfo? Rules, bool Json);
+    string[] Only, string[] Peers, int? Seconds, bool HasArchive, FileInfo? ArchiveLines, FileInfo? Rules, bool Json, bool Markdown);
 
 /// <summary><c>massif bench</c>: its options and help. The program massif-bench runs the benchmarks.</summary>
 internal static class BenchCommand
@@ -69,6 +69,10 @@ internal static class BenchCommand
             Description = "Print a JSON array of objects with the fields name, value, unit, cpu_us_per_event, limit, limited_by, ratio, " +
                 "memory_mib, cpu_us_per_event_by_node, wire_bytes_per_event, and disk_bytes_per_event.",
         };
+        var markdown = new Option<bool>("--markdown")
+        {
+            Description = "Print a Markdown table, with the rows of each benchmark as soon as it has ended.",
+        };
         var noArchive = new Option<bool>("--no-archive")
         {
             Description = "Disable the cores' search archive. In a benchmark all cores share one disk, which is slower than one disk " +
@@ -109,13 +113,15 @@ internal static class BenchCommand
             "Benchmark Massif on this machine. Nodes run as real processes on loopback ports. For comparison, the same run measures " +
             "memory copy, SHA-256, loopback TCP, and TLS 1.3. All files are removed afterward.")
         {
-            names, only, peer, seconds, noArchive, archiveLines, rules, json, DetectionCommand.Create(),
+            names, only, peer, seconds, noArchive, archiveLines, rules, json, markdown, DetectionCommand.Create(),
         };
         command.Validators.Add(result =>
         {
             string[] Values(Option option) => [.. result.GetResult(option)?.Tokens.Select(token => token.Value) ?? []];
             var named = result.GetResult(names)?.Tokens.Select(token => token.Value) ?? [];
             if (CheckPeers([.. named, .. Values(only)], Values(peer)) is { } error) result.AddError(error);
+            if (result.GetResult(json) is { Implicit: false } && result.GetResult(markdown) is { Implicit: false })
+                result.AddError("--json and --markdown cannot be combined.");
         });
         command.SetAction((parse, cancel) =>
         {
@@ -126,7 +132,8 @@ internal static class BenchCommand
                 !parse.GetValue(noArchive),
                 parse.GetValue(archiveLines),
                 parse.GetValue(rules),
-                parse.GetValue(json));
+                parse.GetValue(json),
+                parse.GetValue(markdown));
             return run(options, parse, cancel);
         });
         return command.WithExamples(

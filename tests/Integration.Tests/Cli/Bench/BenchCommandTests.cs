@@ -27,6 +27,17 @@ public sealed class BenchCommandTests
     }
 
     [Fact]
+    public async Task Markdown_is_one_table_for_all_benchmarks()
+    {
+        var output = new StringWriter();
+        Assert.Equal(ExitCodes.Ok, await BenchProgram.RunAsync(["parse", "--seconds", "1", "--markdown"], output, new StringWriter()));
+        var lines = output.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        Assert.Equal(["| Row | Result | CPU µs per event |", "|---|--:|--:|"], lines[..2]);
+        Assert.Equal(7, lines.Length);
+        Assert.Matches(@"^\| parse \| [0-9,]+ events/s \| [0-9.]+ \|$", lines[^1]);
+    }
+
+    [Fact]
     public void A_row_of_nodes_names_their_memory_and_its_ratio_to_the_limit()
     {
         var memory = new Dictionary<string, double> { ["core1"] = 200.5 };
