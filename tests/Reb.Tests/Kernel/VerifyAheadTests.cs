@@ -1,6 +1,5 @@
 using Massif.Domain;
 using Massif.Reb.Links;
-using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 
 namespace Massif.Reb.Tests.Kernel;
