@@ -46,13 +46,15 @@ internal sealed class PreparedLoad : IDisposable
     /// <param name="cancel">Cancels the work.</param>
     /// <param name="linesPerBlock">The number of lines in one write.</param>
     /// <param name="senders">The number of connections that have a host name of their own; null for random host names.</param>
-    public static PreparedLoad OfVariedLines(long events, CancellationToken cancel, int linesPerBlock = 400, int? senders = null)
+    /// <param name="seed">Determines the lines.</param>
+    public static PreparedLoad OfVariedLines(
+        long events, CancellationToken cancel, int linesPerBlock = 400, int? senders = null, int seed = 1)
     {
         return new(Generate(), cancel);
 
         IEnumerable<LineBlock> Generate()
         {
-            var (lines, buffer) = (new VariedLines(seed: 1), new byte[linesPerBlock * VariedLines.LineBytesMax]);
+            var (lines, buffer) = (new VariedLines(seed), new byte[linesPerBlock * VariedLines.LineBytesMax]);
             for (var block = 0L; block * linesPerBlock < events; block++)
             {
                 (lines.Time, lines.Host) = (TimeProvider.System.GetUtcNow(), (int?)(block % senders));

@@ -13,19 +13,20 @@ internal static class ProcessorsBenchmark
 
     private static readonly int[] PredictedProcessors = [16, 32];
 
-    /// <summary>Sends varied lines twice, and measures the second time.</summary>
+    /// <summary>Sends two loads of varied lines, and measures the second.</summary>
     public static async Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
     {
         using var load = PreparedLoad.OfVariedLines((long)run.Slices * SustainedBenchmark.EventsPerSecondOfRun, cancel);
+        using var warmUp = PreparedLoad.OfVariedLines(load.Events, cancel, seed: 2); // Rules treat repeated values differently.
         run.Request.Progress($"{Name}: {load.Events:N0} varied lines after a warm-up, on nodes that count {Processors} processors");
         using var domain = BenchDomain.CreateDefault(run.Request with { Launch = Launch });
         await domain.StartAllAsync(cancel);
-        await Searchable.MeasureAsync(domain, load, [domain.Syslog], cancel);
+        await Searchable.MeasureAsync(domain, warmUp, [domain.Syslog], cancel);
 
         using var connections = new Connections([domain.Syslog]);
         using var client = new OperatorClient(domain);
         var before = ReadCpuTimes(domain);
-        var sent = 2 * load.Events;
+        var sent = warmUp.Events + load.Events;
         var count = await Load.UntilAsync(
             stop => load.SendAsync(connections.Sockets, stop), stop => Searchable.WaitAsync(domain, client, sent, stop), cancel);
         var after = ReadCpuTimes(domain);
