@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Massif.Events.Terms;
 
 namespace Massif.Benchmarks;
 
@@ -10,10 +11,13 @@ internal static class HistoryBenchmark
 
     private const double SecondsPerYear = 365 * 86_400, Billion = 1e9;
     private const int RareValuesPerSecond = 16;
+    private const int EventsPerSegment = 65_536;
 
-    // A billion events have up to 15 index files of 256 segments in the store, and 3 of 4,096. One of those takes up to twice the
-    // requests, because it needs one more term to exclude 16 times the segments.
-    private const int IndexFilesOfBillion = 15 + (3 * 2);
+    // The store has index files of 4,096 segments, and up to 15 of 256 like those of a shorter run.
+    private const int SegmentsPerLargeFile = 4_096, MaxSmallFiles = 15;
+
+    // A segment with 100,000 terms seems to have this share of all others. A few values in a repeated pool may not show that.
+    private const double CollisionShare = 100_000.0 / (1 << TermHash.Bits);
 
     private static readonly (string Name, string Where)[] Frequent =
     [
@@ -39,7 +43,8 @@ internal static class HistoryBenchmark
             SearchFrequent();
         }
 
-        if (total < Billion && archive.Index.ColdFiles > 0) ExtrapolateBillion();
+        prefix = "a billion (extrapolated)";
+        if (total < Billion) ExtrapolateRequests(Billion);
         ExtrapolateYear(5_000);
         ExtrapolateYear(50_000);
         return rows;
@@ -95,16 +100,19 @@ internal static class HistoryBenchmark
         }
 
         // A search reads the value's own segment, some pages of each index file, and a fixed share of the other segments in vain.
-        void ExtrapolateBillion()
+        // A large file takes up to twice the requests, because it needs one more term to exclude 16 times the segments.
+        void ExtrapolateRequests(double events)
         {
-            prefix = "a billion (extrapolated)";
+            if (archive.Index.ColdFiles == 0) return;
+            var segments = events / EventsPerSegment;
+            var files = MaxSmallFiles + (2 * Math.Floor(segments / SegmentsPerLargeFile));
             foreach (var (name, _) in RareValues.Kinds)
             {
                 var cost = costs[name];
-                var pages = cost.IndexRequests / archive.Index.ColdFiles * IndexFilesOfBillion;
-                var inVain = (cost.Requests - cost.IndexRequests - cost.OwnRequests) * Billion / archive.Events;
-                Add($"{name}, requests", cost.OwnRequests + pages + inVain, "requests");
-                Add($"{name}, CPU time", Extend(name, Billion, one => one.Cpu), "ms");
+                var pages = cost.IndexRequests / archive.Index.ColdFiles * files;
+                var measured = (cost.Requests - cost.IndexRequests - cost.OwnRequests) * events / archive.Events;
+                var inVain = Math.Max(measured, CollisionShare * segments * cost.OwnRequests);
+                Add($"{name}, requests", Math.Round(cost.OwnRequests + pages + inVain), "requests");
             }
         }
 
@@ -116,15 +124,8 @@ internal static class HistoryBenchmark
             Add("bucket", factor * archive.BucketBytes / 1e12, "TB");
             Add("local disk besides limit_gib", factor * archive.LocalBytes / 1e6, "MB");
             Add("index of all events", factor * (archive.Index.Bytes + archive.Index.ColdBytes) / 1e9, "GB");
-            foreach (var name in costs.Keys) Add(name, Extend(name, events, one => one.Milliseconds) / 1e3, "s");
-        }
-
-        // Continues the straight line through the last two sizes.
-        double Extend(string name, double events, Func<Cost, double> value)
-        {
-            var (low, high) = (smaller[name], costs[name]);
-            var slope = Math.Max(0, value(high) - value(low)) / (high.Events - low.Events);
-            return value(high) + (slope * (events - high.Events));
+            foreach (var (name, _) in Frequent) Add(name, factor * costs[name].Milliseconds / 1e3, "s");
+            ExtrapolateRequests(events);
         }
 
         void Add(string name, double value, string unit)
@@ -138,7 +139,7 @@ internal static class HistoryBenchmark
     private static Cost Measure(ColdBenchArchive archive, IReadOnlyList<string> searches, bool isRare, CancellationToken cancel)
     {
         var each = searches.Select(MeasureOne).ToList();
-        return new(archive.Events)
+        return new()
         {
             Milliseconds = each.Average(one => one.Milliseconds),
             Cpu = each.Average(one => one.Cpu),
@@ -155,7 +156,7 @@ internal static class HistoryBenchmark
             var found = archive.Count(where, cancel);
             var (time, used) = (watch.Elapsed, Environment.CpuUsage.TotalTime - cpu);
             if (found == 0 || (isRare && found > 1)) throw new BenchException($"\"{where}\" found {found} events");
-            return new(archive.Events)
+            return new()
             {
                 Milliseconds = time.TotalMilliseconds,
                 Cpu = used.TotalMilliseconds,
@@ -166,8 +167,8 @@ internal static class HistoryBenchmark
         }
     }
 
-    /// <summary>What a search of some events takes.</summary>
-    private sealed record Cost(long Events)
+    /// <summary>What a search takes.</summary>
+    private sealed record Cost
     {
         public double Milliseconds { get; init; }
 
