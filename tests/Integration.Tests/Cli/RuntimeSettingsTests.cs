@@ -35,7 +35,7 @@ public sealed class RuntimeSettingsTests
     }
 
     [Fact]
-    public async Task A_query_replaces_a_damaged_startup_profile_and_also_runs_without_a_cache()
+    public async Task A_failed_query_saves_nothing_and_runs_with_a_damaged_startup_profile_or_without_a_cache()
     {
         using var directory = new TemporaryDirectory();
         var profile = Path.Join(Directory.CreateDirectory(directory["cache/massif"]).FullName, "search.startup");
@@ -50,6 +50,36 @@ public sealed class RuntimeSettingsTests
         }
 
         Assert.Equal(profile, Assert.Single(Directory.GetFiles(directory["cache/massif"])));
-        Assert.Contains("Massif.Client", await File.ReadAllTextAsync(profile), StringComparison.Ordinal);
+        Assert.Equal("damaged", await File.ReadAllTextAsync(profile));
+    }
+
+    [Fact]
+    public async Task The_first_successful_query_saves_the_profile_of_its_requests_and_the_next_writes_nothing()
+    {
+        await using var domain = new LiveDomain(options => options with { Replicas = 1, Relays = 0 });
+        await domain.StartHereAsync("core1");
+        var directory = Directory.CreateDirectory(domain.At("cache/massif")).FullName;
+        var profile = Path.Join(directory, "search.startup");
+        await File.WriteAllTextAsync(profile, "damaged");
+        await Wait.UntilAsync(SucceedsAsync, () => "the search fails");
+        Assert.Contains("System.Net.Security", await File.ReadAllTextAsync(profile), StringComparison.Ordinal);
+
+        var saved = File.GetLastWriteTimeUtc(profile);
+        await Wait.UntilAsync(SucceedsAsync, () => "the search fails");
+        Assert.Equal(saved, File.GetLastWriteTimeUtc(profile));
+        Assert.Equal(profile, Assert.Single(Directory.GetFileSystemEntries(directory)));
+
+        async Task<bool> SucceedsAsync()
+        {
+            string[] line = [.. SelfCommand.Line, "search", "--count", "--domain", domain.Home];
+            var own = new Dictionary<string, string>
+            {
+                ["XDG_CACHE_HOME"] = domain.At("cache"),
+                ["DOTNET_MultiCoreJitMinNumCpus"] = "1",
+            };
+            using var search = Shell.Start(line[0], line[1..], environment: own);
+            await search.WaitForExitAsync();
+            return search.ExitCode == ExitCodes.Ok;
+        }
     }
 }
