@@ -178,7 +178,8 @@ public sealed class PublishedEventsTests : IDisposable
     {
         _packers = new() { EventsMin = BatchBuilder.EventsMax };
         _host = _start();
-        Sync();
+        Publish(Bundle([[1]])); // An empty spool takes no parts.
+        Assert.True(_host.TryTakeDurable(out _));
         Publish(Bundle(Enumerable.Repeat<byte[]>([1], BatchBuilder.EventsMax + 10)));
         Assert.False(_host.TryTakeDurable(out _));
         Assert.Empty(_host.Source.OpenParts);
