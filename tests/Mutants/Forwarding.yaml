@@ -137,35 +137,35 @@
 - name: The wait begins anew at each gap (F7)
   patches:
     - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
-      find: '_patience.OnGap(now);'
+      find: '_wait.OnGap(now);'
       replace: ''
   test: GapSeriesTests.A_silent_replica_is_waited_for_once_and_then_only_asked
   arguments: [false, 1900]
 
 - name: A response just in time uses none of the wait (F7)
   patches:
-    - file: src/Reb.Protocol/Forwarding/GapPatience.cs
+    - file: src/Reb.Protocol/Forwarding/GapWait.cs
       find: '_silentMs[i] <= options.TimeOutMaxMs && !_silent'
       replace: '!_silent'
   test: GapSeriesTests.A_replica_that_responds_just_in_time_uses_up_its_wait_too
 
 - name: One silent replica uses up the wait of all (F7)
   patches:
-    - file: src/Reb.Protocol/Forwarding/GapPatience.cs
+    - file: src/Reb.Protocol/Forwarding/GapWait.cs
       find: 'options.GapMs - _usedMs[replica.Index]'
       replace: 'options.GapMs - _usedMs.Max()'
   test: GapSeriesTests.A_liar_does_not_use_up_the_wait_for_a_correct_replica
 
 - name: A wait that is used up is never renewed (F7)
   patches:
-    - file: src/Reb.Protocol/Forwarding/GapPatience.cs
+    - file: src/Reb.Protocol/Forwarding/GapWait.cs
       find: 'if (now >= _renewedAt[i])'
       replace: 'if (now == _renewedAt[i])'
   test: GapSeriesTests.A_replica_gets_the_whole_wait_again_after_half_a_minute
 
 - name: Forwarded items earn back none of the wait (F7)
   patches:
-    - file: src/Reb.Protocol/Forwarding/GapPatience.cs
+    - file: src/Reb.Protocol/Forwarding/GapWait.cs
       find: '_usedMs[replica.Index] - options.TimeOutMs'
       replace: '_usedMs[replica.Index]'
   test: GapSeriesTests.A_replica_earns_back_its_wait_with_the_items_that_it_forwards
@@ -187,14 +187,14 @@
 - name: A replica that stays down costs time-outs at each gap (F7)
   patches:
     - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
-      find: '_patience.IsUsedUp(replica))'
+      find: '_wait.IsUsedUp(replica))'
       replace: 'next == 0)'
   test: GapSeriesTests.A_replica_that_is_down_is_waited_for_once
 
 - name: A replica that is down is not waited for (F7)
   patches:
     - file: src/Reb.Protocol/Forwarding/ForwardingReceiver.Gap.cs
-      find: ' && _patience.IsUsedUp(replica))'
+      find: ' && _wait.IsUsedUp(replica))'
       replace: ')'
   test: GapSeriesTests.A_replica_that_restarts_may_have_what_others_have_deleted
 

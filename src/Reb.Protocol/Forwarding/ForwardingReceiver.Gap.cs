@@ -9,7 +9,7 @@ public sealed partial class ForwardingReceiver
     private readonly ulong[] _above; // By replica: the lowest position above the probe that it has, as it said; 0 when it said nothing.
     private readonly int[] _steps; // By replica: how often its answer was probed.
     private readonly ForwardingSlot _probe; // Of the first position behind a gap.
-    private readonly GapPatience _patience;
+    private readonly GapWait _wait;
     private Instant? _gapDue;
     private Instant? _repeatDue; // Of the last questions about the gap.
     private bool _allAsked; // For what f + 1 replicas have deleted.
@@ -54,16 +54,16 @@ public sealed partial class ForwardingReceiver
         }
 
         var isAttested = slot.Attested(OneCorrect) is not null;
-        _patience.Watch(Silent(slot, next, isAttested), now);
+        _wait.Watch(Silent(slot, next, isAttested), now);
         if (_probeAt > next && _probe.Attested(OneCorrect) is { } digest && (digest == default || _probe.Has(digest)))
         {
-            _patience.OnGap(now);
+            _wait.OnGap(now);
             LeaveOut(_probeAt - 1, effects);
             return;
         }
 
         // An attested item may be on its way over a slow line, and asking again would have it sent twice.
-        if (!_allAsked) _gapDue = _patience.End(leastMs: isAttested ? _options.TimeOutMaxMs : _options.TimeOutMs);
+        if (!_allAsked) _gapDue = _wait.End(leastMs: isAttested ? _options.TimeOutMaxMs : _options.TimeOutMs);
         if (!_allAsked && HasNobodyToAsk(next)) (_allAsked, _gapDue) = (true, now);
         if (now >= _gapDue)
         {
@@ -94,7 +94,7 @@ public sealed partial class ForwardingReceiver
     private bool HasNobodyToAsk(ulong next)
     {
         foreach (var replica in _ranks)
-            if (_low[replica.Index] <= next && !(_down.Contains(replica) && _patience.IsUsedUp(replica))) return false;
+            if (_low[replica.Index] <= next && !(_down.Contains(replica) && _wait.IsUsedUp(replica))) return false;
         return true;
     }
 
@@ -188,6 +188,6 @@ public sealed partial class ForwardingReceiver
         Array.Clear(_above);
         Array.Clear(_steps);
         _repeatDue = null;
-        _patience.Forget();
+        _wait.Forget();
     }
 }

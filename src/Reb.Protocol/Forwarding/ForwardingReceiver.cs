@@ -31,7 +31,7 @@ public sealed partial class ForwardingReceiver
         (_low, _above, _steps) = (new ulong[quorums.Replicas], new ulong[quorums.Replicas], new int[quorums.Replicas]);
         _suspectUntil = new Instant[quorums.Replicas];
         _probe = new(quorums.Replicas);
-        _patience = new(quorums.Replicas, options);
+        _wait = new(quorums.Replicas, options);
     }
 
     /// <summary>Gets the highest position that was handed on.</summary>
@@ -106,7 +106,7 @@ public sealed partial class ForwardingReceiver
             if (digest == default) effects.Skip(Taken);
             else effects.Deliver(Taken, digest);
             effects.Forget(Taken);
-            if (digest != default && _server is { } server) _patience.OnSupplied(server);
+            if (digest != default && _server is { } server) _wait.OnSupplied(server);
         }
 
         if (Taken > Written) _ackAt = Instant.Earlier(_ackAt, now.PlusMilliseconds(_options.AckMs))!.Value;

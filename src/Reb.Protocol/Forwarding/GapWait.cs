@@ -5,7 +5,7 @@ namespace Massif.Reb.Protocol;
 /// Retention leaves many holes in a row. If the wait began anew at each of them, one silent replica would hold up the output
 /// for minutes. So each replica has one wait for the whole series, and only its own silence uses that up.
 /// </remarks>
-internal sealed class GapPatience(int replicas, ForwardingOptions options)
+internal sealed class GapWait(int replicas, ForwardingOptions options)
 {
     private readonly long[] _usedMs = new long[replicas];
     private readonly Instant[] _renewedAt = new Instant[replicas]; // From then on it has its whole wait again.
