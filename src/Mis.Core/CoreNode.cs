@@ -67,7 +67,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         _workers = new(StartWorker, count, _members, _members.Exclude, _files.Rules, new(TimeProvider.System, WakeHost));
         var builders = Math.Min(count, MaxSegmentWorkers);
         var names = Enumerable.Range(1, builders).Select(number => $"segment-worker-{number}");
-        _archive = new() { SegmentWorkers = [.. names.Select(StartWorker)] };
+        _archive = new() { SegmentWorkers = [.. names.Select(StartSegmentWorker)] };
         _epoch = CreateEpoch(config, _runtime.Links, null);
         if (count > 0) _runtime.BeforeFrame = (from, frame) => Host.Replica.Order.VerifyAhead(from, frame.Span);
         var version = typeof(CoreNode).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
@@ -83,6 +83,8 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         CoreApi.AddMemory(_runtime.Memory, config.Domain.Protocol.BatchBytesMax, config.Domain.Replicas.Count);
 
         Action<Action> StartWorker(string name) => actors.Start<Action>(name, work => work()).Tell;
+
+        Action<Action> StartSegmentWorker(string name) => actors.Start<Action>(name, work => work(), hasOwnThread: true).Tell;
     }
 
     private CoreHost Host => _epoch.Host;

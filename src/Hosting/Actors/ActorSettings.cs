@@ -7,6 +7,7 @@ public static class ActorSettings
 {
     internal const string HostDispatcher = "massif.host-dispatcher";
     internal const string HostMailbox = "massif.host-mailbox";
+    internal const string OwnThreadDispatcher = "massif.own-thread-dispatcher";
 
     /// <summary>Gets the settings that differ from the defaults of Akka.</summary>
     public static Config Config { get; } = ConfigurationFactory.ParseString($$"""
@@ -24,6 +25,7 @@ public static class ActorSettings
         }
         massif {
           host-dispatcher.type = "{{typeof(HostDispatcherConfigurator).AssemblyQualifiedName}}"
+          own-thread-dispatcher.type = PinnedDispatcher
           host-mailbox.mailbox-type = "{{typeof(TurnMailbox).AssemblyQualifiedName}}"
         }
         """);

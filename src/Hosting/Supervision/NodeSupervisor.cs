@@ -38,11 +38,14 @@ public sealed class NodeSupervisor
     /// <summary>Starts an actor that works for the host. Start it before the host, so that it stops after it.</summary>
     /// <param name="name">Its name in the tree.</param>
     /// <param name="work">Does one piece of work; never called twice at the same time.</param>
-    public Worker<TWork> Start<TWork>(string name, Action<TWork> work)
+    /// <param name="hasOwnThread">Whether it stays off the thread pool, because a piece of work would hold up the links there.</param>
+    public Worker<TWork> Start<TWork>(string name, Action<TWork> work, bool hasOwnThread = false)
         where TWork : class
     {
         var worker = new Worker<TWork>();
-        _node.Tell(new StartChild(name, worker.Around(work), PoisonPill.Instance, null));
+        var props = worker.Around(work);
+        if (hasOwnThread) props = props.WithDispatcher(ActorSettings.OwnThreadDispatcher);
+        _node.Tell(new StartChild(name, props, PoisonPill.Instance, null));
         return worker;
     }
 
