@@ -46,7 +46,7 @@ internal class CoreProcess : SimulatedNode
     /// <summary>
     /// Gets whether it counts among the f: it lost its votes in this epoch, or does not have the state yet with which the epoch began.
     /// </summary>
-    public bool IsUnfit => LostState || Host?.Replica.Order.LacksStart == true;
+    public bool IsUnfit => LostState || (Host?.Replica.Order.LacksStart ?? AwaitsStart);
 
     /// <summary>Gets or sets how much of its evidence was looked at since its start.</summary>
     public long EvidenceSeen { get; set; }
