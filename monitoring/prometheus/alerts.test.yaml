@@ -38,6 +38,7 @@ tests:
       - {series: 'massif_archive_lag_limit_bytes{domain="d", instance="core1"}', values: 5000000000x60}
       - {series: 'massif_archive_skipped_positions_total{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_archive_damaged_blocks{domain="d", instance="core1"}', values: 0x60}
+      - {series: 'massif_archive_index_errors_total{domain="d", instance="core1", reason="other"}', values: 0x60}
       - {series: 'massif_archive_losses{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_cold_failing{domain="d", instance="core1"}', values: 0x60}
       - {series: 'massif_archive_needed_bytes{domain="d", instance="core1"}', values: 9x60}
@@ -411,6 +412,17 @@ tests:
         eval_time: 35m
         exp_samples:
           - {labels: '{alertname="MassifArchiveDamaged", domain="d", instance="core1"}', value: 1}
+
+  - name: index failing
+    interval: 1m
+    input_series:
+      - {series: 'massif_archive_index_errors_total{domain="d", instance="core1", reason="other"}', values: 0+1x140}
+      - {series: 'massif_archive_index_errors_total{domain="d", instance="core2", reason="damaged_file"}', values: 0x5 1x135}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 130m
+        exp_samples:
+          - {labels: '{alertname="MassifIndexFailing", domain="d", instance="core1"}', value: 1}
 
   - name: history lost
     interval: 1m

@@ -263,6 +263,17 @@ groups:
           description: "For 30 minutes, it has had blocks that are corrupt or lost and that it has not replaced."
           runbook: docs/operate/runbook.md#massifarchivedamaged
 
+      # A single damaged file is rebuilt, and needs nobody.
+      - alert: MassifIndexFailing
+        expr: sum without (reason) (increase(massif_archive_index_errors_total[1h])) > 0
+        for: 2h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The index of {{ $labels.instance }} keeps failing"
+          description: "For two hours, it has had errors. Searches for rare values are slower, but complete."
+          runbook: docs/operate/runbook.md#massifindexfailing
+
       # The median, so that one faulty core can neither raise nor suppress it.
       - alert: MassifHistoryLost
         expr: quantile by (domain) (0.5, massif_archive_losses) > 0
