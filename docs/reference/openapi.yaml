@@ -5431,10 +5431,13 @@ components:
           description: The number of indexed events.
         unindexed_events:
           type: integer
-          description: The number of compacted events that are not indexed, so that searches scan them.
+          description: The number of compacted events that are not indexed yet, so that searches scan them.
         error:
           type: string
           description: The last failure of the past 20 minutes. Absent if there was none.
+        omitted_events:
+          type: integer
+          description: The number of further events that searches scan, because index_history is off. Absent if none.
     IntelList:
       type: object
       description: An indicator list without its entries.

@@ -3,10 +3,13 @@ namespace Massif.Archive;
 /// <summary>The state of an archive's index.</summary>
 /// <param name="Bytes">The size of its files on the disk.</param>
 /// <param name="Events">The number of indexed events.</param>
-/// <param name="UnindexedEvents">The number of compacted events that are not indexed.</param>
+/// <param name="UnindexedEvents">The number of compacted events that are not indexed yet.</param>
 /// <param name="Error">The last failure of the past 20 minutes; null if there was none.</param>
 public sealed record IndexStatus(long Bytes, long Events, long UnindexedEvents, string? Error)
 {
+    /// <summary>Gets the number of further events, which stay unindexed because cold history is not downloaded.</summary>
+    public long OmittedEvents { get; init; }
+
     /// <summary>Gets its size in the cold store.</summary>
     public long ColdBytes { get; init; }
 
@@ -44,15 +47,19 @@ public sealed class ArchiveIndexer
     private readonly IndexExpiry _expiry;
     private readonly IndexOffload _offload;
     private volatile Failure? _failure;
-    private long? _reviewed, _failed;
+    private long? _reviewed, _failed, _failedMerge;
     private ulong[] _firsts = []; // Of the channels at the last review.
-    private long _unreadable, _failedSteps;
+    private ColdCatalog? _counted; // The catalog when the omitted events were counted.
+    private long _unreadable, _failedSteps, _omitted;
 
     internal ArchiveIndexer(ArchiveOptions options, Func<ArchiveView> view, ColdReader reader)
     {
         (_options, _view) = (options, view);
         Index = new(options.Directory, new(reader));
-        _backlog = new(Index, reader, error => Count(ref _unreadable, error));
+        _backlog = new(Index, reader, error => Count(ref _unreadable, error))
+        {
+            IndexesHistory = options.Cold?.IndexesHistory ?? true,
+        };
         _expiry = new(Index, options.Time);
         _offload = new(Index, _expiry, options, error => Count(ref _failedSteps, error));
     }
@@ -62,11 +69,14 @@ public sealed class ArchiveIndexer
     {
         get
         {
-            var events = Index.Files.Where(file => !file.IsDamaged).Sum(file => file.Events);
+            var events = IndexedEvents;
+            var missing = Math.Max(0, _view().PackedEvents - events);
+            var omitted = Math.Clamp(Volatile.Read(ref _omitted), 0, missing);
             var error = _failure is { } last && Time.GetElapsedTime(last.Time) < 2 * ReviewInterval ? last.Error : null;
             var stored = Index.Files.Select(file => file.Stored).OfType<StoredPages>().ToList();
-            return new(Index.Bytes, events, Math.Max(0, _view().PackedEvents - events), error)
+            return new(Index.Bytes, events, missing - omitted, error)
             {
+                OmittedEvents = omitted,
                 ColdBytes = stored.Sum(pages => pages.Length),
                 ColdFiles = stored.Count,
                 ColdRequests = Index.Store!.Requests,
@@ -80,6 +90,8 @@ public sealed class ArchiveIndexer
     internal IndexDirectory Index { get; }
 
     private TimeProvider Time => _options.Time;
+
+    private long IndexedEvents => Index.Files.Where(file => !file.IsDamaged).Sum(file => file.Events);
 
     private IEnumerable<IndexFile> LocalFiles => Index.Files.Where(file => file.Stored is null);
 
@@ -156,13 +168,27 @@ public sealed class ArchiveIndexer
             _backlog.Restart();
         }
 
-        if (!isDue && !hasDeleted) return;
-        _expiry.Mark(view.PackedFiles, view.Cold);
-        Index.Objects.Save();
+        if (isDue || hasDeleted)
+        {
+            _expiry.Mark(view.PackedFiles, view.Cold);
+            Index.Objects.Save();
+        }
+
+        if (!_backlog.IndexesHistory && (isDue || hasDeleted || view.Cold != _counted)) CountOmitted(view);
+    }
+
+    /// <summary>Counts the events that have neither an index nor a local copy from which to build one.</summary>
+    private void CountOmitted(ArchiveView view)
+    {
+        var heads = view.PackedFiles.SelectMany(blocks => blocks).Select(block => block.Head);
+        var waiting = heads.Where(head => !Index.Has(IndexedBlock.KeyOf(head))).Sum(head => (long)head.Events);
+        Volatile.Write(ref _omitted, view.PackedEvents - IndexedEvents - waiting);
+        _counted = view.Cold;
     }
 
     private bool TryMerge(long spareBytes, CancellationToken cancel)
     {
+        if (_failedMerge is { } failed && Time.GetElapsedTime(failed) < ReviewInterval) return false;
         var files = LocalFiles.FirstOrDefault(_expiry.IsDue) is { } due
             ? [due]
             : IndexMerge.Choose(LocalFiles, IndexMerge.LocalLevels);
@@ -174,6 +200,11 @@ public sealed class ArchiveIndexer
         catch (IOException) when (files.Exists(file => file.IsDamaged))
         {
             // The next step replaces it.
+        }
+        catch (IOException failure) when (!cancel.IsCancellationRequested)
+        {
+            Count(ref _failedSteps, failure.Message); // An unreadable file must not keep new blocks from being indexed.
+            _failedMerge = Time.GetTimestamp();
         }
 
         return true;

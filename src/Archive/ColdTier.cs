@@ -154,6 +154,7 @@ public sealed class ColdTier
         IEnumerable<IReadOnlyDictionary<string, DateTimeOffset>> others, DateTimeOffset now, CancellationToken cancel)
     {
         var needs = others.Append(Needs(now)).ToList();
+        Reader.NeededFrom = needs.Min(core => core.Values.Append(core.GetValueOrDefault(ChannelSplitter.Others)).Min());
         var deleted = await _writer.SweepAsync(needs, now, cancel);
         return deleted + await _future.SweepAsync(Reader.Options.Store, needs, now, cancel);
     }

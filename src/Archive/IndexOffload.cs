@@ -10,9 +10,10 @@ internal sealed class IndexOffload(IndexDirectory index, IndexExpiry expiry, Arc
     private static readonly TimeSpan Backoff = TimeSpan.FromMinutes(10); // An attempt can transfer hundreds of megabytes.
     private static readonly TimeSpan SweepInterval = TimeSpan.FromHours(6);
 
+    private readonly HashSet<string> _stems = StemsOf(index); // With those that have gone out of use since the last deletion.
     private long? _failed;
     private long _swept = options.Time.GetTimestamp();
-    private bool _hasUploaded;
+    private bool _hasUploaded, _hasSwept;
 
     private TimeProvider Time => options.Time;
 
@@ -36,7 +37,7 @@ internal sealed class IndexOffload(IndexDirectory index, IndexExpiry expiry, Arc
         if (!IsAvailable) return false;
         if (_hasUploaded || Time.GetElapsedTime(_swept) >= SweepInterval)
         {
-            Sweep(newest, cancel);
+            DeleteUnused(newest, cancel);
             return true;
         }
 
@@ -45,7 +46,9 @@ internal sealed class IndexOffload(IndexDirectory index, IndexExpiry expiry, Arc
         try
         {
             _hasUploaded = true;
-            index.Merge(files, index.Store!.BeginUpload(newest, cancel), cancel);
+            var upload = index.Store!.BeginUpload(newest, cancel);
+            _stems.Add(upload.Pages.Stem);
+            index.Merge(files, upload, cancel);
         }
         catch (IOException) when (files.Exists(file => file.IsDamaged))
         {
@@ -61,6 +64,9 @@ internal sealed class IndexOffload(IndexDirectory index, IndexExpiry expiry, Arc
         return true;
     }
 
+    private static HashSet<string> StemsOf(IndexDirectory index) =>
+        [.. index.Files.Select(file => file.Stored?.Stem).OfType<string>()];
+
     private List<IndexFile> Choose(long allowedBytes)
     {
         var stored = index.Files.FindAll(file => file.Stored is not null);
@@ -68,20 +74,30 @@ internal sealed class IndexOffload(IndexDirectory index, IndexExpiry expiry, Arc
         return single is null ? IndexMerge.Choose(stored, IndexMerge.StoredLevels) : [single];
     }
 
-    private void Sweep(DateTimeOffset newest, CancellationToken cancel)
+    // A sweep takes a request for each leftover, of which a bucket with a default retention has many. So it is rare.
+    private void DeleteUnused(DateTimeOffset newest, CancellationToken cancel)
     {
-        (_hasUploaded, _swept) = (false, Time.GetTimestamp());
-        var now = Time.GetUtcNow();
-        var days = options.Channels.Select(channel => channel.Days).Append(options.Days).Max();
-        var cutoff = (newest < now ? newest : now).AddDays(-days); // Neither a wrong agreed time nor a wrong clock alone deletes.
-        var stems = index.Files.Select(file => file.Stored?.Stem).OfType<string>().ToHashSet();
+        var used = StemsOf(index);
+        var replaced = _stems.Except(used).ToList();
+        _stems.IntersectWith(used);
+        _hasUploaded = false;
         try
         {
-            index.Store!.SweepAsync(stems, cutoff, now, cancel).GetAwaiter().GetResult();
+            if (!_hasSwept || Time.GetElapsedTime(_swept) >= SweepInterval) Sweep(used, newest, cancel);
+            else index.Store!.DeleteAsync(replaced, Time.GetUtcNow(), cancel).GetAwaiter().GetResult();
         }
         catch (IOException failure) when (!cancel.IsCancellationRequested)
         {
             onFailure($"cannot delete unused objects of the index: {failure.Message}");
         }
+    }
+
+    private void Sweep(HashSet<string> used, DateTimeOffset newest, CancellationToken cancel)
+    {
+        (_hasSwept, _swept) = (true, Time.GetTimestamp());
+        var now = Time.GetUtcNow();
+        var days = options.Channels.Select(channel => channel.Days).Append(options.Days).Max();
+        var cutoff = (newest < now ? newest : now).AddDays(-days); // Neither a wrong agreed time nor a wrong clock alone deletes.
+        index.Store!.SweepAsync(used, cutoff, now, cancel).GetAwaiter().GetResult();
     }
 }

@@ -22,6 +22,9 @@ public sealed record ColdOptions(IColdStore Store, Func<IReadOnlyList<byte[]>> R
     /// <summary>Gets the time between two objects of which the scrub reads a sample.</summary>
     public TimeSpan ScrubInterval { get; init; } = TimeSpan.FromSeconds(15);
 
+    /// <summary>Gets whether cold events without an index are downloaded to index them.</summary>
+    public bool IndexesHistory { get; init; } = true;
+
     /// <summary>Gets the source of random numbers from 0 to below a bound. The simulation replaces it with a seeded one.</summary>
     public Func<long, long> RandomBelow { get; init; } = UnpredictableBelow;
 

@@ -15,7 +15,7 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null)
 
     private volatile ColdKey[]? _keys;
     private Dictionary<string, Lazy<Task<byte[][]>>> _recent = [], _older = [];
-    private long _recentBytes, _fetched, _requests, _verified;
+    private long _recentBytes, _fetched, _requests, _verified, _neededFromTicks;
 
     /// <summary>Gets the settings.</summary>
     /// <exception cref="IOException">There are none.</exception>
@@ -37,6 +37,13 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null)
 
     /// <summary>Gets which blocks of altered objects can still be read.</summary>
     public ReadableBlocks Readable { get; } = new();
+
+    /// <summary>Gets or sets the earliest time from which any core needs events. The minimum if unknown.</summary>
+    public DateTimeOffset NeededFrom
+    {
+        get => new(Volatile.Read(ref _neededFromTicks), TimeSpan.Zero);
+        set => Volatile.Write(ref _neededFromTicks, value.UtcTicks);
+    }
 
     public (long Fetched, long Requests, long Verified) Counts =>
         (Volatile.Read(ref _fetched), Volatile.Read(ref _requests), Volatile.Read(ref _verified));

@@ -19,6 +19,9 @@ internal sealed class IndexBacklog(IndexDirectory index, ColdReader reader, Acti
     /// <summary>Gets or sets the last position that is left out, because there is no space for its index.</summary>
     public ulong Floor { get; set; }
 
+    /// <summary>Gets whether blocks that are only in the cold store are downloaded.</summary>
+    public bool IndexesHistory { get; init; } = true;
+
     private BlockTerms Terms => field ??= new();
 
     /// <summary>Checks all blocks again.</summary>
@@ -64,8 +67,7 @@ internal sealed class IndexBacklog(IndexDirectory index, ColdReader reader, Acti
             (_catalog, _objects) = (catalog, catalog.FindEvents(Floor + 1, ulong.MaxValue).GetEnumerator());
         while (_objects is not null && _objects.MoveNext() && _objects.Current is var entry && entry.Last > Floor)
         {
-            var isIndexed = index.Objects.Of(entry) is { } keys && Array.TrueForAll(keys, index.Has);
-            if (isIndexed || reader.Damages.Contains(entry)) continue;
+            if (!NeedsTable(entry) || reader.Damages.Contains(entry)) continue;
             ReadTable(entry, cancel);
             return true;
         }
@@ -73,6 +75,12 @@ internal sealed class IndexBacklog(IndexDirectory index, ColdReader reader, Acti
         _objects = null;
         index.Objects.Save();
         return false;
+    }
+
+    private bool NeedsTable(ColdObject entry)
+    {
+        if (index.Objects.Of(entry) is { } keys) return IndexesHistory && !Array.TrueForAll(keys, index.Has);
+        return IndexesHistory || index.Files.Exists(file => file.Overlaps(entry.Channel, entry.First, entry.Last));
     }
 
     private bool IsMissing(BlockHead head) => head.Events > 0 && head.Last > Floor && !index.Has(IndexedBlock.KeyOf(head));
@@ -87,6 +95,7 @@ internal sealed class IndexBacklog(IndexDirectory index, ColdReader reader, Acti
         }
 
         index.Objects.Add(entry, [.. rows.Where(row => row.Head.Events > 0).Select(row => IndexedBlock.KeyOf(row.Head))]);
+        if (!IndexesHistory) return;
         foreach (var row in rows.Where(row => IsMissing(row.Head))) _rows.Enqueue((entry, row));
 
         List<ColdRow> Download() =>

@@ -10,7 +10,6 @@ internal sealed class IndexExpiry(IndexDirectory index, TimeProvider time)
     private const int ExpiredShare = 4;
 
     private static readonly TimeSpan MaxDelay = TimeSpan.FromHours(1);
-    private static readonly TimeSpan MaxStoredDelay = TimeSpan.FromDays(1); // A rewrite transfers the file twice.
 
     /// <summary>Marks those blocks in their files, and removes the files that have no others.</summary>
     /// <param name="local">The blocks of each packed file.</param>
@@ -46,7 +45,7 @@ internal sealed class IndexExpiry(IndexDirectory index, TimeProvider time)
     public bool IsDue(IndexFile file)
     {
         if (file.ExpiredAt is not { } since) return false;
-        var maxDelay = file.Stored is null ? MaxDelay : MaxStoredDelay;
-        return ExpiredShare * file.Expired.Count >= file.Blocks.Length || time.GetElapsedTime(since) >= maxDelay;
+        if (ExpiredShare * file.Expired.Count >= file.Blocks.Length) return true;
+        return file.Stored is null && time.GetElapsedTime(since) >= MaxDelay; // A bucket may retain each replaced copy.
     }
 }

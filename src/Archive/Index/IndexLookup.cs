@@ -72,8 +72,8 @@ internal sealed class IndexLookup
         }
         catch (IOException)
         {
-            // Its blocks are scanned. Unless the store is down, the reader has marked the file, which may just have been merged.
-            if (!file.IsDamaged) _unread.RemoveAll(other => other.Stored is not null);
+            // Its blocks are scanned. If the store has failed, each further request would wait for it too.
+            if (file is { IsDamaged: false, Stored: not null }) _unread.RemoveAll(other => other.Stored is not null);
         }
 
         BitArray Find(uint term) => found.GetValueOrDefault(term) ?? (found[term] = reader.Find(term));

@@ -62,19 +62,38 @@ internal sealed class IndexStore(ColdReader reader)
         };
     }
 
-    /// <summary>Deletes this core's objects that no file uses, and those of other cores whose events have all expired.</summary>
+    /// <summary>Deletes this core's objects that no file uses, and those of other cores whose events no core needs.</summary>
     /// <param name="stems">The stems that are in use. No upload may be in progress.</param>
-    /// <param name="cutoff">The time before which the events of every channel have expired.</param>
+    /// <param name="cutoff">The time before which the events of every channel have expired on this core.</param>
     /// <param name="now">The time.</param>
     /// <param name="cancel">Ends it.</param>
-    public async Task SweepAsync(IReadOnlySet<string> stems, DateTimeOffset cutoff, DateTimeOffset now, CancellationToken cancel)
+    public Task SweepAsync(IReadOnlySet<string> stems, DateTimeOffset cutoff, DateTimeOffset now, CancellationToken cancel)
+    {
+        var needed = Math.Min(cutoff.ToUnixTimeSeconds(), reader.NeededFrom.ToUnixTimeSeconds());
+        return DeleteAsync(reader.Keys.Select(PrefixOf), IsUnused, now, cancel);
+
+        bool IsUnused(string name)
+        {
+            if (!IsName(name) || name.Split('.') is not [_, var core, var time, _, _]) return false;
+            if (core == OwnTag) return !stems.Contains(name[..(name.LastIndexOf('.') + 1)]);
+            return long.TryParse(time, CultureInfo.InvariantCulture, out var seconds) && seconds < needed;
+        }
+    }
+
+    /// <summary>Deletes the objects of some stems.</summary>
+    public Task DeleteAsync(IEnumerable<string> stems, DateTimeOffset now, CancellationToken cancel) =>
+        DeleteAsync(stems, IsName, now, cancel);
+
+    private async Task DeleteAsync(
+        IEnumerable<string> prefixes, Func<string, bool> isUnused, DateTimeOffset now, CancellationToken cancel)
     {
         var refusal = default(ColdStoreException);
-        foreach (var prefix in reader.Keys.Select(PrefixOf))
+        foreach (var prefix in prefixes)
         {
-            await foreach (var (name, version) in Store.ListVersionsAsync(prefix, cancel).Where(listed => IsUnused(listed.Name)))
+            await foreach (var (name, version) in Store.ListVersionsAsync(prefix, cancel).Where(listed => isUnused(listed.Name)))
             {
-                if (await Store.FindAsync(name, version, cancel) is not { } stored || stored.LockedUntil > now) continue;
+                if (await Store.FindAsync(name, version, cancel) is not { } stored) continue;
+                if (stored.LockedUntil > now || stored.GovernedUntil > now) continue; // By the bucket's default retention.
                 try
                 {
                     await Store.DeleteAsync(name, stored.Version, cancel);
@@ -87,13 +106,6 @@ internal sealed class IndexStore(ColdReader reader)
         }
 
         if (refusal is not null) throw refusal;
-
-        bool IsUnused(string name)
-        {
-            if (!IsName(name) || name.Split('.') is not [_, var core, var time, _, _]) return false;
-            if (core == OwnTag) return !stems.Contains(name[..(name.LastIndexOf('.') + 1)]);
-            return long.TryParse(time, CultureInfo.InvariantCulture, out var seconds) && seconds < cutoff.ToUnixTimeSeconds();
-        }
     }
 
     private string PrefixOf(ColdKey key) => ColdObject.PrefixOf(key, $"{reader.Options.Domain}/index") + Mark;

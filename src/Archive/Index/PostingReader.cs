@@ -9,7 +9,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Massif.Archive;
 
 /// <summary>Reads the pages of an <see cref="IndexFile"/>. Not thread-safe.</summary>
-/// <remarks>For a bad page it throws <see cref="IOException"/>, and marks the file unless the store is down.</remarks>
+/// <remarks>For a bad page it throws <see cref="IOException"/>, and marks the file unless the fault can pass.</remarks>
 /// <param name="file">The file.</param>
 /// <param name="fetch">Reads from the cold store. Only a file whose pages are there needs it.</param>
 internal sealed class PostingReader(IndexFile file, PageFetch? fetch = null) : IDisposable
@@ -88,7 +88,7 @@ internal sealed class PostingReader(IndexFile file, PageFetch? fetch = null) : I
         {
             if (stored.TryDecrypt(number, fetch!(offset, page.Length + StoredPages.TagBytes).Span, page)) return;
         }
-        catch (ColdStoreException failure) when (failure.IsLost)
+        catch (ColdStoreException failure) when (failure is { IsLost: true, IsWithheld: false })
         {
             // The file is rebuilt.
         }
@@ -103,9 +103,13 @@ internal sealed class PostingReader(IndexFile file, PageFetch? fetch = null) : I
             _handle ??= RegularFile.OpenHandle(file.Path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
             if (offset >= 0 && RandomAccess.Read(_handle, bytes, offset) == bytes.Length) return;
         }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        catch (Exception failure) when (failure is FileNotFoundException or DirectoryNotFoundException or IrregularEntryException)
         {
-            // The file is rebuilt, whatever the cause is.
+            // The file is rebuilt.
+        }
+        catch (UnauthorizedAccessException failure)
+        {
+            throw new IOException(failure.Message, failure);
         }
 
         throw MarkDamaged();

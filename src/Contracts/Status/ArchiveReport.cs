@@ -37,9 +37,13 @@ public sealed record ArchiveReport
 /// <summary>The state of a core's index of rare values.</summary>
 /// <param name="Bytes">Its size, which is not a part of the archive's.</param>
 /// <param name="Events">The number of indexed events.</param>
-/// <param name="UnindexedEvents">The number of compacted events that are not indexed, so that searches scan them.</param>
+/// <param name="UnindexedEvents">The number of compacted events that are not indexed yet, so that searches scan them.</param>
 /// <param name="Error">The last failure of the past 20 minutes. Absent if there was none.</param>
-public sealed record IndexReport(long Bytes = 0, long Events = 0, long UnindexedEvents = 0, string? Error = null);
+public sealed record IndexReport(long Bytes = 0, long Events = 0, long UnindexedEvents = 0, string? Error = null)
+{
+    /// <summary>Gets the number of further events that searches scan, because index_history is off. Absent if none.</summary>
+    public long? OmittedEvents { get; init; }
+}
 
 /// <summary>Consecutive feed positions that are missing from an archive.</summary>
 /// <param name="First">The first position.</param>

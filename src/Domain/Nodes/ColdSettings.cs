@@ -10,7 +10,10 @@ public sealed record ColdSettings(string Url, string KeyFile)
     private const int DefaultScrubSeconds = 15, MaxScrubSeconds = 365 * 86_400;
 
     private static readonly string[] AccessKeys =
-        ["ca_file", "credentials", "access_key_file", "secret_key_file", "session_token_file", "scrub_seconds", "encryption", "kms_key"];
+    [
+        "ca_file", "credentials", "access_key_file", "secret_key_file", "session_token_file", "scrub_seconds", "index_history",
+        "encryption", "kms_key",
+    ];
 
     private static readonly string[] StoreKeys = ["url", "key_file", "old_key_files", "endpoint", "region", "path_style", "object_lock"];
 
@@ -22,6 +25,10 @@ public sealed record ColdSettings(string Url, string KeyFile)
 
     /// <summary>Gets the time between two objects of which a core reads a sample.</summary>
     public TimeSpan ScrubInterval { get; init; } = TimeSpan.FromSeconds(DefaultScrubSeconds);
+
+    /// <summary>Gets whether cold events without an index are downloaded to index them.</summary>
+    /// <remarks>Under a warden it is off by default, because each renewal would download the whole history.</remarks>
+    public bool IndexesHistory { get; init; } = !NodeOptions.IsPinned;
 
     /// <summary>Gets the URL of the S3 server; null for that of the environment.</summary>
     public Uri? Endpoint { get; init; }
@@ -115,6 +122,7 @@ public sealed record ColdSettings(string Url, string KeyFile)
             CaFile = FileOf("ca_file"),
             Encryption = S3Encryption.Read(map),
             ScrubInterval = TimeSpan.FromSeconds(scrubSeconds),
+            IndexesHistory = map.Flag("index_history", settings.IndexesHistory),
         };
         var (id, secret, token) = (FileOf("access_key_file"), FileOf("secret_key_file"), FileOf("session_token_file"));
         var implied = (id ?? secret ?? token) is null ? S3CredentialSource.Environment : S3CredentialSource.Files;

@@ -76,6 +76,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
                 Core = Core,
                 ObjectLock = settings.ObjectLock,
                 ScrubInterval = settings.ScrubInterval,
+                IndexesHistory = settings.IndexesHistory,
             };
         }
 

@@ -56,12 +56,12 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
             }
             catch (AmazonS3Exception error) when (error.ErrorCode == "InvalidObjectState")
             {
-                throw Lost(name, "is in an archival storage class; restore it");
+                throw Withheld(name, "is in an archival storage class; restore it");
             }
             catch (AmazonS3Exception error) when (
                 error.ErrorCode is "KMS.DisabledException" or "KMS.KMSInvalidStateException" or "KMS.NotFoundException")
             {
-                throw Lost(name, $"has a KMS key that is disabled or deleted ({error.ErrorCode})");
+                throw Withheld(name, $"has a KMS key that is disabled or deleted ({error.ErrorCode})");
             }
             catch (Exception failure) when (failure is EndOfStreamException
                 || (failure is AmazonS3Exception error && (int)error.StatusCode is 400 or 404 or 416))
@@ -235,9 +235,10 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
         try
         {
             var head = await s3.GetObjectMetadataAsync(_bucket, _prefix + name, version, cancel);
-            var until = head.ObjectLockMode == ObjectLockMode.Compliance ? head.ObjectLockRetainUntilDate?.ToUniversalTime() : null;
-            return new(head.ContentLength, head.VersionId, until)
+            var until = head.ObjectLockRetainUntilDate?.ToUniversalTime();
+            return new(head.ContentLength, head.VersionId, head.ObjectLockMode == ObjectLockMode.Compliance ? until : null)
             {
+                GovernedUntil = head.ObjectLockMode == ObjectLockMode.Governance ? until : null,
                 Stamp = StampOf(head.ETag),
                 IsArchived = IsArchival(head.StorageClass) || head.ArchiveStatus is not null,
             };
@@ -267,6 +268,9 @@ internal sealed class S3Store(S3Connection connection) : IColdStore
     }
 
     private ColdStoreException Lost(string name, string cause) => new($"{Url}: {name} {cause}") { IsLost = true };
+
+    private ColdStoreException Withheld(string name, string cause) =>
+        new($"{Url}: {name} {cause}") { IsLost = true, IsWithheld = true };
 
     private ListedObject Describe(S3Object listed, string? version) => new(listed.Key[_prefix.Length..], version, listed.Size ?? -1)
     {

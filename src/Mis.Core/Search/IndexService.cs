@@ -19,8 +19,11 @@ internal sealed class IndexService(Func<EventArchive?> findArchive, long limitBy
     /// <summary>Returns the state of an archive's index.</summary>
     public static IndexReport Report(EventArchive archive)
     {
-        var (bytes, events, unindexed, error) = archive.Indexer.Status;
-        return new(bytes, events, unindexed, error);
+        var status = archive.Indexer.Status;
+        return new(status.Bytes, status.Events, status.UnindexedEvents, status.Error)
+        {
+            OmittedEvents = status.OmittedEvents > 0 ? status.OmittedEvents : null,
+        };
     }
 
     /// <summary>Returns the metrics of an archive's index.</summary>
@@ -30,6 +33,7 @@ internal sealed class IndexService(Func<EventArchive?> findArchive, long limitBy
         yield return Metric.Of("massif_archive_index_bytes", status.Bytes);
         yield return Metric.Of("massif_archive_index_cold_bytes", status.ColdBytes);
         yield return Metric.Of("massif_archive_unindexed_events", status.UnindexedEvents);
+        yield return Metric.Of("massif_archive_index_omitted_events", status.OmittedEvents);
         yield return Metric.By(
             "reason",
             "massif_archive_index_errors_total",

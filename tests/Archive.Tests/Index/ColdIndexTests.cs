@@ -46,6 +46,26 @@ public sealed class ColdIndexTests : IDisposable
     }
 
     [Fact]
+    public void Without_index_history_only_local_events_are_indexed_and_the_others_are_reported_as_omitted()
+    {
+        Offload();
+        _archive.ReopenWith(options => options with { Cold = options.Cold! with { IndexesHistory = false } });
+        _archive.AddNumbered(Segments, 2);
+        Assert.True(_archive.Open.Indexer.Step(long.MaxValue, defersWork: false, default));
+        Assert.Equal((1, Segments), (_archive.Open.Indexer.Status.UnindexedEvents, _archive.Open.Indexer.Status.OmittedEvents));
+
+        var status = _archive.BuildIndex();
+        Assert.Equal((2, 0, Segments), (status.Events, status.UnindexedEvents, status.OmittedEvents));
+        Assert.Equal(0, Cold.Status.VerifiedBytes);
+
+        Cold.Offload(_archive.Open.Range.Last);
+        while (Cold.Step(_archive.Now(), default)) continue;
+        Assert.Equal(status, _archive.BuildIndex());
+        Assert.Equal(Segments, _archive.BlocksFor("nowhere"));
+        Assert.All(Enumerable.Range(0, Segments + 2), number => _archive.AssertFindsOnce(Word(number)));
+    }
+
+    [Fact]
     public void An_outage_and_a_lost_object_delay_only_what_they_hide()
     {
         Offload();

@@ -168,6 +168,22 @@ public sealed class IndexTests : IDisposable
     }
 
     [Fact]
+    public void A_file_that_cannot_be_opened_for_a_while_is_kept_and_holds_up_no_new_block()
+    {
+        _archive.AddNumbered(0, 3);
+        _archive.BuildIndex();
+        using (File.OpenHandle(_archive.IndexFiles()[1], FileMode.Open, FileAccess.ReadWrite, FileShare.None))
+        {
+            Assert.Equal(1, _archive.BlocksFor("nowhere"));
+            _archive.AddNumbered(3, 15);
+            var status = _archive.BuildIndex();
+            Assert.Equal((0, 1, 0), (status.DamagedFiles, status.FailedSteps, status.UnindexedEvents));
+        }
+
+        Assert.Equal(0, _archive.BlocksFor("nowhere"));
+    }
+
+    [Fact]
     public void An_index_that_cannot_be_written_is_reported_and_built_later()
     {
         _archive.AddNumbered(0, 2);

@@ -87,6 +87,44 @@ public sealed class StoredIndexTests : IDisposable
     }
 
     [Fact]
+    public void A_disabled_KMS_key_does_not_cost_the_index()
+    {
+        _archive.BuildIndex(LimitBytes);
+        _store.BeforeRead = () => throw new ColdStoreException("its key is disabled") { IsLost = true, IsWithheld = true };
+        Assert.InRange(_archive.BlocksFor("nowhere"), 32, Segments);
+        _store.BeforeRead = () => Task.CompletedTask;
+        Assert.Equal((0, 0), (_archive.BlocksFor("nowhere"), _archive.BuildIndex(LimitBytes).DamagedFiles));
+    }
+
+    [Fact]
+    public void A_few_expired_blocks_never_cause_a_rewrite_in_the_store()
+    {
+        _archive.BuildIndex(LimitBytes);
+        var index = _archive.Open.Indexer.Index;
+        var file = index.Files.First(file => file.Stored is not null);
+        file.SetExpired([.. file.Blocks[..3].Select(block => block.Key)], _archive.Time.GetTimestamp());
+        PassDays(2);
+        Assert.False(new IndexExpiry(index, _archive.Time).IsDue(file));
+    }
+
+    [Fact]
+    public void Other_leftovers_than_the_replaced_objects_wait_for_the_next_sweep()
+    {
+        _archive.BuildIndex(LimitBytes);
+        var leftover = new IndexStore(new(OptionsOf("core1"))).BeginUpload(_archive.Now(), default).Pages.NameAt(0);
+        _store.Objects[leftover] = [1];
+        var before = IndexObjects.Count;
+        Add(Segments, 32);
+        _archive.BuildIndex(LimitBytes);
+        Assert.True(IndexObjects.Count > before);
+        Assert.Contains(leftover, IndexObjects);
+
+        PassDays(1);
+        _archive.BuildIndex(LimitBytes);
+        Assert.DoesNotContain(leftover, IndexObjects);
+    }
+
+    [Fact]
     public void Without_the_store_the_index_keeps_its_limit_and_is_completed_later()
     {
         _store.IsDown = true;
@@ -144,7 +182,7 @@ public sealed class StoredIndexTests : IDisposable
     }
 
     [Fact]
-    public void A_renewed_core_deletes_its_old_objects_and_those_of_another_core_only_after_their_events()
+    public async Task A_renewed_core_deletes_its_old_objects_and_those_of_another_core_only_after_their_events()
     {
         _archive.BuildIndex(LimitBytes);
         var old = IndexObjects;
@@ -159,13 +197,27 @@ public sealed class StoredIndexTests : IDisposable
         _archive.BuildIndex(LimitBytes);
         Assert.Equal(renewed, IndexObjects.Intersect(renewed));
 
+        _archive.Open.Cutoff(_archive.Now(), days: 30); // Time before the expiry clock's first reading counts as downtime.
         PassDays(40);
         _archive.BuildIndex(LimitBytes);
         Assert.Equal(renewed, IndexObjects.Intersect(renewed)); // The clock alone proves nothing.
         Add(Segments, 1);
         PassDays(1);
         _archive.BuildIndex(LimitBytes);
+        Assert.Equal(renewed, IndexObjects.Intersect(renewed)); // What the other cores need is unknown.
+
+        await SweepAsync(otherDays: 90);
+        Assert.Equal(renewed, IndexObjects.Intersect(renewed));
+        await SweepAsync(otherDays: 30);
         Assert.Empty(IndexObjects.Intersect(renewed));
+
+        async Task SweepAsync(int otherDays)
+        {
+            var needs = new Dictionary<string, DateTimeOffset> { [""] = _archive.Now().AddDays(-otherDays) };
+            await Cold.SweepAsync([needs], _archive.Now(), default);
+            PassDays(1);
+            _archive.BuildIndex(LimitBytes);
+        }
     }
 
     [Fact]

@@ -27,8 +27,16 @@ public sealed class ColdSettingsTests : IDisposable
         Assert.Equal("/srv/data 2", Read("url: 'file:///srv/data%202/', key_file: k").Directory);
     }
 
+    [Fact]
+    public void History_is_indexed_unless_that_is_turned_off()
+    {
+        Assert.True(Read("url: 's3://logs', key_file: k").IndexesHistory);
+        Assert.False(Read("url: 's3://logs', key_file: k, index_history: false").IndexesHistory);
+    }
+
     [Theory]
     [InlineData("key_file: k", "url: is missing")]
+    [InlineData("index_history: 7", "index_history")]
     [InlineData("url: 's3://logs'", "key_file: is missing")]
     [InlineData("url: 'file://srv/cold', key_file: k", "three slashes")]
     [InlineData("url: /srv/cold, key_file: k", "file:///PATH")]

@@ -54,6 +54,9 @@ public interface IColdStore : IDisposable
 /// <param name="LockedUntil">The end of its retention in compliance mode, as read back from the store; null if it has none.</param>
 public sealed record StoredObject(long Length, string? Version, DateTimeOffset? LockedUntil)
 {
+    /// <summary>Gets the end of its retention in governance mode, which a privileged user can lift; null for none.</summary>
+    public DateTimeOffset? GovernedUntil { get; init; }
+
     /// <summary>Gets a text that changes whenever the object is written, such as its ETag; null if the store has none.</summary>
     public string? Stamp { get; init; }
 
@@ -79,6 +82,9 @@ public sealed class ColdStoreException(string message) : IOException(message)
 {
     /// <summary>Gets whether the store works, but the object is missing, too short, archived or has an unusable KMS key.</summary>
     public bool IsLost { get; init; }
+
+    /// <summary>Gets whether it is lost because of its storage class or KMS key, so that it may become readable again.</summary>
+    public bool IsWithheld { get; init; }
 
     /// <summary>Gets whether it is lost because the store has returned other bytes.</summary>
     internal bool IsAltered { get; init; }
