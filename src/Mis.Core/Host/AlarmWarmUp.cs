@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Text;
 using Massif.Archive;
-using Massif.Cep;
 using Massif.Configuration;
 using Massif.Domain;
 using Massif.Events;
