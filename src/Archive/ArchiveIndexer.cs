@@ -60,6 +60,7 @@ public sealed class ArchiveIndexer
         {
             IndexesHistory = options.Cold?.IndexesHistory ?? true,
         };
+        Suspects = new(Index, options.Directory);
         _expiry = new(Index, options.Time);
         _offload = new(Index, _expiry, options, error => Count(ref _failedSteps, error));
     }
@@ -89,6 +90,8 @@ public sealed class ArchiveIndexer
 
     internal IndexDirectory Index { get; }
 
+    internal SuspectTerms Suspects { get; }
+
     private TimeProvider Time => _options.Time;
 
     private long IndexedEvents => Index.Files.Where(file => !file.IsDamaged).Sum(file => file.Events);
@@ -104,10 +107,13 @@ public sealed class ArchiveIndexer
         try
         {
             if (Index.RemoveDamaged()) _backlog.Restart();
+            if (Suspects.RemoveRepaired()) _backlog.Restart();
             var spare = _options.Space().Room - FreeBytes;
             var allowed = Index.Bytes + Math.Min((limitBytes / LimitShare) - Index.Bytes, spare);
             TrimStored(limitBytes / LimitShare);
             if (spare < 0 || _offload.FindMovable(allowed) is null) TrimLocal(allowed);
+            var members = _options.Members?.Listed.Select(member => member.Id);
+            if (members is not null && Suspects.RemoveIfMemberLeft([.. members])) _backlog.Restart();
             if (defersWork || (_failed is { } failed && Time.GetElapsedTime(failed) < Backoff)) return false;
             var view = _view();
             Review(view, allowed);

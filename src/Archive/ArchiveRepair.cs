@@ -41,6 +41,9 @@ public sealed class ArchiveRepair
     /// <inheritdoc cref="ArchiveView.SingleCoreUntil"/>
     public ulong SingleCoreUntil { get; private set; }
 
+    /// <summary>Gets what is told about replaced blocks.</summary>
+    internal SuspectTerms? Suspects { get; init; }
+
     /// <summary>Returns the last missing position of each group of channels that lacks one, unless retention has deleted it.</summary>
     /// <remarks>It steps over what is written off.</remarks>
     public IReadOnlyList<(ChannelSelection Channels, ulong Last)> FindGaps() => FindEnds(reach => [reach.GapEnd]);
@@ -143,6 +146,7 @@ public sealed class ArchiveRepair
             if (replaced is BlockFile local) _files.Rewrite(local, patch.Replaces[0], patch.Blocks);
             else StoreFiles(patch, replaced);
             _publish();
+            if (replaced is not null) Suspects?.OnRepaired(replaced.Channel, patch.Replaces[0].Head.First, last);
             return true;
         }
     }

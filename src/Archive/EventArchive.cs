@@ -71,12 +71,12 @@ public sealed class EventArchive : IDisposable
         var first = ArchiveFiles.RunsOfShared(_files.All, _files.Cold, _from).Runs[^1].First;
         _starts = new(options.Directory, [.. options.Channels.Select(channel => channel.Name)], first, unpacked);
         if (options is { Members: { } members, IsColumnar: true }) _offloader = new(options, members, _files, Searches);
-        Repair = new(options, _files, _starts, _retention, _gate, (() => View, Publish));
+        Indexer = new(options, () => View, _files.ColdReader);
+        Repair = new(options, _files, _starts, _retention, _gate, (() => View, Publish)) { Suspects = Indexer.Suspects };
         Losses = new(this, _files.ColdReader.Damages.Marks, _retention);
         _history = new(_files, _starts, _retention);
         if (HasColdHistory) Cold = new(this, options, _files, _retention, _history);
         if (options.HasSegments) _cutter = new(options);
-        Indexer = new(options, () => View, _files.ColdReader);
         ResumeSegment();
         _view = Publish();
         _unnoted = _files.All.MaxBy(file => file.Last)?.Ordered ?? _files.Cold.Newest;

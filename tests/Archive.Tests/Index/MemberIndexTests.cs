@@ -63,6 +63,43 @@ public sealed class MemberIndexTests : IDisposable
         AssertFindsAll();
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void All_is_indexed_again_after_a_member_is_removed(bool restarts)
+    {
+        _archive.BuildIndex();
+        _members.Set("m1", isLeaving: true);
+        Exchange(until: () => _members.FilesOf("m2").Length == Blocks && _archive.Open.Backlog == 0);
+        _members.States.Remove("m1");
+        if (restarts) _archive.Reopen(_members);
+        Assert.Equal(0, CountIndexedWithoutWork());
+        Assert.Equal(Blocks, _archive.BuildIndex().Events);
+        AssertFindsAll();
+    }
+
+    [Fact]
+    public void A_repaired_block_is_indexed_again()
+    {
+        using var peer = Create();
+        peer.AddNumbered(0, Blocks);
+        _archive.BuildIndex();
+        var block = _archive.Open.Blocks[0];
+        block.File.MarkDamaged(block.Offset);
+        var patch = _archive.Open.Repair.BeginDamaged(_archive.Now()).First();
+        while (patch.Wanted is { } span) patch.Prepend(peer.Open.View.Copy(span)!);
+        Assert.True(_archive.Open.Repair.Store(patch));
+        Assert.Equal(Blocks - 1, CountIndexedWithoutWork());
+        Assert.Equal(Blocks, _archive.BuildIndex().Events);
+        AssertFindsAll();
+    }
+
+    private long CountIndexedWithoutWork()
+    {
+        _archive.Open.Indexer.Step(long.MaxValue, defersWork: true, default);
+        return _archive.Open.Indexer.Status.Events;
+    }
+
     private void AssertFindsAll() => Assert.All(Enumerable.Range(0, Blocks), number => _archive.AssertFindsOnce(Word(number)));
 
     private void Exchange(Func<bool> until)
