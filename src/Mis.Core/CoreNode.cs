@@ -67,7 +67,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         _workers = new(StartWorker, count, _members, _members.Exclude, _files.Rules, new(TimeProvider.System, WakeHost));
         var builders = Math.Min(count, MaxSegmentWorkers);
         var names = Enumerable.Range(1, builders).Select(number => $"segment-worker-{number}");
-        _archive = new() { SegmentWorkers = [.. names.Select(StartSegmentWorker)] };
+        _archive = new() { SegmentWorkers = [.. names.Select(StartWorker)] };
         _epoch = CreateEpoch(config, _runtime.Links, null);
         if (count > 0) _runtime.BeforeFrame = (from, frame) => Host.Replica.Order.VerifyAhead(from, frame.Span);
         var version = typeof(CoreNode).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
@@ -82,9 +82,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         if (builders > 0) _runtime.Memory.Add("segments that workers build", builders, EventArchive.WriteBytesMax);
         CoreApi.AddMemory(_runtime.Memory, config.Domain.Protocol.BatchBytesMax, config.Domain.Replicas.Count);
 
-        Action<Action> StartWorker(string name) => actors.Start<Action>(name, work => work()).Tell;
-
-        Action<Action> StartSegmentWorker(string name) => actors.Start<Action>(name, work => work(), hasOwnThread: true).Tell;
+        Action<Action> StartWorker(string name) => actors.Start<Action>(name, work => work(), hasOwnThread: true).Tell;
     }
 
     private CoreHost Host => _epoch.Host;
@@ -148,6 +146,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     void ISynchronousHost<HostInput>.EndTurn()
     {
         if (_drained is not null) return;
+        _workers.DropWrongSelections(Host.Feed.Selections);
         Host.EndTurn(_runtime.Clock.Read());
         if (!_isEnding && Host.Replica.Order.Epoch.Next is { } next)
         {
@@ -159,6 +158,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         _epoch.AfterTurn();
         var hasDiverged = Host.Replica.Divergence is { HasDiverged: true } or { IsSplit: true };
         if (hasDiverged && !_hadDiverged) LogDiverged(_logger);
+        if (hasDiverged) _workers.CheckAllResults(); // A member may be the cause, and could repeat it after each repair.
         _hadDiverged = hasDiverged;
         var state = Host.Replica.Voters.Own;
         if (state == _said) return;
@@ -213,7 +213,8 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         return epoch;
     }
 
-    private void WakeHost() => _ = _runtime.AskAsync(HostInput.OfRequest(new WakeUp()), default).AsTask();
+    /// <summary>Causes a turn, at the end of which the order hands on the batch that it has postponed.</summary>
+    private void WakeHost() => _ = _runtime.AskAsync(HostInput.OfRequest(new EmptyRequest()), default).AsTask();
 
     /// <summary>Returns whether the replica alone can be replaced. Otherwise the whole node starts again, or ends.</summary>
     private bool CanContinueWith(SignedText next)
@@ -314,14 +315,6 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         {
             var replica = ((CoreHost)host).Replica;
             if (shown.Text.Epoch >= replica.Kernel.Parts.Domain.Epoch) replica.Order.Epoch.OnShown(shown);
-        }
-    }
-
-    /// <summary>Causes a turn, at the end of which the order hands on the batch that it has postponed.</summary>
-    private sealed class WakeUp : IHostRequest
-    {
-        public void Answer(object host)
-        {
         }
     }
 

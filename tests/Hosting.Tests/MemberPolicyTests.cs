@@ -23,6 +23,25 @@ public sealed class MemberPolicyTests
         }
     }
 
+    [Theory]
+    [InlineData("m1", "m1 m1")]
+    [InlineData("m2", "m2 m2")]
+    [InlineData("absent", "m1 m2")]
+    public void Routed_requests_go_to_a_preferred_member_if_one_is_ready(string preferred, string expected)
+    {
+        var requests = new PendingRequests();
+        MemberView[] members = [.. Enumerable.Range(1, 2).Select(n => new MemberView(new($"m{n}", new("127.0.0.1", n), default), null))];
+        var chosen = new List<string>();
+        for (var id = 0UL; id < 2; id++)
+        {
+            _ = requests.Start(new(WorkKind.Work, id, 1, Wait.Hang, default), null, _ => { }, member => member == preferred);
+            chosen.Add(requests.Assign(id, members)!.Listed.Id);
+        }
+
+        requests.FailWhere(_ => true);
+        Assert.Equal(expected, string.Join(' ', chosen.Order(StringComparer.Ordinal)));
+    }
+
     [Fact]
     public async Task Routed_requests_are_bounded_per_member_and_only_the_recipient_can_reply()
     {

@@ -27,6 +27,10 @@ public interface IMembers
     /// <summary>Sends a request to an <see cref="IMemberWorker"/> that was prepared with the setup that is current at the call.</summary>
     Task<MemberReply> RouteAsync(ReadOnlyMemory<byte> request, TimeSpan timeout);
 
+    /// <summary>Like <see cref="RouteAsync"/>, but other members get the request only if no preferred one is ready.</summary>
+    Task<MemberReply> RoutePreferringAsync(Func<string, bool> isPreferred, ReadOnlyMemory<byte> request, TimeSpan timeout) =>
+        RouteAsync(request, timeout);
+
     /// <summary>Sends a request to the <see cref="IMemberStore"/> that Cluster Sharding chooses. Consecutive keys spread evenly.</summary>
     /// <remarks>Spare, draining and full members are not chosen. The same key can lead to another member later.</remarks>
     Task<MemberReply> PlaceAsync(ulong key, ReadOnlyMemory<byte> request, TimeSpan timeout);
@@ -44,7 +48,7 @@ public interface IMembers
 public sealed record MemberState(string Id, bool IsAvailable, bool IsLeaving = false, long Incarnation = 0, bool IsFull = false);
 
 /// <summary>The outcome of a request.</summary>
-/// <param name="Member">The ID of the member that replied; empty if none did.</param>
+/// <param name="Member">The ID of the member that replied, or at which a routed request timed out; otherwise empty.</param>
 /// <param name="Body">The reply; empty after an error.</param>
 /// <param name="Error">Why the request failed; null if it succeeded.</param>
 public sealed record MemberReply(string Member, ReadOnlyMemory<byte> Body, string? Error = null);

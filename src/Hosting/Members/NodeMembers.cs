@@ -89,8 +89,13 @@ public sealed partial class NodeMembers : IMembers, NodeCluster.IOwner
     }
 
     /// <inheritdoc />
-    public Task<MemberReply> RouteAsync(ReadOnlyMemory<byte> request, TimeSpan timeout) => _cluster is { } cluster && CanRoute
-        ? _requests.Start(new(WorkKind.Work, Nonces.Next(), _setup.Tag, timeout, request), null, cluster.Route)
+    public Task<MemberReply> RouteAsync(ReadOnlyMemory<byte> request, TimeSpan timeout) =>
+        RoutePreferringAsync(static _ => true, request, timeout);
+
+    /// <inheritdoc />
+    public Task<MemberReply> RoutePreferringAsync(
+        Func<string, bool> isPreferred, ReadOnlyMemory<byte> request, TimeSpan timeout) => _cluster is { } cluster && CanRoute
+        ? _requests.Start(new(WorkKind.Work, Nonces.Next(), _setup.Tag, timeout, request), null, cluster.Route, isPreferred)
         : _requests.Reject("unavailable", "no member is available");
 
     /// <inheritdoc />

@@ -37,10 +37,12 @@ internal sealed class PendingRequests
     /// <param name="message">The request.</param>
     /// <param name="member">Its recipient; null if the router or Cluster Sharding chooses one.</param>
     /// <param name="send">Sends it.</param>
-    public Task<MemberReply> Start(WorkMessage message, MemberView? member, Action<WorkMessage> send)
+    /// <param name="isPreferred">Returns whether the router should prefer the member with an ID; null for no preference.</param>
+    public Task<MemberReply> Start(
+        WorkMessage message, MemberView? member, Action<WorkMessage> send, Func<string, bool>? isPreferred = null)
     {
         if (message.Body.Length > IMembers.MessageBytesMax) return Reject("too_large", "the request is too large for a member");
-        var request = new Request(message.Kind, message.Body.Length) { Member = member };
+        var request = new Request(message.Kind, message.Body.Length) { Member = member, IsPreferred = isPreferred };
         lock (_lock)
         {
             if (_requests.Count >= RequestsMax || _bytes + request.Bytes > BytesMax || !_requests.TryAdd(message.Id, request))
@@ -59,6 +61,8 @@ internal sealed class PendingRequests
         lock (_lock)
         {
             if (!_requests.TryGetValue(id, out var request)) return null;
+            var preferred = candidates.Where(member => request.IsPreferred?.Invoke(member.Listed.Id) != false).ToList();
+            if (preferred.Count > 0) candidates = preferred;
             var least = RoutedPerMemberMax;
             _turn = (_turn + 1) % Math.Max(1, candidates.Count); // Equally busy members take turns.
             for (var i = 0; i < candidates.Count; i++)
@@ -105,8 +109,9 @@ internal sealed class PendingRequests
         lock (_lock)
         {
             if (!_requests.TryGetValue(id, out var request)) return;
-            if (request.Kind == WorkKind.Work) request.Member?.IsStalled = true;
-            Fail(id, "timeout", $"{request.Who} did not reply in time");
+            var worker = request.Kind == WorkKind.Work ? request.Member : null;
+            worker?.IsStalled = true;
+            Finish(id, "timeout", new(worker?.Listed.Id ?? "", default, $"{request.Who} did not reply in time"));
         }
     }
 
@@ -127,6 +132,8 @@ internal sealed class PendingRequests
         public TaskCompletionSource<MemberReply> Reply { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         public MemberView? Member { get; set; }
+
+        public Func<string, bool>? IsPreferred { get; init; }
 
         public Timer? Timer { get; set; }
 

@@ -15,9 +15,6 @@ internal sealed class BatchWorkers : IBatchWorkers
     // The tables of columns, the unpacked batch, and the builders of channels and selections. The index of the rules is extra.
     private const long WorkerBytes = 24L * BatchBuilder.BytesMax;
 
-    // Members that are too slow still get a batch now and then, which shows when they have recovered.
-    private const int BatchesPerTrial = 32;
-
     private readonly JobQueue _queue;
     private readonly MemberJobs _members;
     private readonly MemberWait _wait;
@@ -70,6 +67,12 @@ internal sealed class BatchWorkers : IBatchWorkers
     /// <inheritdoc cref="MemberWait.ShouldWaitFor"/>
     public bool ShouldWaitFor(IBatchJob? job) => job is BatchJob own && _wait.ShouldWaitFor(own);
 
+    /// <inheritdoc cref="MemberJobs.CheckAll"/>
+    public void CheckAllResults() => _members.CheckAll();
+
+    /// <inheritdoc cref="MemberJobs.DropWrongSelections"/>
+    public void DropWrongSelections(SelectionCache selections) => _members.DropWrongSelections(selections);
+
     /// <summary>Adds the limits of its memory. Members can be added at any time, so some apply to every core.</summary>
     public void AddTo(MemoryBound memory)
     {
@@ -87,7 +90,7 @@ internal sealed class BatchWorkers : IBatchWorkers
     private bool BypassesMembers()
     {
         if (_actors.Length == 0 || !_members.AreLate) return false;
-        _batchesSinceTrial = (_batchesSinceTrial + 1) % BatchesPerTrial;
+        _batchesSinceTrial = (_batchesSinceTrial + 1) % MemberJobs.BatchesPerTrial;
         return _batchesSinceTrial != 0;
     }
 

@@ -16,6 +16,9 @@ namespace Massif.Mis.Core.Preparation;
 internal sealed class MemberJobs(
     IMembers members, Action<string> exclude, string ownRules, JobQueue queue, Action<Action> checker, MemberWait wait)
 {
+    /// <summary>Members that are too slow still get one batch in so many, which shows when they have recovered.</summary>
+    public const int BatchesPerTrial = 32;
+
     // Checking one result in so many costs the core under 2% of the work, and finds a steady fault within seconds under load.
     private const int ResultsPerCheck = 64;
 
@@ -31,7 +34,8 @@ internal sealed class MemberJobs(
     private readonly ConcurrentDictionary<string, long> _checks = [];
     private MatchSetup? _setup;
     private PreparationWorker? _reference; // Only the actor uses it.
-    private int _waitingChecks, _lateResults;
+    private int _waitingChecks, _lateResults, _batchesSinceTrial;
+    private volatile bool _checksAll, _hasFoundWrong;
 
     /// <summary>Gets whether a member is ready for the current rules.</summary>
     public bool CanStart => members.CanRoute;
@@ -51,17 +55,32 @@ internal sealed class MemberJobs(
         members.Configure(PreparationWork.SetupOf(_setup, ownRules));
     }
 
+    /// <summary>Checks every result from here on.</summary>
+    public void CheckAll() => _checksAll = true;
+
+    /// <summary>Empties the cache if a member has been found wrong since the last call. Only the host calls it.</summary>
+    public void DropWrongSelections(SelectionCache selections)
+    {
+        if (!_hasFoundWrong) return;
+        _hasFoundWrong = false;
+        selections.RemoveThrough(ulong.MaxValue);
+    }
+
     /// <summary>Sends a job to a member. The host does not wait for members that are late.</summary>
     public void Start(BatchJob job)
     {
-        if (!AreLate) job.AwaitedSince = wait.Now();
-        _ = RunAsync(job, new(job.Batch, MemberRequest.Limit(job.Outputs)), _setup!);
+        _batchesSinceTrial = (_batchesSinceTrial + 1) % BatchesPerTrial;
+        var isTrial = _batchesSinceTrial == 0 && members.Listed.Any(member => member.IsAvailable && IsLate(member.Id));
+        if (!AreLate) job.AwaitedSince = isTrial ? null : wait.Now();
+        _ = RunAsync(job, new(job.Batch, MemberRequest.Limit(job.Outputs)), _setup!, isTrial);
     }
 
-    private async Task RunAsync(BatchJob job, MemberRequest request, MatchSetup setup)
+    private bool IsLate(string member) => _records.TryGetValue(member, out var known) && known.LateResults >= MaxLateResults;
+
+    private async Task RunAsync(BatchJob job, MemberRequest request, MatchSetup setup, bool isTrial)
     {
         var sent = wait.Now();
-        var reply = await members.RouteAsync(request.ToBytes(), Timeout).ConfigureAwait(false);
+        var reply = await members.RoutePreferringAsync(id => IsLate(id) == isTrial, request.ToBytes(), Timeout).ConfigureAwait(false);
         NoteDelay(sent, reply);
         if (job.IsClosed || reply.Error is not null)
         {
@@ -81,7 +100,7 @@ internal sealed class MemberJobs(
         // It cannot predict which others are.
         var result = MemberResponse.Read(reply.Body.Span, setup, request.Outputs);
         var isUsable = result is { IsRejected: false } && ReferenceEquals(member.CheckedWith, setup);
-        var needsCheck = !isUsable || RandomNumberGenerator.GetInt32(ResultsPerCheck) == 0;
+        var needsCheck = !isUsable || _checksAll || RandomNumberGenerator.GetInt32(ResultsPerCheck) == 0;
         if (!needsCheck) Finish(job, result!, member);
         else if (TryReserveCheck()) checker(() => Check(job, request, setup, reply, result));
         else GiveUp(job);
@@ -92,6 +111,10 @@ internal sealed class MemberJobs(
         var isOverdue = wait.IsOverdue(sent);
         if (isOverdue && !AreLate) Interlocked.Increment(ref _lateResults);
         if (!isOverdue && reply.Error is null) Volatile.Write(ref _lateResults, 0);
+        if (reply.Member.Length == 0) return;
+        var member = _records.GetOrAdd(reply.Member, _ => new());
+        if (isOverdue) member.CountLateResult();
+        else if (reply.Error is null) member.ClearLateResults();
     }
 
     private void Finish(BatchJob job, PreparedBatch result, MemberRecord member)
@@ -125,6 +148,7 @@ internal sealed class MemberJobs(
         else
         {
             member.IsWrong = true;
+            _hasFoundWrong = true;
             exclude(reply.Member);
         }
 
@@ -135,11 +159,15 @@ internal sealed class MemberJobs(
     }
 }
 
-/// <summary>What the checks have shown about one member. Thread-safe.</summary>
+/// <summary>What replies and checks have shown about one member. Thread-safe.</summary>
 internal sealed class MemberRecord
 {
     private volatile MatchSetup? _checkedWith;
     private volatile bool _isWrong;
+    private long _lateResults;
+
+    /// <summary>Gets how many of its replies in a row took longer than the host waits.</summary>
+    public long LateResults => Volatile.Read(ref _lateResults);
 
     /// <summary>Gets or sets the setup of its last result that was right; null if there was none.</summary>
     public MatchSetup? CheckedWith
@@ -154,4 +182,8 @@ internal sealed class MemberRecord
         get => _isWrong;
         set => _isWrong = value;
     }
+
+    public void CountLateResult() => Interlocked.Increment(ref _lateResults);
+
+    public void ClearLateResults() => Volatile.Write(ref _lateResults, 0);
 }

@@ -18,7 +18,8 @@ internal sealed class FakeMembers : IMembers
     /// <summary>Gets or sets what becomes of its correct reply.</summary>
     public Func<MemberReply, Task<MemberReply>> Transmit { get; set; } = Task.FromResult;
 
-    public ImmutableArray<MemberState> Listed => [];
+    /// <summary>Gets or sets the names under which it replies in turn, if a test needs several members.</summary>
+    public ImmutableArray<MemberState> Listed { get; set; } = [];
 
     public bool CanRoute { get; set; } = true;
 
@@ -37,11 +38,15 @@ internal sealed class FakeMembers : IMembers
 
     public void Configure(ReadOnlyMemory<byte> setup) => (Setup, _worker) = (setup, null);
 
-    public Task<MemberReply> RouteAsync(ReadOnlyMemory<byte> request, TimeSpan timeout)
+    public Task<MemberReply> RouteAsync(ReadOnlyMemory<byte> request, TimeSpan timeout) =>
+        RoutePreferringAsync(_ => true, request, timeout);
+
+    public Task<MemberReply> RoutePreferringAsync(Func<string, bool> isPreferred, ReadOnlyMemory<byte> request, TimeSpan timeout)
     {
+        var names = Listed.Select(member => member.Id).Where(isPreferred).DefaultIfEmpty("m1").ToList();
         Requests++;
         _worker ??= new PreparationWork().Prepare(Setup)();
-        return Transmit(new("m1", _worker.Process(request)));
+        return Transmit(new(names[Requests % names.Count], _worker.Process(request)));
     }
 
     public Task<MemberReply> PlaceAsync(ulong key, ReadOnlyMemory<byte> request, TimeSpan timeout) => throw new NotSupportedException();

@@ -79,6 +79,51 @@ public sealed class MemberJobTests
     }
 
     [Fact]
+    public async Task A_late_member_beside_a_quick_one_gets_only_trials_that_nobody_waits_for()
+    {
+        var rig = new PreparationRig(workers: 0, hasMember: true);
+        rig.Members.Listed = [new("slow", IsAvailable: true), new("quick", IsAvailable: true)];
+        var (isSlow, waits) = (true, new List<bool>());
+        await SendAsync(64);
+        Assert.Equal([.. Enumerable.Repeat(true, 8), false, false], waits);
+
+        isSlow = false;
+        waits.Clear();
+        await SendAsync(34);
+        Assert.Equal([false, true], waits);
+
+        async Task SendAsync(int batches)
+        {
+            for (var sent = 0; sent < batches; sent++)
+            {
+                var (held, reply) = (new TaskCompletionSource<MemberReply>(), default(MemberReply));
+                rig.Members.Transmit = computed =>
+                {
+                    reply = computed;
+                    return held.Task;
+                };
+                var batch = rig.Deliver();
+                if (reply!.Member == "slow") waits.Add(rig.WaitsFor(batch));
+                if (reply.Member == "slow" && isSlow) rig.Time.Advance(MaxWait);
+                await Task.Run(() => held.SetResult(reply));
+                rig.RunActors();
+                rig.Cut([batch]);
+            }
+        }
+    }
+
+    [Fact]
+    public void After_a_divergence_no_wrong_result_is_used()
+    {
+        var rig = new PreparationRig(workers: 0, hasMember: true);
+        rig.Workers.CheckAllResults();
+        for (var batch = 0; batch < 5; batch++) Send(rig);
+        rig.Members.Transmit = WithWrongHash;
+        Send(rig);
+        Assert.Equal("equal 5, wrong 1", rig.Counts(Checks));
+    }
+
+    [Fact]
     public void The_host_does_not_wait_for_local_workers()
     {
         var rig = new PreparationRig(workers: 1);

@@ -48,6 +48,29 @@ public sealed class PreparedSelectionTests
     }
 
     [Fact]
+    public void Selections_are_dropped_when_a_member_is_found_wrong()
+    {
+        var rig = new PreparationRig(workers: 0, hasMember: true);
+        var selections = rig.Helped.Feed.Selections;
+        rig.Prepared.Outputs = [Maker(Some, () => []).Filter!];
+        Send();
+        Assert.NotEqual(0, selections.Bytes);
+        rig.Members.Transmit = reply => Task.FromResult(reply with { Body = reply.Body[..^1] });
+        Send();
+        Assert.Equal(0, selections.Bytes);
+        Send();
+        Assert.NotEqual(0, selections.Bytes);
+
+        void Send()
+        {
+            var batch = rig.Deliver();
+            rig.RunActors();
+            rig.Cut([batch]);
+            rig.Workers.DropWrongSelections(selections);
+        }
+    }
+
+    [Fact]
     public void Selections_stay_within_their_limit_and_are_freed_by_position()
     {
         var (cache, filter) = (new SelectionCache(), Maker(Some, () => []).Filter!);
