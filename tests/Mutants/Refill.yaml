@@ -18,7 +18,7 @@
   scenario: Handover
   replicas: 4
   violates: [NoGap, Progress]
-  seed: 1
+  seed: 8
 
 - name: A fetched batch is not verified (F8)
   patches:
