@@ -5,7 +5,7 @@ namespace Massif.Benchmarks;
 
 /// <summary>Values that each occur in one event, and that are not among those of <see cref="VariedLines"/>.</summary>
 /// <remarks>
-/// A value that the index mistakes for one of a repeated pool seems to be in many segments, and most others in none. Only the
+/// A value whose hash collides with one in the repeated pool matches many segments, and most others match none. Only the
 /// mean of many values is therefore what one would cost among events that do not repeat.
 /// </remarks>
 internal static class RareValues

@@ -41,7 +41,7 @@ public sealed class ArchiveRepair
     /// <inheritdoc cref="ArchiveView.SingleCoreUntil"/>
     public ulong SingleCoreUntil { get; private set; }
 
-    /// <summary>Gets what is told about replaced blocks.</summary>
+    /// <summary>Gets the list to which replaced blocks are reported for reindexing.</summary>
     internal SuspectTerms? Suspects { get; init; }
 
     /// <summary>Returns the last missing position of each group of channels that lacks one, unless retention has deleted it.</summary>

@@ -213,7 +213,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         return epoch;
     }
 
-    /// <summary>Causes a turn, at the end of which the order hands on the batch that it has postponed.</summary>
+    /// <summary>Causes a turn, at the end of which the order delivers the batch that it has postponed.</summary>
     private void WakeHost() => _ = _runtime.AskAsync(HostInput.OfRequest(new EmptyRequest()), default).AsTask();
 
     /// <summary>Returns whether the replica alone can be replaced. Otherwise the whole node starts again, or ends.</summary>

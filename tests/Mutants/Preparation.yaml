@@ -140,7 +140,7 @@
       replace: 'MaxWait - time.GetElapsedTime(sent, sent)'
   test: MemberJobTests.A_member_that_never_responds_delays_all_its_batches_by_one_wait
 
-- name: The order hands on a postponed batch
+- name: The order delivers a postponed batch
   patches:
     - file: src/Reb.Protocol/Order/TotalOrder.Reports.cs
       find: 'if (Postpones?.Invoke(range.Incarnation, next) == true) return false;'

@@ -40,7 +40,7 @@ internal sealed class IndexDirectory
     /// <summary>Gets which blocks the cold objects have.</summary>
     public ObjectKeys Objects { get; }
 
-    /// <summary>Gets what reaches the pages in the cold store; null if no file has any.</summary>
+    /// <summary>Gets the access to index pages in the cold store; null if no file has any.</summary>
     public IndexStore? Store { get; }
 
     /// <summary>Gets the size of the files on the disk.</summary>

@@ -15,7 +15,7 @@ public abstract class PartialResult
     /// <summary>The size of a state above which a search must reserve memory.</summary>
     public const int SmallBytes = 4 * 1024 * 1024;
 
-    /// <summary>Gets what the slices are told in the first pass; empty for nothing.</summary>
+    /// <summary>Gets the parameters that slices receive in the first pass; empty if there are none.</summary>
     public virtual ReadOnlySpan<byte> FirstPass => [];
 
     /// <summary>Gets whether the first slices may be enough. They must then be merged in the order of the result.</summary>

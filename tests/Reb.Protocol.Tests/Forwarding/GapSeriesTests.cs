@@ -184,7 +184,7 @@ public sealed class GapSeriesTests
         return world;
     }
 
-    /// <summary>The last replica stands still, and has used up its wait at the first hole.</summary>
+    /// <summary>The last replica is unresponsive, and has used up its wait at the first hole.</summary>
     private static ForwardingWorld AfterOneWait(ulong head)
     {
         var world = WithHoles(keepsDigests: true);
