@@ -67,6 +67,7 @@ internal static class TopLevelCommands
             ("ledger", LedgerCommand.Create),
             ("verify", VerifyCommand.Create),
             ("evidence", EvidenceCommand.Create),
+            ("hold", HoldCommand.Create),
         ]),
         ("Operate a domain",
         [

@@ -86,6 +86,7 @@ public static class DecisionKinds
         },
         // The decision that puts the parts into effect is the one that needs approval.
         new(Kind.RuleParts, Feature.RuleParts, Analyst, Console: true, Approvals: []) { FrequentRank = 20, IsForAllReaders = true },
+        new(Kind.Holds, Feature.Holds, Administrator, Console: false, Approvals: ["domain"]),
     ];
 
     /// <summary>Returns the row of a wire name; null if there is no such kind.</summary>

@@ -251,6 +251,9 @@ public enum Feature
 
     /// <summary>SQL, the list of fields, and stages with lookups are cut into slices too.</summary>
     SlicedResults,
+
+    /// <summary>Legal holds stop deletion, and only earlier administrators can lift one or release a record early.</summary>
+    Holds,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

@@ -17,6 +17,7 @@ internal static class CoreModules
             new FeedModule(ledger),
             search,
             new LossModule(),
+            new HoldModule(),
             ledger,
             new ColdKeyModule(ledger),
             evidence,

@@ -13,6 +13,7 @@ using Massif.Replicated.Epochs;
 using Massif.Replicated.Evidence;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Fleet;
+using Massif.Replicated.Holds;
 using Massif.Replicated.Intel;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Level1;
@@ -48,6 +49,7 @@ public sealed class ReplicatedState : ReplicatedParts
     {
         var authorizer = new Authorizer(domain, () => People.List, () => Groups.Current);
         // A module can use those above it. Their order here does not affect the checkpoint.
+        Add(ReplicatedHolds.Create(this));
         Add(ReplicatedEpochs.Create(this));
         Add(ReplicatedUsers.Create(this));
         Add(ReplicatedUsers.CreateGroups(this));

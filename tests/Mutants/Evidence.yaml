@@ -72,7 +72,7 @@
 
 - name: 'E10: one administrator releases early'
   patches:
-    - file: src/Replicated/Evidence/RetentionHandler.cs
+    - file: src/Replicated/Decisions/EarlyRelease.cs
       find: 'Admins: >= 2'
       replace: 'Admins: >= 1'
   test: AgreedEvidenceTests.An_early_release_needs_a_rule_of_two_administrators

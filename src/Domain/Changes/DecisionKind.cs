@@ -69,6 +69,9 @@ public static class DecisionKind
     /// <summary>Accepts that parts of the history are lost.</summary>
     public const string WriteOff = "write_off";
 
+    /// <summary>Adds or lifts a legal hold.</summary>
+    public const string Holds = "holds";
+
     /// <summary>Uploads parts of a rule file. They have no effect until a decision of the kind <see cref="Rules"/> names them.</summary>
     public const string RuleParts = "rule_parts";
 

@@ -75,7 +75,8 @@ public sealed record Leaf(string Kind, long Time, ulong Position, IReadOnlyList<
     /// <summary>Gets whether an erasure applies to it. What establishes trust, or explains an erasure, cannot be erased.</summary>
     public bool IsErasable => Commitment is not null && Kind is not (LeafKind.Seal or LeafKind.Epoch or LeafKind.Evidence)
         && !(Kind is LeafKind.Decision or LeafKind.Change
-            && Fields is [DecisionKind.Domain or DecisionKind.Signing or DecisionKind.Retention or LedgerDecision, ..]);
+            && Fields is [DecisionKind.Domain or DecisionKind.Signing or DecisionKind.Retention or LedgerDecision
+                or DecisionKind.Holds, ..]);
 
     /// <summary>Gets the indexes that it erases.</summary>
     public IEnumerable<long> Erases => Kind == LeafKind.Erase ? Enumerable.Range(0, Fields.Count).Select(NumberAt) : [];

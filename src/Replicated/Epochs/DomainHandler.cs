@@ -6,7 +6,7 @@ using Massif.Replicated.Decisions;
 namespace Massif.Replicated.Epochs;
 
 /// <summary>Records a new domain description. The total order validates and applies it, because it ends the epoch (T13).</summary>
-internal sealed class DomainHandler(DomainDescription domain)
+internal sealed class DomainHandler(DomainDescription domain, Func<DomainDescription, Rejection?> checkHolds)
     : DecisionHandler<DomainDescription>(DecisionKind.Domain, "history")
 {
     protected override DomainDescription? Parse(string text, ConfigErrors errors)
@@ -15,6 +15,10 @@ internal sealed class DomainHandler(DomainDescription domain)
         foreach (var error in found) errors.Add(error);
         return next;
     }
+
+    // Only admission can refuse: once a description is ordered, the epoch has ended with it.
+    protected override Rejection? Validate(DomainDescription request, DecisionContext context) =>
+        context.ChecksAll ? checkHolds(request) : null;
 
     protected override IReadOnlyList<Change> Describe(DomainDescription request) => DomainDifference.Describe(domain, request);
 

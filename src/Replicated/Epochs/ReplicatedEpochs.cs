@@ -1,3 +1,4 @@
+using Massif.Replicated.Holds;
 using Massif.Replicated.Modules;
 
 namespace Massif.Replicated.Epochs;
@@ -5,5 +6,5 @@ namespace Massif.Replicated.Epochs;
 internal static class ReplicatedEpochs
 {
     public static StateModule Create(ModuleSet state) =>
-        new(null, [], [new DomainHandler(state.Domain)], []);
+        new(null, [], [new DomainHandler(state.Domain, next => HeldStores.Check(state, next))], []);
 }

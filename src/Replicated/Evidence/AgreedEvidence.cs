@@ -28,7 +28,8 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
     private const int MaxRejections = 64;
 
     private static readonly StateFormat Format = new StateFormat(Level2Json.Api)
-        .With<EvidenceHead>("version last epoch needed limits cores reads rejected")
+        .With<EvidenceHead>("version last epoch needed limits cores reads rejected administrators")
+        .With<AdministratorSince>("key record")
         .With<EvidenceLimits>("store rules rule operator")
         .With<EvidenceAmount>("records bytes")
         .With<CoreRow>("id since row")

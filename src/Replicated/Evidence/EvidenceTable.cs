@@ -15,7 +15,7 @@ internal sealed record ReadPermit(string Reader, string Id, DateTimeOffset Until
 /// <summary>The state of the store apart from its records. <c>Needed</c> is f + 1, and <c>Last</c> the last record number.</summary>
 internal sealed record EvidenceHead(
     long Version, long Last, uint Epoch, int Needed, EvidenceLimits Limits, ImmutableList<CoreRow> Cores, ImmutableList<ReadPermit> Reads,
-    ImmutableList<RejectedKeeps> Rejected);
+    ImmutableList<RejectedKeeps> Rejected, ImmutableList<AdministratorSince>? Administrators = null);
 
 /// <summary>The replicated state of resilient storage. It is immutable, so other threads can read it.</summary>
 internal sealed record EvidenceTable
@@ -90,7 +90,8 @@ internal sealed record EvidenceTable
         var rows = Enumerable.Range(0, domain.Replicas.Count).Except(same.Select(core => core.Row));
         var added = domain.Replicas.Where(node => !staying.Contains(node.Id))
             .Zip(rows, (node, row) => new CoreRow(node.Id, node.Since, row));
-        var next = With(Head with { Epoch = domain.Epoch, Needed = domain.Quorums.Faults + 1, Cores = same.AddRange(added) });
+        var head = Head with { Administrators = AdministratorSince.In(domain, Head) };
+        var next = With(head with { Epoch = domain.Epoch, Needed = domain.Quorums.Faults + 1, Cores = same.AddRange(added) });
         var isRecoded = next.Head.Needed != Head.Needed;
         if (!isRecoded && next.Head.Cores.SequenceEqual(Head.Cores)) return next;
         return Records.Values.Aggregate(next, (table, record) => table.With(record with

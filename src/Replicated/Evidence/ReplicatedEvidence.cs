@@ -2,6 +2,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Custody;
+using Massif.Replicated.Holds;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Modules;
 
@@ -13,9 +14,10 @@ internal static class ReplicatedEvidence
     {
         var custody = state.Get<AgreedCustody>();
         var evidence = new AgreedEvidence(state.Domain, state.Get<AgreedLedger>(), custody) { Quotas = state.Find<LedgerQuotas>() };
+        var retention = new RetentionHandler(state.Domain, evidence, state.Get<AgreedHolds>());
         return new(
             Feature.Evidence, [evidence],
-            [new EvidenceHandler(evidence, state.Get<AlarmTriage>().Store, custody), new RetentionHandler(state.Domain, evidence)],
+            [new EvidenceHandler(evidence, state.Get<AlarmTriage>().Store, custody), retention],
             [new("index of kept evidence, with its copies", 5 * ((EvidenceLimits.MaxRecords * 1536L) + EvidenceUsage.MaxBacklog))]);
     }
 }

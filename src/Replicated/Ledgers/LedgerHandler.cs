@@ -10,7 +10,7 @@ namespace Massif.Replicated.Ledgers;
 internal sealed record LedgerRequest(Erasure? Erasure, LedgerLimits? Limits);
 
 /// <summary>Erases the bodies of ledger entries, and sets the quotas if the domain has them.</summary>
-internal sealed class LedgerHandler(AgreedLedger ledger, LedgerQuotas? quotas)
+internal sealed class LedgerHandler(AgreedLedger ledger, LedgerQuotas? quotas, Func<string, Rejection?> checkNoHold)
     : DecisionHandler<LedgerRequest>(Leaf.LedgerDecision, ledger.Name)
 {
     protected override LedgerRequest? Parse(string text, ConfigErrors errors)
@@ -20,10 +20,14 @@ internal sealed class LedgerHandler(AgreedLedger ledger, LedgerQuotas? quotas)
         return Erasure.Parse(text, errors) is { } erasure ? new(erasure, null) : null;
     }
 
-    protected override Rejection? Validate(LedgerRequest request, DecisionContext context) =>
-        request.Erasure is not { } erasure || erasure.Indexes.Max() < ledger.Size
-            ? null
+    // The state has neither the times nor the tenants of earlier entries, so any hold may cover them.
+    protected override Rejection? Validate(LedgerRequest request, DecisionContext context)
+    {
+        if (request.Erasure is not { } erasure) return null;
+        return erasure.Indexes.Max() < ledger.Size
+            ? checkNoHold("ledger entries cannot be erased")
             : Rejection.Invalid("the ledger does not have all of these entries");
+    }
 
     protected override IReadOnlyList<Change> Describe(LedgerRequest request) => request.Erasure is { } erasure
         ? [Change.Of("ledger.erased", ("entries", erasure.List))]

@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Domain;
+using Massif.Replicated.Holds;
 using Massif.Replicated.Modules;
 
 namespace Massif.Replicated.Ledgers;
@@ -10,10 +11,12 @@ internal static class ReplicatedLedgers
     {
         var ledger = new AgreedLedger(state.Domain, position, store);
         var quotas = new LedgerQuotas(state.Domain, ledger, state.Counters, raise);
+        var handler = new LedgerHandler(
+            ledger, state.Domain.Has(Feature.LedgerQuotas) ? quotas : null, state.Get<AgreedHolds>().CheckNone);
         return
         [
             new(
-                Feature.Ledger, [ledger], [new LedgerHandler(ledger, state.Domain.Has(Feature.LedgerQuotas) ? quotas : null)],
+                Feature.Ledger, [ledger], [handler],
                 [new("open block of the ledger, with its copies", (4 * 512L * AgreedLedger.BatchesMax) + (4 * SignedText.BytesMax))]),
             new(Feature.LedgerQuotas, [quotas], [], [new("quotas of the ledger", 512L * QuotaAccount.MaxMembers * state.Signers)]),
         ];

@@ -1,6 +1,7 @@
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Feeds;
+using Massif.Replicated.Holds;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Modules;
 
@@ -15,7 +16,10 @@ internal static class ReplicatedLosses
         var writeOffs = new AgreedWriteOffs(state.Domain);
         var ledger = state.Get<AgreedLedger>();
         var longestDays = state.Domain.Archive is { } archive ? archive.Channels.Values.Append(archive.Days).Max() : (int?)null;
-        var handler = new WriteOffHandler(writeOffs, () => feed.Position, () => (ulong)ledger.Size, longestDays);
+        var handler = new WriteOffHandler(writeOffs, () => feed.Position, () => (ulong)ledger.Size, longestDays)
+        {
+            IsHeld = () => state.Get<AgreedHolds>().Current.Holds.Count > 0,
+        };
         var reportBytes = 8L * AgreedWriteOffs.MaxPostLength * state.Domain.Replicas.Count;
         return new(Feature.WriteOffs, [writeOffs], [handler], [new("write-offs, with their copies", MaxBytes + reportBytes)]);
     }

@@ -16,6 +16,9 @@ internal sealed class WriteOffHandler(AgreedWriteOffs writeOffs, Func<ulong> pos
     // An archive deletes whole files, and its expiry lags after downtime. A write-off must outlast what it covers.
     private const int RetentionFactor = 2;
 
+    /// <summary>Gets the function that returns whether a legal hold is in effect, under which losses outlast their retention.</summary>
+    public Func<bool> IsHeld { get; init; } = static () => false;
+
     protected override WriteOffRequest? Parse(string text, ConfigErrors errors) => WriteOffRequest.Parse(text, errors);
 
     protected override Rejection? Validate(WriteOffRequest request, DecisionContext context)
@@ -54,7 +57,7 @@ internal sealed class WriteOffHandler(AgreedWriteOffs writeOffs, Func<ulong> pos
     private List<WriteOff> Unexpired(DecisionContext context)
     {
         var now = DateTimeOffset.UnixEpoch.AddTicks(context.Time / TimeSpan.NanosecondsPerTick);
-        var lifetime = retentionDays is { } days ? TimeSpan.FromDays(RetentionFactor * days) : TimeSpan.MaxValue;
+        var lifetime = retentionDays is { } days && !IsHeld() ? TimeSpan.FromDays(RetentionFactor * days) : TimeSpan.MaxValue;
         return [.. writeOffs.Current.WriteOffs.Where(one => now - one.Time <= lifetime)];
     }
 }

@@ -1,0 +1,43 @@
+using Massif.Configuration;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Admin;
+
+/// <summary>Reads and changes legal holds.</summary>
+internal static class HoldOperations
+{
+    private const int VisibleAttempts = 25;
+
+    private static readonly TimeSpan VisiblePause = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Returns the holds that are in effect.</summary>
+    public static async Task<IReadOnlyList<LegalHold>> ReadHoldsAsync(this OperationContext context, CancellationToken cancel)
+    {
+        if (!context.Has(Feature.Holds)) return [];
+        var response = await context.Cores.QueryAsync(HoldApi.List, Empty.Value, cancel);
+        return response?.Holds ?? throw context.Unknown("the list of holds");
+    }
+
+    /// <summary>Returns a hold that has just been added. The first cores to respond may not have applied it yet.</summary>
+    public static async Task<LegalHold> AwaitHoldAsync(this OperationContext context, string name, CancellationToken cancel)
+    {
+        for (var attempt = 0; attempt < VisibleAttempts; attempt++)
+        {
+            var response = await context.Cores.QueryAsync(HoldApi.List, Empty.Value, cancel);
+            if (response?.Holds.FirstOrDefault(one => one.Name == name) is { } hold) return hold;
+            await Task.Delay(VisiblePause, context.Time, cancel);
+        }
+
+        throw Failure.NotDone($"The cores have accepted the hold {name}, but too few list it. See: massif hold ls");
+    }
+
+    /// <summary>Adds or lifts a hold. The text is checked first, because no core sees a proposal until it is approved.</summary>
+    public static async Task ChangeHoldsAsync(this OperationContext context, HoldDecision change, CancellationToken cancel)
+    {
+        context.Require(Feature.Holds, HoldApi.Requires);
+        var errors = new ConfigErrors();
+        if (HoldDecision.Parse(change.ToText(), errors) is null) throw Failure.OfRequest(errors);
+        await context.DecideAsync(DecisionKind.Holds, change.ToText(), cancel);
+    }
+}

@@ -1,0 +1,120 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Contracts;
+using static System.FormattableString;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif hold</c>: legal holds.</summary>
+internal static class HoldCommand
+{
+    public static Command Create() => new Command(
+        "hold",
+        "Manage legal holds, which keep events beyond their retention and refuse their erasure (docs/operate/holds.md). " +
+        "Changes require the role admin, and the same approvals as a domain change.")
+    {
+        Add(), List(), Lift(),
+    }.WithExamples("massif hold add case-17 --since 90d", "massif hold ls", "massif hold lift case-17");
+
+    private static Command Add()
+    {
+        var (name, json) = (Name(), Json());
+        var since = PastTime.Option("--since", "Hold events from this time on, such as 90d or 2026-12-01T08:00:00Z.");
+        since.Required = true;
+        var until = PastTime.Option("--until", "Hold events before this time. Default: also all that arrive later.");
+        var channel = Text("--channel", "NAME", "Hold only the events of this channel.");
+        var reason = Text("--reason", "TEXT", "Why they are held. The history and the ledger record it permanently.");
+        var period = Text(
+            "--for", "PERIOD",
+            "After this period, such as 90d or 7y, one administrator can lift the hold. " +
+            $"Default: never, or {NewHold.SoleAdministratorPeriod} if the domain has only one.");
+        var command = new Command(
+            "add",
+            "Stop the deletion of the events of a period. The archives then keep everything from its start on, also beyond their " +
+            "size limits, until the hold is lifted. Events that are already deleted do not come back.")
+        {
+            name, since, until, channel, reason, period, json,
+        };
+        command.Bind(async (parse, session, cancel) =>
+        {
+            var range = TimeRange.Of(parse);
+            var start = range.Since!.Value > DateTimeOffset.UnixEpoch ? range.Since.Value : DateTimeOffset.UnixEpoch;
+            var request = new NewHold(parse.GetValue(name)!, start)
+            {
+                Until = range.Until,
+                Channel = parse.GetValue(channel),
+                Reason = parse.GetValue(reason),
+                For = parse.GetValue(period),
+            };
+            await session.ChangeHoldsAsync(new(request), cancel);
+            var hold = await session.AwaitHoldAsync(request.Name, cancel);
+            if (parse.GetValue(json)) session.Show(ApiJson.Write(hold));
+            else session.Show($"Hold {hold.Name} added. {DescribeLifting(hold)}");
+        });
+        return command.WithExamples(
+            "massif hold add case-17 --since 90d --reason \"Subpoena of 3 January\"",
+            "massif hold add audit --since 2026-01-01 --until 2026-07-01 --channel events --for 1y");
+    }
+
+    private static Command List()
+    {
+        var json = Json();
+        var command = new Command("ls", "List the holds. The list is confirmed by f + 1 cores.") { json };
+        command.Bind(async (parse, session, cancel) =>
+        {
+            var holds = await session.ReadHoldsAsync(cancel);
+            var table = new TextTable("NAME", "CHANNEL", "SINCE", "UNTIL", "ADDED BY", "PROTECTED UNTIL", "REASON");
+            foreach (var hold in holds)
+            {
+                if (parse.GetValue(json)) session.Show(ApiJson.Write(hold));
+                else table.Row(
+                    hold.Name, hold.Channel ?? "all", TextOf(hold.Since), TextOf(hold.Until), hold.By,
+                    TextOf(hold.ProtectedUntil), hold.Reason ?? "");
+            }
+
+            if (parse.GetValue(json)) return;
+            if (holds.Count > 0) table.Print(parse);
+            else session.Show("There are no holds. To add one: massif hold add NAME --since TIME");
+        });
+        return command.WithExamples("massif hold ls", "massif hold ls --json | jq .name");
+    }
+
+    private static Command Lift()
+    {
+        var (name, yes) = (Name(), Help.YesOption());
+        var command = new Command(
+            "lift",
+            "End a hold. The cores then delete the events that only it has kept. While the hold is protected, this needs an " +
+            "approval rule and the signatures of at least two administrators who were appointed before it, and writes a proposal.")
+        {
+            name, yes,
+        };
+        command.Bind(async (parse, session, cancel) =>
+        {
+            var hold = (await session.ReadHoldsAsync(cancel)).FirstOrDefault(one => one.Name == parse.GetValue(name))
+                ?? throw Failure.NotDone($"There is no hold {parse.GetValue(name)}. See: massif hold ls");
+            session.Say($"Once {hold.Name} is lifted, events beyond their retention or a size limit are deleted permanently.");
+            session.Confirm(parse.GetValue(yes));
+            await session.ChangeHoldsAsync(new(Lift: hold.Name), cancel);
+            session.Show($"Hold {hold.Name} lifted.");
+        });
+        return command.WithExamples("massif hold lift case-17");
+    }
+
+    private static string DescribeLifting(LegalHold hold)
+    {
+        if (hold.Administrators.Count < 2) return $"Nobody can lift it before {TextOf(hold.ProtectedUntil)}.";
+        var before = hold.ProtectedUntil is null ? "" : $" before {TextOf(hold.ProtectedUntil)}";
+        var administrators = string.Join(", ", hold.Administrators.Select(one => one.Id));
+        return $"Lifting it{before} takes at least two of these administrators, with their present keys: {administrators}.";
+    }
+
+    private static string TextOf(DateTimeOffset? time) => time is null ? "-" : Invariant($"{time:u}");
+
+    private static Argument<string> Name() => new("NAME") { Description = "The name of the hold, such as case-17." };
+
+    private static Option<bool> Json() => new("--json") { Description = "Print one JSON object per hold." };
+
+    private static Option<string?> Text(string name, string value, string description) =>
+        new(name) { Description = description, HelpName = value };
+}

@@ -1,0 +1,42 @@
+namespace Massif.Contracts;
+
+/// <summary>A period whose events must not be deleted.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Since">The start of the period.</param>
+/// <param name="By">Who signed the decision.</param>
+/// <param name="Time">The agreed time of that decision.</param>
+/// <param name="Administrators">The administrators at that time. Only their keys count for lifting it early.</param>
+public sealed record LegalHold(
+    string Name, DateTimeOffset Since, string By, DateTimeOffset Time, IReadOnlyList<HoldAdministrator> Administrators)
+{
+    /// <summary>Gets the end of the period, exclusive. Absent if it also covers what arrives later.</summary>
+    public DateTimeOffset? Until { get; init; }
+
+    /// <summary>Gets its channel. Absent for all.</summary>
+    public string? Channel { get; init; }
+
+    /// <summary>Gets why it was added. Absent if no reason was given.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>Gets the time from which any administrator can lift it. Absent if that always takes two.</summary>
+    public DateTimeOffset? ProtectedUntil { get; init; }
+
+    /// <summary>Returns whether it covers a part of a period, including both ends.</summary>
+    /// <param name="channel">The channel of the events; null if it is unknown, or if they have several.</param>
+    /// <param name="first">Their earliest time, in nanoseconds since 1970 UTC.</param>
+    /// <param name="last">Their latest time.</param>
+    public bool Covers(string? channel, long first, long last) =>
+        (Channel is null || channel is null || Channel == channel) && TimeOf(last) >= Since && !(TimeOf(first) >= Until);
+
+    private static DateTimeOffset TimeOf(long time) => DateTimeOffset.UnixEpoch.AddTicks(time / TimeSpan.NanosecondsPerTick);
+}
+
+/// <summary>An administrator who was appointed before a hold.</summary>
+/// <param name="Id">The operator's ID at that time.</param>
+/// <param name="Key">The fingerprint of the operator's key.</param>
+public sealed record HoldAdministrator(string Id, string Key);
+
+/// <summary>The legal holds that are in effect.</summary>
+/// <param name="Holds">The holds, in the order in which they were added.</param>
+/// <param name="Version">The number of changes so far.</param>
+public sealed record HoldsResponse(IReadOnlyList<LegalHold> Holds, long Version);

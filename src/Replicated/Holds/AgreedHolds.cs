@@ -1,0 +1,39 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Replicated.Framework;
+
+namespace Massif.Replicated.Holds;
+
+/// <summary>The legal holds. Whatever deletes by a decision asks here first (docs/internals/retention.md).</summary>
+public sealed class AgreedHolds(DomainDescription domain)
+    : StoredValue<HoldsResponse>("holds", Format, domain, new([], 0)), IOrderedApplication
+{
+    private static readonly StateFormat Format = new StateFormat()
+        .With<HoldsResponse>("holds version")
+        .With<LegalHold>("name since until channel reason by time protected_until administrators")
+        .With<HoldAdministrator>("id key");
+
+    /// <summary>Returns why some events must not be deleted; null if no hold covers them.</summary>
+    /// <inheritdoc cref="LegalHold.Covers" path="/param"/>
+    public Rejection? Check(string? channel, long first, long last) =>
+        Current.Holds.FirstOrDefault(hold => hold.Covers(channel, first, last)) is { } hold
+            ? new(RejectionCodes.Forbidden, $"the legal hold {hold.Name} covers these events; see: massif hold ls")
+            : null;
+
+    /// <summary>Returns a rejection while there is any hold.</summary>
+    /// <param name="what">What is not possible, such as "ledger entries cannot be erased".</param>
+    public Rejection? CheckNone(string what) => Current.Holds is [var hold, ..]
+        ? new(RejectionCodes.Forbidden, $"{what} while the legal hold {hold.Name} is in effect; see: massif hold ls")
+        : null;
+
+    /// <inheritdoc />
+    /// <remarks>A hold that began by the wrong time would otherwise cover nothing until the clocks reach it.</remarks>
+    public void ResetTime(TimeReset reset)
+    {
+        if (Current.Holds.All(hold => hold.Since <= reset.Now)) return;
+        var error = TimeSpan.FromTicks(Math.Max(0, reset.From - reset.To) / TimeSpan.NanosecondsPerTick);
+        var moved = Current.Holds.Select(hold => hold.Since <= reset.Now ? hold : hold with { Since = hold.Since - error });
+        Current = new([.. moved], Current.Version + 1);
+    }
+}
