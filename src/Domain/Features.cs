@@ -254,6 +254,9 @@ public enum Feature
 
     /// <summary>Legal holds stop deletion, and only earlier administrators can lift one or release a record early.</summary>
     Holds,
+
+    /// <summary>Administrators can erase events, and the other events of their batches stay provable.</summary>
+    Erasure,
 }
 
 /// <summary>The feature level at which each feature begins. Code asks for a feature, never for a number.</summary>

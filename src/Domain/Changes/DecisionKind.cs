@@ -72,6 +72,9 @@ public static class DecisionKind
     /// <summary>Adds or lifts a legal hold.</summary>
     public const string Holds = "holds";
 
+    /// <summary>Erases events.</summary>
+    public const string Erasure = "erasure";
+
     /// <summary>Uploads parts of a rule file. They have no effect until a decision of the kind <see cref="Rules"/> names them.</summary>
     public const string RuleParts = "rule_parts";
 

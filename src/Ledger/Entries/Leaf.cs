@@ -45,12 +45,15 @@ public static class LeafKind
     /// <summary>Lists the leaves whose bodies are erased.</summary>
     public const string Erase = "erase";
 
+    /// <summary>Lists erased events, and commits to the remaining events of their batches.</summary>
+    public const string Redact = "redact";
+
     /// <summary>Counts and commits to what got no entries, because a quota was used up.</summary>
     public const string Summary = "summary";
 
     /// <summary>Gets all kinds.</summary>
     public static IReadOnlyList<string> All { get; } =
-        [Alarm, Attest, Audit, Change, Decision, Epoch, Erase, Event, Evidence, Fault, Restart, Seal, Summary];
+        [Alarm, Attest, Audit, Change, Decision, Epoch, Erase, Event, Evidence, Fault, Redact, Restart, Seal, Summary];
 }
 
 /// <summary>A leaf of the ledger: one line of ASCII that contains neither personal data nor an unsalted hash of it.</summary>
@@ -73,10 +76,11 @@ public sealed record Leaf(string Kind, long Time, ulong Position, IReadOnlyList<
     public string? Channel => Kind == LeafKind.Event && Fields is [var channel, ..] ? channel : null;
 
     /// <summary>Gets whether an erasure applies to it. What establishes trust, or explains an erasure, cannot be erased.</summary>
-    public bool IsErasable => Commitment is not null && Kind is not (LeafKind.Seal or LeafKind.Epoch or LeafKind.Evidence)
+    public bool IsErasable => Commitment is not null
+        && Kind is not (LeafKind.Seal or LeafKind.Epoch or LeafKind.Evidence or LeafKind.Redact)
         && !(Kind is LeafKind.Decision or LeafKind.Change
             && Fields is [DecisionKind.Domain or DecisionKind.Signing or DecisionKind.Retention or LedgerDecision
-                or DecisionKind.Holds, ..]);
+                or DecisionKind.Holds or DecisionKind.Erasure, ..]);
 
     /// <summary>Gets the indexes that it erases.</summary>
     public IEnumerable<long> Erases => Kind == LeafKind.Erase ? Enumerable.Range(0, Fields.Count).Select(NumberAt) : [];

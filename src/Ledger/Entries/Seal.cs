@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using Massif.Events;
@@ -27,6 +28,9 @@ public sealed record SealedBatch(ulong Position, long Time, EventId Batch, int D
 
     /// <summary>Gets the salt from which those of the channels derive. It is not part of <see cref="Item"/>.</summary>
     public ReadOnlyMemory<byte> Salt { get; init; }
+
+    /// <summary>Gets what replaces <see cref="Salt"/> for the channels that have been redacted; null for none.</summary>
+    public ImmutableDictionary<string, ReadOnlyMemory<byte>>? NewSalts { get; init; }
 
     /// <summary>Gets the leaf that stands for it in the tree of its seal.</summary>
     public string Item =>
@@ -62,18 +66,22 @@ public sealed record SealedBatch(ulong Position, long Time, EventId Batch, int D
         return new(position, time, id, deadline, [.. parsed]) { IsStriped = isStriped };
     }
 
+    /// <summary>Returns the salt of a channel's digest.</summary>
+    public byte[] SaltOf(string channel) =>
+        ChannelContent.SaltOf((NewSalts is not null && NewSalts.TryGetValue(channel, out var salt) ? salt : Salt).Span, channel);
+
     /// <summary>Returns the commitment to the content of one of its channels.</summary>
     public SealedChannel Commit(ChannelContent content)
     {
         ArgumentNullException.ThrowIfNull(content);
-        return new(content.Channel, content.Events, content.DigestWith(ChannelContent.SaltOf(Salt.Span, content.Channel), IsStriped));
+        return new(content.Channel, content.Events, content.DigestWith(SaltOf(content.Channel), IsStriped));
     }
 
     /// <summary>Returns the commitment to the content of one of its channels, if it <see cref="IsStriped"/>.</summary>
     public SealedChannel Commit(StripedContent content)
     {
         ArgumentNullException.ThrowIfNull(content);
-        return new(content.Channel, content.Events, content.DigestWith(ChannelContent.SaltOf(Salt.Span, content.Channel)));
+        return new(content.Channel, content.Events, content.DigestWith(SaltOf(content.Channel)));
     }
 
     /// <summary>Returns whether some content is exactly what the cores ordered for its channel.</summary>

@@ -11,6 +11,9 @@ namespace Massif.Ledger;
 /// <param name="OtherEvents">How many other events the proof discloses.</param>
 public sealed record ProvenEntry(string Kind, long Time, ReadOnlyMemory<byte> Content, int OtherEvents = 0)
 {
+    /// <summary>Gets when other events were erased from its batch; null if none were. Only f + 1 cores vouch for the time before.</summary>
+    public DateTimeOffset? Redacted { get; init; }
+
     /// <summary>Gets the ID of an alarm or an event; null for other kinds.</summary>
     public string? Id => Kind is LeafKind.Alarm or LeafKind.Event ? Subject.Of(Content.Span) : null;
 }
@@ -34,13 +37,14 @@ public static class ProofVerifier
         Require(data.Sealed is not null || leaf.Commitment == digest, "the content is not what the leaf commits to");
         var proven = data.Sealed is { } one ? VerifySealed(new(proof.Index, leaf), one, data) : new(leaf.Kind, leaf.Time, data.Body);
         Require(proof.IsIntact(policy), "its signatures and hashes are valid, but an unsigned part fails the checksum; get a fresh copy");
-        return proven;
+        return data.Sealed is not null && leaf.Kind == LeafKind.Redact ? proven with { Redacted = leaf.When } : proven;
     }
 
     private static ProvenEntry VerifySealed(Seal seal, SealedEvent one, ProofData data)
     {
         var root = Merkle.RootFrom(Merkle.Leaf(Encoding.UTF8.GetBytes(one.Item)), one.Index, seal.Count, Proof.PathOf(one.Path));
-        Require(seal.Leaf.Kind == LeafKind.Seal && root is not null && root == seal.Root, "the batch is not under the seal");
+        var isSealing = seal.Leaf.Kind is LeafKind.Seal or LeafKind.Redact; // Both have the count and the root in the same fields.
+        Require(isSealing && root is not null && root == seal.Root, "the batch is not under the seal");
         var batch = SealedBatch.Parse(one.Item);
         if (data.Statement is not null)
         {

@@ -116,6 +116,14 @@ public sealed class CoreLedger : IDisposable
     internal LedgerReader ReadChecked() =>
         Scrubber.IsChecked ? Current.Reader : throw new LedgerGapException("this core is checking its copy");
 
+    /// <summary>Gets the redactions that this core has read.</summary>
+    internal KnownRedactions Redactions { get; } = new();
+
+    /// <summary>Returns all redactions of the replicated state.</summary>
+    /// <exception cref="LedgerGapException">This core has not read them all yet.</exception>
+    internal Redactions ReadRedactions() =>
+        Redactions.Complete ?? throw new LedgerGapException("this core is reading the erasures in the ledger");
+
     /// <summary>Returns the times of the entries around a position of the feed; null if it is not sealed, or precedes the ledger.</summary>
     /// <exception cref="LedgerGapException">This core lacks that part of the ledger.</exception>
     internal (DateTimeOffset Before, DateTimeOffset After)? FindTimes(ulong position)

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text;
+using System.Text.Json.Serialization;
 using Massif.Domain;
 using Massif.Ledger;
 using Massif.Reb.Kernel;
@@ -26,7 +27,7 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     public const int BatchesMax = 1_024;
 
     private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)
-        .With<LedgerSnapshot>("origin epoch time sealed_size first closes_at batches edge salts");
+        .With<LedgerSnapshot>("origin epoch time sealed_size first closes_at batches edge salts last_redaction");
 
     private readonly ArrayBufferWriter<byte> _salted = new();
     private LedgerSnapshot _state = new();
@@ -41,6 +42,9 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
 
     /// <summary>Gets the number of leaves.</summary>
     public long Size => _edge.Size;
+
+    /// <summary>Gets the index of the newest leaf of the kind <see cref="LeafKind.Redact"/>; null if there is none.</summary>
+    public long? LastRedaction => _state.LastRedaction;
 
     /// <summary>Gets the smallest size of a checkpoint that covers everything that has been ordered.</summary>
     public long CoveringSize => Size + (IsEpochPending ? 2 : _state.ClosesAt is null ? 0 : 1);
@@ -128,6 +132,14 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     /// <summary>Appends the leaf that erases the bodies of others.</summary>
     internal void Erase(IEnumerable<long> indexes) => Append(LeafKind.Erase, [.. indexes.Select(index => Invariant($"{index}"))], []);
 
+    /// <summary>Appends the leaf for some redactions of one erasure.</summary>
+    internal void Redact(long erasure, int tenant, IEnumerable<Redaction> redactions)
+    {
+        var body = Encoding.ASCII.GetBytes(string.Concat(redactions.Select(one => one.Line)));
+        Add(LeafKind.Redact, RedactLeaf.FieldsOf(erasure, _state.LastRedaction, tenant, body), body);
+        _state.LastRedaction = Size - 1;
+    }
+
     /// <summary>Puts a batch under the next seal.</summary>
     /// <param name="batch">The batch without its salt and channels.</param>
     /// <param name="commit">Returns the commitments of the salted batch.</param>
@@ -208,4 +220,7 @@ internal sealed class LedgerSnapshot
     public ReadOnlyMemory<byte> Edge { get; set; } // Like the salts, only set for a snapshot.
 
     public string Salts { get; set; } = "";
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? LastRedaction { get; set; }
 }
