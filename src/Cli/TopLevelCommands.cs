@@ -75,6 +75,7 @@ internal static class TopLevelCommands
             ("path", PathCommand.Create),
             ("check", CheckCommand.Create),
             ("domain", DomainCommand.Create),
+            ("tenant", TenantCommand.Create),
             ("user", PeopleCommand.Create),
             ("token", TokenCommand.Create),
             ("fleet", FleetCommand.Create),

@@ -59,6 +59,9 @@ public sealed record ClientOptions(
     /// <summary>Gets the pause before a broken live stream is opened again. Default 500 ms.</summary>
     public TimeSpan RetryPause { get; init; } = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>Gets the tenant for which the client reads and signs.</summary>
+    public string Tenant { get; init; } = DomainTenant.DefaultName;
+
     /// <summary>Gets whether the domain restricts this operator to channels, so that the cores deny requests for other data.</summary>
     public bool IsRestricted { get; init; }
 

@@ -81,8 +81,8 @@ internal sealed class ReplicaConnection : IDisposable
         };
     }
 
-    private ReplicaConnection(ReplicaConnection owner, string user) =>
-        (Address, _options, _http, _owner, _user) = (owner.Address, owner._options, owner._http, owner, user);
+    private ReplicaConnection(ReplicaConnection owner, string? user, ClientOptions options) =>
+        (Address, _options, _http, _owner, _user) = (owner.Address, options, owner._http, owner._owner ?? owner, user);
 
     public ReplicaAddress Address { get; }
 
@@ -99,8 +99,8 @@ internal sealed class ReplicaConnection : IDisposable
     /// <summary>Gets when the certificate that the replica showed last expires.</summary>
     public DateTimeOffset CertificateEnds { get; private set; }
 
-    /// <summary>Returns a view that reads on behalf of a console user.</summary>
-    public ReplicaConnection For(string user) => new(this, user);
+    /// <summary>Returns a view that reads on behalf of a console user, or in another tenant.</summary>
+    public ReplicaConnection For(string? user, ClientOptions options) => new(this, user, options);
 
     /// <summary>Sends a query. Waits no longer than the common time limit of all replicas.</summary>
     public async Task<Answer> GetAsync(string path, QuorumTimeout timeout, CancellationToken cancel)
@@ -128,8 +128,9 @@ internal sealed class ReplicaConnection : IDisposable
         timeout.CancelAfter(_options.LongestTimeout);
         try
         {
-            using var content = new ReadOnlyMemoryContent(body);
-            using var response = await _http.PostAsync(new Uri(path, UriKind.Relative), content, timeout.Token);
+            using var request = CreateRequest(HttpMethod.Post, path);
+            request.Content = new ReadOnlyMemoryContent(body);
+            using var response = await _http.SendAsync(request, timeout.Token);
             if (response.IsSuccessStatusCode) return new(Address.Id, false, null);
             var (message, code) = await ErrorAsync(response, timeout.Token);
             return new(Address.Id, response.StatusCode == HttpStatusCode.Conflict, message) { Code = code };
@@ -286,8 +287,15 @@ internal sealed class ReplicaConnection : IDisposable
 
     private HttpRequestMessage CreateGet(string path)
     {
-        var request = new HttpRequestMessage(HttpMethod.Get, new Uri(path, UriKind.Relative));
+        var request = CreateRequest(HttpMethod.Get, path);
         if (_user is not null) request.Headers.Add(ApiEndpoint.UserHeader, _user);
+        return request;
+    }
+
+    private HttpRequestMessage CreateRequest(HttpMethod method, string path)
+    {
+        var request = new HttpRequestMessage(method, new Uri(path, UriKind.Relative));
+        if (_options.Tenant != DomainTenant.DefaultName) request.Headers.Add(ApiEndpoint.TenantHeader, _options.Tenant);
         return request;
     }
 

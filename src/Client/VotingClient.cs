@@ -13,7 +13,8 @@ public sealed class VotingClient : IDisposable
     private readonly ClientOptions _options;
     private readonly ReplicaConnection[] _replicas;
     private readonly SearchSlots _searching = new();
-    private readonly string? _user; // Set in a view.
+    private readonly string? _user;
+    private readonly bool _isView;
 
     /// <summary>Creates a client. It connects at the first query.</summary>
     public VotingClient(ClientOptions options)
@@ -23,8 +24,11 @@ public sealed class VotingClient : IDisposable
         _replicas = [.. options.Replicas.Select(address => new ReplicaConnection(address, options))];
     }
 
-    private VotingClient(VotingClient client, string user) => (_options, _replicas, _searching, _user) =
-        (client._options, [.. client._replicas.Select(replica => replica.For(user))], client._searching, user);
+    private VotingClient(VotingClient client, string? user, ClientOptions options)
+    {
+        (_options, _searching, _user, _isView) = (options, client._searching, user, true);
+        _replicas = [.. client._replicas.Select(replica => replica.For(user, options))];
+    }
 
     /// <summary>Gets the options that the client was created with.</summary>
     public ClientOptions Options => _options;
@@ -33,7 +37,10 @@ public sealed class VotingClient : IDisposable
     internal ReplicaConnection[] Connections => _replicas;
 
     /// <summary>Returns a view of this client to which the cores apply the read limits of a console user. It needs no disposal.</summary>
-    public VotingClient For(string user) => new(this, user);
+    public VotingClient For(string user) => new(this, user, _options);
+
+    /// <summary>Returns a view of this client that reads and signs in a tenant. It needs no disposal.</summary>
+    public VotingClient In(string tenant) => new(this, _user, _options with { Tenant = tenant });
 
     /// <summary>Returns the response that f + 1 cores send identically; of several, the latest. Null if there is none.</summary>
     public Task<TResponse?> QueryAsync<TRequest, TResponse>(
@@ -109,7 +116,7 @@ public sealed class VotingClient : IDisposable
     /// <inheritdoc />
     public void Dispose()
     {
-        if (_user is not null) return;
+        if (_isView) return;
         foreach (var replica in _replicas) replica.Dispose();
     }
 

@@ -14,6 +14,7 @@ public static class DecisionKinds
         // The reaction of a detection rule issues commands, and its alarms start contexts.
         new(Kind.Rules, null, Analyst, Console: true, Approvals: ["rules", "contexts", "commands"])
         {
+            IsPerTenant = true,
             IsForAllReaders = true,
             Operations = [new(["automatic"], Operator, "the rule reacts without approval")],
         },
@@ -23,12 +24,14 @@ public static class DecisionKinds
         },
         new(Kind.People, null, Administrator, Console: true, Approvals: ["users"])
         {
+            IsPerTenant = true,
             IsForAllReaders = true,
             Reason = "only an administrator may change users",
         },
-        new(Kind.Alarms, null, Analyst, Console: true, Approvals: ["alarms"]) { FrequentRank = 3 },
+        new(Kind.Alarms, null, Analyst, Console: true, Approvals: ["alarms"]) { FrequentRank = 3, IsPerTenant = true },
         new(Kind.Commands, null, Analyst, Console: true, Approvals: ["commands"])
         {
+            IsPerTenant = true,
             FrequentRank = 4,
             Operations =
             [
@@ -40,10 +43,11 @@ public static class DecisionKinds
             ],
         },
         new(Kind.Topics, Feature.Topics, Administrator, Console: false, Approvals: ["topics"]) { FrequentRank = 5, IsProposable = true },
-        new(Kind.Workspace, Feature.Workspace, Analyst, Console: true, Approvals: []) { FrequentRank = 2 },
+        new(Kind.Workspace, Feature.Workspace, Analyst, Console: true, Approvals: []) { FrequentRank = 2, IsPerTenant = true },
         // A list decides what a rule matches.
         new(Kind.Intel, Feature.Intel, Analyst, Console: true, Approvals: ["intel", "contexts", "commands"])
         {
+            IsPerTenant = true,
             FrequentRank = 1,
             Operations = [new(["automatic"], Operator, "a rule reacts to the list without approval")],
         },
@@ -51,12 +55,17 @@ public static class DecisionKinds
         // A response policy starts contexts and issues commands, and the assets decide which addresses it means.
         new(Kind.Assets, Feature.Assets, Administrator, Console: false, Approvals: ["assets", "policy", "contexts", "commands"])
         {
+            IsPerTenant = true,
             IsProposable = true,
         },
-        new(Kind.Scans, Feature.Scans, Analyst, Console: true, Approvals: []) { FrequentRank = 7 },
-        new(Kind.Policy, Feature.Policies, Administrator, Console: true, Approvals: ["policy", "contexts", "commands"]),
+        new(Kind.Scans, Feature.Scans, Analyst, Console: true, Approvals: []) { FrequentRank = 7, IsPerTenant = true },
+        new(Kind.Policy, Feature.Policies, Administrator, Console: true, Approvals: ["policy", "contexts", "commands"])
+        {
+            IsPerTenant = true,
+        },
         new(Kind.Contexts, Feature.Policies, Analyst, Console: true, Approvals: ["contexts", "commands"])
         {
+            IsPerTenant = true,
             FrequentRank = 6,
             Operations = [new(["end"], Operator, "an analyst can only propose to start a context")],
         },
@@ -64,28 +73,43 @@ public static class DecisionKinds
         new(Kind.Evidence, Feature.Evidence, Analyst, Console: true, Approvals: []) { FrequentRank = 8 },
         new(Kind.Retention, Feature.Evidence, Administrator, Console: false, Approvals: ["domain"]),
         new(Kind.Signing, Feature.Signing, Administrator, Console: false, Approvals: ["domain"]),
-        new(Kind.Incidents, Feature.Incidents, Analyst, Console: true, Approvals: ["alarms"]) { FrequentRank = 9 },
+        new(Kind.Incidents, Feature.Incidents, Analyst, Console: true, Approvals: ["alarms"])
+        {
+            FrequentRank = 9,
+            IsPerTenant = true,
+        },
         // A token reads what a viewer reads.
-        new(Kind.Tokens, Feature.Tokens, Administrator, Console: false, Approvals: ["users"]),
-        new(Kind.Groups, Feature.Groups, Administrator, Console: false, Approvals: ["users"]) { IsProposable = true },
+        new(Kind.Tokens, Feature.Tokens, Administrator, Console: false, Approvals: ["users"]) { IsPerTenant = true },
+        new(Kind.Groups, Feature.Groups, Administrator, Console: false, Approvals: ["users"])
+        {
+            IsProposable = true,
+            IsPerTenant = true,
+        },
         // Only a console signs it, and its user needs no role yet.
-        new(Kind.Membership, Feature.Groups, Viewer, Console: true, Approvals: []) { FrequentRank = 12 },
+        new(Kind.Membership, Feature.Groups, Viewer, Console: true, Approvals: []) { FrequentRank = 12, IsPerTenant = true },
         // A parser or a pipeline decides which events the rules see, and in which channel users can read them.
         new(Kind.Fleet, Feature.Fleet, Administrator, Console: true, Approvals: ["fleet", "rules", "users", "contexts", "commands"]),
         // It has the effect of editing a rule.
         new(Kind.Tuning, Feature.Tuning, Analyst, Console: true, Approvals: ["rules", "contexts", "commands"])
         {
+            IsPerTenant = true,
             Operations = [new(["automatic"], Operator, "the rule leads to a reaction without approval, so this requires an operator")],
         },
         new(Kind.WriteOff, Feature.WriteOffs, Administrator, Console: false, Approvals: ["domain"]),
         // Like a list, a table decides what a rule matches.
         new(Kind.Tables, Feature.LookupTables, Analyst, Console: true, Approvals: ["intel", "contexts", "commands"])
         {
+            IsPerTenant = true,
             FrequentRank = 21,
             Operations = [new(["automatic"], Operator, "a rule that reads the table leads to a reaction without approval")],
         },
         // The decision that puts the parts into effect is the one that needs approval.
-        new(Kind.RuleParts, Feature.RuleParts, Analyst, Console: true, Approvals: []) { FrequentRank = 20, IsForAllReaders = true },
+        new(Kind.RuleParts, Feature.RuleParts, Analyst, Console: true, Approvals: [])
+        {
+            FrequentRank = 20,
+            IsForAllReaders = true,
+            IsPerTenant = true,
+        },
         new(Kind.Holds, Feature.Holds, Administrator, Console: false, Approvals: ["domain"]),
     ];
 

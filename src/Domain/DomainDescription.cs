@@ -62,6 +62,9 @@ public sealed record DomainOperator(string Id, OperatorRole Role, PublicKey Key)
 
     /// <summary>Gets the organization that the operator belongs to; null if it names none.</summary>
     public string? Organization { get; init; }
+
+    /// <summary>Gets the only tenant in which the key counts; null for a key of the provider, which counts in all.</summary>
+    public string? Tenant { get; init; }
 }
 
 /// <summary>How many overlay paths a channel uses (docs/internals/protocols/paths.md).</summary>
@@ -140,6 +143,12 @@ public sealed record DomainNode(
     /// <summary>Gets the keys of its warden; null if it has none.</summary>
     public WardenKeys? Warden { get; init; }
 
+    /// <summary>Gets the tenant that owns it, whose commands it gets and whose events it sends by default.</summary>
+    public string Tenant { get; init; } = DomainTenant.DefaultName;
+
+    /// <summary>Gets the other tenants whose events an edge of the provider may send, or <see cref="DomainTenant.All"/>.</summary>
+    public IReadOnlyList<string> Serves { get; init; } = [];
+
     /// <inheritdoc />
     public override string ToString() => Id;
 }
@@ -154,6 +163,9 @@ public sealed class DomainDescription
     private static int _read;
 
     private readonly Dictionary<string, DomainNode> _byId;
+    private IReadOnlyList<DomainOperator> _operators = [];
+    private IReadOnlyList<DomainNode>? _ownEdges, _sourceEdges;
+    private ushort[]? _owners; // By the position of the node.
 
     /// <summary>Creates a domain from checked parts. Use <see cref="Load"/> to read a file.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The number of replicas does not allow f and k.</exception>
@@ -227,8 +239,20 @@ public sealed class DomainDescription
     /// </summary>
     public IReadOnlyList<string> RestartNotes { get; init; } = [];
 
-    /// <summary>Gets the operators whose signatures count.</summary>
-    public IReadOnlyList<DomainOperator> Operators { get; init; } = [];
+    /// <summary>Gets the operators whose signatures count: those of the provider, and in a view also those of its tenant.</summary>
+    public IReadOnlyList<DomainOperator> Operators { get => _operators; init => _operators = value; }
+
+    /// <summary>Gets the tenants other than the default one, also those that were removed.</summary>
+    public IReadOnlyList<DomainTenant> Tenants { get; init; } = [];
+
+    /// <summary>Gets the tenant for which this is a <see cref="ViewOf">view</see>; the default one for the description itself.</summary>
+    public DomainTenant Tenant { get; private set; } = DomainTenant.Default;
+
+    /// <summary>Gets the edges that <see cref="Tenant"/> owns. Only they get its commands and configurations.</summary>
+    public IReadOnlyList<DomainNode> OwnEdges => _ownEdges ??= [.. Edges.Where(edge => edge.Tenant == Tenant.Name)];
+
+    /// <summary>Gets the edges that may send events of <see cref="Tenant"/>.</summary>
+    public IReadOnlyList<DomainNode> SourceEdges => _sourceEdges ??= [.. Edges.Where(edge => edge.MayServe(Tenant.Name))];
 
     /// <summary>Gets which decisions need several signatures.</summary>
     public ApprovalRules Approvals { get; init; } = ApprovalRules.None;
@@ -318,6 +342,23 @@ public sealed class DomainDescription
 
     /// <summary>Returns whether an epoch is over, and all later ones are among the <see cref="ConsecutiveRenewals"/>.</summary>
     public bool HasOnlyRenewalsSince(uint epoch) => epoch < Epoch && Epoch - epoch <= ConsecutiveRenewals;
+
+    /// <summary>Returns the description as it holds within a tenant, whose operators count too.</summary>
+    /// <remarks>A decision that is signed with a view is for its tenant. A view must not be edited or written.</remarks>
+    public DomainDescription ViewOf(DomainTenant tenant)
+    {
+        ArgumentNullException.ThrowIfNull(tenant);
+        if (tenant.Number == Tenant.Number) return this;
+        var view = (DomainDescription)MemberwiseClone();
+        view.Tenant = tenant;
+        view._operators = [.. Operators.Where(one => one.Tenant is null), .. tenant.Operators];
+        view._ownEdges = view._sourceEdges = null;
+        return view;
+    }
+
+    /// <summary>Returns the number of the tenant that owns a node; <see cref="DomainTenant.Nobody"/> if that was removed.</summary>
+    public ushort OwnerOf(ushort node) =>
+        (_owners ??= [.. Nodes.Select(one => this.FindTenant(one.Tenant)?.Number ?? DomainTenant.Nobody)])[node];
 
     /// <summary>Returns the node at a position.</summary>
     public DomainNode this[NodeIndex index] => Nodes[index.Value];

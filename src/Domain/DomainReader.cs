@@ -55,7 +55,9 @@ internal static partial class DomainReader
         var notes = RestartNotes(map);
         var resetsTime = Feature.TimeReset.IsAt(level) && map.Flag("reset_time", false);
         var demo = map.Flag("demo", false);
-        var operators = Operators(map, level);
+        var operators = Operators(map, level, []);
+        var hasTenants = Feature.Tenants.IsAt(level); // Below it the keys are unknown, which is the released text of a receipt.
+        var tenants = hasTenants ? TenantSection.Read(map, (item, known) => Operators(item, level, known), operators) : [];
         var approvals = ApprovalRules.Read(map, level, operators);
         var channels = Channels(map, level);
         var beforeNodes = errors.Count;
@@ -72,6 +74,7 @@ internal static partial class DomainReader
 
         // If one of two values is already wrong, a check of their relation would only report the same mistake again.
         if (nodesAreFine) CheckRoles(map, nodes);
+        if (nodesAreFine) TenantSection.CheckNodes(map, nodes, tenants);
         if (nodesAreFine && numbersAreFine)
         {
             CheckGroup(map, nodes, faults, recovering);
@@ -94,6 +97,7 @@ internal static partial class DomainReader
                 RestartNotes = notes,
                 ResetsTime = resetsTime,
                 Operators = operators,
+                Tenants = tenants,
                 Approvals = approvals,
                 Recovery = recovery,
                 Releases = releases,
@@ -116,16 +120,17 @@ internal static partial class DomainReader
         return notes;
     }
 
-    private static List<DomainOperator> Operators(YamlMap map, int level)
+    private static List<DomainOperator> Operators(YamlMap map, int level, IReadOnlyList<DomainOperator> earlier)
     {
         var operators = new List<DomainOperator>();
         foreach (var item in map.Maps("operators", 0, 64))
         {
             var id = item.Text("id", pattern: Name(), allowed: NameForm);
-            if (operators.Exists(other => other.Id == id)) item.Error("id", $"\"{id}\" is a duplicate operator ID");
+            var others = earlier.Concat(operators);
+            if (others.Any(other => other.Id == id)) item.Error("id", $"\"{id}\" is a duplicate operator ID");
             var role = item.Enum<OperatorRole>("role");
             var key = item.Value("signature_key", SignatureKey, "an Ed25519 public key: SubjectPublicKeyInfo in base64");
-            if (Feature.Approvals.IsAt(level) && key is not null && operators.Find(other => key.Equals(other.Key)) is { } owner)
+            if (Feature.Approvals.IsAt(level) && key is not null && others.FirstOrDefault(other => key.Equals(other.Key)) is { } owner)
                 item.Error("signature_key", $"is also the key of the operator \"{owner.Id}\"");
             var organization = Organization(item, level);
             var channels = ChannelNames(item);
@@ -239,10 +244,11 @@ internal static partial class DomainReader
         var id = item.Text("id", pattern: Name(), allowed: NameForm);
         var role = item.EnumOrNull<NodeRole>("role");
         var since = (uint)item.Integer("since", 1, uint.MaxValue, 1);
+        var (tenant, served) = Feature.Tenants.IsAt(level) ? TenantSection.ReadNames(item) : (DomainTenant.DefaultName, []);
         if (role == NodeRole.Retired)
         {
             item.End();
-            return new(new(index), id, NodeRole.Retired, [], null, default, NodePublicKeys.None) { Since = since };
+            return new(new(index), id, NodeRole.Retired, [], null, default, NodePublicKeys.None) { Since = since, Tenant = tenant };
         }
 
         var organization = Organization(item, level);
@@ -254,7 +260,7 @@ internal static partial class DomainReader
         var cluster = Feature.Clusters.IsAt(level) ? Place(item, "cluster", level) : null;
         var warden = Section(item, "warden", Feature.Renewals, level) is { } section ? KeysAndEnd(section) : null;
         var (publicKey, endToEnd) = KeysAndEnd(item);
-        return new(new(index), id, role ?? NodeRole.Edge, addresses, api, publicKey, endToEnd)
+        var node = new DomainNode(new(index), id, role ?? NodeRole.Edge, addresses, api, publicKey, endToEnd)
         {
             Since = since,
             Organization = organization,
@@ -263,6 +269,7 @@ internal static partial class DomainReader
             Cluster = cluster,
             Warden = warden,
         };
+        return TenantSection.Assign(item, tenant, served, node);
     }
 
     private static WardenKeys KeysAndEnd(YamlMap item)

@@ -11,6 +11,7 @@ public static class DomainText
     public static string Of(DomainDescription domain)
     {
         ArgumentNullException.ThrowIfNull(domain);
+        Reb.Protocol.Invariant.Holds(domain.Tenant.IsDefault); // A view would turn a tenant's operators into the provider's.
         var text = new Lines();
         text.Add($"# Domain \"{domain.Name}\": settings that must be equal on every node. Each node has a copy.");
         text.Add($"# Change it with \"massif domain\" only: the nodes accept a new description when an operator has signed it.");
@@ -54,6 +55,7 @@ public static class DomainText
         AddArchive(text, domain);
         AddNodes(text, domain);
         if (domain.Operators.Count > 0) AddOperators(text, domain);
+        if (domain.Tenants.Count > 0) AddTenants(text, domain);
         if (domain.Approvals.Any) AddApprovals(text, domain.Approvals);
         text.Add($"");
         text.Add($"# Constants of the protocols. The range is in brackets.");
@@ -96,13 +98,28 @@ public static class DomainText
         text.Add($"");
         text.Add($"# Whose signatures count. admin: everything; analyst: rules; console: what its people may (massif people).");
         text.Add($"operators:");
-        foreach (var one in domain.Operators)
+        foreach (var one in domain.Operators) AddOperator(text, one, "");
+    }
+
+    private static void AddOperator(Lines text, DomainOperator one, string indent)
+    {
+        text.Add($"{indent}  - id: {one.Id}");
+        text.Add($"{indent}    role: {YamlMap.Word(one.Role)}");
+        if (one.Organization is { } organization) text.Add($"{indent}    organization: {YamlText.Value(organization)}");
+        if (one.Channels.Count > 0) text.Add($"{indent}    channels: [{string.Join(", ", one.Channels)}]   # read-only, and only these");
+        text.Add($"{indent}    signature_key: {Base64(one.Key)}");
+    }
+
+    private static void AddTenants(Lines text, DomainDescription domain)
+    {
+        text.Add($"");
+        text.Add($"# Tenants besides \"default\". Change them with \"massif tenant\". A removed one keeps its place.");
+        text.Add($"{TenantSection.Key}:");
+        foreach (var tenant in domain.Tenants)
         {
-            text.Add($"  - id: {one.Id}");
-            text.Add($"    role: {YamlMap.Word(one.Role)}");
-            if (one.Organization is { } organization) text.Add($"    organization: {YamlText.Value(organization)}");
-            if (one.Channels.Count > 0) text.Add($"    channels: [{string.Join(", ", one.Channels)}]   # read-only, and only these");
-            text.Add($"    signature_key: {Base64(one.Key)}");
+            foreach (var line in TenantSection.LinesOf(tenant)) text.Add($"  {line}");
+            if (tenant.Operators.Count > 0) text.Add($"    operators:");
+            foreach (var one in tenant.Operators) AddOperator(text, one, "    ");
         }
     }
 
@@ -119,7 +136,9 @@ public static class DomainText
             text.Add($"  - id: {node.Id}");
             text.Add($"    role: {YamlMap.Word(node.Role)}");
             if (node.Since > 1) text.Add($"    since: {node.Since}");
+            if (node.Tenant != DomainTenant.DefaultName) text.Add($"    tenant: {YamlText.Value(node.Tenant)}");
             if (node.Role == NodeRole.Retired) continue;
+            if (node.Serves.Count > 0) text.Add($"    serves: [{string.Join(", ", node.Serves.Select(YamlText.Quoted))}]");
             if (node.Organization is { } organization) text.Add($"    organization: {YamlText.Value(organization)}");
             if (node.Host is { } host) text.Add($"    host: {YamlText.Value(host)}");
             if (node.Site is { } site) text.Add($"    site: {YamlText.Value(site)}");

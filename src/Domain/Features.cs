@@ -252,6 +252,9 @@ public enum Feature
     /// <summary>SQL, the list of fields, and stages with lookups are cut into slices too.</summary>
     SlicedResults,
 
+    /// <summary>A domain has tenants, each with its own events, rules, alarms and users.</summary>
+    Tenants,
+
     /// <summary>Legal holds stop deletion, and only earlier administrators can lift one or release a record early.</summary>
     Holds,
 

@@ -279,7 +279,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         epoch.Open(_runtime, new(), _model, _members, _logger);
         _api!.Continue(new(config.Domain, config.Identity.Authority), epoch.Modules); // First: a removed client must see no more.
         _model.Continue(epoch.Host.Feed, config.Domain);
-        _operators.KeepOnly(config.Domain.Operators.Select(one => one.Id));
+        _operators.KeepOnly(config.Domain.AllOperators().Select(one => one.Id));
         _epoch = epoch;
         _drained = null;
         _isEnding = false;

@@ -50,7 +50,7 @@ internal static class AuthorityFiles
     /// <summary>Issues the certificates of the directory's operators again.</summary>
     public static void Reissue(string directory, DomainDescription domain)
     {
-        foreach (var one in domain.Operators.Where(one => File.Exists(Path.Combine(directory, "clients", one.Id, "cert.pem"))))
+        foreach (var one in domain.AllOperators().Where(one => File.Exists(Path.Combine(directory, "clients", one.Id, "cert.pem"))))
             if (DomainMaker.Renew(directory, one.Id) is [var error, ..]) throw new IOException(error.Message);
     }
 }

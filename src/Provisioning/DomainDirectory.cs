@@ -210,8 +210,8 @@ public sealed class DomainDirectory(string path)
         }
 
         foreach (var node in domain.Nodes.Where(node => node.Warden is null)) PutAside(NewWarden.FolderName, node.Id, domain.Epoch);
-        var before = DomainDescription.Load(Path.Combine(path, DescriptionFile)).Domain?.Operators ?? [];
-        foreach (var id in before.Select(one => one.Id).Except(domain.Operators.Select(one => one.Id)))
+        var before = DomainDescription.Load(Path.Combine(path, DescriptionFile)).Domain?.AllOperators() ?? [];
+        foreach (var id in before.Select(one => one.Id).Except(domain.AllOperators().Select(one => one.Id)))
             PutAside("clients", id, domain.Epoch);
         foreach (var made in MembersIn(PreparedFor(decision)).ToList())
         {

@@ -86,11 +86,11 @@ public static class DomainMaker
         var domainFile = Path.Combine(directory, "domain.yaml");
         var (domain, errors) = DomainDescription.Load(domainFile);
         if (domain is null) return errors;
-        var owner = domain.Operators.FirstOrDefault(one => one.Id == id);
+        var owner = domain.AllOperators().FirstOrDefault(one => one.Id == id);
         var node = owner is null ? domain.Members.FirstOrDefault(one => one.Id == id) : null;
         if (node is null && owner is null)
         {
-            var known = string.Join(", ", domain.Members.Select(one => one.Id).Concat(domain.Operators.Select(one => one.Id)));
+            var known = string.Join(", ", domain.Members.Select(one => one.Id).Concat(domain.AllOperators().Select(one => one.Id)));
             return [new(domainFile, 0, "", $"has no node or operator \"{id}\"", known)];
         }
 

@@ -25,12 +25,16 @@ public sealed record NewOperator(string Id, string Domain, OperatorRole Role, Op
     /// <summary>Gets its organization; null for none.</summary>
     public string? Organization { get; init; }
 
+    /// <summary>Gets the tenant to which it is confined; null for an operator of the provider.</summary>
+    public string? Tenant { get; init; }
+
     /// <summary>Makes an operator with new keys.</summary>
     public static NewOperator Make(DomainDescription domain, string id, OperatorRole role) =>
         new(id, domain.Name, role, OperatorKeys.Create());
 
     /// <summary>Gets its entry in the description.</summary>
-    public DomainOperator Operator => new(Id, Role, Keys.Signature.PublicKey) { Channels = Channels, Organization = Organization };
+    public DomainOperator Operator =>
+        new(Id, Role, Keys.Signature.PublicKey) { Channels = Channels, Organization = Organization, Tenant = Tenant };
 
     /// <inheritdoc />
     public string Folder => "clients";

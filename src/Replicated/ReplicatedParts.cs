@@ -27,7 +27,8 @@ using Massif.Telemetry;
 namespace Massif.Replicated;
 
 /// <summary>Names for applications that many callers use. A new feature needs none: it has <see cref="ModuleSet.Get{T}"/>.</summary>
-public abstract class ReplicatedParts(DomainDescription domain, Counters counters, AgreedFeed feed) : ModuleSet(domain, counters, feed.Add)
+public abstract class ReplicatedParts(DomainDescription domain, Counters counters, AgreedFeed feed, ModuleSet? provider)
+    : ModuleSet(domain, counters, (entry, text) => feed.Add(entry, text, domain.Tenant), provider)
 {
     /// <summary>Gets the dispatcher for decisions, with their receipts.</summary>
     public DecisionDispatcher Decisions => Get<DecisionDispatcher>();

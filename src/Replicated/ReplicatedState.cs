@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Domain;
+using Massif.Reb.Wire;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Attestations;
 using Massif.Replicated.Audit;
@@ -26,6 +27,7 @@ using Massif.Replicated.Scans;
 using Massif.Replicated.Schedules;
 using Massif.Replicated.Signing;
 using Massif.Replicated.Tables;
+using Massif.Replicated.Tenants;
 using Massif.Replicated.Time;
 using Massif.Replicated.Tokens;
 using Massif.Replicated.Topics;
@@ -36,6 +38,7 @@ using Massif.Telemetry;
 namespace Massif.Replicated;
 
 /// <summary>The ordered applications of a replica. Their state is a function of the total order, so it is equal on all.</summary>
+/// <remarks>Each tenant has one. That of the default tenant also has the shared modules, and the states of the other tenants.</remarks>
 public sealed class ReplicatedState : ReplicatedParts
 {
     /// <summary>Creates the applications without state.</summary>
@@ -45,30 +48,40 @@ public sealed class ReplicatedState : ReplicatedParts
     /// <param name="counters">The metrics.</param>
     /// <param name="ledger">Stores the leaves of the ledger on this replica; null to keep none.</param>
     public ReplicatedState(DomainDescription domain, RuleSet rules, AgreedFeed feed, Counters counters, ILedgerStore? ledger = null)
-        : base(domain, counters, feed)
+        : this(domain, rules, feed, counters, ledger, provider: null)
     {
-        var authorizer = new Authorizer(domain, () => People.List, () => Groups.Current);
+    }
+
+    private ReplicatedState(
+        DomainDescription domain, RuleSet rules, AgreedFeed feed, Counters counters, ILedgerStore? ledger, ReplicatedState? provider)
+        : base(domain, counters, feed, provider)
+    {
+        var authorizer = Authorizer = new(domain, () => People.List, () => Groups.Current) { Provider = provider?.Authorizer };
         // A module can use those above it. Their order here does not affect the checkpoint.
         Add(ReplicatedHolds.Create(this));
-        Add(ReplicatedEpochs.Create(this));
+        AddShared(() => ReplicatedEpochs.Create(this));
         Add(ReplicatedUsers.Create(this));
         Add(ReplicatedUsers.CreateGroups(this));
         Add(ReplicatedTokens.Create(this));
-        foreach (var module in ReplicatedLedgers.Create(this, () => feed.Position, ledger, alarm => Correlation.OnAlarm(alarm)))
-            Add(module);
-        Add(ReplicatedAudit.Create(this));
-        Add(ReplicatedAttestations.Create(this));
-        Add(ReplicatedSigning.Create(this));
-        Add(ReplicatedTopics.CreateRetained(this));
-        Add(ReplicatedTopics.Create(this));
-        Add(ReplicatedFeeds.Create(this, feed));
+        if (provider is null)
+        {
+            foreach (var module in ReplicatedLedgers.Create(this, () => feed.Position, ledger, alarm => Correlation.OnAlarm(alarm)))
+                Add(module);
+        }
+
+        AddShared(() => ReplicatedAudit.Create(this));
+        AddShared(() => ReplicatedAttestations.Create(this));
+        AddShared(() => ReplicatedSigning.Create(this));
+        AddShared(() => ReplicatedTopics.CreateRetained(this));
+        AddShared(() => ReplicatedTopics.Create(this));
+        AddShared(() => ReplicatedFeeds.Create(this, feed));
         Add(ReplicatedAlarms.Create(this));
         Add(ReplicatedCommands.Create(this, authorizer));
         Add(ReplicatedFleet.Create(this));
-        Add(ReplicatedCustody.Create(this));
-        Add(ReplicatedEvidence.Create(this));
+        AddShared(() => ReplicatedCustody.Create(this));
+        AddShared(() => ReplicatedEvidence.Create(this));
         Add(ReplicatedAssets.Create(this, assets => Policy.CheckAssets(assets)));
-        Add(ReplicatedAlarms.CreateIncidents(this, feed.Add));
+        Add(ReplicatedAlarms.CreateIncidents(this, change => feed.Add(change, domain.Tenant)));
         Add(ReplicatedPolicies.Create(this, authorizer));
         Add(ReplicatedRules.CreateParts(this));
         Add(ReplicatedDetection.Create(this, rules, feed));
@@ -79,15 +92,34 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedRules.CreateTuning(this));
         Add(ReplicatedSchedules.Create(this, feed));
         Add(ReplicatedOutages.Create(this));
-        Add(ReplicatedTime.Create(this));
-        Add(ReplicatedOutages.CreateDivergence(this));
-        Add(ReplicatedRenewals.Create(this));
-        Add(ReplicatedDiversity.Create(this));
+        AddShared(() => ReplicatedTime.Create(this));
+        AddShared(() => ReplicatedOutages.CreateDivergence(this));
+        AddShared(() => ReplicatedRenewals.Create(this));
+        AddShared(() => ReplicatedDiversity.Create(this));
         Add(ReplicatedScans.Create(this));
         Add(ReplicatedWorkspace.Create(this));
-        Add(ReplicatedLosses.Create(this, feed));
+        AddShared(() => ReplicatedLosses.Create(this, feed));
+        AddShared(() => ReplicatedTenants.Create(this, tenant => new(domain.ViewOf(tenant), rules, feed, counters, null, this)));
         Complete(
             authorizer, domain.Has(Feature.Receipts) ? null : new Level1ReplayCheck(Triage, Commands),
             context => Find<LedgerQuotas>()?.Check(context.Decision, context.Time));
     }
+
+    /// <summary>Gets what knows the users of this tenant, and their rights.</summary>
+    public Authorizer Authorizer { get; }
+
+    /// <summary>Gets this state, which must be the default tenant's, and those of all other tenants.</summary>
+    public IEnumerable<ReplicatedState> AllTenants => Get<AgreedTenants>().States.Prepend(this);
+
+    /// <summary>Returns the state of a tenant; null if the domain lacks it. Call it on the default tenant's state.</summary>
+    public ReplicatedState? Of(ushort tenant) => tenant == 0 ? this : Get<AgreedTenants>().Find(tenant);
+
+    /// <inheritdoc cref="Of(ushort)"/>
+    public ReplicatedState? Of(string tenant) => Domain.FindTenant(tenant) is { } found ? Of(found.Number) : null;
+
+    /// <summary>Returns the state to which a batch belongs; null if it belongs to nobody.</summary>
+    public ReplicatedState? Of(in BatchHeader header) => Of(Domain.TenantOf(header));
+
+    /// <summary>Returns the state that decides on a decision or post. The default tenant's rejects those of unknown tenants.</summary>
+    public ReplicatedState Of(SignedText decision) => Of(Domain.TenantOf(decision)?.Number ?? 0) ?? this;
 }

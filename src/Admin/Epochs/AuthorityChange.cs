@@ -66,13 +66,13 @@ internal static class AuthorityChange
         }
 
         if (!present.Authorities.Except(next.Authorities).Any()) yield break;
-        var operators = next.Operators.Where(one => !ServiceCertificate.IsFor(one.Role)).Select(one => one.Id);
+        var operators = next.AllOperators().Where(one => !ServiceCertificate.IsFor(one.Role)).Select(one => one.Id);
         yield return $"This drops a CA. These are locked out unless they have their new cert.pem: {string.Join(", ", operators)}.";
     }
 
     private static IEnumerable<string> NextSteps(DomainSession session)
     {
-        var operators = session.Domain.Operators;
+        var operators = session.Domain.AllOperators();
         var others = operators.Where(one => !ServiceCertificate.IsFor(one.Role)).Select(one => one.Id).ToList();
         var here = others.FindAll(id => File.Exists(Path.Combine(session.Home, "clients", id, "cert.pem")));
         yield return "ca.key and ca.pem are new. The old CA is still trusted.";

@@ -8,7 +8,7 @@ internal static class ChannelChange
 {
     /// <summary>Returns whether a name is that of a channel, and of nothing else in the domain.</summary>
     public static bool Has(DomainDescription domain, string name) =>
-        domain.Channels.Any(one => one.Name == name) && domain.Find(name) is null && domain.Operators.All(one => one.Id != name);
+        domain.Channels.Any(one => one.Name == name) && domain.Find(name) is null && domain.AllOperators().All(one => one.Id != name);
 
     /// <summary>Adds channels.</summary>
     public static async Task<ChangeResult> AddAsync(

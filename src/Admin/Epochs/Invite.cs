@@ -59,7 +59,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         var change = new DomainChange(session, yes: true);
         if (change.Pending is { } pending) return await change.FinishAsync(pending, null, cancel);
         var own = session.ReadKey().Id;
-        if (session.Domain.Operators.First(one => one.Id == own).Role != OperatorRole.Admin)
+        if (session.Domain.AllOperators().First(one => one.Id == own).Role != OperatorRole.Admin)
             throw Failure.Invalid("Only an administrator can invite.");
         string? settings;
         using (var trial = NodeKeys.Create()) // Find errors before anybody gets a token.
@@ -121,7 +121,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         if (!await invitation.DeliverAsync(new(certificate.ExportCertificatePem() + "\n", DomainText.Of(next), settings, rules, releases)))
             throw Failure.NotDone($"{Id} did not confirm that it stored its files. Nothing was changed. Invite it again.");
         var fingerprint = options.IsWarden ? KeyFingerprint.Of(next.Find(Id)!.Warden!)
-            : options.Role is null ? KeyFingerprint.Of(next.Operators.First(one => one.Id == Id))
+            : options.Role is null ? KeyFingerprint.Of(next.AllOperators().First(one => one.Id == Id))
             : KeyFingerprint.Of(next.Find(Id)!);
         session.Say($"{Id} used the token. Key fingerprint: {fingerprint}");
         using var member = new JoinedMember(Id, Role, keys.Tls, settings) { Host = options.Host ?? session.Directory.HostOf(Id) };
@@ -147,7 +147,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
     {
         if (options.IsWarden) return PlanWarden(new(tls, keys), out error);
         var domain = session.Domain;
-        var (node, owner) = (domain.Members.FirstOrDefault(one => one.Id == Id), domain.Operators.FirstOrDefault(one => one.Id == Id));
+        var (node, owner) = (domain.Members.FirstOrDefault(one => one.Id == Id), domain.AllOperators().FirstOrDefault(one => one.Id == Id));
         error = !DomainNames.IsValid(Id) ? $"\"{Id}\" is not a valid ID. Allowed: {DomainNames.Format}."
             : !options.Replace && (node is not null || owner is not null) ? $"{Id} already belongs to the domain."
             : options.Replace && node?.Role != options.Role ? $"The domain has no {Role} {Id} to replace."
@@ -190,7 +190,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             else (settings, _summary) = (NewOperator.ConsoleText(Id, domain.Name, place), $"{Id} on {place}");
         }
 
-        return error.Length > 0 ? null : (DomainEdit.Next(domain, [.. domain.Operators, added]), settings);
+        return error.Length > 0 ? null : (DomainEdit.Next(domain, [.. domain.AllOperators(), added]), settings);
     }
 
     private (DomainDescription, string?)? PlanNode(NodeRole role, DomainNode? old, byte[] tls, NodePublicKeys keys, ref string error)

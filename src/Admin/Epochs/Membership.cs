@@ -12,7 +12,8 @@ internal static class Membership
     /// <summary>Adds nodes of one role.</summary>
     public static async Task<ChangeResult> AddAsync(
         DomainSession session, NodeRole role, string[] ids, string[] addresses,
-        IReadOnlyDictionary<PortKind, int> requested, string? organization, Placement placement, bool yes, CancellationToken cancel)
+        IReadOnlyDictionary<PortKind, int> requested, string? organization, Placement placement, bool yes, CancellationToken cancel,
+        IReadOnlyList<string>? tenants = null)
     {
         if (placement.Check(ids) is { } misplaced) throw Failure.Invalid(misplaced);
         var made = new List<NewNode>();
@@ -33,7 +34,7 @@ internal static class Membership
                 var node = NewNode.Make(session.Domain, others, role, id, host, kind => ports.Take(kind, host, id), edges);
                 made.Add(node);
                 if (ports.Error is { } conflict) throw Failure.Invalid(conflict);
-                var placed = placement.Place(node.Node);
+                var placed = TenantChange.Assign(session, placement.Place(node.Node), tenants ?? []);
                 nodes = DomainEdit.Add(nodes, placed with { Since = session.Domain.Epoch + 1, Organization = organization });
             }
 

@@ -7,12 +7,12 @@ namespace Massif.Admin;
 internal static class OperatorMembership
 {
     /// <summary>Returns whether a domain has such an operator.</summary>
-    public static bool Has(DomainDescription domain, string id) => domain.Operators.Any(one => one.Id == id);
+    public static bool Has(DomainDescription domain, string id) => domain.AllOperators().Any(one => one.Id == id);
 
     /// <summary>Adds operators with one role.</summary>
     public static async Task<ChangeResult> AddAsync(
         DomainSession session, OperatorRole role, string[] ids, string[] channels, IReadOnlyDictionary<PortKind, int> requested,
-        string? organization, bool yes, CancellationToken cancel)
+        string? organization, bool yes, CancellationToken cancel, string? tenant = null)
     {
         if (channels.Except(session.Domain.Channels.Select(known => known.Name)).FirstOrDefault() is { } unknown)
             throw Failure.Invalid($"The domain has no channel {unknown}.");
@@ -39,10 +39,11 @@ internal static class OperatorMembership
                     ConsolePort = port,
                     Channels = [.. channels.Distinct()],
                     Organization = organization,
+                    Tenant = tenant,
                 });
             }
 
-            var next = DomainEdit.Next(session.Domain, [.. session.Domain.Operators, .. made.Select(one => one.Operator)]);
+            var next = DomainEdit.Next(session.Domain, [.. session.Domain.AllOperators(), .. made.Select(one => one.Operator)]);
             var homes = string.Join(", ", made.Select(one => Path.Combine(session.Home, one.Folder, one.Id)));
             var use = role == OperatorRole.Console
                 ? "To start it, see docs/detect/console.md."
@@ -59,10 +60,10 @@ internal static class OperatorMembership
     /// <summary>Removes an operator: from the next epoch on it can neither sign nor read.</summary>
     public static Task<ChangeResult> RemoveAsync(DomainSession session, string id, bool yes, CancellationToken cancel)
     {
-        var gone = session.Domain.Operators.First(one => one.Id == id);
+        var gone = session.Domain.AllOperators().First(one => one.Id == id);
         if (session.FindOperator()?.Key.Equals(gone.Key) == true)
             throw Failure.Invalid($"You are {id}. Another operator with the role admin can remove you.");
-        var next = DomainEdit.Next(session.Domain, [.. session.Domain.Operators.Where(one => one != gone)]);
+        var next = DomainEdit.Next(session.Domain, [.. session.Domain.AllOperators().Where(one => one != gone)]);
         var note = gone.Role == OperatorRole.Console ? $"Now stop {id} permanently." : $"The cores reject {id} from now on.";
         return new DomainChange(session, yes).RunAsync(next, [], note, cancel);
     }

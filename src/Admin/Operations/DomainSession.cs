@@ -73,18 +73,18 @@ internal sealed class DomainSession : OperationContext, IDisposable
     public (string Id, Key Key) ReadKey()
     {
         var key = _key ??= FindKey() ?? throw Failure.Invalid($"{KeyFile} has no Ed25519 key, so it gives read-only access.");
-        return Domain.Operators.FirstOrDefault(known => known.Key.Equals(key.PublicKey)) is { } one
+        return Domain.AllOperators().FirstOrDefault(known => known.Key.Equals(key.PublicKey)) is { } one
             ? (one.Id, key)
             : throw Failure.Invalid($"The domain has no operator with the key in {KeyFile}.");
     }
 
     /// <summary>Returns this operator; null if the directory has no signing key of the domain.</summary>
     public DomainOperator? FindOperator() =>
-        (_key ??= FindKey()) is { } key ? Domain.Operators.FirstOrDefault(one => one.Key.Equals(key.PublicKey)) : null;
+        (_key ??= FindKey()) is { } key ? Domain.AllOperators().FirstOrDefault(one => one.Key.Equals(key.PublicKey)) : null;
 
     /// <summary>Returns whether a decision of this kind needs more signatures than that of one operator.</summary>
     public bool NeedsApproval(string kind, string id) =>
-        Domain.Approvals.Missing(kind, Domain.Operators.Where(one => one.Id == id)) is not null;
+        Domain.Approvals.Missing(kind, Domain.AllOperators().Where(one => one.Id == id)) is not null;
 
     /// <summary>Reads the key for signatures; null if there is none.</summary>
     public Key? FindKey() => OperatorKeys.TryReadSignatureKey(File.ReadAllText(KeyFile), out var key) ? key : null;
@@ -167,7 +167,7 @@ internal sealed class DomainSession : OperationContext, IDisposable
     {
         var (id, key) = ReadKey();
         if (NeedsApproval(kind, id))
-            throw ProposalFile.Create(this, SignedText.Propose(Domain, kind, id, key, TimeProvider.System.GetUtcNow(), text));
+            throw ProposalFile.Create(this, SignedText.Propose(View!, kind, id, key, TimeProvider.System.GetUtcNow(), text));
     }
 
     // Clients follow new keys in memory. The session's own description changes only when it is asked to catch up.
@@ -179,7 +179,8 @@ internal sealed class DomainSession : OperationContext, IDisposable
     {
         var issued = _options.Certificate;
         var id = DomainTrust.NameOf(issued)?.Split('/')[^1];
-        if (ServiceCertificate.Is(issued) || !Domain.Operators.Any(one => one.Id == id && ServiceCertificate.IsFor(one.Role))) return null;
+        if (ServiceCertificate.Is(issued) || !Domain.AllOperators().Any(one => one.Id == id && ServiceCertificate.IsFor(one.Role)))
+            return null;
         if ((_key ??= FindKey()) is { } key)
             _ownCertificate ??= ServiceCertificate.Issue(Domain, issued, key, TimeProvider.System.GetUtcNow());
         return _ownCertificate is null ? null : _options with { Certificate = _ownCertificate };

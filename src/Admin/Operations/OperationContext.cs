@@ -15,6 +15,13 @@ internal abstract class OperationContext
     /// <summary>Gets the cores, which apply the user's read limits.</summary>
     public abstract VotingClient Cores { get; }
 
+    /// <summary>Gets the name of the tenant in which operations read and decide.</summary>
+    public string Tenant => Cores.Options.Tenant;
+
+    /// <summary>Gets the description as it holds within that tenant; null in a console that does not know it.</summary>
+    public DomainDescription? View =>
+        Domain?.ViewOf(Domain.FindTenant(Tenant) ?? throw Failure.Invalid($"The domain has no tenant {Tenant}."));
+
     /// <summary>Gets whether the user may read only some channels.</summary>
     public abstract bool IsRestricted { get; }
 
@@ -62,7 +69,7 @@ internal abstract class OperationContext
     public Task<IReadOnlyList<string>> SubmitAsync(string kind, string text, CancellationToken cancel)
     {
         var (id, key) = SignerOf(kind);
-        if (IsDryRun) throw new DryRunException { Decision = SignedText.Sign(Domain!, kind, id, key, DateTimeOffset.UtcNow, text) };
+        if (IsDryRun) throw new DryRunException { Decision = SignedText.Sign(View!, kind, id, key, DateTimeOffset.UtcNow, text) };
         return DecisionMaker.MakeAsync(Cores, Domain!, kind, id, key, text, cancel);
     }
 

@@ -67,7 +67,7 @@ internal sealed class ConsoleRun
     }
 
     private static SigningKey? KeyOf(DomainSession session, NSec.Cryptography.Key? key) =>
-        key is not null && session.Domain.Operators.FirstOrDefault(known => known.Key.Equals(key.PublicKey)) is { } owner
+        key is not null && session.Domain.AllOperators().FirstOrDefault(known => known.Key.Equals(key.PublicKey)) is { } owner
             ? new(session.Domain, owner.Id, key)
             : null;
 

@@ -131,6 +131,12 @@ internal static class DomainCommand
         };
         var (ports, organization) = (new PortOptions(), DomainInviteCommand.OrganizationOption());
         command.Add(organization);
+        var tenants = new Option<string[]>("--tenant")
+        {
+            Description = "The tenant of an edge, gateway, operator, or console. An edge with several, or all, is the provider's.",
+            HelpName = "NAME",
+        };
+        command.Add(tenants);
         var placement = new PlacementOptions(command, role);
         ports.AddTo(command, role);
         command.Validators.Add(result =>
@@ -140,6 +146,8 @@ internal static class DomainCommand
             if (result.GetValue(ledger) && result.GetValue(role) != "channel") result.AddError("--ledger applies only to channels.");
             if (result.GetResult(organization) is not null && result.GetValue(role) is "member" or "partner" or "channel" or "warden")
                 result.AddError("--organization applies only to nodes, operators, and consoles.");
+            if (result.GetResult(tenants) is not null && result.GetValue(role) is not ("edge" or "gateway" or "operator" or "console"))
+                result.AddError("--tenant applies only to edges, gateways, operators, and consoles.");
             if (result.GetValue(spare) && result.GetValue(role) != "member") result.AddError("--spare applies only to members.");
             if (result.GetValue(role) == "operator" == result.GetValue(rights) is not null) return;
             result.AddError("An operator needs --role admin, analyst or holder; --role applies only to operators.");
@@ -152,7 +160,7 @@ internal static class DomainCommand
                 var what = Enum.Parse<OperatorRole>(parse.GetValue(rights) ?? "console", ignoreCase: true);
                 return await OperatorMembership.AddAsync(
                     session, what, names, parse.GetValue(channels) ?? [], requested, parse.GetValue(organization),
-                    parse.GetValue(yes), cancel);
+                    parse.GetValue(yes), cancel, TenantChange.TenantOfOperator(session, parse.GetValue(tenants) ?? []));
             }
 
             if (parse.GetValue(role) == "channel")
@@ -166,7 +174,8 @@ internal static class DomainCommand
             if (parse.GetValue(role) == "member") return MemberChange.Add(session, names, hosts, requested, parse.GetValue(spare));
             var wanted = Enum.Parse<NodeRole>(parse.GetValue(role)!, ignoreCase: true);
             return await Membership.AddAsync(
-                session, wanted, names, hosts, requested, parse.GetValue(organization), placement.Read(parse), parse.GetValue(yes), cancel);
+                session, wanted, names, hosts, requested, parse.GetValue(organization), placement.Read(parse), parse.GetValue(yes), cancel,
+                parse.GetValue(tenants));
         });
         return command.WithExamples(
             "massif domain add edge edge2 --address 10.0.0.11",

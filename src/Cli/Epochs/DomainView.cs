@@ -45,7 +45,8 @@ internal static class DomainView
         channels.Print(parse);
         output.WriteLine();
         var operators = new TextTable("OPERATOR", "ROLE", "ORGANIZATION", "KEY FINGERPRINT");
-        foreach (var one in domain.Operators) operators.Row(one.Id, YamlMap.Word(one.Role), one.Organization ?? "", KeyFingerprint.Of(one));
+        foreach (var one in domain.AllOperators())
+            operators.Row(one.Id, YamlMap.Word(one.Role), one.Organization ?? "", KeyFingerprint.Of(one));
         operators.Print(parse);
         if (!domain.Approvals.Any) return;
         output.WriteLine();
@@ -85,7 +86,7 @@ internal static class DomainView
             paths = YamlMap.Word(one.Paths),
             deadline_ms = !domain.Has(Feature.Watermarks) ? (int?)null : domain.DeadlineOf(one.Class),
         }),
-        operators = domain.Operators.Select(one => new
+        operators = domain.AllOperators().Select(one => new
         {
             id = one.Id,
             role = YamlMap.Word(one.Role),

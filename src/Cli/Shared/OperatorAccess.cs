@@ -74,12 +74,13 @@ internal static class OperatorAccess
             parse.InvocationConfiguration.Error.WriteLine($"WARNING: {warning}");
         var (id, slow) = (IdIn(certificate), 0);
         var isOfLedger = parse.CommandResult.Command.Parents.Any(parent => parent.Name == "ledger");
-        if (!isOfLedger && domain.Operators.Any(one => one.Id == id && one.Role == OperatorRole.Holder))
+        if (!isOfLedger && domain.AllOperators().Any(one => one.Id == id && one.Role == OperatorRole.Holder))
             parse.InvocationConfiguration.Error.WriteLine($"WARNING: {id} is a holder, so the cores answer only its ledger requests.");
         options = ClientOptions.For(domain, certificate) with
         {
             Follower = new(domain, certificate) { Remember = new DomainDirectory(directory).Follow },
-            IsRestricted = domain.Operators.Any(one => one.Id == id && one.Channels.Count > 0),
+            Tenant = TenantOption.Choose(parse, domain.AllOperators().FirstOrDefault(one => one.Id == id)?.Tenant),
+            IsRestricted = domain.AllOperators().Any(one => one.Id == id && one.Channels.Count > 0),
             OnSlow = note =>
             {
                 if (Interlocked.Exchange(ref slow, 1) == 0) parse.InvocationConfiguration.Error.WriteLine(note);
@@ -89,15 +90,16 @@ internal static class OperatorAccess
     }
 
     /// <summary>Connects to the cores of <c>--domain</c>, with the limit of <c>--timeout</c> if the command has that option.</summary>
-    /// <remarks>It catches up only with wardens, so that retired keys do not count.</remarks>
+    /// <remarks>It catches up only with wardens, so that retired keys do not count, and for a tenant that it does not know.</remarks>
     public static async Task<VotingClient> ConnectAsync(ParseResult parse, CancellationToken cancel)
     {
         if (!TryOpen(DomainLocation.Of(parse), parse, out var options)) throw Failure.Invalid();
-        if (options.Follower?.Current is { HasWardens: true } domain)
+        if (options.Follower?.Current is { } domain && (domain.HasWardens || domain.FindTenant(options.Tenant) is null))
         {
             using var session = new DomainSession(new CommandTerminal(parse), DomainLocation.Of(parse), options, domain);
             await session.CatchUpAsync(cancel);
             session.WarnIfOverdue();
+            TenantChange.Find(session, options.Tenant);
             options = session.Client;
         }
 
@@ -114,6 +116,7 @@ internal static class OperatorAccess
         var session = OpenSession(parse, path) ?? throw new OperationException(kind);
         await session.CatchUpAsync(cancel);
         session.WarnIfOverdue();
+        TenantChange.Find(session, session.Client.Tenant);
         return session;
     }
 

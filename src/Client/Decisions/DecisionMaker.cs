@@ -23,7 +23,9 @@ public static class DecisionMaker
     {
         ArgumentNullException.ThrowIfNull(client);
         ArgumentNullException.ThrowIfNull(domain);
-        if (domain.Approvals.Missing(kind, domain.Operators.Where(one => one.Id == id)) is { } rule)
+        if (domain.FindTenant(client.Options.Tenant) is not { } tenant)
+            return Task.FromResult<IReadOnlyList<string>>([$"The domain has no tenant {client.Options.Tenant}."]);
+        if (domain.Approvals.Missing(kind, domain.AllOperators().Where(one => one.Id == id)) is { } rule)
         {
             return Task.FromResult<IReadOnlyList<string>>([
                 $"Nothing was changed: this decision needs the signatures of {rule}. An operator can propose it with the massif " +
@@ -35,7 +37,8 @@ public static class DecisionMaker
             ? new Level1Submission(client, domain, kind, id, key, text).RunAsync(null, cancel)
             : SubmitAsync(client, domain, Sign(domain), Sign, cancel);
 
-        SignedText Sign(DomainDescription current) => SignedText.SignPrecise(current, kind, id, key, TimeProvider.System.GetUtcNow(), text);
+        SignedText Sign(DomainDescription current) =>
+            SignedText.SignPrecise(current.ViewOf(tenant), kind, id, key, TimeProvider.System.GetUtcNow(), text);
     }
 
     /// <summary>Like <see cref="MakeAsync"/>, for rules. Fails if the rules are no longer the ones that the new text is based on.</summary>

@@ -9,6 +9,7 @@ public static class AlarmApi
         {
             Errors = [400],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/alarms/{id}</c>.</summary>
@@ -17,6 +18,7 @@ public static class AlarmApi
         {
             Errors = [400, 404],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/alarms/{id}/events</c>.</summary>
@@ -34,6 +36,7 @@ public static class AlarmApi
             Description = "Cases and exceptions are byte-identical on all cores at the same position. `held` changes often, so a client "
                 + "should use the count that f + 1 cores have reached.",
             Errors = [400],
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

@@ -1,5 +1,18 @@
 namespace Massif.Contracts;
 
+/// <summary>What an operation means for tenants.</summary>
+public enum Tenancy
+{
+    /// <summary>It concerns the whole domain. A request that has a tenant is forbidden.</summary>
+    Provider,
+
+    /// <summary>Its handler responds with the data of the request's tenant only.</summary>
+    PerTenant,
+
+    /// <summary>Every tenant gets the same response.</summary>
+    Shared,
+}
+
 /// <summary>One operation of the core API. The server, the client and the OpenAPI document are all derived from it.</summary>
 /// <param name="Id">The operation ID in the OpenAPI document.</param>
 /// <param name="Path">The path template, such as <c>/v1/alarms/{id}</c>. A final <c>{path}</c> can contain slashes.</param>
@@ -8,6 +21,12 @@ public abstract record ApiEndpoint(string Id, string Path, string Summary)
 {
     /// <summary>The request header that names the console user on whose behalf a client reads.</summary>
     public const string UserHeader = "Massif-User";
+
+    /// <summary>The request header that names the tenant. Without it, that of the client's key or user applies.</summary>
+    public const string TenantHeader = "Massif-Tenant";
+
+    /// <summary>Gets whether tenants may call it.</summary>
+    public Tenancy Tenancy { get; init; }
 
     /// <summary>Gets further documentation; null for none.</summary>
     public string? Description { get; init; }

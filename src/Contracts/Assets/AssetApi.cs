@@ -8,6 +8,7 @@ public static class AssetApi
     {
         Description = "The text is empty until assets are applied, which requires feature level 2.",
         VersionOf = response => response.Revision,
+        Tenancy = Tenancy.PerTenant,
     };
 }
 

@@ -7,7 +7,12 @@ public static class CaseworkApi
 {
     /// <summary>Gets <c>GET /v1/casework</c>.</summary>
     public static ApiEndpoint<CaseworkRequest, CaseworkResponse> Get { get; } =
-        new("getCasework", "/v1/casework", "Get the notes and attachments of incidents") { Errors = [400], VersionOf = all => all.Version };
+        new("getCasework", "/v1/casework", "Get the notes and attachments of incidents")
+        {
+            Errors = [400],
+            VersionOf = all => all.Version,
+            Tenancy = Tenancy.PerTenant,
+        };
 }
 
 /// <summary>Selects cases.</summary>

@@ -9,6 +9,7 @@ public static class CommandApi
         {
             Description = "Each command is byte-identical on all cores at the same position.",
             Errors = [400],
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

@@ -14,6 +14,7 @@ public static class DecisionApi
             MediaType = null,
             Errors = [409, 413],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.Shared,
         };
 
     /// <summary>Gets <c>GET /v1/decisions/{digest}</c>.</summary>
@@ -23,6 +24,7 @@ public static class DecisionApi
             Description = "Requires feature level 2. A receipt is kept until 15 minutes after the decision was signed.",
             Errors = [404],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/history</c>.</summary>
@@ -31,6 +33,7 @@ public static class DecisionApi
         {
             VersionOf = response => response.Decisions is [.., var last] ? last.Number : 0,
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/outputs</c>.</summary>
@@ -46,6 +49,7 @@ public static class DecisionApi
         {
             VersionOf = response => response.Version,
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/rules/earlier</c>.</summary>
@@ -54,6 +58,7 @@ public static class DecisionApi
         {
             VersionOf = response => response.Version,
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/rules/history</c>.</summary>
@@ -62,6 +67,7 @@ public static class DecisionApi
         {
             VersionOf = response => response.Version,
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/rules/history/{number}</c>.</summary>
@@ -71,6 +77,7 @@ public static class DecisionApi
             Errors = [404],
             VersionOf = response => response.Version,
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/people</c>.</summary>
@@ -78,6 +85,7 @@ public static class DecisionApi
         new("getPeople", "/v1/people", "List the domain's users and their roles")
         {
             VersionOf = response => response.Version,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/domain/{epoch}</c>.</summary>
@@ -87,6 +95,7 @@ public static class DecisionApi
             AllowsHolders = true,
             Errors = [404],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.Shared,
         };
 
     /// <summary>Gets <c>GET /v1/domain/{epoch}/chain</c>.</summary>
@@ -97,6 +106,7 @@ public static class DecisionApi
                 + "cores. A client can verify it without knowing the current keys (docs/internals/catching-up.md).",
             AllowsHolders = true,
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.Shared,
         };
 }
 

@@ -38,9 +38,13 @@ public static class DomainDifference
         Setting("retention", before.Archive?.DescribeDays(), after.Archive?.DescribeDays());
         Setting("cold store", before.Archive?.Cold?.Describe(), after.Archive?.Cold?.Describe());
         changes.AddRange(after.ArchiveShortened.Select(loss => Change.Of("archive.shortened", ("loss", loss))));
+        foreach (var tenant in after.Tenants) Setting($"tenant {tenant.Name}", Describe(before.TenantAt(tenant.Number)), Describe(tenant));
+        foreach (var one in after.AllOperators())
+            Setting($"tenant of {one.Id}", before.AllOperators().FirstOrDefault(other => other.Id == one.Id)?.Tenant, one.Tenant);
         foreach (var node in after.Members)
         {
             var known = before.Find(node.Id);
+            Setting($"tenants of {node.Id}", TenantsOf(known), TenantsOf(node));
             Setting($"host of {node.Id}", known?.Host, node.Host);
             Setting($"site of {node.Id}", known?.Site, node.Site);
             Setting($"cluster of {node.Id}", known?.Cluster, node.Cluster);
@@ -71,6 +75,17 @@ public static class DomainDifference
         var replaced = domain.Members.Where(node => node.Since == domain.Epoch).Select(node => Of("node.replaced", node));
         return [Change.Of("domain.restarted"), .. RestartNotes(domain), .. replaced];
     }
+
+    private static string? Describe(DomainTenant? tenant)
+    {
+        if (tenant is null or { IsRemoved: true }) return tenant is null ? null : "removed";
+        var quotas = tenant.Quotas.Entries().Select(quota => FormattableString.Invariant($"{quota.Key} {quota.Value}"));
+        return string.Join(", ", quotas.Prepend(tenant.Archive?.DescribeDays() ?? "the domain's retention"));
+    }
+
+    private static string? TenantsOf(DomainNode? node) => node is null or { Tenant: DomainTenant.DefaultName, Serves.Count: 0 }
+        ? null
+        : string.Join(", ", node.Serves.Prepend(node.Tenant));
 
     private static IEnumerable<Change> RestartNotes(DomainDescription domain) =>
         domain.RestartNotes.Select(note => Change.Of("domain.restart_note", ("note", note)));
@@ -120,9 +135,9 @@ public static class DomainDifference
 
     private static IEnumerable<Change> OfOperators(DomainDescription before, DomainDescription after)
     {
-        foreach (var one in after.Operators)
+        foreach (var one in after.AllOperators())
         {
-            var known = before.Operators.FirstOrDefault(other => other.Id == one.Id);
+            var known = before.AllOperators().FirstOrDefault(other => other.Id == one.Id);
             var code = known is null ? "operator.added"
                 : !known.Key.Equals(one.Key) ? "operator.rekeyed"
                 : known.Role != one.Role ? "operator.role_changed"
@@ -134,7 +149,7 @@ public static class DomainDifference
                 yield return Change.Of("operator.channels_set", ("operator", one.Id), ("channels", one.Channels));
         }
 
-        foreach (var gone in before.Operators.Where(one => !after.Operators.Any(other => other.Id == one.Id)))
+        foreach (var gone in before.AllOperators().Where(one => !after.AllOperators().Any(other => other.Id == one.Id)))
             yield return Change.Of("operator.removed", ("operator", gone.Id));
     }
 }

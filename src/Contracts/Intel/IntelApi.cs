@@ -15,6 +15,7 @@ public static class IntelApi
         Description = "There are none at feature level 1.",
         VersionOf = response => response.Version,
         AllowsRestrictedReaders = true,
+        Tenancy = Tenancy.PerTenant,
     };
 
     /// <summary>Gets <c>GET /v1/intel/entries</c>.</summary>
@@ -23,6 +24,7 @@ public static class IntelApi
         {
             Description = "Returns about 512 KiB at a time, or 404 if no list has this revision.",
             Errors = [400, 404],
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/intel/lookup</c>.</summary>
@@ -31,6 +33,7 @@ public static class IntelApi
         {
             VersionOf = response => response.Version,
             Errors = [400],
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

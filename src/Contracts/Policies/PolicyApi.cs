@@ -15,6 +15,7 @@ public static class PolicyApi
         {
             Description = "There is no policy at feature level 1.",
             VersionOf = response => response.Version,
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

@@ -9,6 +9,7 @@ public static class ProcessApi
         {
             Description = "The counts change with every event. If no f + 1 responses are identical, a client should use the median of "
                 + "each count over at least 2f + 1 cores.",
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

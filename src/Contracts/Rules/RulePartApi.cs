@@ -24,6 +24,7 @@ public static class RulePartApi
             Description = "The text of a large rule set is `parts:` followed by the hashes of its parts.",
             Errors = [404],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     private static string? Render(Change change) =>

@@ -15,6 +15,7 @@ public static class TuningApi
         {
             VersionOf = response => response.Version,
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     private static string? Render(Change c) => c.Code switch

@@ -14,6 +14,7 @@ public static class ScanApi
     {
         Description = "The inventory is empty at feature level 1.",
         VersionOf = response => response.Version,
+        Tenancy = Tenancy.PerTenant,
     };
 
     /// <summary>Gets <c>GET /v1/scans/records</c>.</summary>
@@ -22,6 +23,7 @@ public static class ScanApi
         {
             Description = "Returns about 512 KiB at a time, or 404 if the inventory has another version.",
             Errors = [400, 404],
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

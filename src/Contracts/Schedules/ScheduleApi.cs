@@ -11,6 +11,7 @@ public static class ScheduleApi
         {
             Description = "There are none below feature level 4.",
             VersionOf = response => response.Version,
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

@@ -24,6 +24,7 @@ public static class TableApi
         Description = "There are none below feature level 4.",
         VersionOf = response => response.Version,
         AllowsRestrictedReaders = true,
+        Tenancy = Tenancy.PerTenant,
     };
 
     /// <summary>Gets <c>GET /v1/tables/rows</c>.</summary>
@@ -32,6 +33,7 @@ public static class TableApi
         {
             Description = "Returns them in the order of their keys, about 128 KiB at a time, or 404 if the table has another revision.",
             Errors = [400, 404],
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

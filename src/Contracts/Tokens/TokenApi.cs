@@ -25,7 +25,11 @@ public static class TokenApi
 
     /// <summary>Gets <c>GET /v1/tokens</c>.</summary>
     public static ApiEndpoint<Empty, TokensResponse> Get { get; } =
-        new("getTokens", "/v1/tokens", "List the query tokens") { VersionOf = response => response.Version };
+        new("getTokens", "/v1/tokens", "List the query tokens")
+        {
+            VersionOf = response => response.Version,
+            Tenancy = Tenancy.PerTenant,
+        };
 
     /// <summary>Returns what is stored of a secret. A fast hash suffices, because a secret has 256 random bits.</summary>
     public static string HashOf(string secret) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));

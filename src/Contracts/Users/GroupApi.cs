@@ -20,7 +20,11 @@ public static class GroupApi
 
     /// <summary>Gets <c>GET /v1/groups</c>.</summary>
     public static ApiEndpoint<Empty, GroupsResponse> Get { get; } =
-        new("getGroups", "/v1/groups", "List the roles of OpenID Connect groups") { VersionOf = response => response.Version };
+        new("getGroups", "/v1/groups", "List the roles of OpenID Connect groups")
+        {
+            VersionOf = response => response.Version,
+            Tenancy = Tenancy.PerTenant,
+        };
 
     private static string? Render(Change c) => c.Code switch
     {

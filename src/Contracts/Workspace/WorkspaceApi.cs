@@ -15,6 +15,7 @@ public static class WorkspaceApi
         {
             Description = "The workspace is empty at feature level 1.",
             VersionOf = response => response.Version,
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

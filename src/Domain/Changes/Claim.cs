@@ -59,7 +59,8 @@ public static class Claim
     }
 
     /// <summary>Returns the place in which a claim waits for a cut. A later claim with the same place replaces it.</summary>
-    public static string QueueOf(SignedText claim, DomainDescription domain) => $"{claim.Operator} {Post.Read(claim, domain)?.Topic}";
+    public static string QueueOf(SignedText claim, DomainDescription domain) =>
+        $"{claim.Operator} {(Post.Read(claim, domain) is { } post ? DomainTenant.Qualify(post.Tenant, post.Topic) : "")}";
 
     /// <summary>Checks the size, the epoch, the claimant and the signature. Returns null if replicas may order the claim.</summary>
     public static Rejection? Verify(SignedText claim, DomainDescription domain)
@@ -80,7 +81,7 @@ public static class Claim
 
     private static PublicKey? KeyOf(string claimant, DomainDescription domain) => IsCore(claimant)
         ? domain.Replicas.FirstOrDefault(core => NameOfCore(core.Id) == claimant)?.EndToEndKeys.Signature
-        : domain.Operators.FirstOrDefault(known => NameOf(known) == claimant)?.Key;
+        : domain.AllOperators().FirstOrDefault(known => NameOf(known) == claimant)?.Key;
 
     private static byte[] MessageOf(SignedText claim, DomainDescription domain) => CryptoContext.Of(
         claim.Kind == Post.Kind ? "massif post 1" : "massif claim 1", domain, [],

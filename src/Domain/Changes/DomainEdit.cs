@@ -85,13 +85,21 @@ public static class DomainEdit
         present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
         present.Protocol, present.Operators, authorities: authorities);
 
-    /// <summary>Returns the next description with other operators.</summary>
+    /// <summary>Returns the next description with other tenants, and with other nodes unless those are null.</summary>
+    public static DomainDescription WithTenants(
+        DomainDescription present, IReadOnlyList<DomainTenant> tenants, IReadOnlyList<DomainNode>? nodes = null) => Next(
+        present, nodes ?? present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
+        present.Protocol, present.Operators, tenants: tenants);
+
+    /// <summary>Returns the next description with other operators: those of the provider, and those of all tenants.</summary>
     public static DomainDescription Next(DomainDescription present, IReadOnlyList<DomainOperator> operators)
     {
         ArgumentNullException.ThrowIfNull(present);
+        var ofTenant = operators.ToLookup(one => one.Tenant);
+        var tenants = present.Tenants.Select(tenant => tenant with { Operators = [.. ofTenant[tenant.Name]] });
         return Next(
             present, present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
-            present.Protocol, operators);
+            present.Protocol, [.. ofTenant[null]], tenants: [.. tenants]);
     }
 
     /// <summary>Returns the next description with other channels.</summary>
@@ -129,7 +137,11 @@ public static class DomainEdit
         return
         [
             .. present.Nodes.Select(node => node.Id == id
-                ? new DomainNode(node.Index, id, NodeRole.Retired, [], null, default, NodePublicKeys.None) { Since = present.Epoch + 1 }
+                ? new DomainNode(node.Index, id, NodeRole.Retired, [], null, default, NodePublicKeys.None)
+                {
+                    Since = present.Epoch + 1,
+                    Tenant = node.Tenant,
+                }
                 : node),
         ];
     }
@@ -164,7 +176,8 @@ public static class DomainEdit
         bool resetsTime = false,
         IReadOnlyList<DomainAuthority>? authorities = null,
         DomainArchive? archive = null,
-        bool mayShorten = false) =>
+        bool mayShorten = false,
+        IReadOnlyList<DomainTenant>? tenants = null) =>
         new(
             present.Name, faults, recovering, pathFaults, present.Epoch + 1, present.Demo, nodes, channels, protocol,
             level ?? present.FeatureLevel)
@@ -176,6 +189,7 @@ public static class DomainEdit
             RestartNotes = notes ?? [],
             ResetsTime = resetsTime,
             Operators = operators,
+            Tenants = tenants ?? (policies ?? present).Tenants,
             Approvals = (policies ?? present).Approvals,
             Recovery = (policies ?? present).Recovery,
             Releases = releases ?? (policies ?? present).Releases,

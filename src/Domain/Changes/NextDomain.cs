@@ -55,6 +55,7 @@ public static class NextDomain
         if (present.Authorities.Count > 0 && next.Authorities.Count == 0)
             yield return (DomainAuthority.Key, "cannot be removed, because the nodes would trust the first CA again");
         if (ArchiveShortening.Error(present, next) is { } shortening) yield return (DomainArchive.Key, shortening);
+        foreach (var failure in TenantSection.Failures(present, next)) yield return failure;
         if (!next.Operators.Any(one => one.Role == OperatorRole.Admin))
             yield return ("operators", "no operator would have the role admin, so nothing could be changed any more");
         foreach (var gone in present.Channels.Select(channel => channel.Class).Except(next.Channels.Select(channel => channel.Class)))

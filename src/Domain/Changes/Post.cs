@@ -10,13 +10,16 @@ public sealed record Post(DomainNode Node, bool IsFromWarden, string Topic, stri
     /// <summary>The kind in the signature line.</summary>
     public const string Kind = "post";
 
+    /// <summary>Gets the tenant whose application it addresses. On the wire, that precedes the topic, as in <c>acme/schedule</c>.</summary>
+    public string Tenant { get; init; } = DomainTenant.DefaultName;
+
     /// <summary>Gets whether it is from the custodian of a core's key shares: the core's warden, or the core if it has none.</summary>
     public bool IsFromCustodian => Node.Role == NodeRole.Core && IsFromWarden == Node.Warden is not null;
 
     /// <summary>Returns the post in a verified claim; null if the claim is not one.</summary>
     public static Post? Read(SignedText claim, DomainDescription domain) =>
         claim.Kind == Kind && claim.Operator.Split('/') is [("core" or "warden") and var role, var id] && domain.Find(id) is { } node
-            && claim.Text.Split('\n', 3) is [var topic, var body, ""]
-            ? new(node, role == "warden", topic, body)
+            && claim.Text.Split('\n', 3) is [var qualified, var body, ""] && DomainTenant.Split(qualified) is var (tenant, topic)
+            ? new(node, role == "warden", topic, body) { Tenant = tenant }
             : null;
 }

@@ -51,6 +51,9 @@ public sealed record SignedText(
     /// </summary>
     public IReadOnlyList<EndSignature> Ends { get; init; } = [];
 
+    /// <summary>Gets the tenant in which it is decided. On the wire, that precedes the kind, as in <c>acme/rules</c>.</summary>
+    public string Tenant { get; init; } = DomainTenant.DefaultName;
+
     /// <summary>Gets until when a proposal can be applied; null for a decision that one operator signs and submits at once.</summary>
     public DateTimeOffset? Expires { get; init; }
 
@@ -89,6 +92,8 @@ public sealed record SignedText(
 
     private string TextSha256 => Digest.Of(Encoding.UTF8.GetBytes(Text)).ToString();
 
+    private string WireKind => DomainTenant.Qualify(Tenant, Kind);
+
     /// <summary>Signs a text with a time in whole seconds, which is valid at every feature level.</summary>
     /// <param name="domain">The domain in its present epoch.</param>
     /// <param name="kind">What the text decides.</param>
@@ -121,7 +126,8 @@ public sealed record SignedText(
         if (!ApprovalSignatures.TryTake(ref file, out var approvals) || file.Length < 2) return false;
         var start = file.LastIndexOf('\n', file.Length - 2) + 1;
         if (start == 0 || !file.AsSpan(start).StartsWith(Mark, StringComparison.Ordinal)) return false;
-        if (file[(start + Mark.Length)..^1].Split(' ') is not [var kind, var epoch, var id, var time, var signature]) return false;
+        if (file[(start + Mark.Length)..^1].Split(' ') is not [var wireKind, var epoch, var id, var time, var signature]) return false;
+        var (tenant, kind) = DomainTenant.Split(wireKind);
         if (kind.Length is 0 or > KindMax || !kind.All(c => char.IsAsciiLetterLower(c) || c == '_')) return false;
         var bytes = new byte[SignatureAlgorithm.Ed25519.SignatureSize];
         if (!uint.TryParse(epoch, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
@@ -129,7 +135,7 @@ public sealed record SignedText(
             || !Convert.TryFromBase64String(signature, bytes, out var length) || length != bytes.Length)
             return false;
         var expires = until is [var end] ? ParseTime(end) : null;
-        found = new(kind, number, id, at, file[..start], bytes) { Ends = ends, Expires = expires, Approvals = approvals };
+        found = new(kind, number, id, at, file[..start], bytes) { Tenant = tenant, Ends = ends, Expires = expires, Approvals = approvals };
         return found.ToString() == whole; // One form only, so that equal decisions have equal bytes.
     }
 
@@ -169,6 +175,17 @@ public sealed record SignedText(
         CultureInfo.InvariantCulture, $"it was signed for epoch {Epoch}, and the domain is in epoch {domain.Epoch}"));
 
     private Rejection? VerifySigners(DomainDescription domain)
+    {
+        // The same for a tenant that does not exist, so that one tenant cannot probe for the names of others.
+        if (domain.AllOperators().FirstOrDefault(known => known.Id == Signer)?.Tenant is { } own && own != Tenant)
+            return new(RejectionCodes.Forbidden, $"\"{Signer}\" can decide only within its own tenant");
+        if (domain.FindTenant(Tenant) is not { } tenant) return new(RejectionCodes.Invalid, $"the domain has no tenant {Tenant}");
+        if (!tenant.IsDefault && DecisionKinds.Find(Kind) is not { IsPerTenant: true })
+            return new(RejectionCodes.Forbidden, $"decisions of the kind {Kind} concern the whole domain, so only the provider makes them");
+        return VerifyWithin(domain.ViewOf(tenant));
+    }
+
+    private Rejection? VerifyWithin(DomainDescription domain)
     {
         if (Renewal.CoreOf(this) is { } id && domain.Find(id) is { Role: NodeRole.Core, Warden: not null } core)
             return Renewal.Verify(domain, this, core, MessageFor(domain));
@@ -220,7 +237,7 @@ public sealed record SignedText(
     {
         var (time, signature) = (Format(Time) + (Expires is { } end ? $"/{Format(end)}" : ""), Convert.ToBase64String(Signature.Span));
         return string.Create(
-            CultureInfo.InvariantCulture, $"{Text}{Mark}{Kind} {Epoch} {Operator} {time} {signature}\n");
+            CultureInfo.InvariantCulture, $"{Text}{Mark}{WireKind} {Epoch} {Operator} {time} {signature}\n");
     }
 
     private static string Format(DateTimeOffset time) => time.UtcDateTime.ToString(TimeForm, CultureInfo.InvariantCulture);
@@ -259,7 +276,11 @@ public sealed record SignedText(
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(text);
-        var signed = new SignedText(kind, domain.Epoch, id, time, text.EndsWith('\n') ? text : text + "\n", default) { Expires = expires };
+        var signed = new SignedText(kind, domain.Epoch, id, time, text.EndsWith('\n') ? text : text + "\n", default)
+        {
+            Tenant = domain.Tenant.Name,
+            Expires = expires,
+        };
         return signed with { Signature = SignatureAlgorithm.Ed25519.Sign(key, signed.MessageFor(domain)) };
     }
 
@@ -270,7 +291,7 @@ public sealed record SignedText(
             : ("massif decision 1", Time.ToUnixTimeSeconds(), Text);
         if (Expires is { } end)
             (use, time, content) = ("massif proposal 1", Time.UtcTicks - DateTime.UnixEpoch.Ticks, $"{Format(end)}\n{TextSha256}");
-        var message = string.Create(CultureInfo.InvariantCulture, $"{Kind}\n{Operator}\n{time}\n{content}");
+        var message = string.Create(CultureInfo.InvariantCulture, $"{WireKind}\n{Operator}\n{time}\n{content}");
         return CryptoContext.InEpoch(use, domain.Name, Expires is null ? domain.Epoch : Epoch, [], Encoding.UTF8.GetBytes(message));
     }
 }

@@ -53,7 +53,13 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     };
 
     /// <summary>Returns whether an operator stands in the domain description.</summary>
-    public bool HasOperator(string id) => domain.Operators.Any(known => known.Id == id);
+    public bool HasOperator(string id) => FindOperator(id) is not null;
+
+    /// <summary>Gets the description.</summary>
+    public DomainDescription Description => domain;
+
+    /// <summary>Returns the tenant to which an operator or a console is confined; null for any other client.</summary>
+    public string? TenantOf(string? id) => id is null ? null : FindOperator(id)?.Tenant;
 
     /// <summary>Gets the feature level of this epoch.</summary>
     public int FeatureLevel => domain.FeatureLevel;
@@ -67,11 +73,11 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     /// <summary>Returns whether an operator is a holder, who may read only the ledger.</summary>
     public bool IsHolder(string? id) => domain.Operators.Any(known => known.Id == id && known.Role == Domain.OperatorRole.Holder);
 
-    /// <summary>Returns whether an operator is an administrator.</summary>
+    /// <summary>Returns whether an operator is an administrator of the provider.</summary>
     public bool IsAdmin(string? id) => domain.Operators.Any(known => known.Id == id && known.Role == Domain.OperatorRole.Admin);
 
     /// <summary>Returns the channels that an operator may read; empty for all.</summary>
-    public IReadOnlyList<string> ChannelsOf(string id) => domain.Operators.FirstOrDefault(known => known.Id == id)?.Channels ?? [];
+    public IReadOnlyList<string> ChannelsOf(string id) => FindOperator(id)?.Channels ?? [];
 
     /// <summary>Returns whether a client of an earlier epoch is still trusted, with the same key and rights.</summary>
     public bool TreatsAlike(DomainTrust before, X509Certificate2 certificate)
@@ -81,7 +87,7 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
         var (was, now) = (before.FindOperator(who!.Id), FindOperator(who.Id));
         return was is null || now is null
             ? was is null && now is null
-            : was.Role == now.Role && was.Key.Equals(now.Key) && was.Channels.SequenceEqual(now.Channels);
+            : was.Role == now.Role && was.Key.Equals(now.Key) && was.Channels.SequenceEqual(now.Channels) && was.Tenant == now.Tenant;
     }
 
     /// <summary>Checks the certificate of a node at the other end of a link.</summary>
@@ -172,11 +178,11 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
         return IsFor(certificate, isServer) ? null : LinkRefusal.WrongUsage;
     }
 
-    private DomainOperator? FindOperator(string id) => domain.Operators.FirstOrDefault(known => known.Id == id);
+    private DomainOperator? FindOperator(string id) => domain.AllOperators().FirstOrDefault(known => known.Id == id);
 
     // A description without operators names nobody who could read. There, the signature of the CA is enough.
     private bool IsOperator(string role, string id) =>
-        domain.Operators.Any(one => one.Id == id && RoleOf(one.Role) == role) || (domain.Operators.Count == 0 && role == OperatorRole);
+        (FindOperator(id) is { } one && RoleOf(one.Role) == role) || (domain.Operators.Count == 0 && role == OperatorRole);
 
     private static bool IsFor(X509Certificate2 certificate, bool isServer)
     {
@@ -190,7 +196,7 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     {
         if (ServiceCertificate.Is(certificate))
         {
-            if (!domain.Operators.Any(one => one.Id == id && ServiceCertificate.Verify(domain, one, certificate)))
+            if (!domain.AllOperators().Any(one => one.Id == id && ServiceCertificate.Verify(domain, one, certificate)))
                 return LinkRefusal.WrongKey;
         }
         else if (!IsSignedByAuthority(certificate, out var isInTime)) return LinkRefusal.AnotherDomain;

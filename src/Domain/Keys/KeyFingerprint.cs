@@ -35,7 +35,7 @@ public static class KeyFingerprint
         [
             .. domain.Members.Select(node => $"{node.Id}: {Of(node)}"),
             .. domain.Members.Where(node => node.Warden is not null).Select(node => $"the warden of {node.Id}: {Of(node.Warden!)}"),
-            .. domain.Operators.Select(one => $"{one.Id}: {Of(one)}"),
+            .. domain.AllOperators().Select(one => $"{one.Id}: {Of(one)}"),
             .. (domain.Releases?.Keys ?? []).Select(key => $"a release signer: {Of(Bytes(key))}"),
         ];
     }

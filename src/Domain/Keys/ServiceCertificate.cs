@@ -36,7 +36,7 @@ public static class ServiceCertificate
     public static X509Certificate2? Issue(DomainDescription domain, X509Certificate2 issued, Key key, DateTimeOffset now)
     {
         ArgumentNullException.ThrowIfNull(domain);
-        if (domain.Operators.FirstOrDefault(one => one.Key.Equals(key.PublicKey)) is not { } owner || !IsFor(owner.Role)) return null;
+        if (domain.AllOperators().FirstOrDefault(one => one.Key.Equals(key.PublicKey)) is not { } owner || !IsFor(owner.Role)) return null;
         using var tls = issued.GetECDsaPrivateKey()!;
         var message = MessageOf(domain, owner, tls.ExportSubjectPublicKeyInfo());
         byte[] signature = [OctetString, SignatureBytes, .. SignatureAlgorithm.Ed25519.Sign(key, message)];

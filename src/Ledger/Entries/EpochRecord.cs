@@ -31,7 +31,7 @@ public sealed record EpochRecord(string Domain, uint Epoch, int F, IReadOnlyList
         return new(domain.Name, domain.Epoch, domain.Quorums.Faults,
         [
             .. domain.Replicas.Concat(domain.Edges).Select(node => Member(node.Id, YamlMap.Word(node.Role), node.EndToEndKeys.Signature)),
-            .. domain.Operators.Select(one => Member(one.Id, YamlMap.Word(one.Role), one.Key)),
+            .. domain.AllOperators().Select(one => Member(one.Id, YamlMap.Word(one.Role), one.Key)),
         ]);
     }
 

@@ -68,12 +68,16 @@ public sealed record Leaf(string Kind, long Time, ulong Position, IReadOnlyList<
     public const string LedgerDecision = DecisionKind.Ledger;
 
     private const string NoBody = "-";
+    private const char TenantMark = '@';
 
     /// <summary>Gets the agreed time.</summary>
     public DateTimeOffset When => DateTimeOffset.UnixEpoch.AddTicks(Time / 100);
 
     /// <summary>Gets the channel of an event; null for other kinds.</summary>
     public string? Channel => Kind == LeafKind.Event && Fields is [var channel, ..] ? channel : null;
+
+    /// <summary>Gets the tenant to which it belongs. Any but the default one is the last field, as in <c>@acme</c>.</summary>
+    public string Tenant => TenantIn(Fields is [.., var last] ? last : null);
 
     /// <summary>Gets whether an erasure applies to it. What establishes trust, or explains an erasure, cannot be erased.</summary>
     public bool IsErasable => Commitment is not null
@@ -84,6 +88,13 @@ public sealed record Leaf(string Kind, long Time, ulong Position, IReadOnlyList<
 
     /// <summary>Gets the indexes that it erases.</summary>
     public IEnumerable<long> Erases => Kind == LeafKind.Erase ? Enumerable.Range(0, Fields.Count).Select(NumberAt) : [];
+
+    /// <summary>Returns the fields of a leaf that belongs to a tenant.</summary>
+    public static string[] FieldsOf(string tenant, params string[] fields) =>
+        tenant == DomainTenant.DefaultName ? fields : [.. fields, $"{TenantMark}{tenant}"];
+
+    /// <summary>Returns the tenant that a word names; the default one for any other word.</summary>
+    internal static string TenantIn(string? word) => word is [TenantMark, .. var name] ? name : DomainTenant.DefaultName;
 
     /// <summary>Reads a leaf.</summary>
     /// <exception cref="FormatException">The bytes are not a leaf of a Massif ledger.</exception>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
 using static System.FormattableString;
@@ -26,6 +27,9 @@ public sealed record SealedBatch(ulong Position, long Time, EventId Batch, int D
     /// <summary>Gets whether the digests of its channels are computed from <see cref="StripeHashes"/>.</summary>
     public bool IsStriped { get; init; }
 
+    /// <summary>Gets the tenant to which its events belong.</summary>
+    public string Tenant { get; init; } = DomainTenant.DefaultName;
+
     /// <summary>Gets the salt from which those of the channels derive. It is not part of <see cref="Item"/>.</summary>
     public ReadOnlyMemory<byte> Salt { get; init; }
 
@@ -36,6 +40,7 @@ public sealed record SealedBatch(ulong Position, long Time, EventId Batch, int D
     public string Item =>
         Invariant($"{Position} {Rfc3339.ToString(Time)} {Batch.Edge}/{Batch.Incarnation}/{Batch.Seq} {DeadlineMilliseconds}")
         + (IsStriped ? $" {Striped}" : "")
+        + string.Concat(Leaf.FieldsOf(Tenant).Select(word => $" {word}"))
         + string.Concat(Channels.Select(one => Invariant($" {one.Channel}:{one.Events}:{Base64Text.Of(one.Digest)}")));
 
     /// <summary>Gets its line in the body of the seal: the salt and the item.</summary>
@@ -58,12 +63,14 @@ public sealed record SealedBatch(ulong Position, long Time, EventId Batch, int D
         }
 
         var isStriped = channels is [Striped, ..];
-        var parsed = channels.Skip(isStriped ? 1 : 0).Select(text =>
+        var rest = channels.Skip(isStriped ? 1 : 0);
+        var tenant = Leaf.TenantIn(rest.FirstOrDefault());
+        var parsed = rest.Skip(tenant == DomainTenant.DefaultName ? 0 : 1).Select(text =>
             text.Split(':') is [var name, var count, var hash] && int.TryParse(count, Digits, culture, out var events)
             && Base64Text.ToDigest(hash) is { } digest
                 ? new SealedChannel(name, events, digest)
                 : throw new FormatException("a channel in the item of the seal is malformed"));
-        return new(position, time, id, deadline, [.. parsed]) { IsStriped = isStriped };
+        return new(position, time, id, deadline, [.. parsed]) { IsStriped = isStriped, Tenant = tenant };
     }
 
     /// <summary>Returns the salt of a channel's digest.</summary>

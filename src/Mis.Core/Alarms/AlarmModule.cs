@@ -21,9 +21,9 @@ internal sealed class AlarmModule(LedgerModule ledger) : CoreModule
             if (await FindAsync(api, call) is { } alarm)
                 await api.Responses.AnswerAsync(call.Context, json => AlarmJson.Write(json, alarm, call.Scope.AllowsChannel), call.Cancel);
         });
-        api.Map(AlarmApi.Events, call => EventsAsync(api, new(api.Model, ledger.Ledger), call));
+        api.Map(AlarmApi.Events, call => EventsAsync(api, new(call.Model, ledger.Ledger), call));
         api.MapJson(AlarmApi.Cases, async call =>
-            ToResponse(await api.Model.QueryAsync(state => state.Triage.After(call.Request.After), call.Cancel)));
+            ToResponse(await call.Model.QueryAsync(state => state.Triage.After(call.Request.After), call.Cancel)));
     }
 
     /// <summary>
@@ -61,7 +61,7 @@ internal sealed class AlarmModule(LedgerModule ledger) : CoreModule
     private static async Task ListAsync(ApiRouter api, ApiCall<AlarmsRequest> call)
     {
         var (after, limit, dropped, moves) = call.Request;
-        var page = await api.Model.GetAlarmsAsync(after, (int)Math.Min(limit, AlarmStore.PageMax), dropped, moves > 0, call.Cancel);
+        var page = await call.Model.GetAlarmsAsync(after, (int)Math.Min(limit, AlarmStore.PageMax), dropped, moves > 0, call.Cancel);
         // A page can take megabytes, so it is built inside the limiter.
         await api.Responses.AnswerAsync(
             call.Context, json => JsonSerializer.Serialize(json, ToResponse(page, call.Scope), ApiJson.Options), call.Cancel);
@@ -85,7 +85,7 @@ internal sealed class AlarmModule(LedgerModule ledger) : CoreModule
             return null;
         }
 
-        if (await api.Model.FindAlarmAsync(id, call.Cancel) is { } alarm && call.Scope.Allows(alarm)) return alarm;
+        if (await call.Model.FindAlarmAsync(id, call.Cancel) is { } alarm && call.Scope.Allows(alarm)) return alarm;
         await ApiAnswers.ErrorAsync(call.Context, StatusCodes.Status404NotFound, "not found on this core");
         return null;
     }

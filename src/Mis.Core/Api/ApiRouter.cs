@@ -22,6 +22,9 @@ internal sealed record ApiCall<TRequest>(HttpContext Context, TRequest Request, 
 {
     /// <summary>Gets what conditions and stages mean at the domain's level.</summary>
     public Dialect Dialect { get; init; }
+
+    /// <summary>Gets the replica as the tenant of <see cref="Scope"/> sees it.</summary>
+    public required ICoreReadModel Model { get; init; }
 }
 
 /// <summary>Connects endpoints to their handlers. It binds parameters, enforces read limits and applies the timeout.</summary>
@@ -46,6 +49,7 @@ internal sealed class ApiRouter(
     /// <summary>Gets the endpoints that have a handler.</summary>
     public IReadOnlyList<ApiEndpoint> Endpoints => _endpoints;
 
+    /// <summary>Gets the replica with the default tenant's data. A route that is per tenant uses <c>ApiCall.Model</c>.</summary>
     public ICoreReadModel Model => model;
 
     public CoreApiLimits Limits => limits;
@@ -68,7 +72,7 @@ internal sealed class ApiRouter(
     public void MapQuery<TRequest, TResponse>(
         ApiEndpoint<TRequest, TResponse> endpoint, Func<ReplicatedState, TRequest, TResponse?> query)
         where TRequest : class
-        where TResponse : class => MapJson(endpoint, call => model.QueryAsync(state => query(state, call.Request), call.Cancel));
+        where TResponse : class => MapJson(endpoint, call => call.Model.QueryAsync(state => query(state, call.Request), call.Cancel));
 
     /// <summary>Maps a handler that returns its response, or null for status 404.</summary>
     public void MapJson<TRequest, TResponse>(ApiEndpoint<TRequest, TResponse> endpoint, Func<ApiCall<TRequest>, Task<TResponse?>> read)
@@ -97,7 +101,11 @@ internal sealed class ApiRouter(
         {
             if (ApiParameter.Bind<TRequest>(name => TextOf(context.Request, name), out var error) is { } request)
             {
-                await handle(new(context, request, scope, cancel) { Dialect = Dialects.At(Trust.FeatureLevel) });
+                await handle(new(context, request, scope, cancel)
+                {
+                    Dialect = Dialects.At(Trust.FeatureLevel),
+                    Model = model.For(scope.Tenant),
+                });
                 return;
             }
 
@@ -144,8 +152,9 @@ internal sealed class ApiRouter(
 
     /// <summary>Returns the channel limit of a user or a valid token; null if there is neither.</summary>
     private static IReadOnlyList<string>? ChannelsOf(ReplicatedState state, string? client, string user) =>
-        (state.People.List.Find(user) ?? state.Groups.Current.FindUser(client, user))?.Channels
-        ?? state.Get<AgreedTokens>().FindValid(user, TimeProvider.System.GetUtcNow())?.Channels;
+        state.Authorizer.FindUser(client, user)?.Channels ?? (state.Authorizer.OwnNameOf(client, user) is { } own
+            ? state.Get<AgreedTokens>().FindValid(own, TimeProvider.System.GetUtcNow())?.Channels
+            : null);
 
     private async Task ServeAsync(HttpContext context, ApiEndpoint endpoint)
     {
@@ -170,10 +179,12 @@ internal sealed class ApiRouter(
         if (endpoint.RequiresAdmin && !isAllowedCore && !Trust.IsAdmin(ApiClients.Of(context).Operator))
             return await ForbidAsync(context, "this requires an operator with the role admin");
         var scope = ApiClients.Of(context).Operator is { } id ? ReadScope.All.Within(Trust.ChannelsOf(id)) : ReadScope.All;
+        if (TenantAccess.Enter(context, endpoint, Trust, ref scope) is { } denial) return await ForbidAsync(context, denial);
         if (context.Request.Headers.TryGetValue(ApiEndpoint.UserHeader, out var name))
         {
             var client = ApiClients.Of(context).Signer;
-            if (await model.QueryAsync(state => ChannelsOf(state, client, name.ToString()), cancel) is not { } channels)
+            var tenant = model.For(scope.Tenant);
+            if (await tenant.QueryAsync(state => ChannelsOf(state, client, name.ToString()), cancel) is not { } channels)
                 return await ForbidAsync(context, $"the header {ApiEndpoint.UserHeader} names no user of this domain");
             scope = scope.Within(channels);
         }

@@ -20,6 +20,10 @@ public sealed record DeliveredBatch(SourceStream Stream, ulong Seq, PackedBatch 
 /// </remarks>
 public interface ICoreReadModel
 {
+    /// <summary>Returns the model of a tenant: its state, batches and feed. This one is the default tenant's.</summary>
+    ICoreReadModel For(DomainTenant tenant) =>
+        tenant.IsDefault ? this : throw new NotSupportedException("This replica has no tenants.");
+
     /// <summary>Returns a reader of the feed for one client.</summary>
     /// <param name="content">What the client wants.</param>
     IFeedReader OpenFeed(OutputContent content);

@@ -14,6 +14,9 @@ public readonly record struct FoundEntry(ulong Position, DeliveredBatch? Batch, 
     /// <summary>Gets the deadline that applied to the batch then; 0 for none.</summary>
     public int DeadlineMilliseconds { get; init; }
 
+    /// <summary>Gets the number of its tenant.</summary>
+    public ushort Tenant { get; init; }
+
     /// <summary>Gets the location of the batch in the journals.</summary>
     public JournalPlace Place { get; init; }
 

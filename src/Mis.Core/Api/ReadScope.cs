@@ -24,12 +24,22 @@ internal sealed class ReadScope
     /// <summary>Gets the scope without a restriction.</summary>
     public static ReadScope All { get; } = new(null);
 
+    /// <summary>Gets the tenant whose data is read. <c>ApiCall.Model</c> has nothing else.</summary>
+    public DomainTenant Tenant { get; private init; } = DomainTenant.Default;
+
+    /// <summary>Gets whether the client or its user belongs to that tenant, and must not learn of any other.</summary>
+    public bool IsConfined { get; private init; }
+
     /// <summary>Gets whether some channels are excluded.</summary>
     public bool IsRestricted => _channels is not null;
 
     /// <summary>Returns the part of this scope that is within some channels. An empty list is no restriction.</summary>
     public ReadScope Within(IReadOnlyList<string> channels) =>
-        channels.Count == 0 ? this : new([.. _channels?.Intersect(channels) ?? channels]);
+        channels.Count == 0 ? this : new([.. _channels?.Intersect(channels) ?? channels]) { Tenant = Tenant, IsConfined = IsConfined };
+
+    /// <summary>Returns this scope in a tenant.</summary>
+    public ReadScope In(DomainTenant tenant, bool isConfined) =>
+        tenant.IsDefault ? this : new(_channels) { Tenant = tenant, IsConfined = isConfined };
 
     /// <summary>Returns a filter for the readable events that match another filter; null for all events.</summary>
     public EventFilter? Narrow(EventFilter? where) => where is null ? _filter : _filter?.And(where) ?? where;

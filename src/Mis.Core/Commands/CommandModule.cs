@@ -9,7 +9,7 @@ internal sealed class CommandModule : CoreModule
 
     public override void Map(ApiRouter api) => api.MapJson(CommandApi.List, async call =>
     {
-        var page = await api.Model.QueryAsync(state => state.Commands.After(call.Request.After), call.Cancel);
+        var page = await call.Model.QueryAsync(state => state.Commands.After(call.Request.After), call.Cancel);
         return new(
             page.Change,
             page.Policy,

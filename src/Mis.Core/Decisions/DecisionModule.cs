@@ -16,7 +16,7 @@ internal sealed class DecisionModule : CoreModule
         api.Map(DecisionApi.Submit, call => SubmitAsync(api, slow, call.Context, call.Cancel));
         api.MapQuery(DecisionApi.Receipt, (state, request) => state.Decisions.FindReceipt(request.Digest));
         api.MapJson(DecisionApi.History, async call =>
-            new([.. (await api.Model.QueryAsync(state => state.History.Decisions, call.Cancel)).Where(call.Scope.Allows)]));
+            new([.. (await call.Model.QueryAsync(state => state.History.Decisions, call.Cancel)).Where(call.Scope.Allows)]));
     }
 
     private static async Task SubmitAsync(ApiRouter api, SlowDecisions slow, HttpContext context, CancellationToken cancel)

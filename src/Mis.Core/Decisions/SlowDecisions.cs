@@ -44,7 +44,7 @@ internal sealed class SlowDecisions(ICoreReadModel model)
         var time = (TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100;
         try
         {
-            return await model.QueryAsync(state => state.Decisions.FindSlowWork(decision, time), cancel);
+            return await model.QueryAsync(state => state.Of(decision).Decisions.FindSlowWork(decision, time), cancel);
         }
         catch (StateMissingException)
         {

@@ -31,6 +31,9 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
     /// <summary>Gets whether it also reads what the replica skipped and then fetched. Those batches have no place in a journal.</summary>
     public bool ReadsFetched { get; init; }
 
+    /// <summary>Gets the number of the tenant whose entries it reads; null for those of all tenants.</summary>
+    public ushort? Tenant { get; init; } = 0;
+
     private RefillStore? Fetched => ReadsFetched ? feed.Refilled : null;
 
     /// <summary>Returns what is at a position and behind it.</summary>
@@ -43,7 +46,7 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
         for (var i = 0; i < EntriesMax && found.Count < FoundMax && bytes < PartBytesMax && next <= view.Head; i++)
         {
             var record = Find(view, next, _cursor);
-            if (record is null || record[next].IsFor(content)) // Others neither begin nor end a gap.
+            if (record is null || IsWanted(record[next])) // Others neither begin nor end a gap.
             {
                 if (record is not null && content == OutputContent.Events && !located.ContainsKey(next))
                     located = await LocateAsync(view, next, cancel);
@@ -89,6 +92,8 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
         return position > view.Head ? view.Events : position == 1 ? 0 : Find(view, position, new())?.CountEvents(position);
     }
 
+    private bool IsWanted(in FeedEntry entry) => entry.IsFor(content) && (Tenant ?? entry.Head.Tenant) == entry.Head.Tenant;
+
     private FeedRecord? Find(FeedView view, ulong position, FeedCursor cursor) =>
         Fetched?.Find(position) ?? view.Index.Find(position, cursor);
 
@@ -103,7 +108,7 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
         for (var at = first; at <= view.Head && at < first + EntriesMax && batches.Count < FoundMax && bytes < UnpackedBytesMax; at++)
         {
             if (Find(view, at, ahead) is not { } record) break;
-            if (!record[at].IsFor(content)) continue;
+            if (!IsWanted(record[at])) continue;
             positions.Add(at);
             batches.Add((record[at].Head.Source, record[at].Head.Seq));
             bytes += record[at].Head.UnpackedLength;
@@ -114,7 +119,8 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
 
     private FoundEntry? TryRead(ulong position, in FeedEntry entry, StoredBatch? stored)
     {
-        if (content != OutputContent.Events) return new(position, null, entry.Data) { Time = entry.Head.Time };
+        if (content != OutputContent.Events)
+            return new(position, null, entry.Data) { Time = entry.Head.Time, Tenant = entry.Head.Tenant };
         var place = default(JournalPlace);
         if ((stored?.Read(out place)?.Payload ?? Fetched?.ReadPayload(entry.Head.Source, entry.Head.Seq)) is not { } payload) return null;
 
@@ -127,6 +133,7 @@ public sealed class FeedReader(Feed feed, OutputContent content, Func<StreamInca
             Time = entry.Head.Time,
             DeadlineMilliseconds = entry.Head.DeadlineMilliseconds,
             Place = place,
+            Tenant = entry.Head.Tenant,
         };
     }
 }

@@ -22,7 +22,7 @@ internal sealed class Admission(DomainDescription domain, ReplicatedState state,
         if (Claim.Verify(claim, domain) is { } unverified) return unverified;
         if (_claims.WaitOf(sender, claim.Operator, time) > 0)
             return Limit("claim", RejectionCodes.Busy, $"too many claims of \"{claim.Operator}\" were invalid; try again later");
-        var rejection = claim.Kind == Post.Kind ? state.Posts!.Admit(claim, time) : state.Audit!.Admit(claim, time);
+        var rejection = claim.Kind == Post.Kind ? state.Of(claim).Posts!.Admit(claim, time) : state.Audit!.Admit(claim, time);
         if (rejection?.Code is RejectionCodes.Invalid or RejectionCodes.Forbidden) _claims.Charge(sender, claim.Operator, time);
         return rejection;
     }
@@ -31,15 +31,16 @@ internal sealed class Admission(DomainDescription domain, ReplicatedState state,
     public Rejection? CheckDecision(SignedText decision, string sender, long time)
     {
         // A console can invent names, which share one bucket.
-        var signer = decision.PersonName is { } name && state.People.List.Find(name) is null
-            && state.Groups.Current.FindMember(decision.Signer, name) is null ? decision.Signer : decision.Operator;
+        var tenant = state.Of(decision);
+        var signer = decision.PersonName is { } name && tenant.Authorizer.FindUser(decision.Signer, name) is null
+            && tenant.Groups.Current.FindMember(decision.Signer, name) is null ? decision.Signer : decision.Operator;
         if (_decisions.WaitOf(sender, signer, time) is > 0 and var wait)
         {
             return Limit("decision", RejectionCodes.RateLimited, Invariant(
                 $"too many decisions of \"{signer}\" were rejected, so this one was not checked; try again in {(wait / Second) + 1} s"));
         }
 
-        var rejection = state.Decisions.Admit(decision, time) ?? state.Custody.Admit(decision);
+        var rejection = tenant.Decisions.Admit(decision, time) ?? state.Custody.Admit(decision);
         // Correct clients repeat a decision after these.
         if (rejection is { Code: not (RejectionCodes.Busy or RejectionCodes.OverQuota or RejectionCodes.Superseded) })
             _decisions.Charge(sender, signer, time);

@@ -186,7 +186,7 @@ public sealed class CoreHost
         if (Claim.Is(text, _domain)) return _admission.CheckClaim(text, sender, time) ?? _replica.Order.Submit(decision);
         // First: whoever can only read must not cause long work.
         if (text.Verify(_domain) is { } rejection) return _admission.Count(rejection);
-        if (State.Decisions.WasApplied(text)) return null; // The client sent it to all cores, and the others were faster.
+        if (State.Of(text).Decisions.WasApplied(text)) return null; // The client sent it to all cores, and the others were faster.
         if ((_replica.Time.Check(text) ?? _admission.CheckDecision(text, sender, time) ?? _replica.Order.Submit(decision)) is { } rejected)
             return _admission.Count(rejected);
         // An administrator goes on without a backup. Anybody else could replay a description that the lost domain had ordered.

@@ -61,10 +61,13 @@ public sealed class CoreReadModel(
         AskAnyTimeAsync(host => host.Replica.Fleet?.Reports(host.Now) ?? new([]), cancel);
 
     /// <inheritdoc />
-    public IFeedReader OpenFeed(OutputContent content) => new Reader(this, content, readsFetched: true);
+    public ICoreReadModel For(DomainTenant tenant) => tenant.IsDefault ? this : new TenantReadModel(this, tenant);
 
     /// <inheritdoc />
-    public IFeedReader OpenJournal() => new Reader(this, OutputContent.Events, readsFetched: false);
+    public IFeedReader OpenFeed(OutputContent content) => Open(content, readsFetched: true, tenant: 0);
+
+    /// <inheritdoc />
+    public IFeedReader OpenJournal() => Open(OutputContent.Events, readsFetched: false, tenant: 0);
 
     /// <inheritdoc />
     public async Task<ReplicaReport> GetStatusAsync(CancellationToken cancel)
@@ -94,13 +97,8 @@ public sealed class CoreReadModel(
     public Task<T> QueryAsync<T>(Func<ReplicatedState, T> query, CancellationToken cancel) => AskAsync(host => query(host.State), cancel);
 
     /// <inheritdoc />
-    public async Task<DeliveredBatch?> FindBatchAsync(string edge, ulong incarnation, ulong seq, CancellationToken cancel) =>
-        await AskAsync(host => host.LocateBatch(edge, incarnation, seq), cancel) is var (stream, stored)
-        && stored.Read() is { } batch && BatchHeader.TryRead(batch.Header.Span, out var header)
-            ? new(stream, seq, new(
-                BatchFormats.At(_epoch.Domain.FeatureLevel).Readable(batch.Payload, header.UnpackedLength),
-                BatchFormats.At(_epoch.Domain.FeatureLevel).Rejects(batch.Payload.Span, header.UnpackedLength) ? 0 : header.UnpackedLength))
-            : null;
+    public Task<DeliveredBatch?> FindBatchAsync(string edge, ulong incarnation, ulong seq, CancellationToken cancel) =>
+        FindBatchAsync(tenant: 0, edge, incarnation, seq, cancel);
 
     /// <inheritdoc />
     public Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, string sender, CancellationToken cancel) =>
@@ -144,6 +142,20 @@ public sealed class CoreReadModel(
         },
         cancel);
 
+    /// <summary>Returns a reader of one tenant's entries, or with null of those of all tenants.</summary>
+    internal IFeedReader Open(OutputContent content, bool readsFetched, ushort? tenant) => new Reader(this, content, readsFetched, tenant);
+
+    /// <summary>Returns a delivered batch if it belongs to a tenant.</summary>
+    internal async Task<DeliveredBatch?> FindBatchAsync(
+        ushort tenant, string edge, ulong incarnation, ulong seq, CancellationToken cancel) =>
+        await AskAsync(host => host.LocateBatch(edge, incarnation, seq), cancel) is var (stream, stored)
+        && stored.Read() is { } batch && BatchHeader.TryRead(batch.Header.Span, out var header)
+        && _epoch.Domain.TenantOf(header) == tenant
+            ? new(stream, seq, new(
+                BatchFormats.At(_epoch.Domain.FeatureLevel).Readable(batch.Payload, header.UnpackedLength),
+                BatchFormats.At(_epoch.Domain.FeatureLevel).Rejects(batch.Payload.Span, header.UnpackedLength) ? 0 : header.UnpackedLength))
+            : null;
+
     /// <summary>Continues with the feed of the next epoch. Open readers follow.</summary>
     internal void Continue(Feed nextFeed, DomainDescription nextDomain)
     {
@@ -175,7 +187,7 @@ public sealed class CoreReadModel(
         AskAnyTimeAsync(host => batches.Select(one => host.Replica.Locate(one.Source, one.Seq)).ToArray(), cancel);
 
     /// <summary>Positions and counts are wrong until the replica has the state of its epoch, so those requests check that first.</summary>
-    private sealed class Reader(CoreReadModel model, OutputContent content, bool readsFetched) : IFeedReader
+    private sealed class Reader(CoreReadModel model, OutputContent content, bool readsFetched, ushort? tenant) : IFeedReader
     {
         private (Epoch? Epoch, FeedReader? Reader) _open;
 
@@ -188,6 +200,7 @@ public sealed class CoreReadModel(
                 _open = (epoch, new(epoch.Feed, content, source => StreamNames.Of(epoch.Domain, source), model.LocateAsync)
                 {
                     ReadsFetched = readsFetched,
+                    Tenant = tenant,
                 });
                 return _open.Reader!;
             }

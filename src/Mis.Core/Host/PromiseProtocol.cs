@@ -3,12 +3,12 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
-using Massif.Replicated.Detection;
+using Massif.Replicated;
 
 namespace Massif.Mis.Core;
 
 /// <summary>Passes the promises of idle edges to the total order, and requests a cut if a batch waits for nothing else.</summary>
-internal sealed class PromiseProtocol(IKernel kernel, TotalOrder order, Correlation correlation) : IProtocol
+internal sealed class PromiseProtocol(IKernel kernel, TotalOrder order, ReplicatedState state) : IProtocol
 {
     private readonly VerdictCounters _verdicts = kernel.VerdictsOn("idle_promise");
     private ulong? _checkedHeight; // Null if a promise has arrived since the last check.
@@ -32,6 +32,7 @@ internal sealed class PromiseProtocol(IKernel kernel, TotalOrder order, Correlat
         // Batches that are not ordered yet cause a cut anyway, and its reports carry the promises.
         if (order.HasWork || _checkedHeight == order.Agreed.Height) return;
         _checkedHeight = order.Agreed.Height;
-        if (correlation.WouldRelease(order.Promises.InEffect(order.Agreed.OrderedOf, now.Now))) order.RequestCut(now.Now);
+        var promises = order.Promises.InEffect(order.Agreed.OrderedOf, now.Now);
+        if (state.AllTenants.Any(tenant => tenant.Correlation.WouldRelease(promises))) order.RequestCut(now.Now);
     }
 }

@@ -38,7 +38,8 @@ public sealed class Replica
         ArgumentNullException.ThrowIfNull(deliveries);
         ArgumentNullException.ThrowIfNull(state);
         _state = state;
-        if (ended is not null) state.Correlation.TakeOver(ended._state.Correlation);
+        foreach (var tenant in state.AllTenants)
+            if (ended?._state.Of(tenant.Domain.Tenant.Number) is { } before) tenant.Correlation.TakeOver(before.Correlation);
         Kernel = new(parts);
         Start = Kernel.Add(new StartProtocol(Kernel) { HasHistory = () => Order!.Core.Agreed.Height > 0 });
         Broadcast = Kernel.Add(new BroadcastProtocol(Kernel, Start));
@@ -57,7 +58,7 @@ public sealed class Replica
         Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
         if (parts.Domain.Has(Feature.QuietEdges))
             Kernel.Add(new QuietProtocol(Kernel, Order.Core, () => Order.LacksStart ? default : state.Correlation.Outline));
-        if (PromiseBody.IsUsedIn(parts.Domain)) Kernel.Add(new PromiseProtocol(Kernel, Order.Core, state.Correlation));
+        if (PromiseBody.IsUsedIn(parts.Domain)) Kernel.Add(new PromiseProtocol(Kernel, Order.Core, state));
         if (parts.Domain.Has(Feature.Fleet))
             Fleet = Kernel.Add(new FleetProtocol(Kernel, () => Order.LacksStart ? null : state.Get<AgreedFleet>().Current));
         if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));
@@ -74,7 +75,8 @@ public sealed class Replica
         // A batch may be evaluated in the cut that orders it, so workers get it as soon as it is delivered.
         deliveries.Delivered = (header, payload) =>
         {
-            if (header.Instance.Seq > Order.Core.HandedOn(header.Instance.Incarnation)) state.Correlation.Prepared.Offer(header, payload);
+            if (header.Instance.Seq > Order.Core.HandedOn(header.Instance.Incarnation))
+                state.Of(header)?.Correlation.Prepared.Offer(header, payload);
         };
     }
 

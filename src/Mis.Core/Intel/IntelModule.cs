@@ -18,8 +18,8 @@ internal sealed class IntelModule : CoreModule
     public override void Map(ApiRouter api)
     {
         api.MapQuery(IntelApi.Lists, (state, _) => state.Intel.Table.Summary);
-        api.MapJson(IntelApi.Entries, async call => PageOf(await TableAsync(api.Model, call.Cancel), call.Request));
-        api.MapJson(IntelApi.Lookup, async call => Find(await TableAsync(api.Model, call.Cancel), call.Request));
+        api.MapJson(IntelApi.Entries, async call => PageOf(await TableAsync(call.Model, call.Cancel), call.Request));
+        api.MapJson(IntelApi.Lookup, async call => Find(await TableAsync(call.Model, call.Cancel), call.Request));
     }
 
     /// <summary>Gives a search the lists that it reads. Returns null after sending an error.</summary>

@@ -14,7 +14,7 @@ internal sealed class ScanModule : CoreModule
         api.MapJson(ScanApi.Records, async call =>
         {
             var (version, records) =
-                await api.Model.QueryAsync(state => Tuple.Create(state.Scans.Revision, state.Scans.Table.Records), call.Cancel);
+                await call.Model.QueryAsync(state => Tuple.Create(state.Scans.Revision, state.Scans.Table.Records), call.Cancel);
             if (version != call.Request.Version) return null;
             var (page, next) = (new ArrayBufferWriter<byte>(), call.Request.From);
             while (next < records.Count && page.WrittenCount < ScanEdit.RecordBytesMax) page.Write(records[next++].Bytes.Span);

@@ -124,8 +124,8 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
     /// <summary>Returns the question with the lists and stages that it reads; null after an error, which the client has got.</summary>
     private async Task<SearchQuestion?> BindAsync(SearchQuestion parsed, ApiCall<SearchParameters> call, EventArchive archive)
     {
-        if (await IntelModule.BindAsync(parsed, call, api.Model) is not { } filtered) return null;
-        if (await StageBinder.BindAsync(filtered, call, api.Model) is not { } question) return null;
+        if (await IntelModule.BindAsync(parsed, call, call.Model) is not { } filtered) return null;
+        if (await StageBinder.BindAsync(filtered, call, call.Model) is not { } question) return null;
 
         // Searches check it again. But who asks for too much should not have to wait for a turn first.
         var range = archive.Range;

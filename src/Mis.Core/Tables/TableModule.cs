@@ -18,7 +18,7 @@ internal sealed class TableModule : CoreModule
         api.MapJson(TableApi.Rows, async call =>
         {
             var request = call.Request;
-            var table = await api.Model.QueryAsync(state => state.Get<AgreedTables>().Find(request.Name, request.Revision), call.Cancel);
+            var table = await call.Model.QueryAsync(state => state.Get<AgreedTables>().Find(request.Name, request.Revision), call.Cancel);
             return table is null ? null : PageOf(table, request.From);
         });
     }

@@ -244,7 +244,7 @@ public static class Joiner
     {
         if (JoinToken.IsClient(token.Role))
         {
-            var own = domain.Operators.FirstOrDefault(one => one.Id == token.Id && Bytes(one.Key).SequenceEqual(keys.Signature));
+            var own = domain.AllOperators().FirstOrDefault(one => one.Id == token.Id && Bytes(one.Key).SequenceEqual(keys.Signature));
             return own is null ? null : KeyFingerprint.Of(own);
         }
 

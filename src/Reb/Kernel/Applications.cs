@@ -90,15 +90,17 @@ public sealed class Applications
         foreach (var application in _applications) application.Begin(incarnation, seq, chain);
     }
 
-    internal void Decide(SignedText decision, long time)
+    /// <summary>Passes a decision to the ordered applications.</summary>
+    public void Decide(SignedText decision, long time)
     {
         foreach (var application in _ordered) application.Decide(decision, time);
     }
 
     /// <summary>Gets when an ordered application wants a cut although nothing arrives, in agreed time; null for never.</summary>
-    internal long? OrderedDeadline => _ordered.Min(application => application.Deadline);
+    public long? OrderedDeadline => _ordered.Min(application => application.Deadline);
 
-    internal void Order(BatchHeader header, ReadOnlyMemory<byte> payload)
+    /// <summary>Passes the next batch of the order to the ordered applications.</summary>
+    public void Order(BatchHeader header, ReadOnlyMemory<byte> payload)
     {
         foreach (var application in _ordered)
         {
@@ -110,12 +112,14 @@ public sealed class Applications
         foreach (var application in _ordered) application.Apply(header, payload);
     }
 
-    internal void BeginCut(long time)
+    /// <summary>Begins a cut in the ordered applications.</summary>
+    public void BeginCut(long time)
     {
         foreach (var application in _ordered) application.BeginCut(time);
     }
 
-    internal void ResetTime(TimeReset reset)
+    /// <summary>Tells the ordered applications that agreed time was reset.</summary>
+    public void ResetTime(TimeReset reset)
     {
         foreach (var application in _ordered) application.ResetTime(reset);
     }
@@ -125,18 +129,20 @@ public sealed class Applications
         foreach (var application in _ordered) application.Accuse(fault);
     }
 
-    internal void Confirm(in CoreStatement statement, long time)
+    /// <summary>Passes a confirmed statement to the ordered applications.</summary>
+    public void Confirm(in CoreStatement statement, long time)
     {
         foreach (var application in _ordered) application.Confirm(statement, time);
     }
 
-    internal void EndCut()
+    /// <summary>Ends a cut in the ordered applications.</summary>
+    public void EndCut()
     {
         foreach (var application in _ordered) application.EndCut();
     }
 
     /// <summary>Writes the state of the ordered applications: equal bytes at all correct replicas after the same cut (T11).</summary>
-    internal void CheckpointOrdered(IBufferWriter<byte> destination)
+    public void CheckpointOrdered(IBufferWriter<byte> destination)
     {
         foreach (var application in _ordered)
         {
@@ -160,7 +166,7 @@ public sealed class Applications
     }
 
     /// <summary>Restores a checkpoint. False if it has other applications or newer versions; nothing is changed then.</summary>
-    internal bool TryRestoreOrdered(ReadOnlySpan<byte> checkpoint, IOrderedApplication[]? only = null)
+    public bool TryRestoreOrdered(ReadOnlySpan<byte> checkpoint, IOrderedApplication[]? only = null)
     {
         if (SectionsOf(checkpoint) is not { } sections) return false;
         foreach (var application in _ordered.Where(one => only?.Contains(one) != false))
@@ -176,7 +182,8 @@ public sealed class Applications
     internal bool Migrates(ReadOnlySpan<byte> checkpoint) =>
         SectionsOf(checkpoint)?.Any(section => section.Value.Version < section.Key.Version) == true;
 
-    internal void Add(IApplicationState application)
+    /// <summary>Adds an application behind the others.</summary>
+    public void Add(IApplicationState application)
     {
         if (_states.Exists(other => other.Name == application.Name))
             throw new ArgumentException($"Two applications have the name {application.Name}; each needs its own section of the snapshot.");

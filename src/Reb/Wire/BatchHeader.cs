@@ -27,15 +27,23 @@ public readonly record struct BatchHeader(
     /// <summary>Version of the encoded header; another one is refused.</summary>
     public const byte Version = 4;
 
+    // The same length as version 4: each of the two lengths has 24 bits, and the tenant follows them.
+    private const byte TenantVersion = 5;
+    private const int LengthBits = 24, LengthMask = (1 << LengthBits) - 1;
+
+    /// <summary>Gets the number of the tenant whose events it has; 0 for the owner of the edge, as always below feature level 4.</summary>
+    public ushort Tenant { get; init; }
+
     /// <summary>Writes the canonical form.</summary>
     public void Write(Span<byte> destination)
     {
         var writer = new WireWriter(destination);
-        writer.Byte(Version);
+        writer.Byte(Tenant == 0 ? Version : TenantVersion);
         writer.Instance(Instance);
         writer.Byte(Channel);
-        writer.UInt32((uint)PayloadLength);
-        writer.UInt32((uint)UnpackedLength);
+        Invariant.Holds(Tenant == 0 || (PayloadLength | UnpackedLength) <= LengthMask);
+        var unpackedAt = Tenant == 0 ? 32 : LengthBits;
+        writer.UInt64((uint)PayloadLength | ((ulong)(uint)UnpackedLength << unpackedAt) | ((ulong)Tenant << (2 * LengthBits)));
         writer.Digest(PayloadHash);
         writer.Int64(WallNanoseconds);
         writer.Int64(MonotonicNanoseconds);
@@ -48,11 +56,15 @@ public readonly record struct BatchHeader(
     {
         header = default;
         var reader = new WireReader(bytes);
-        if (reader.Byte() != Version) return false;
+        var version = reader.Byte();
+        if (version is not (Version or TenantVersion)) return false;
         var instance = reader.Instance();
         var channel = reader.Byte();
-        var length = reader.UInt32();
-        var unpacked = reader.UInt32();
+        var sizes = reader.UInt64();
+        var (length, unpacked, tenant) = version == Version
+            ? ((uint)sizes, (uint)(sizes >> 32), default(ushort))
+            : ((uint)(sizes & LengthMask), (uint)((sizes >> LengthBits) & LengthMask), (ushort)(sizes >> (2 * LengthBits)));
+        if (version == TenantVersion && tenant == 0) return false;
         var hash = reader.Digest();
         var wall = reader.Int64();
         var monotonic = reader.Int64();
@@ -60,7 +72,7 @@ public readonly record struct BatchHeader(
 
         // An empty batch is never published. If one were accepted, the code that stores and serves payloads would not recognise it.
         if (!reader.OkAndEmpty || length == 0 || unpacked < length || unpacked > int.MaxValue || instance.Seq == 0) return false;
-        header = new(instance, channel, (int)length, (int)unpacked, hash, wall, monotonic, new Guid(boot));
+        header = new(instance, channel, (int)length, (int)unpacked, hash, wall, monotonic, new Guid(boot)) { Tenant = tenant };
         return true;
     }
 }

@@ -39,12 +39,16 @@ public readonly record struct OutputItemHead(
 {
     private const int LengthMin = 1 + 8 + 11 + 8 + 4 + Protocol.Digest.Length;
     private const byte HasDeadline = 0x80; // In the kind. The deadline then follows the hash.
+    private const byte HasTenant = 0x40; // In the kind. The tenant then comes last.
 
     /// <summary>Gets the deadline that applied to the batch when it was ordered; 0 for none, as always at feature level 1.</summary>
     public int DeadlineMilliseconds { get; init; }
 
+    /// <summary>Gets the number of the tenant to which it belongs; 0 for the default one.</summary>
+    public ushort Tenant { get; init; }
+
     /// <summary>Gets the length of the encoded head in bytes.</summary>
-    public int Length => LengthMin + (DeadlineMilliseconds == 0 ? 0 : sizeof(int));
+    public int Length => LengthMin + (DeadlineMilliseconds == 0 ? 0 : sizeof(int)) + (Tenant == 0 ? 0 : sizeof(ushort));
 
     /// <summary>Gets the digest of the item.</summary>
     public Digest Digest
@@ -61,13 +65,14 @@ public readonly record struct OutputItemHead(
     public void Write(Span<byte> destination)
     {
         var writer = new WireWriter(destination);
-        writer.Byte((byte)((byte)Kind | (DeadlineMilliseconds == 0 ? 0 : HasDeadline)));
+        writer.Byte((byte)((byte)Kind | (DeadlineMilliseconds == 0 ? 0 : HasDeadline) | (Tenant == 0 ? 0 : HasTenant)));
         writer.Int64(Time);
         writer.Incarnation(Source);
         writer.UInt64(Seq);
         writer.UInt32((uint)UnpackedLength);
         writer.Digest(PayloadHash);
         if (DeadlineMilliseconds != 0) writer.UInt32((uint)DeadlineMilliseconds);
+        if (Tenant != 0) writer.UInt16(Tenant);
         Invariant.Holds(writer.Written == Length);
     }
 
@@ -76,9 +81,11 @@ public readonly record struct OutputItemHead(
     {
         var reader = new WireReader(bytes);
         var first = reader.Byte();
-        var (kind, hasDeadline) = ((OutputItemKind)(first & ~HasDeadline), (first & HasDeadline) != 0);
+        var (kind, hasDeadline) = ((OutputItemKind)(first & ~(HasDeadline | HasTenant)), (first & HasDeadline) != 0);
         head = new(kind, reader.Int64(), reader.Incarnation(), reader.UInt64(), (int)reader.UInt32(), reader.Digest());
         if (hasDeadline) head = head with { DeadlineMilliseconds = (int)reader.UInt32() };
+        if ((first & HasTenant) != 0) head = head with { Tenant = reader.UInt16() };
+        if ((first & HasTenant) != 0 && head.Tenant == 0) return false;
         return reader.Ok && Enum.IsDefined(kind) && head.UnpackedLength >= 0 && hasDeadline == (head.DeadlineMilliseconds > 0);
     }
 }

@@ -98,6 +98,9 @@ internal sealed class CaseDesk(ModuleSet state, AgreedFeed feed) : ICasework
         DateTimeOffset.UnixEpoch.AddTicks(context.Time / 100), UserOf(context), action,
         text is null ? null : StateText.Fit(state.Domain, text), Ledger: state.Get<AgreedLedger>().Size - 1);
 
+    /// <summary>Adds a change of an incident to the feed.</summary>
+    public void Publish(IncidentChange change) => feed.Add(change, state.Domain.Tenant);
+
     /// <summary>Adds an entry to a case, and updates its owner and state.</summary>
     public void Record(string incident, CaseEntry entry, AlarmAction? action = null)
     {
@@ -148,7 +151,7 @@ internal sealed class CaseDesk(ModuleSet state, AgreedFeed feed) : ICasework
     }
 
     private void Publish(string incident, IncidentChangeKind kind, string by, string? text) =>
-        feed.Add(new IncidentChange(IdOf(incident), kind, null, [], by, text ?? "", state.Get<AgreedLedger>().Time));
+        Publish(new(IdOf(incident), kind, null, [], by, text ?? "", state.Get<AgreedLedger>().Time));
 
     /// <summary>Returns the known alarms of an action by their incident.</summary>
     private List<IGrouping<string, string>> Group(AlarmAction action)

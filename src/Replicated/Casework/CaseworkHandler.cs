@@ -4,13 +4,12 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
 using Massif.Replicated.Decisions;
-using Massif.Replicated.Feeds;
 using static Massif.Replicated.Casework.CaseDesk;
 
 namespace Massif.Replicated.Casework;
 
 /// <summary>Attaches to, merges and splits incidents. The hash of a report only goes into the history and the ledger.</summary>
-internal sealed class CaseworkHandler(CaseDesk desk, AgreedFeed feed) : DecisionHandler<IncidentEdit>(DecisionKind.Incidents, "casework")
+internal sealed class CaseworkHandler(CaseDesk desk) : DecisionHandler<IncidentEdit>(DecisionKind.Incidents, "casework")
 {
     protected override IncidentEdit? Parse(string text, ConfigErrors errors) => IncidentEdit.Parse(text, errors);
 
@@ -81,7 +80,7 @@ internal sealed class CaseworkHandler(CaseDesk desk, AgreedFeed feed) : Decision
 
     private void Publish(IncidentChange change)
     {
-        feed.Add(change);
+        desk.Publish(change);
         desk.Follow(change);
     }
 }

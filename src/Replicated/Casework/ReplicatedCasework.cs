@@ -14,7 +14,7 @@ internal static class ReplicatedCasework
         state.Get<AgreedIncidents>().Changed += desk.Follow;
         var files = new CaseFiles(state.Counters, state.Domain.Has(Feature.StoreReserves));
         return new(
-            Feature.Incidents, [files], [new CaseworkHandler(desk, feed)],
+            Feature.Incidents, [files], [new CaseworkHandler(desk)],
             [new("cases of incidents, with their copies", 10L * CaseFiles.MaxBytes)]);
     }
 }

@@ -122,6 +122,7 @@ public sealed class CommandBook : StoredState, IOrderedApplication
     /// </remarks>
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
+        if (!_domain.Owns(header)) return;
         if (_hasUrgent && header.Instance.Stream.Class != StreamClass.Urgent) return;
         payload = BatchFormats.At(_domain.FeatureLevel).Readable(payload, header.UnpackedLength);
         if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;

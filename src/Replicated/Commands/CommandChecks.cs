@@ -72,7 +72,7 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
         if (request.IsOnDemand && request.Length > OnDemand.LengthMax) return "a detail or collection can be requested for at most a day";
         if (request.Edges.FirstOrDefault(id => domain.Find(id) is not { Role: NodeRole.Edge }) is { } unknown)
             return $"the domain has no edge {unknown}";
-        if (domain.Edges.Count == 0) return "the domain has no edge";
+        if (domain.OwnEdges.Count == 0) return "the domain has no edge";
         if (table.OpenCount + Math.Max(1, request.Targets.Count()) > CommandBook.OpenMax)
             return string.Create(
                 CultureInfo.InvariantCulture, $"{table.OpenCount} commands are active; the limit is {CommandBook.OpenMax}");

@@ -14,7 +14,7 @@ internal static class CommandForms
             : request.Targets.Distinct().Select(target => (target, (string?)null));
 
     public static IEnumerable<DomainNode> EdgesOf(DomainDescription domain, IReadOnlyList<string> ids) =>
-        ids.Count == 0 ? domain.Edges : domain.Edges.Where(edge => ids.Contains(edge.Id));
+        ids.Count == 0 ? domain.OwnEdges : domain.OwnEdges.Where(edge => ids.Contains(edge.Id));
 
     public static string IdOf(ulong id) => id.ToString("x16", CultureInfo.InvariantCulture);
 

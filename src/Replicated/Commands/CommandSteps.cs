@@ -94,7 +94,7 @@ internal sealed class CommandSteps(DomainDescription domain, CommandTable table,
         command = command with { From = reset.Clamp(command.From), Until = reset.Move(command.Until) };
         table.Put(command);
         var next = ForEdge(command);
-        foreach (var edge in domain.Edges.Select(node => node.Index.Value))
+        foreach (var edge in domain.OwnEdges.Select(node => node.Index.Value))
         {
             if (table.Edges.Find(edge, next.Target) is { } sent && sent.Id == next.Id)
                 table.Edges.Set(edge, sent with { Until = next.Until });
@@ -142,7 +142,7 @@ internal sealed class CommandSteps(DomainDescription domain, CommandTable table,
         foreach (var id in open.Where(one => one.IsForAll).Select(one => one.Id))
         {
             if (table.Find(id) is not { IsOpen: true } command) continue;
-            var missing = domain.Edges.Where(edge => command.Edges.All(place => place.Id != edge.Id)).ToList();
+            var missing = domain.OwnEdges.Where(edge => command.Edges.All(place => place.Id != edge.Id)).ToList();
             if (missing.Count == 0) continue;
             var state = command.State == CommandStage.Proposed ? CommandStage.Proposed : CommandStage.Sent;
             table.Put(

@@ -13,7 +13,7 @@ internal static class ReplicatedCommands
     public static StateModule Create(ModuleSet state, Authorizer authorizer)
     {
         var book = new CommandBook(state.Domain, authorizer, state.History, state.Counters);
-        var edges = state.Domain.Edges.Count;
+        var edges = state.Domain.OwnEdges.Count;
         var entries = (long)(CommandBook.OpenMax + CommandBook.EndedMax) * (1 + edges + CommandRecord.StepsMax);
         return new(
             null, [book, new EdgeErrors(state.Domain)], [new CommandsHandler(book)],

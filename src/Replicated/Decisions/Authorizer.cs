@@ -12,6 +12,24 @@ public sealed class Authorizer(DomainDescription domain, Func<PeopleList> users,
 {
     internal DomainDescription Domain => domain;
 
+    /// <summary>Gets the authorizer of the default tenant, whose users act in every tenant; null in that one.</summary>
+    internal Authorizer? Provider { get; init; }
+
+    /// <summary>Returns the name that a client's user has in this tenant; null if it is the name of somebody else's user.</summary>
+    /// <remarks>A client of the provider names a tenant's user as <c>acme/ann</c>, so no tenant can take the name of another's.</remarks>
+    public string? OwnNameOf(string? client, string name)
+    {
+        if (Provider is null || domain.Tenant.Operators.Any(one => one.Id == client)) return name;
+        return DomainTenant.Split(name) is var (tenant, own) && tenant == domain.Tenant.Name ? own : null;
+    }
+
+    /// <summary>Returns the user for whom a client acts in this tenant; null if there is none.</summary>
+    public Person? FindUser(string? client, string name)
+    {
+        if (OwnNameOf(client, name) is { } own) return users().Find(own) ?? groups().FindUser(client, own);
+        return Provider!.FindUser(client, name) is { Channels.Count: 0 } ofProvider ? ofProvider : null;
+    }
+
     /// <summary>Returns the role of the signer; null if it has none. A signer who is restricted to channels is read-only.</summary>
     public PersonRole? RoleOf(SignedText decision)
     {
@@ -20,7 +38,7 @@ public sealed class Authorizer(DomainDescription domain, Func<PeopleList> users,
         if (Renewal.CoreOf(decision) is not null) return PersonRole.Administrator;
         if (decision.PersonName is { } name)
         {
-            var user = users().Find(name) ?? groups().FindUser(decision.Signer, name);
+            var user = FindUser(decision.Signer, name);
             return user is null ? null : user.Channels.Count == 0 ? user.Role : PersonRole.Viewer;
         }
 
@@ -36,8 +54,9 @@ public sealed class Authorizer(DomainDescription domain, Func<PeopleList> users,
         if (isConsole && row.Name == DecisionKind.People)
         {
             // A console may create the first administrator, unless that would bypass the roles of groups.
-            if (!users().HasAdministrator && groups().Version == 0) return null;
-            if (users().Find(decision.PersonName!) is null && RoleOf(decision) is not null)
+            var isOwnConsole = Provider is null || domain.Tenant.Operators.Any(one => one.Id == decision.Signer);
+            if (isOwnConsole && !users().HasAdministrator && groups().Version == 0) return null;
+            if (!IsListed(decision.Signer, decision.PersonName!) && RoleOf(decision) is not null)
                 return new(RejectionCodes.Forbidden, "a role from a group does not allow changing users");
         }
 
@@ -59,4 +78,7 @@ public sealed class Authorizer(DomainDescription domain, Func<PeopleList> users,
             : $"{has}: {required.Reason}";
         return new(RejectionCodes.Forbidden, $"\"{decision.PersonName ?? decision.Operator}\" {why}");
     }
+
+    private bool IsListed(string client, string name) =>
+        OwnNameOf(client, name) is { } own ? users().Find(own) is not null : Provider!.IsListed(client, name);
 }

@@ -95,6 +95,7 @@ public sealed class DecisionDispatcher : IOrderedApplication
     {
         ArgumentNullException.ThrowIfNull(decision);
         if (decision.Kind is Claim.Kind or Post.Kind) return; // Claims have no receipts.
+        if (decision.Tenant != _authorizer.Domain.Tenant.Name) return; // The default tenant is offered the decisions of all.
         var (context, handler) = (ContextOf(decision, time, !_isLevel1), _handlers.GetValueOrDefault(decision.Kind));
         if (!NextDomain.ExpiresByClocks(decision) && CheckReplay(context, handler) is not null) // The order has checked those (T18).
         {

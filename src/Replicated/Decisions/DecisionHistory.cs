@@ -49,7 +49,7 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
     /// </remarks>
     public void BeginCut(long time)
     {
-        if (domain.RestartedBy is not { } who) return;
+        if (domain.RestartedBy is not { } who || !domain.Tenant.IsDefault) return;
         var restart = DomainDifference.DescribeRestart(domain);
         var line = ReleasedWording.Of(restart[0]);
         if (_decisions.Exists(known => known.Epoch == domain.Epoch && known.Changes.FirstOrDefault() == line)) return;

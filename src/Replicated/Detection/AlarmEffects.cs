@@ -13,13 +13,14 @@ namespace Massif.Replicated.Detection;
 /// <summary>Publishes each revision of an alarm and runs its rule's reaction, unless the alarm stays closed.</summary>
 internal sealed class AlarmEffects(ModuleSet state, AgreedFeed feed)
 {
-    private readonly RuleKeeper? _keeper = state.Find<AgreedEvidence>() is { } evidence ? new(evidence) : null;
+    private readonly RuleKeeper? _keeper =
+        state.Domain.Tenant.IsDefault && state.Find<AgreedEvidence>() is { } evidence ? new(evidence) : null;
     private Reactions _reactions = new(RuleSet.Empty);
 
     public void Raise(Alarm alarm, RuleSet rules)
     {
         state.Get<AlarmTriage>().Casework?.OnAlarm(alarm);
-        feed.Add(state.Domain.Has(Feature.ExtendedRules) ? alarm.WithAttack(rules) : alarm);
+        feed.Add(state.Domain.Has(Feature.ExtendedRules) ? alarm.WithAttack(rules) : alarm, state.Domain.Tenant);
         var isUntraced = alarm.Events.IsEmpty && rules.Find(alarm.RuleId)?.Search is not null; // Its row may come from old logs.
         state.Get<AgreedPolicy>().OnAlarm(alarm, mayBeReplayed: alarm.Replayed || isUntraced);
         _keeper?.OnAlarm(alarm, rules);

@@ -34,13 +34,13 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private readonly ActiveTuning _tuning;
     private readonly AlarmTargets _targets = new();
     private readonly RuleCostAlarms _costAlarms;
-    private readonly Counters.Counter _delivered;
-    private readonly Counters.Counter _correlated;
+    private readonly CounterShare _delivered;
+    private readonly CounterShare _correlated;
     private readonly Counters.Counter _alarmsMade;
-    private readonly Counters.Counter _alarmsDropped;
+    private readonly CounterShare _alarmsDropped;
     private readonly Counters.Counter _unreadable;
-    private readonly Counters.Counter _late;
-    private readonly Counters.Counter _forgotten;
+    private readonly CounterShare _late;
+    private readonly CounterShare _forgotten;
     private readonly Counters.Counter _unusable;
 
     /// <summary>Creates one without state.</summary>
@@ -67,13 +67,12 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _compiled = ("", rules);
         Prepared = new(domain.FeatureLevel);
         PrepareWithNewRules([]);
-        _delivered = counters.Of("massif_events_delivered_total");
-        _correlated = counters.Of("massif_events_correlated_total");
-        _delivered.Value = _correlated.Value = 0; // They count from the start of the epoch, but the process may outlive it.
+        _delivered = new(counters.Of("massif_events_delivered_total"), domain.Tenant);
+        _correlated = new(counters.Of("massif_events_correlated_total"), domain.Tenant);
         _alarmsMade = counters.Of("massif_alarms_total");
-        _alarmsDropped = counters.Of("massif_alarms_dropped_total");
-        _late = counters.Of("massif_batches_late_total");
-        _forgotten = counters.Of("massif_rule_keys_forgotten_total");
+        _alarmsDropped = new(counters.Of("massif_alarms_dropped_total"), domain.Tenant);
+        _late = new(counters.Of("massif_batches_late_total"), domain.Tenant);
+        _forgotten = new(counters.Of("massif_rule_keys_forgotten_total"), domain.Tenant);
         _unusable = counters.Of("massif_rule_values_unusable_total");
         _unreadable = counters.Of("massif_batches_unreadable_total");
     }
@@ -122,8 +121,8 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <summary>Gets or sets an observer of the batches in the order in which the rules evaluate them.</summary>
     internal Action<BatchHeader>? Released { get; set; }
 
-    /// <summary>Gets the number of events applied since the start of the process or of the epoch.</summary>
-    public long EventsApplied => _correlated.Value;
+    /// <summary>Gets the number of events of all tenants applied since the start of the process or of the epoch.</summary>
+    public long EventsApplied => _correlated.Total;
 
     /// <inheritdoc />
     public string Name => "correlation";
@@ -157,6 +156,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <inheritdoc />
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
+        if (!_domain.Owns(header)) return;
         SkipDisabled();
         Prepared.Hold(header);
         _inTime.Add(header, payload, Correlate);
@@ -186,6 +186,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _engine.OnTime(this);
         Incidents?.Review(_inTime.Agreed);
         _late.Value = _inTime.Late;
+        _alarmsDropped.Value = Store.Dropped;
         _forgotten.Value = _forgottenBefore + _engine.ForgottenKeys;
     }
 

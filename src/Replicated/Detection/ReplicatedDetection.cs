@@ -16,7 +16,7 @@ internal static class ReplicatedDetection
             Incidents = state.Find<AgreedIncidents>(),
             Parts = state.Find<AgreedRuleParts>(),
         };
-        feed.Prepared = correlation.Prepared;
+        if (state.Domain.Tenant.IsDefault) feed.Prepared = correlation.Prepared;
         return new(
             null, [correlation], [],
             [

@@ -42,7 +42,8 @@ internal sealed class WatermarkPolicy(DomainDescription domain) : IReleasePolicy
 
         if (stream.Class == StreamClass.Urgent) ofEdges[stream.Source] = long.MaxValue; // It may overtake its own edge's bulk batches.
         var watermark = long.MaxValue;
-        foreach (var edge in domain.Edges) watermark = Math.Min(watermark, ofEdges.GetValueOrDefault(edge.Index.Value, long.MinValue));
+        foreach (var edge in domain.SourceEdges)
+            watermark = Math.Min(watermark, ofEdges.GetValueOrDefault(edge.Index.Value, long.MinValue));
         return watermark;
     }
 

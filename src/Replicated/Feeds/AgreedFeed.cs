@@ -51,6 +51,12 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
     /// <summary>Gets or sets what unpacks and hashes the batches. The ledger needs it.</summary>
     internal PreparedBatches? Prepared { get; set; }
 
+    /// <summary>Gets or sets the same for the tenant with a number; it returns null for nobody.</summary>
+    internal Func<ushort, PreparedBatches?> PreparedOf { get; set; } = static _ => null;
+
+    /// <summary>Gets or sets the domain, which says to whom a batch belongs; null if all are the default tenant's.</summary>
+    internal DomainDescription? Domain { get; set; }
+
     /// <summary>Gets what outputs select from the recent batches.</summary>
     internal SelectionCache Selections { get; } = new();
 
@@ -116,7 +122,7 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
     /// <inheritdoc />
     /// <remarks>The entry then has the length 1, which makes the stored payload unreadable for archives and gateways too.</remarks>
     public bool Rejects(in BatchHeader header, ReadOnlySpan<byte> payload) =>
-        Prepared?.IsRejected(header) ?? BatchFormats.At(FeatureLevel).Rejects(payload, header.UnpackedLength);
+        PreparedOf(TenantOf(header))?.IsRejected(header) ?? BatchFormats.At(FeatureLevel).Rejects(payload, header.UnpackedLength);
 
     /// <inheritdoc />
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
@@ -125,46 +131,48 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
         var head = new OutputItemHead(OutputItemKind.Batch, _state.Time, source, seq, header.UnpackedLength, header.PayloadHash)
         {
             DeadlineMilliseconds = Late?.DeadlineOf(source.Stream.Class) ?? 0,
+            Tenant = TenantOf(header),
         };
         payload = BatchFormats.At(FeatureLevel).Readable(payload, header.UnpackedLength);
         Late?.Count(head, payload.Span);
         _cut.Add(new(head, new PackedBatch(payload, header.UnpackedLength).Count, default));
         if (Ledger is null) return;
-        var prepared = Prepared!.Order(header, payload);
+        var batches = PreparedOf(head.Tenant) ?? Prepared!;
+        var prepared = batches.Order(header, payload);
         if (prepared.Events is null && (Ledger.NeedsEvents(prepared) || Topics?.Table.Version > 0))
-            prepared = prepared with { Events = Prepared.Unpack(header, payload) };
+            prepared = prepared with { Events = batches.Unpack(header, payload) };
         Ledger.Add(Position, head, prepared);
         foreach (var (filter, selection) in prepared.Selections) Selections.Add(Position, head, filter, selection);
-        if (Topics is null || prepared.Events is not { } events) return;
+        if (Topics is null || head.Tenant != 0 || prepared.Events is not { } events) return;
         var origin = new RetainedOrigin(_state.Time, Position, source.Stream.Source, source.Number, seq, 0);
         _cut[^1] = _cut[^1] with { Data = Topics.Select(origin, events.Bytes.Span) };
     }
 
     /// <summary>Takes an alarm that correlation raised in this cut.</summary>
-    public void Add(Alarm alarm)
+    public void Add(Alarm alarm, DomainTenant? tenant = null)
     {
         ArgumentNullException.ThrowIfNull(alarm);
-        Add(OutputItemKind.Alarm, alarm.ToBytes(isDescribed: true)); // Gateways do not know the rules.
-        Ledger?.Add(alarm);
+        Add(OutputItemKind.Alarm, alarm.ToBytes(isDescribed: true), tenant); // Gateways do not know the rules.
+        Ledger?.Add(alarm, (tenant ?? DomainTenant.Default).Name);
     }
 
     /// <summary>Takes a change of an incident in this cut.</summary>
-    public void Add(IncidentChange change) => Add(OutputItemKind.Incident, change.ToBytes());
+    public void Add(IncidentChange change, DomainTenant? tenant = null) => Add(OutputItemKind.Incident, change.ToBytes(), tenant);
 
     /// <summary>Takes a decision that was ordered in this cut, with its signed text if it has one.</summary>
-    public void Add(PastDecision decision, SignedText? text = null)
+    public void Add(PastDecision decision, SignedText? text = null, DomainTenant? tenant = null)
     {
         ArgumentNullException.ThrowIfNull(decision);
         var json = decision.Stored().ToJson();
-        Add(OutputItemKind.Decision, json);
-        Ledger?.Add(decision, text, json);
+        Add(OutputItemKind.Decision, json, tenant);
+        Ledger?.Add(decision, text, json, (tenant ?? DomainTenant.Default).Name);
     }
 
     /// <inheritdoc />
     public void Accuse(NodeFault fault)
     {
         ArgumentNullException.ThrowIfNull(fault);
-        Add(OutputItemKind.Fault, fault.ToJson());
+        Add(OutputItemKind.Fault, fault.ToJson(), DomainTenant.Default);
         Ledger?.Add(fault);
     }
 
@@ -241,8 +249,10 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
     /// <summary>Called when <see cref="Head"/> may have changed.</summary>
     protected abstract void OnHeadMoved();
 
-    private void Add(OutputItemKind kind, byte[] data) =>
-        _cut.Add(new(new(kind, _state.Time, default, 0, data.Length, Digest.Of(data)), 0, data));
+    private ushort TenantOf(in BatchHeader header) => Domain?.TenantOf(header) ?? 0;
+
+    private void Add(OutputItemKind kind, byte[] data, DomainTenant? tenant) =>
+        _cut.Add(new(new(kind, _state.Time, default, 0, data.Length, Digest.Of(data)) { Tenant = tenant?.Number ?? 0 }, 0, data));
 }
 
 /// <summary>An output and its number.</summary>

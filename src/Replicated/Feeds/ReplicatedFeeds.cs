@@ -11,6 +11,7 @@ internal static class ReplicatedFeeds
     public static StateModule Create(ModuleSet state, AgreedFeed feed)
     {
         feed.FeatureLevel = state.Domain.FeatureLevel;
+        feed.Domain = state.Domain;
         feed.ChainEpoch = state.Domain.Has(Feature.FeedChain) ? state.Domain.Epoch : null;
         feed.Late = state.Domain.Has(Feature.Watermarks) ? new(state.Domain, state.Counters) : null;
         feed.Ledger = state.Find<AgreedLedger>() is { } ledger ? new(state.Domain, ledger, state.Find<LedgerQuotas>()) : null;

@@ -132,8 +132,9 @@ public sealed class LedgerQuotas(DomainDescription domain, AgreedLedger ledger, 
         DecisionKind.Ledger when SetsQuotas(decision.Text) => null,
         DecisionKind.Domain when Renewal.CoreOf(decision) is not null => null, // Grants limit these.
         DecisionKind.Domain => $"{QuotaAccount.Epochs}/{decision.Signer}",
-        DecisionKind.People or DecisionKind.Tokens or DecisionKind.Groups => $"{QuotaAccount.Users}/{decision.Signer}",
-        _ => $"{QuotaAccount.Decisions}/{decision.Signer}",
+        DecisionKind.People or DecisionKind.Tokens or DecisionKind.Groups =>
+            QuotaAccount.NameOf(QuotaAccount.Users, decision.Tenant, decision.Signer),
+        _ => QuotaAccount.NameOf(QuotaAccount.Decisions, decision.Tenant, decision.Signer),
     };
 
     private static bool SetsQuotas(string text) =>

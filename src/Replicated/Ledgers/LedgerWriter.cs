@@ -31,6 +31,7 @@ internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger
         var batch = new SealedBatch(position, head.Time, id, head.DeadlineMilliseconds, [])
         {
             IsStriped = domain.Has(Feature.StripedSeals),
+            Tenant = (domain.TenantAt(head.Tenant) ?? DomainTenant.Default).Name, // Nobody's batch has no events.
         };
         var contents = prepared.Events?.Contents ?? [];
         foreach (var content in contents.Where(content => _individual.Contains(content.Channel)))
@@ -39,28 +40,34 @@ internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger
     }
 
     /// <summary>Appends a revision of an alarm.</summary>
-    public void Add(Alarm alarm)
+    public void Add(Alarm alarm, string tenant)
     {
         _json.ResetWrittenCount();
         // The default escaping, because the relaxed one depends on the Unicode version of the runtime.
         using (var json = new Utf8JsonWriter(_json)) AlarmJson.Write(json, alarm);
         // An alarm without an edge is one that the cores raise about nodes or quotas, a bounded number of times.
-        if (alarm.Stream.Edge is { Length: > 0 } edge && !Fits($"{QuotaAccount.Alarms}/{edge}", alarm.RuleId, _json.WrittenSpan)) return;
-        ledger.Add(LeafKind.Alarm, [], _json.WrittenSpan);
+        if (alarm.Stream.Edge is { Length: > 0 } edge
+            && !Fits(QuotaAccount.NameOf(QuotaAccount.Alarms, tenant, edge), alarm.RuleId, _json.WrittenSpan))
+        {
+            return;
+        }
+
+        ledger.Add(LeafKind.Alarm, Leaf.FieldsOf(tenant), _json.WrittenSpan);
     }
 
     /// <summary>Appends an entry of the history: the decision with its signature, or the JSON of a change that nobody signed.</summary>
-    public void Add(PastDecision entry, SignedText? decision, ReadOnlySpan<byte> json)
+    public void Add(PastDecision entry, SignedText? decision, ReadOnlySpan<byte> json, string tenant)
     {
         if (decision is not null)
         {
             var signed = decision.ToBytes();
             quotas?.Charge(decision, signed.Length);
-            ledger.Add(LeafKind.Decision, [entry.Kind], signed);
+            ledger.Add(LeafKind.Decision, Leaf.FieldsOf(tenant, entry.Kind), signed);
         }
-        else if (entry.Kind is DecisionKind.Domain or DecisionKind.Renewal || Fits($"{QuotaAccount.Changes}/", entry.Operator, json))
+        else if (entry.Kind is DecisionKind.Domain or DecisionKind.Renewal
+            || Fits(QuotaAccount.NameOf(QuotaAccount.Changes, tenant, ""), entry.Operator, json))
         {
-            ledger.Add(LeafKind.Change, [entry.Kind], json);
+            ledger.Add(LeafKind.Change, Leaf.FieldsOf(tenant, entry.Kind), json);
         }
     }
 
@@ -73,7 +80,8 @@ internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger
     {
         BatchReader.TryOpenStart(part.Batch.Span, out var events);
         var index = 0;
-        var (ofSources, ofEdge) = ($"{QuotaAccount.Events}/{batch.Batch.Edge}", $"{QuotaAccount.Records}/{batch.Batch.Edge}");
+        var ofSources = QuotaAccount.NameOf(QuotaAccount.Events, batch.Tenant, batch.Batch.Edge);
+        var ofEdge = QuotaAccount.NameOf(QuotaAccount.Records, batch.Tenant, batch.Batch.Edge);
         foreach (var view in events)
         {
             var number = part.NumberOf(index++);
@@ -83,7 +91,7 @@ internal sealed class LedgerWriter(DomainDescription domain, AgreedLedger ledger
             var source = view.TryGetAddress(EventField.PeerAddress, out var address) ? address.ToString() : "";
             var isInternal = view.Parser == EventParser.Internal;
             if (!Fits(isInternal ? ofEdge : ofSources, isInternal ? "" : source, _json.WrittenSpan)) continue;
-            ledger.Add(LeafKind.Event, [channel, Invariant($"{number}")], _json.WrittenSpan);
+            ledger.Add(LeafKind.Event, Leaf.FieldsOf(batch.Tenant, channel, Invariant($"{number}")), _json.WrittenSpan);
         }
     }
 }

@@ -1,4 +1,5 @@
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Replicated.Ledgers;
 
@@ -23,6 +24,9 @@ internal sealed class QuotaAccount
     public long Used { get; set; }
 
     public SortedDictionary<string, long> Members { get; set => field = new(value, StringComparer.Ordinal); } = new(StringComparer.Ordinal);
+
+    /// <summary>Returns the name of the account of an edge or signer. Each tenant has accounts of its own.</summary>
+    public static string NameOf(string kind, string tenant, string owner) => $"{kind}/{DomainTenant.Qualify(tenant, owner)}";
 
     /// <summary>Returns the bytes per day of an account, and of each of its members.</summary>
     public static (long Total, long Share) LimitsOf(string account, LedgerLimits limits)

@@ -22,9 +22,12 @@ public abstract class ModuleSet
 
     private readonly Dictionary<Type, (IOrderedApplication Application, bool IsActive)> _applications = [];
     private readonly List<StateModule> _modules = [];
+    private readonly ModuleSet? _provider;
 
-    private protected ModuleSet(DomainDescription domain, Counters counters, Action<PastDecision, SignedText?> recorded)
+    private protected ModuleSet(
+        DomainDescription domain, Counters counters, Action<PastDecision, SignedText?> recorded, ModuleSet? provider)
     {
+        _provider = provider;
         Domain = domain;
         Counters = counters;
         var bytes = 4 * 1024L * DecisionHistory.Most * (1 + DecisionHistory.LinesMax);
@@ -45,23 +48,30 @@ public abstract class ModuleSet
     /// <summary>Gets the most keys that can sign claims: those of operators, of nodes and of their wardens.</summary>
     internal int Signers => Domain.Operators.Count + (2 * Domain.Nodes.Count);
 
+    /// <summary>Gets the description, as it holds within the tenant of this state.</summary>
     internal DomainDescription Domain { get; }
 
     internal Counters Counters { get; }
 
     /// <summary>Returns an application. It stays empty while the domain lacks its feature.</summary>
     public T Get<T>()
-        where T : IOrderedApplication => (T)_applications[typeof(T)].Application;
+        where T : IOrderedApplication => (T)Lookup(typeof(T)).Application;
 
     /// <summary>Returns an application; null while the domain lacks its feature.</summary>
     public T? Find<T>()
-        where T : class, IOrderedApplication => _applications[typeof(T)] is (T application, true) ? application : null;
+        where T : class, IOrderedApplication => Lookup(typeof(T)) is (T application, true) ? application : null;
 
     private protected void Add(StateModule module)
     {
         var isActive = module.Feature is not { } feature || Domain.Has(feature);
         foreach (var application in module.Applications) _applications.Add(application.GetType(), (application, isActive));
         _modules.Add(module);
+    }
+
+    /// <summary>Adds a module that the domain has only once. A tenant's state finds that of the provider.</summary>
+    private protected void AddShared(Func<StateModule> create)
+    {
+        if (_provider is null) Add(create());
     }
 
     /// <summary>Adds the dispatchers, after the last module.</summary>
@@ -76,6 +86,9 @@ public abstract class ModuleSet
         Add(new(Feature.Ledger, [new PostBoard(Domain, topics, Counters)], [], [new("post accounts", 1024L * Signers * topics.Length)]));
         Applications = [.. Active()];
     }
+
+    private (IOrderedApplication Application, bool IsActive) Lookup(Type type) =>
+        _provider is null || _applications.ContainsKey(type) ? _applications[type] : _provider.Lookup(type);
 
     private IEnumerable<IOrderedApplication> Active() => _applications.Values.Where(one => one.IsActive).Select(one => one.Application)
         .OrderBy(one => Array.IndexOf(Order, Order.Contains(one.Name) ? one.Name : "*")).ThenBy(one => one.Name, StringComparer.Ordinal);

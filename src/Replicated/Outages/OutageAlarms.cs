@@ -57,6 +57,7 @@ public sealed class OutageAlarms(DomainDescription domain, ICorrelationOutput al
     /// <remarks>A Byzantine edge can invent such reports, just as it can invent events that match a rule.</remarks>
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
+        if (!domain.Owns(header)) return;
         payload = BatchFormats.At(domain.FeatureLevel).Readable(payload, header.UnpackedLength);
         if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
         if (!BatchReader.TryOpen(_unpacker.Unpack(payload.Span, header.UnpackedLength), out var events, out _)) return;

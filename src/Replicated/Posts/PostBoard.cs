@@ -51,7 +51,8 @@ public sealed class PostBoard(DomainDescription domain, IReadOnlyList<IPostHandl
     /// <inheritdoc />
     public void Decide(SignedText decision, long time)
     {
-        if (decision.Kind == Post.Kind && Deliver(decision, time) is { } rejection)
+        if (decision.Kind != Post.Kind || (domain.TenantOf(decision)?.Number ?? 0) != domain.Tenant.Number) return;
+        if (Deliver(decision, time) is { } rejection)
             counters.Of($"massif_posts_rejected_total{{reason=\"{rejection.Code}\"}}").Add();
     }
 
@@ -97,7 +98,8 @@ public sealed class PostBoard(DomainDescription domain, IReadOnlyList<IPostHandl
         return null;
     }
 
-    private IPostHandler? HandlerOf(Post post) => handlers.FirstOrDefault(handler => handler.Topic == post.Topic);
+    private IPostHandler? HandlerOf(Post post) =>
+        handlers.FirstOrDefault(handler => handler.Topic == post.Topic && post.Tenant == domain.Tenant.Name);
 
     private PostAccount AccountOf(SignedText claim, Post post) =>
         _accounts.Find(known => (known.Epoch, known.Sender, known.Topic) == (domain.Epoch, claim.Operator, post.Topic))

@@ -61,6 +61,7 @@ internal sealed class InitialIntake(IKernel kernel, PayloadStore payloads)
     private bool IsEntitled(NodeIndex source, in BatchHeader header) =>
         header.Instance.Stream.Source == source.Value
         && _domain[source].Role == NodeRole.Edge
+        && (header.Tenant == 0 || _domain.Has(Feature.Tenants)) // The order rejects a wrong tenant. Here it would block the stream.
         && header.Channel < _domain.Channels.Count
         && _domain.Channels[header.Channel].Class == header.Instance.Stream.Class;
 

@@ -1,0 +1,51 @@
+namespace Massif.Domain;
+
+/// <summary>Looks up the tenants of a description, and what belongs to them.</summary>
+public static class TenantViews
+{
+    /// <summary>Returns the default tenant and all others that are not removed.</summary>
+    public static IEnumerable<DomainTenant> PresentTenants(this DomainDescription domain)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        return domain.Tenants.Where(tenant => !tenant.IsRemoved).Prepend(DomainTenant.Default);
+    }
+
+    /// <summary>Returns a tenant, also the default one; null if there is none of this name, or it was removed.</summary>
+    public static DomainTenant? FindTenant(this DomainDescription domain, string name) =>
+        domain.PresentTenants().FirstOrDefault(tenant => tenant.Name == name);
+
+    /// <summary>Returns the tenant with a number, even if it was removed; null for <see cref="DomainTenant.Nobody"/>.</summary>
+    public static DomainTenant? TenantAt(this DomainDescription domain, ushort number)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        return number == 0 ? DomainTenant.Default : domain.Tenants.ElementAtOrDefault(number - 1);
+    }
+
+    /// <summary>Returns the operators of the provider and all tenants. Use it to recognize a key, never to give it rights.</summary>
+    public static IEnumerable<DomainOperator> AllOperators(this DomainDescription domain)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        return domain.Operators.Where(one => one.Tenant is null).Concat(domain.Tenants.SelectMany(tenant => tenant.Operators));
+    }
+
+    /// <summary>Returns whether an edge may send events of a tenant.</summary>
+    public static bool MayServe(this DomainNode edge, string tenant)
+    {
+        ArgumentNullException.ThrowIfNull(edge);
+        return edge.Tenant == tenant || edge.Serves.Contains(DomainTenant.All) || edge.Serves.Contains(tenant);
+    }
+
+    /// <summary>Returns the number of a batch's tenant; <see cref="DomainTenant.Nobody"/> if it must be rejected.</summary>
+    /// <param name="domain">The domain in the epoch that orders the batch.</param>
+    /// <param name="edge">The position of its edge.</param>
+    /// <param name="named">The tenant in its header; 0 for the owner of the edge.</param>
+    public static ushort TenantOfBatch(this DomainDescription domain, ushort edge, ushort named)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        if (domain.Tenants.Count == 0) return named == 0 ? named : DomainTenant.Nobody;
+        if (named == 0) return domain.OwnerOf(edge);
+        return domain.TenantAt(named) is { IsRemoved: false } tenant && domain.Nodes[edge].MayServe(tenant.Name)
+            ? named
+            : DomainTenant.Nobody;
+    }
+}

@@ -1,0 +1,200 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using Massif.Domain;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
+using Massif.Telemetry;
+
+namespace Massif.Replicated.Tenants;
+
+/// <summary>Passes each batch, decision and post to the state of its tenant, and to no other (docs/internals/tenants.md).</summary>
+/// <remarks>
+/// A tenant takes part in a cut only if the cut has something for it, if its batches wait, or at a tick. That depends on stored state
+/// alone. Deadlines only cause cuts, so they may differ between cores without harm.
+/// </remarks>
+public sealed class AgreedTenants : IOrderedApplication
+{
+    /// <summary>How often idle tenants are called, in nanoseconds of agreed time. Their timers are late by at most this much.</summary>
+    public const long TickNanoseconds = 1_000_000_000;
+
+    private const int HeadBytes = sizeof(long) + sizeof(uint), EntryBytes = sizeof(ushort) + sizeof(byte);
+
+    private readonly DomainDescription _domain;
+    private readonly Func<DomainTenant, ReplicatedState> _create;
+    private readonly Counters _counters;
+    private readonly TenantState?[] _byNumber; // Null for the default tenant and for removed ones.
+    private TenantState[] _all;
+    private long _time;
+    private uint _epoch;
+
+    /// <summary>Creates the tenants of a domain without state.</summary>
+    internal AgreedTenants(DomainDescription domain, Func<DomainTenant, ReplicatedState> create, Counters counters)
+    {
+        (_domain, _create, _counters) = (domain, create, counters);
+        _byNumber = [null, .. domain.Tenants.Select(tenant => tenant.IsRemoved ? null : new TenantState(create(tenant)))];
+        _all = [.. _byNumber.OfType<TenantState>()];
+    }
+
+    /// <inheritdoc />
+    public string Name => "tenants";
+
+    /// <inheritdoc />
+    public byte Version => 1;
+
+    /// <inheritdoc />
+    public bool LeavesOutEmptyState => true;
+
+    /// <inheritdoc />
+    public bool IsStoredWhenEmpty => _all.Length > 0;
+
+    /// <inheritdoc />
+    public long? Deadline { get; private set; }
+
+    /// <summary>Gets the states of all tenants but the default one, by number. A restore can replace them.</summary>
+    public IEnumerable<ReplicatedState> States => _all.Select(one => one.State);
+
+    /// <summary>Returns the state of a tenant; null for the default one, a removed one, or nobody.</summary>
+    public ReplicatedState? Find(ushort number) => At(number)?.State;
+
+    /// <inheritdoc />
+    public void BeginCut(long time)
+    {
+        var isTick = time / TickNanoseconds != _time / TickNanoseconds || _epoch != _domain.Epoch;
+        (_time, _epoch) = (time, _domain.Epoch);
+        foreach (var tenant in _all)
+            if (isTick || tenant.HasWaitingBatches) Wake(tenant);
+    }
+
+    /// <inheritdoc />
+    public void ResetTime(TimeReset reset)
+    {
+        foreach (var tenant in _all) Wake(tenant).ResetTime(reset);
+    }
+
+    /// <inheritdoc />
+    /// <remarks>A tenant hears only of the nodes that it owns, and the promises of its edges while it waits for them.</remarks>
+    public void Confirm(in CoreStatement statement, long time)
+    {
+        if (_all.Length == 0) return;
+        if (IdlePromise.From(statement) is not { } promise)
+        {
+            if (statement.Subject < (ulong)_domain.Nodes.Count && At(_domain.OwnerOf((ushort)statement.Subject)) is { } owner)
+                Wake(owner).Confirm(statement, time);
+            return;
+        }
+
+        if (promise.Edge >= _domain.Nodes.Count) return;
+        foreach (var tenant in _all)
+            if (tenant.IsInCut && _domain.Nodes[promise.Edge].MayServe(tenant.Tenant.Name)) tenant.Applications.Confirm(statement, time);
+    }
+
+    /// <inheritdoc />
+    public bool Rejects(in BatchHeader header, ReadOnlySpan<byte> payload) => _domain.TenantOf(header) == DomainTenant.Nobody;
+
+    /// <inheritdoc />
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+        var number = _domain.TenantOf(header);
+        if (At(number) is { } tenant) Wake(tenant).Order(header, payload);
+        if (number != DomainTenant.Nobody) return;
+        var edge = _domain.Nodes[header.Instance.Stream.Source].Id;
+        _counters.Of($"massif_batches_wrong_tenant_total{{edge=\"{edge}\"}}").Add();
+    }
+
+    /// <inheritdoc />
+    public void Decide(SignedText decision, long time)
+    {
+        if (_all.Length > 0 && _domain.TenantOf(decision) is { } named && At(named.Number) is { } tenant)
+            Wake(tenant).Decide(decision, time);
+    }
+
+    /// <inheritdoc />
+    public void EndCut()
+    {
+        foreach (var tenant in _all)
+        {
+            if (!tenant.IsInCut) continue;
+            tenant.Applications.EndCut();
+            tenant.IsInCut = false;
+            tenant.Deadline = tenant.Applications.OrderedDeadline;
+        }
+
+        Deadline = FindDeadline();
+    }
+
+    /// <inheritdoc />
+    public void Snapshot(IBufferWriter<byte> destination)
+    {
+        ArgumentNullException.ThrowIfNull(destination);
+        if (_all.Length == 0) return;
+        var head = destination.GetSpan(HeadBytes);
+        BinaryPrimitives.WriteInt64LittleEndian(head, _time);
+        BinaryPrimitives.WriteUInt32LittleEndian(head[sizeof(long)..], _epoch);
+        destination.Advance(HeadBytes);
+        foreach (var tenant in _all)
+        {
+            var entry = destination.GetSpan(EntryBytes);
+            BinaryPrimitives.WriteUInt16LittleEndian(entry, tenant.Tenant.Number);
+            entry[sizeof(ushort)] = tenant.IsInCut ? (byte)1 : (byte)0;
+            destination.Advance(EntryBytes);
+            LengthPrefix.Write(destination, tenant.Applications.CheckpointOrdered);
+        }
+    }
+
+    /// <inheritdoc />
+    /// <remarks>The state with which an epoch begins lacks the tenants that it adds, and has those that it removes.</remarks>
+    public void Restore(ReadOnlySpan<byte> state)
+    {
+        var hasRun = _epoch != 0;
+        var restored = new HashSet<ushort>();
+        _time = state.IsEmpty ? 0 : BinaryPrimitives.ReadInt64LittleEndian(state);
+        _epoch = state.IsEmpty ? 0 : BinaryPrimitives.ReadUInt32LittleEndian(state[sizeof(long)..]);
+        for (state = state[Math.Min(state.Length, HeadBytes)..]; !state.IsEmpty;)
+        {
+            var number = BinaryPrimitives.ReadUInt16LittleEndian(state);
+            var length = BinaryPrimitives.ReadInt32LittleEndian(state[EntryBytes..]);
+            if (At(number) is { } tenant) Restore(tenant, state.Slice(EntryBytes + sizeof(int), length), state[sizeof(ushort)] != 0);
+            restored.Add(number);
+            state = state[(EntryBytes + sizeof(int) + length)..];
+        }
+
+        foreach (var added in _all.Where(one => hasRun && !restored.Contains(one.Tenant.Number)))
+            _byNumber[added.Tenant.Number] = new(_create(added.Tenant));
+        _all = [.. _byNumber.OfType<TenantState>()];
+        Deadline = FindDeadline();
+    }
+
+    private static void Restore(TenantState tenant, ReadOnlySpan<byte> state, bool isInCut)
+    {
+        if (!tenant.Applications.TryRestoreOrdered(state))
+            throw new FormatException($"This version cannot read the state of the tenant {tenant.Tenant.Name}.");
+        tenant.IsInCut = isInCut;
+        tenant.Deadline = tenant.Applications.OrderedDeadline;
+    }
+
+    private TenantState? At(ushort number) => number < _byNumber.Length ? _byNumber[number] : null;
+
+    private Applications Wake(TenantState tenant)
+    {
+        if (tenant.IsInCut) return tenant.Applications;
+        tenant.IsInCut = true;
+        tenant.Applications.BeginCut(_time);
+        return tenant.Applications;
+    }
+
+    // A cut before the next tick would not call an idle tenant, so its deadline must not cause one.
+    private long? FindDeadline()
+    {
+        var nextTick = ((_time / TickNanoseconds) + 1) * TickNanoseconds;
+        long? earliest = null;
+        foreach (var tenant in _all)
+        {
+            if (tenant.Deadline is not { } wanted) continue;
+            var tickOfWanted = Math.Max(nextTick, (((wanted - 1) / TickNanoseconds) + 1) * TickNanoseconds);
+            earliest = Math.Min(earliest ?? long.MaxValue, tenant.HasWaitingBatches ? wanted : tickOfWanted);
+        }
+
+        return earliest;
+    }
+}

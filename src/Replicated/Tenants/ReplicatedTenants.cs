@@ -1,0 +1,15 @@
+using Massif.Domain;
+using Massif.Replicated.Modules;
+
+namespace Massif.Replicated.Tenants;
+
+internal static class ReplicatedTenants
+{
+    public static StateModule Create(ReplicatedState provider, Func<DomainTenant, ReplicatedState> create)
+    {
+        var tenants = new AgreedTenants(provider.Domain, create, provider.Counters);
+        provider.Feed.PreparedOf = number => provider.Of(number)?.Correlation.Prepared;
+        var bytes = tenants.States.Sum(state => state.Memory.Sum(item => item.Bytes));
+        return new(Feature.Tenants, [tenants], [], [new("states of the tenants", 64 + bytes)]);
+    }
+}
