@@ -26,7 +26,7 @@ internal sealed class ArchiveFiles : IDisposable
     public ArchiveFiles(ArchiveOptions options, Retention retention)
     {
         (_options, _retention) = (options, retention);
-        _packer = options.IsColumnar ? IBlockPacker.Columnar(options.HasSegments) : new Level1Packer();
+        _packer = CreatePacker(options);
         _splitter = new(options.Channels.Select(channel => channel.Name));
         _builds = new(options.HasSegments ? options.SegmentWorkers : [], [.. options.Channels.Select(channel => channel.Name)]);
         (Cold, ColdReader) = (ColdCatalog.Open(options.Directory), new(options.Cold, options.Directory));
@@ -77,6 +77,9 @@ internal sealed class ArchiveFiles : IDisposable
 
     /// <summary>Gets the files that were removed from members or moved to them, and that running searches may still read.</summary>
     public Queue<ArchiveFile> Retired { get; } = [];
+
+    public static IBlockPacker CreatePacker(ArchiveOptions options) =>
+        options.IsColumnar ? IBlockPacker.Columnar(options.HasSegments) : new Level1Packer();
 
     /// <inheritdoc cref="ColdCatalog.Change"/>
     public void ChangeCold(string channel, ColdRun? removed, params IReadOnlyList<ColdObject> added)
@@ -154,7 +157,13 @@ internal sealed class ArchiveFiles : IDisposable
     public void Rewrite(BlockFile file, ArchiveBlock damaged, IReadOnlyList<byte[]> replacement)
     {
         var copy = BlockFile.Write(file.Path, file.Blocks.SelectMany(block => block == damaged ? replacement : [block.Salvage()]));
-        var others = file.DamagedBlocks.Where(block => block != damaged).Select(block => block.Head).ToHashSet();
+        Substitute(file, copy, file.DamagedBlocks.Where(block => block != damaged));
+    }
+
+    /// <summary>Lists a file in place of the one whose name it has taken, with those blocks that are still damaged.</summary>
+    public void Substitute(BlockFile file, BlockFile copy, IEnumerable<ArchiveBlock> damaged)
+    {
+        var others = damaged.Select(block => block.Head).ToHashSet();
         foreach (var block in copy.Blocks.Where(block => others.Contains(block.Head))) copy.MarkDamaged(block.Offset);
         if (file.IsPacked) _packed[_packed.IndexOf(file)] = copy;
         else _fresh[_fresh.IndexOf(file)] = copy;

@@ -43,25 +43,28 @@ public sealed class ArchiveIndexer
 
     private readonly ArchiveOptions _options;
     private readonly Func<ArchiveView> _view;
+    private readonly KnownErasures _erasures;
     private readonly IndexBacklog _backlog;
     private readonly IndexExpiry _expiry;
     private readonly IndexOffload _offload;
     private volatile Failure? _failure;
     private long? _reviewed, _failed, _failedMerge;
     private ulong[] _firsts = []; // Of the channels at the last review.
+    private ErasedSet _erased = ErasedSet.Empty; // At the last review.
     private ColdCatalog? _counted; // The catalog when the omitted events were counted.
     private long _unreadable, _failedSteps, _omitted;
 
-    internal ArchiveIndexer(ArchiveOptions options, Func<ArchiveView> view, ColdReader reader)
+    internal ArchiveIndexer(ArchiveOptions options, Func<ArchiveView> view, ColdReader reader, KnownErasures erasures)
     {
-        (_options, _view) = (options, view);
+        (_options, _view, _erasures) = (options, view, erasures);
         Index = new(options.Directory, new(reader));
         _backlog = new(Index, reader, error => Count(ref _unreadable, error))
         {
             IndexesHistory = options.Cold?.IndexesHistory ?? true,
+            MayHaveErased = erasures.MayHave,
         };
         Suspects = new(Index, options.Directory);
-        _expiry = new(Index, options.Time);
+        _expiry = new(Index, options.Time) { MayHaveErased = erasures.MayHave };
         _offload = new(Index, _expiry, options, error => Count(ref _failedSteps, error));
     }
 
@@ -174,9 +177,11 @@ public sealed class ArchiveIndexer
             _backlog.Restart();
         }
 
-        if (isDue || hasDeleted)
+        var erased = _erasures.Current;
+        if (isDue || hasDeleted || erased != _erased)
         {
             _expiry.Mark(view.PackedFiles, view.Cold);
+            _erased = erased;
             Index.Objects.Save();
         }
 

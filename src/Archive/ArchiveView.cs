@@ -82,6 +82,12 @@ public sealed class ArchiveView
     /// <summary>Gets the index of rare values; null for none. It is keyed by content, so it need not be of the same moment.</summary>
     internal IndexDirectory? Index { get; init; }
 
+    /// <summary>Gets the erasures; null for none. They are always the latest ones.</summary>
+    internal KnownErasures? Erasures { get; init; }
+
+    /// <summary>Gets the blocks of each file.</summary>
+    internal IEnumerable<ImmutableList<ArchiveBlock>> Files => _packed.Concat(_fresh);
+
     /// <summary>Gets the blocks of each packed file, oldest first.</summary>
     internal IReadOnlyList<ImmutableList<ArchiveBlock>> PackedFiles => _packed;
 
@@ -126,7 +132,11 @@ public sealed class ArchiveView
     {
         List<ArchiveFile> files = [.. BlockFile.ReadAll(directory).Where(file => !file.Blocks.IsEmpty).OrderBy(file => file.First)];
         var next = files.Select(file => file.Last).DefaultIfEmpty().Max() + 1;
-        return new(files, [], new(directory), (next, next)) { SingleCoreUntil = ArchiveRepair.ReadSingleCoreUntil(directory) };
+        return new(files, [], new(directory), (next, next))
+        {
+            SingleCoreUntil = ArchiveRepair.ReadSingleCoreUntil(directory),
+            Erasures = new(directory),
+        };
     }
 
     /// <summary>Returns about when the oldest searchable batch in the own files of a channel was ordered; null if it has none.</summary>
@@ -178,7 +188,7 @@ public sealed class ArchiveView
         span = span with { First = Math.Max(span.First, CompleteFrom(span, near)) };
         if (span.First > span.Last) return null;
         var needed = near.Where(block => Overlaps(block.Head.First, block.Head.Last) && !IsSharedWithout(block, span.Channels));
-        var copy = new CopyReader(span).Read(needed);
+        var copy = new CopyReader(span, Erasures?.Current).Read(needed);
         return copy with { SingleCoreUntil = SingleCoreUntil };
 
         bool Overlaps(ulong first, ulong last) => first <= span.Last && last >= span.First;
@@ -186,7 +196,8 @@ public sealed class ArchiveView
 
     /// <summary>Returns the events that it has at a position, of whichever channels.</summary>
     /// <exception cref="IOException">A block cannot be read.</exception>
-    public IReadOnlyList<PlacedBatch> Read(ulong position) => new CopyReader(new(ChannelSelection.All, position, position))
+    public IReadOnlyList<PlacedBatch> Read(ulong position) =>
+        new CopyReader(new(ChannelSelection.All, position, position), Erasures?.Current)
         .Read(WithCold(LocalAt(position, position), Cold.FindEvents(position, position))
             .Where(block => block.Head.First <= position && block.Head.Last >= position))
         .Batches;
@@ -212,7 +223,8 @@ public sealed class ArchiveView
         var lookup = IndexLookup.For(Index, question, cancel);
         entries.RemoveAll(entry => IsWrittenOffAndFalse(entry) || lookup?.Excludes(entry) is true);
         var blocks = WithCold(LocalAt(first, question.Last), entries, question, cancel).Where(block => lookup?.TrySkip(block) is not true);
-        return [.. blocks.Where(block => !IsWrittenOffAndLost(block) && !IsWrittenOffAndAltered(block)).OrderBy(block => block.Head.First)];
+        var readable = blocks.Where(block => !IsWrittenOffAndLost(block) && !IsWrittenOffAndAltered(block));
+        return [.. readable.Select(block => Erasures?.Hide(block) ?? block).OrderBy(block => block.Head.First)];
     }
 
     /// <summary>Returns whether a block cannot be read, and that has been accepted. A write-off never hides one that can be read.</summary>

@@ -6,7 +6,7 @@ namespace Massif.Archive;
 
 /// <summary>Moves the blocks of an archive to a cold store, and maintains them there (docs/internals/cold-tier.md).</summary>
 /// <remarks>One thread calls <see cref="Step"/>, and any thread the rest. It never waits for the store under the archive's lock.</remarks>
-public sealed class ColdTier
+public sealed class ColdTier : IColdHost
 {
     /// <summary>Memory for cached parts, read-ahead and the block that is being uploaded or verified, in bytes.</summary>
     public const long MaxBytes =
@@ -40,10 +40,11 @@ public sealed class ColdTier
         _comparison = new(() => archive.View.Cold, files.ColdReader, _writer, options.Time);
         _future = new(options.Directory);
         Signatures = new(options.Directory, () => files.Cold, files.ColdReader, _writer);
+        Eraser = new(this, archive.Erasures.Known, archive.Erasures.Blocks, files.ColdReader, _writer, options.Time);
         _jobs =
         [
             new(CheckKeys, KeyInterval), new(Upload), new(Drop), new(_comparison.Step), new(Repair), new(Expire, Minute),
-            new(Scrub, options.Cold?.ScrubInterval ?? Minute), new(SaveDamage), new(Signatures.SignEarlier),
+            new(Scrub, options.Cold?.ScrubInterval ?? Minute), new(SaveDamage), new(Signatures.SignEarlier), new(Eraser.Step),
         ];
     }
 
@@ -72,6 +73,15 @@ public sealed class ColdTier
 
     /// <summary>Gets what signs its objects.</summary>
     public ColdSigner Signatures { get; }
+
+    /// <summary>Gets or sets the function that returns the cores that list an object or do not respond; null while unknown.</summary>
+    /// <remarks>An object with erased events is deleted only if there are none.</remarks>
+    public Func<ColdObject, CancellationToken, IReadOnlyList<string>>? FindUsers { get; set; }
+
+    ColdCatalog IColdHost.Catalog => _archive.View.Cold;
+
+    /// <summary>Gets what removes erased events from the store.</summary>
+    internal ColdEraser Eraser { get; }
 
     private ColdReader Reader => _files.ColdReader;
 
@@ -206,6 +216,25 @@ public sealed class ColdTier
         bool CanAdopt(ColdObject entry) => _history.CanAdopt(entry, _archive.View);
     }
 
+    List<ArchiveBlock>? IColdHost.FindLocal(ColdObject entry)
+    {
+        var blocks = _archive.Locked(() => _files.PackedAt(entry.Channel, entry.First, entry.Last).ToList());
+        return blocks.Count == entry.Blocks && !blocks.Exists(block => block.File.IsDamaged)
+            ? [.. blocks.OrderBy(block => block.Head.First)]
+            : null;
+    }
+
+    void IColdHost.Replace(ColdObject entry, ColdObject replacement, DateTimeOffset now, CancellationToken cancel)
+    {
+        Signatures.Store(replacement, now, cancel);
+        _archive.Change(() => _history.Replace(entry, replacement));
+    }
+
+    long? IColdHost.TimeBefore(ulong position) => _archive.View.TimeBefore(position);
+
+    IReadOnlyList<string> IColdHost.FindUsers(ColdObject entry, CancellationToken cancel) =>
+        FindUsers?.Invoke(entry, cancel) ?? ["another core"];
+
     /// <summary>Returns whether a file stays local because a part of it, or of an object with its blocks, is written off.</summary>
     internal bool IsHeldByWriteOff(ArchiveFile file) => _archive.View is { WriteOffs.IsEmpty: false } view
         && (file.DamagedBlocks.Any(view.WriteOffs.Covers)
@@ -246,7 +275,9 @@ public sealed class ColdTier
     {
         if (_options.Cold is null) return false;
         var (plan, unreadable) = (_archive.PlanUploads(), default(IOException));
-        foreach (var (first, blocks) in plan.Groups().Where(group => IsIntact(group.Blocks)).Take(MaxGroupsPerStep))
+        var known = _archive.Erasures.Known; // Once uploaded, erased events might be locked for years.
+        var ready = plan.Groups().Where(group => IsIntact(group.Blocks) && !group.Blocks.Exists(one => known.MayHave(known.Current, one)));
+        foreach (var (first, blocks) in ready.Take(MaxGroupsPerStep))
         {
             try
             {

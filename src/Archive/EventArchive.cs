@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using System.Text.Json;
 using Massif.Archive.Blocks;
 using Massif.Archive.Members;
@@ -33,7 +32,6 @@ public sealed class EventArchive : IDisposable
     /// <summary>Memory for writing, in bytes: a new block, and one that is being packed or those on their way to members.</summary>
     public const long WriteBytesMax = (4 + 8) * BlockBuilder.BytesMax;
 
-    private const string RestartFile = "restarted";
     private const int BlocksPerFile = 1_024; // Fresh blocks have no index. One commit a second fills a file in a quarter of an hour.
 
     private readonly ArchiveOptions _options;
@@ -71,7 +69,8 @@ public sealed class EventArchive : IDisposable
         var first = ArchiveFiles.RunsOfShared(_files.All, _files.Cold, _from).Runs[^1].First;
         _starts = new(options.Directory, [.. options.Channels.Select(channel => channel.Name)], first, unpacked);
         if (options is { Members: { } members, IsColumnar: true }) _offloader = new(options, members, _files, Searches);
-        Indexer = new(options, () => View, _files.ColdReader);
+        Erasures = new(this, _files, _retention, _offloader, _cache);
+        Indexer = new(options, () => View, _files.ColdReader, Erasures.Known);
         Repair = new(options, _files, _starts, _retention, _gate, (() => View, Publish)) { Suspects = Indexer.Suspects };
         Losses = new(this, _files.ColdReader.Damages.Marks, _retention);
         _history = new(_files, _starts, _retention);
@@ -87,6 +86,9 @@ public sealed class EventArchive : IDisposable
 
     /// <summary>Gets what builds the index of rare values.</summary>
     public ArchiveIndexer Indexer { get; }
+
+    /// <summary>Gets what hides and removes erased events.</summary>
+    public ArchiveErasures Erasures { get; }
 
     /// <summary>Gets what it lacks within its retention. For any thread.</summary>
     public ArchiveLosses Losses { get; }
@@ -276,10 +278,10 @@ public sealed class EventArchive : IDisposable
     /// <exception cref="IOException">The disk cannot be read or written, or the member with that position is unavailable.</exception>
     public long Rewind(uint epoch, ulong position)
     {
-        var (path, known, before) = (Path.Combine(_options.Directory, RestartFile), "0", Range.Events);
-        if (File.Exists(path)) known = File.ReadAllText(path);
-        _ = uint.TryParse(known, CultureInfo.InvariantCulture, out var knownEpoch); // A crash can leave the file empty.
-        if (epoch <= knownEpoch) return 0; // A replica whose state is older than its archive knows only earlier restarts.
+        // A replica whose state is older than its archive knows only earlier restarts.
+        if (epoch <= RestartFile.Read(_options.Directory)) return 0;
+        var before = Range.Events;
+        Erasures.Rewind(position);
         _starts.Rewind(position + 1);
         _offloader?.Abandon();
         _history.Rewind(position);
@@ -287,7 +289,7 @@ public sealed class EventArchive : IDisposable
         ResumeSegment();
         (_from, Next) = (Math.Min(_from, position + 1), Math.Min(Next, position + 1));
         Publish();
-        File.WriteAllText(path, epoch.ToString(CultureInfo.InvariantCulture)); // Last: a crash before it only repeats the rest.
+        RestartFile.Write(_options.Directory, epoch); // Last: a crash before it only repeats the rest.
         return before - Range.Events;
     }
 
@@ -350,6 +352,7 @@ public sealed class EventArchive : IDisposable
     public void Dispose()
     {
         _offloader?.Dispose();
+        Erasures.Close();
         _files.Dispose();
         _options.Cold?.Store.Dispose();
     }
@@ -491,6 +494,7 @@ public sealed class EventArchive : IDisposable
         {
             SingleCoreUntil = Repair.SingleCoreUntil,
             Index = Indexer.Index,
+            Erasures = Erasures.Known,
         };
     }
 }

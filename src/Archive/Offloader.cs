@@ -72,6 +72,14 @@ internal sealed class Offloader(ArchiveOptions options, IArchiveMembers members,
     public List<KeyValuePair<string, long>> RemovedHolders() =>
         [.. _usage.Bytes.Where(held => held.Value > 0 && !members.Listed.Any(member => member.Id == held.Key))];
 
+    /// <summary>Returns the listed members that may still have a file that the archive has removed.</summary>
+    public List<string> FindUnswept()
+    {
+        var isPending = files.Retired.OfType<MemberFile>().Any() || _handOvers.Concat(_moves).Any(one => one.Source.IsRemoved);
+        var listed = members.Listed.Select(member => member.Id);
+        return [.. listed.Where(id => isPending || _sweepers.GetValueOrDefault(id)?.IsSwept is not true)];
+    }
+
     /// <summary>Schedules an inventory, because a search has missed a file. For any thread.</summary>
     public void OnMissedFile() => Volatile.Write(ref _hasMissedFile, true);
 

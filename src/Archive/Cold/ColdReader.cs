@@ -92,6 +92,12 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null)
         return read.Value;
     }
 
+    /// <summary>Empties the cache, which may have parts with erased events.</summary>
+    public void ForgetCached()
+    {
+        lock (_gate) (_older, _recent, _recentBytes) = ([], [], 0);
+    }
+
     /// <summary>Counts a request of a search, proof or copy.</summary>
     public void CountRequest(long bytes)
     {

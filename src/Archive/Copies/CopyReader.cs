@@ -6,7 +6,8 @@ namespace Massif.Archive.Copies;
 
 /// <summary>Makes one <see cref="ArchiveCopy"/> from blocks. Not thread-safe.</summary>
 /// <param name="span">What to copy. The blocks must have all of it.</param>
-internal sealed class CopyReader(ArchiveSpan span)
+/// <param name="erased">The events to leave out; null for none.</param>
+internal sealed class CopyReader(ArchiveSpan span, ErasedSet? erased = null)
 {
     private const int BytesEnough = 2 * 1024 * 1024, BytesMax = 8 * 1024 * 1024, BlocksEnough = 1_024;
 
@@ -62,7 +63,7 @@ internal sealed class CopyReader(ArchiveSpan span)
         foreach (var alike in _parts.Where(one => one.Part.Position >= first).GroupBy(one => one.Part.Position)
             .OrderByDescending(one => one.Key))
         {
-            var parts = Join([.. alike]).ConvertAll(Compress);
+            var parts = (erased ?? ErasedSet.Empty).RemoveFrom(Join([.. alike])).ConvertAll(Compress);
             parts.ForEach(Count);
             if (batches.Count > 0 && (_bytes > BytesMax || _unpacked > ArchiveCopy.UnpackedBytesMax))
             {

@@ -22,6 +22,9 @@ internal sealed class IndexBacklog(IndexDirectory index, ColdReader reader, Acti
     /// <summary>Gets whether blocks that are only in the cold store are downloaded.</summary>
     public bool IndexesHistory { get; init; } = true;
 
+    /// <summary>Gets the function that returns whether a block may have erased events. It is then not indexed.</summary>
+    public Func<IndexedBlock, bool> MayHaveErased { get; init; } = static _ => false;
+
     private BlockTerms Terms => field ??= new();
 
     /// <summary>Checks all blocks again.</summary>
@@ -83,7 +86,8 @@ internal sealed class IndexBacklog(IndexDirectory index, ColdReader reader, Acti
         return IndexesHistory || index.Files.Exists(file => file.Overlaps(entry.Channel, entry.First, entry.Last));
     }
 
-    private bool IsMissing(BlockHead head) => head.Events > 0 && head.Last > Floor && !index.Has(IndexedBlock.KeyOf(head));
+    private bool IsMissing(BlockHead head) => head.Events > 0 && head.Last > Floor && IndexedBlock.KeyOf(head) is var key
+        && !index.Has(key) && !MayHaveErased(new(key, head.First, head.Last, head.Events, Terms: 0));
 
     // The local copy may be gone or differ, so only the table says which blocks an object has.
     private void ReadTable(ColdObject entry, CancellationToken cancel)

@@ -11,6 +11,9 @@ internal sealed class IndexExpiry(IndexDirectory index, TimeProvider time)
 
     private static readonly TimeSpan MaxDelay = TimeSpan.FromHours(1);
 
+    /// <summary>Gets the function that returns whether a block may have erased events. Its terms are then removed at once.</summary>
+    public Func<IndexedBlock, bool> MayHaveErased { get; init; } = static _ => false;
+
     /// <summary>Marks those blocks in their files, and removes the files that have no others.</summary>
     /// <param name="local">The blocks of each packed file.</param>
     /// <param name="cold">The cold objects at the same moment.</param>
@@ -36,7 +39,7 @@ internal sealed class IndexExpiry(IndexDirectory index, TimeProvider time)
             var near = unknown.FindAll(entry => file.Overlaps(entry.Channel, entry.First, entry.Last));
             var gone = file.Blocks.Where(block => !live.Contains(block.Key))
                 .Where(block => !near.Exists(entry => entry.First <= block.Last && entry.Last >= block.First));
-            file.SetExpired([.. gone.Select(block => block.Key)], time.GetTimestamp());
+            file.SetExpired([.. gone.Concat(file.Blocks.Where(MayHaveErased)).Select(block => block.Key)], time.GetTimestamp());
             if (file.Expired.Count == file.Blocks.Length) index.Remove(file);
         }
     }
@@ -46,6 +49,7 @@ internal sealed class IndexExpiry(IndexDirectory index, TimeProvider time)
     {
         if (file.ExpiredAt is not { } since) return false;
         if (ExpiredShare * file.Expired.Count >= file.Blocks.Length) return true;
+        if (file.Blocks.Any(block => file.Expired.Contains(block.Key) && MayHaveErased(block))) return true;
         return file.Stored is null && time.GetElapsedTime(since) >= MaxDelay; // A bucket may retain each replaced copy.
     }
 }

@@ -20,6 +20,7 @@ internal sealed class Sweeper(IArchiveMembers members, string id, Catalog catalo
     private DateTimeOffset _pausedUntil;
     private (int Lost, int Foreign) _reported;
     private long? _incarnation;
+    private bool _mayHaveOrphans;
 
     /// <summary>Gets the bytes that wait to be deleted, without orphans.</summary>
     public long Bytes { get; private set; }
@@ -30,6 +31,9 @@ internal sealed class Sweeper(IArchiveMembers members, string id, Catalog catalo
     /// <summary>Gets whether a request is in flight or due.</summary>
     public bool IsBusy => _inventory is not null || _garbage.Count > 0;
 
+    /// <summary>Gets whether the member is known to have no file that the catalog has dropped.</summary>
+    public bool IsSwept => _incarnation is not null && !IsBusy && !_mayHaveOrphans;
+
     /// <summary>Deletes a file as soon as the running searches have ended. New searches must no longer see it.</summary>
     public void Discard(ulong file, long bytes)
     {
@@ -37,7 +41,11 @@ internal sealed class Sweeper(IArchiveMembers members, string id, Catalog catalo
     }
 
     /// <summary>Schedules an inventory, because a failed request may have left an orphan.</summary>
-    public void Suspect(DateTimeOffset now) => _inventoryDue = _inventoryDue < now + RetryPause ? _inventoryDue : now + RetryPause;
+    public void Suspect(DateTimeOffset now)
+    {
+        _mayHaveOrphans = true;
+        if (_inventoryDue > now + RetryPause) _inventoryDue = now + RetryPause;
+    }
 
     /// <summary>Handles the replies that have arrived, and sends the next requests.</summary>
     /// <param name="member">The state of the member.</param>
@@ -66,6 +74,7 @@ internal sealed class Sweeper(IArchiveMembers members, string id, Catalog catalo
         {
             List<ulong> expected = [.. catalog.Files.Values.Where(file => file.Member == id).Select(file => file.Id)];
             (_inventory, _inventoryDue) = ((StoreClient.ListAsync(members, id), expected), now + InventoryPause);
+            _mayHaveOrphans = false;
         }
 
         if (_deletion is not null || _garbage.Count == 0 || now < _pausedUntil) return;

@@ -42,5 +42,14 @@ internal sealed class BlockCache(int capacity)
         }
     }
 
+    /// <summary>Forgets all results, which may have values of erased events.</summary>
+    public void Clear()
+    {
+        using var scope = _lock.EnterScope();
+        _entries.Clear();
+        _byUse.Clear();
+        _bytes = 0;
+    }
+
     private sealed record Key(BlockHead Head, string Channel, string Query);
 }

@@ -37,6 +37,7 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
     public byte[] Count(ArchiveBlock block, CancellationToken cancel)
     {
         block = question.OnClock(block);
+        if (block.Erased is not null) return Scan(block, cancel);
         if (_field is null && question.Where is null && IsOneInterval(block.Head) && scan.Covers(block.Head))
         {
             var all = new TallyBuilder();
@@ -113,7 +114,8 @@ internal sealed class BlockCounter(BlockScan scan, SearchQuestion question, Bloc
     private byte[] Scan(ArchiveBlock block, CancellationToken cancel)
     {
         var (tally, buffer) = (new TallyBuilder(), new byte[SearchField.BufferBytes]);
-        var hasKinds = IsOneInterval(block.Head) && (_field is null || (EventKind.Has(_field.Id) && _field.Id != EventField.Message));
+        var hasKinds = block.Erased is null && IsOneInterval(block.Head)
+            && (_field is null || (EventKind.Has(_field.Id) && _field.Id != EventField.Message));
         if (hasKinds && scan.TakeKinds(block, TakeKind)) return tally.Build();
         tally = new();
         if (!_groups.TryPop(out var groups)) groups = new(_field);

@@ -132,16 +132,22 @@ internal sealed class BlockScan
             needs = new(needs.Fields is null ? null : FieldSet.Union(needs.Fields, Needs.Times, _onColumns?.Reads ?? FieldSet.None));
         if (!_tables.TryPop(out var table)) table = new(_question, testsLate ? null : _onColumns);
         table.Cancel = cancel;
+        table.Erased = block.Erased;
+        if (block.Erased is { } erased) take = Skipping(erased, take);
         if (block.IsSegment) ReadSegment(block, table, take, needs);
         else ReadOther(block, table, take, takeKind, needs);
         _tables.Push(table);
     }
 
+    private static TakeEvent Skipping(ErasedSet erased, TakeEvent take) =>
+        (in view, in batch, index) => erased.Contains(batch.Position, index) || take(view, batch, index);
+
     private void ReadSegment(ArchiveBlock block, TableScan table, TakeEvent take, Needs needs)
     {
         var segment = block.OpenSegment();
         segment.OpenIn(table.Table);
-        var places = block.Head.First >= _latest && block.Head.Last <= _question.Last ? null : segment.ReadPlaces();
+        var isWhole = block.Head.First >= _latest && block.Head.Last <= _question.Last && block.Erased is null;
+        var places = isWhole ? null : segment.ReadPlaces();
         var hasRows = table.Select(places);
         if (hasRows && needs.TakesRowsAtOnce)
         {
@@ -163,7 +169,7 @@ internal sealed class BlockScan
     private bool ReadShaped(in PlacedBatch placed, TableScan table, TakeEvent take, Needs needs)
     {
         if (!table.Table.TryLoad(placed.Batch.Bytes.Span, placed.Batch.UnpackedLength)) return true;
-        if (!table.Select(placed.Position >= _latest ? null : [(placed, 0)])) return true;
+        if (!table.Select(placed.Position >= _latest && table.Erased is null ? null : [(placed, 0)])) return true;
         return (!needs.TakesRowsAtOnce || TakeAtOnce(table, needs)) && TakeInOrder(placed, 0, table, take, needs);
     }
 

@@ -68,7 +68,7 @@ internal sealed class RemoteScan
             }
         }
 
-        bool IsRemote(ArchiveBlock block) => question.IsSelfContained && block.File is IRemoteFile;
+        bool IsRemote(ArchiveBlock block) => question.IsSelfContained && block is { File: IRemoteFile, Erased: null };
     }
 
     private byte[] Take(CancellationToken cancel)

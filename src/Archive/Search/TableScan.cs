@@ -29,12 +29,16 @@ internal sealed class TableScan
 
     public CancellationToken Cancel { get; set; }
 
+    /// <summary>Gets or sets the events that never match; null for none.</summary>
+    public ErasedSet? Erased { get; set; }
+
     /// <summary>Selects the matching rows of the table, and returns whether there are any.</summary>
-    /// <param name="places">Its batches; null if the question is about all their positions.</param>
+    /// <param name="places">Its batches; null if the question is about all their positions, and none has erased events.</param>
     public bool Select(List<(PlacedBatch Placed, int Number)>? places)
     {
         _rows = [.. Table.Shapes.Select(shape => shape.Between(_question.Since, _question.Until, _question.Clock))];
         if (places is not null) RemoveUnasked(places);
+        if (Erased is not null) RemoveErased(places!, Erased);
         for (var shape = 0; shape < _rows.Length; shape++) _filter?.Narrow(Table.Shapes[shape], _rows[shape]);
         return Array.Exists(_rows, rows => !rows.IsEmpty);
     }
@@ -79,6 +83,17 @@ internal sealed class TableScan
         {
             for (var (i, end) = number < 0 ? (0, 0) : Table.EventsOf(number); i < end; i++)
                 if (placed.Position < firsts[order[i]] || placed.Position > _question.Last) _rows[order[i]].Remove((int)rows[i]);
+        }
+    }
+
+    private void RemoveErased(List<(PlacedBatch Placed, int Number)> places, ErasedSet erased)
+    {
+        foreach (var (placed, number) in places)
+        {
+            if (number < 0 || !erased.Overlaps(placed.Position, placed.Position)) continue;
+            var (first, end) = Table.EventsOf(number);
+            for (var i = first; i < end; i++)
+                if (erased.Contains(placed.Position, placed.NumberOf(i - first))) _rows[Table.Order[i]].Remove((int)Table.Rows[i]);
         }
     }
 

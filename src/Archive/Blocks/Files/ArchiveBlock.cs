@@ -14,6 +14,9 @@ namespace Massif.Archive.Blocks;
 /// <param name="IndexCheck">The CRC-32C of its index alone; known only for blocks on members.</param>
 internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Head, uint? IndexCheck = null) : ISegmentSource
 {
+    /// <summary>Gets the events that a search must skip; null if it has none. Its head, index and summary still count them.</summary>
+    public ErasedSet? Erased { get; init; }
+
     /// <summary>Gets the length of index and body together.</summary>
     public int ContentLength => Head.IndexLength + Head.BodyLength;
 

@@ -7,6 +7,9 @@ namespace Massif.Archive.Blocks;
 /// <summary>A file of blocks on the disk of the core. One thread appends, any thread reads.</summary>
 internal sealed class BlockFile : ArchiveFile, IDisposable
 {
+    /// <summary>The name under which a file is written. It does not end in .new, which means fresh.</summary>
+    public const string TemporaryName = "patch.tmp";
+
     private const string Fresh = ".new";
     private const string Packed = ".events";
 
@@ -23,6 +26,12 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
 
     /// <summary>Gets whether its blocks are packed.</summary>
     public bool IsPacked => Path.EndsWith(Packed, StringComparison.Ordinal);
+
+    /// <summary>Gets whether it was written to fill a gap.</summary>
+    public bool IsPatch => System.IO.Path.GetFileName(Path).Split('.')[0].Contains('-', StringComparison.Ordinal);
+
+    /// <summary>Gets whether bytes follow its last block, such as those behind a damaged head.</summary>
+    public bool HasUnlistedBytes => RandomAccess.GetLength(_file) > Length;
 
     /// <summary>Returns whether a name is that of a packed or a new file.</summary>
     public static bool IsName(string name) => name is ['0', ..] && System.IO.Path.GetExtension(name) is Packed or Fresh;
@@ -46,7 +55,7 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
     /// <summary>Creates or replaces a file atomically and durably.</summary>
     public static BlockFile Write(string path, IEnumerable<byte[]> blocks)
     {
-        var temporary = System.IO.Path.Combine(System.IO.Path.GetDirectoryName(path)!, "patch.tmp"); // Not .new, which means fresh.
+        var temporary = System.IO.Path.Combine(System.IO.Path.GetDirectoryName(path)!, TemporaryName);
         AtomicFile.Write(path, WriteBlocks, temporary: temporary);
         return Open(path, FileAccess.ReadWrite);
 
@@ -92,6 +101,22 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
         Add(BlockHead.Read(block)!);
     }
 
+    /// <summary>Gives its name to a synced file, and returns that. The caller syncs the directory.</summary>
+    /// <exception cref="IOException">The disk does not work. This file then still has its name.</exception>
+    public BlockFile ReplaceWith(string temporary)
+    {
+        var copy = Open(temporary, FileAccess.ReadWrite, Path);
+        File.Move(temporary, Path, overwrite: true);
+        return copy;
+    }
+
+    /// <summary>Removes the bytes that follow its last block.</summary>
+    public void CutUnlisted()
+    {
+        RandomAccess.SetLength(_file, Length);
+        _file.Sync();
+    }
+
     /// <summary>Removes a block and all behind it.</summary>
     public void CutFrom(ArchiveBlock block)
     {
@@ -130,10 +155,10 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
         return new($"{Path} has been truncated.");
     }
 
-    private static BlockFile Open(string path, FileAccess access)
+    private static BlockFile Open(string path, FileAccess access, string? finalPath = null)
     {
         var handle = RegularFile.OpenHandle(path, FileMode.Open, access, FileShare.ReadWrite | FileShare.Delete);
-        var file = new BlockFile(path, handle);
+        var file = new BlockFile(finalPath ?? path, handle);
         file.ReadHeads(RandomAccess.GetLength(handle));
         return file;
     }

@@ -1,14 +1,14 @@
 namespace Massif.Archive.Blocks;
 
-/// <summary>Blocks that arrived in a message.</summary>
+/// <summary>Blocks in memory, such as those that arrived in a message.</summary>
 internal sealed class BufferFile : ArchiveFile
 {
     private readonly ReadOnlyMemory<byte> _bytes;
 
     /// <summary>Reads and verifies the blocks.</summary>
     /// <exception cref="IOException">There are none, or one is damaged.</exception>
-    public BufferFile(ReadOnlyMemory<byte> bytes)
-        : base(ChannelSplitter.Others)
+    public BufferFile(ReadOnlyMemory<byte> bytes, string channel = ChannelSplitter.Others)
+        : base(channel)
     {
         _bytes = bytes;
         ReadHeads(bytes.Length);
