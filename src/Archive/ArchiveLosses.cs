@@ -227,5 +227,6 @@ public sealed class ArchiveLosses
         }
     }
 
-    private long CutoffOf(string channel, DateTimeOffset now) => Retention.TimeOf(_retention.Cutoff(now, _retention.DaysOf(channel)));
+    private long CutoffOf(string channel, DateTimeOffset now) =>
+        Retention.TimeOf(_retention.Held.Limit(channel, _retention.Cutoff(now, _retention.DaysOf(channel))));
 }

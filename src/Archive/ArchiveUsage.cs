@@ -17,6 +17,12 @@ public sealed record ArchiveUsage(long Bytes, long LimitBytes, int Days, DateTim
     /// <summary>Gets when a size limit last deleted events within their retention, also before a restart; null if never.</summary>
     public DateTimeOffset? LastEviction { get; init; }
 
+    /// <summary>Gets the size of the files that only legal holds keep from expiry or eviction.</summary>
+    public long HeldBytes { get; init; }
+
+    /// <summary>Gets whether files wait for their deletion until the core has confirmed that it knows all holds.</summary>
+    public bool AwaitsHolds { get; init; }
+
     /// <summary>Gets how far expiry lags behind the wall clock because of clock steps and downtime.</summary>
     public TimeSpan ExpiryLag { get; init; }
 }

@@ -227,6 +227,10 @@ public sealed class ArchiveView
         return [.. readable.Select(block => Erasures?.Hide(block) ?? block).OrderBy(block => block.Head.First)];
     }
 
+    /// <summary>Returns whether any shared file or object may have events of a channel, also before a gap.</summary>
+    internal bool MayShare(string channel) =>
+        !_apartFrom.TryGetValue(channel, out var apart) || apart > Reaches[ChannelSplitter.Others].Stored.Runs[0].First;
+
     /// <summary>Returns whether a block cannot be read, and that has been accepted. A write-off never hides one that can be read.</summary>
     internal bool IsWrittenOffAndLost(ArchiveBlock block) =>
         !WriteOffs.IsEmpty && (block.File is ColdFile cold ? cold.IsLost : block.IsDamaged) && WriteOffs.Covers(block);

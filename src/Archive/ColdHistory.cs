@@ -6,6 +6,9 @@ namespace Massif.Archive;
 /// <summary>Changes the cold catalog of an archive in step with its files and channels. The caller holds the archive's lock.</summary>
 internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Retention retention)
 {
+    /// <summary>Gets whether the last <see cref="Expire"/> has stopped until the legal holds are confirmed.</summary>
+    public bool AwaitsHolds { get; private set; }
+
     /// <summary>Records an upload, unless its blocks have been replaced, deleted or found damaged meanwhile.</summary>
     public void Add(ColdObject entry, IReadOnlyList<ArchiveBlock> blocks)
     {
@@ -53,13 +56,16 @@ internal sealed class ColdHistory(ArchiveFiles files, ChannelStarts starts, Rete
     /// <summary>Removes expired objects from the catalog. One stays as long as a local file has its blocks, or earlier ones.</summary>
     public void Expire(DateTimeOffset now, FutureObjects future)
     {
+        AwaitsHolds = false;
         foreach (var channel in files.Cold.Channels)
         {
-            var cutoff = Retention.TimeOf(retention.Cutoff(now, retention.DaysOf(channel)));
+            var cutoff = Retention.TimeOf(retention.Held.Limit(channel, retention.Cutoff(now, retention.DaysOf(channel))));
             var local = files.Packed.FirstOrDefault(file => file.Channel == channel)?.First ?? ulong.MaxValue;
             var old = files.Cold.Find(channel, 0, local, page => page.Oldest < cutoff)
                 .FirstOrDefault(entry => entry.Ordered < cutoff && entry.Last < local);
             if (old is null) continue;
+            AwaitsHolds = !retention.Held.Confirm() || retention.Held.SinceOf(channel) <= ColdObject.TimeOf(old.Ordered);
+            if (AwaitsHolds) return;
             var present = Retention.TimeOf(now);
             var ahead = files.Cold.Find(channel, 0, old.Last, page => page.Newest > present).Where(entry => entry.Ordered > present);
             future.Add(ahead, old.Ordered);

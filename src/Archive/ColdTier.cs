@@ -45,6 +45,7 @@ public sealed class ColdTier : IColdHost
         [
             new(CheckKeys, KeyInterval), new(Upload), new(Drop), new(_comparison.Step), new(Repair), new(Expire, Minute),
             new(Scrub, options.Cold?.ScrubInterval ?? Minute), new(SaveDamage), new(Signatures.SignEarlier), new(Eraser.Step),
+            new((now, cancel) => _history.AwaitsHolds && Expire(now, cancel), KeyInterval),
         ];
     }
 
@@ -152,7 +153,7 @@ public sealed class ColdTier : IColdHost
         return catalog.Channels.Union(_options.Channels.Select(channel => channel.Name).Append(ChannelSplitter.Others)).ToDictionary(
             channel => channel,
             channel => catalog.Pages[channel].Select(page => ColdObject.TimeOf(page.Oldest))
-                .Append(_retention.Cutoff(now, _retention.DaysOf(channel))).Min());
+                .Append(_retention.Held.Limit(channel, _retention.Cutoff(now, _retention.DaysOf(channel)))).Min());
     }
 
     /// <summary>Gets what <see cref="SweepAsync"/> has done.</summary>

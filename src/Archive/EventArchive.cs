@@ -78,11 +78,15 @@ public sealed class EventArchive : IDisposable
         if (options.HasSegments) _cutter = new(options);
         ResumeSegment();
         _view = Publish();
+        Held.IsShared = channel => _view.MayShare(channel);
         _unnoted = _files.All.MaxBy(file => file.Last)?.Ordered ?? _files.Cold.Newest;
     }
 
     /// <summary>Gets the cold tier; null if none is configured and the archive has no cold history.</summary>
     public ColdTier? Cold { get; }
+
+    /// <summary>Gets what applies legal holds.</summary>
+    public HeldFiles Held => _retention.Held;
 
     /// <summary>Gets what builds the index of rare values.</summary>
     public ArchiveIndexer Indexer { get; }

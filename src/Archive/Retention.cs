@@ -13,11 +13,15 @@ internal sealed class Retention(ArchiveOptions options)
     private readonly ExpiryClockFile _clock = new(Path.Combine(options.Directory, ExpiryClockFile.Name), options.Time);
     private readonly BlockStart _start = new();
     private volatile ArchiveUsage _usage = new(0, long.MaxValue, options.Days, null, null);
+    private IReadOnlyList<HoldStart> _holds = [];
     private ulong _deletedOfAll;
     private long _cutoff;
 
     /// <summary>Gets what the size limits have deleted.</summary>
     public Evictions Evictions { get; } = new(options.Directory);
+
+    /// <summary>Gets the legal holds. They only take files off the list, so that held files cost no other channel its room.</summary>
+    public HeldFiles Held { get; } = new();
 
     /// <summary>Gets the size limit of the last run. For any thread.</summary>
     public long LimitBytes => _usage.LimitBytes;
@@ -78,6 +82,7 @@ internal sealed class Retention(ArchiveOptions options)
             .ToDictionary(days => days, days => TimeOf(Cutoff(now, days)));
         var lag = TimeSpan.FromTicks((TimeOf(now) - cutoffs[options.Days]) / TimeSpan.NanosecondsPerTick) - TimeSpan.FromDays(options.Days);
         _usage = _usage with { LimitBytes = limitBytes, ExpiryLag = lag };
+        RetryIfNewHolds();
         if (cutoffs[options.Days] < _cutoff - NanosecondsPerDay) _deleted.Clear(); // The clock was wrong, so back-fill may try again.
         _cutoff = cutoffs[options.Days];
 
@@ -86,6 +91,12 @@ internal sealed class Retention(ArchiveOptions options)
             .ToDictionary(files => files.Key, files => files.Max(file => file.Last));
         var isOld = packed.ToLookup(file => lastOld.TryGetValue(file.Channel, out var last) && file.Last <= last);
         var evicted = evicts ? OverLimits([.. isOld[false]], fresh, limitBytes) : [];
+        var isConfirmed = (evicted.Count == 0 && !isOld[true].Any()) || Held.Confirm(); // First, so that it covers the holds below.
+        var isHeld = Held.Among(packed);
+        var heldBytes = isOld[true].Concat(evicted).Where(isHeld).Sum(file => file.Length);
+        _usage = _usage with { HeldBytes = heldBytes, AwaitsHolds = !isConfirmed };
+        if (!isConfirmed) return [];
+        evicted.RemoveAll(file => isHeld(file));
         foreach (var file in evicted)
         {
             var others = file is BlockFile { IsPacked: false } ? options.Channels.Select(channel => channel.Name) : [];
@@ -93,7 +104,7 @@ internal sealed class Retention(ArchiveOptions options)
         }
 
         Evictions.Save();
-        List<ArchiveFile> expired = [.. isOld[true], .. evicted];
+        List<ArchiveFile> expired = [.. isOld[true].Where(file => !isHeld(file)), .. evicted];
         foreach (var file in expired)
         {
             if (file is BlockFile { IsPacked: false }) _deletedOfAll = file.Last;
@@ -105,6 +116,19 @@ internal sealed class Retention(ArchiveOptions options)
 
     private static bool IsLong(ArchiveFile file, long time, int days) =>
         Math.Abs(time - file.Blocks[0].Head.Ordered) > days * NanosecondsPerDay / FilesPerAge;
+
+    // Other cores may still have what this one has deleted shortly before a hold.
+    private void RetryIfNewHolds()
+    {
+        var holds = Held.Current;
+        if (holds.Except(_holds).Any())
+        {
+            _deleted.Clear();
+            _deletedOfAll = 0;
+        }
+
+        _holds = holds;
+    }
 
     /// <summary>Returns the oldest files that exceed the limit of their channel, or that of the archive.</summary>
     private List<ArchiveFile> OverLimits(List<ArchiveFile> packed, IReadOnlyList<ArchiveFile> fresh, long limitBytes)

@@ -94,5 +94,6 @@ public sealed class RetentionPreview(EventArchive archive, Func<string, DateTime
 
     private IEnumerable<ColdObject> ListObjects() => _view.Cold.FindEvents(0, ulong.MaxValue);
 
-    private bool IsExpired(string channel, long ordered) => ColdObject.TimeOf(ordered) < cutoffOf(channel);
+    private bool IsExpired(string channel, long ordered) =>
+        cutoffOf(channel) is { } cutoff && ColdObject.TimeOf(ordered) < archive.Held.Limit(channel, cutoff);
 }

@@ -9,15 +9,16 @@ internal static class CoreModules
     {
         var ledger = new LedgerModule();
         var evidence = new EvidenceModule(ledger);
-        var search = new SearchModule(ledger, archive);
+        var holds = new HoldModule(ledger);
+        var search = new SearchModule(ledger, archive, holds);
         var custody = new CustodyModule();
         var backup = new BackupModule(ledger, custody, evidence);
         return
         [
             new FeedModule(ledger),
+            holds, // It must be connected before the archives.
             search,
             new LossModule(),
-            new HoldModule(),
             ledger,
             new ColdKeyModule(ledger),
             evidence,

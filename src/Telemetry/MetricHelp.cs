@@ -180,6 +180,7 @@ public static class MetricHelp
             new("massif_archive_needed_bytes", Core, ["channel"], "Size that the retention needs at the rate of the last 24 hours."),
             new("massif_archive_span_seconds", Core, [], "Time from the oldest searchable block with default retention to the newest."),
             new("massif_archive_retention_seconds", Core, [], "Configured default retention of the archive."),
+            new("massif_archive_held_bytes", Core, [], "Size of the files that only legal holds keep from expiry or eviction."),
             new("massif_archive_evicted_events_total", Core, [], "Events that a size limit deleted within their retention."),
             new("massif_archive_last_eviction_timestamp_seconds", Core, [], "Unix time of the last such deletion; 0 if there was none."),
             new("massif_archive_events", Core, [], "Events in the search archive."),

@@ -23,6 +23,7 @@ public static class ArchiveCoverages
         {
             HasGap = report.Archive is { Gaps.Count: > 0 },
             HasEvicted = retention.Archive?.LastEviction is not null,
+            HeldSince = retention.Archive?.HeldSince,
             OldestByChannel = retention.Archive?.OldestByChannel,
         };
     }

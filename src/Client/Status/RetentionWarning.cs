@@ -46,6 +46,15 @@ public sealed record RetentionWarning(IReadOnlyList<string> Cores, string Detail
                 "raise limit_gib in core.archive of node.yaml, and restart the core");
         }
 
+        if (retention.Archive is { HeldBytes: { } held } grown && report.Archive?.Cold is null)
+        {
+            var limit = grown.Bytes > grown.LimitBytes ? ", which exceeds its size limit," : "";
+            yield return (
+                Invariant($"legal holds keep {Math.Ceiling(held / Gibibyte * 10) / 10:0.0} GiB that would be deleted. ")
+                    + $"The archive{limit} grows until they are lifted, and a core with a full disk stops",
+                "provide disk space or a cold store, or see: massif hold ls");
+        }
+
         var tooSmall = retention.Archive?.Forecasts.Where(forecast => forecast.ExpectedSpanSeconds is not null) ?? [];
         foreach (var forecast in tooSmall.Take(MaxForecasts))
         {

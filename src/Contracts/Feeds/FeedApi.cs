@@ -15,6 +15,13 @@ public static class FeedApi
             AllowsRestrictedReaders = true,
         };
 
+    /// <summary>Gets <c>GET /v1/feed/head</c>.</summary>
+    public static ApiEndpoint<Empty, FeedHead> Head { get; } =
+        new("getFeedHead", "/v1/feed/head", "Get the last position of the feed on this core")
+        {
+            Description = "Before a core deletes events, it compares its own position with those of the others.",
+        };
+
     /// <summary>Gets <c>GET /v1/stream/feed</c>.</summary>
     public static ApiEndpoint<FollowRequest, Empty> Follow { get; } =
         new("followFeed", "/v1/stream/feed", "Follow the feed")
@@ -48,6 +55,10 @@ public static class FeedApi
             Errors = [400],
         };
 }
+
+/// <summary>How far a core has applied the total order.</summary>
+/// <param name="Position">The position of its last entry; 0 if there is none.</param>
+public sealed record FeedHead(ulong Position);
 
 /// <summary>Selects a page of the feed.</summary>
 /// <param name="From">

@@ -79,6 +79,12 @@ public sealed record ArchiveRetention
     /// <summary>Gets when a size limit last did that, also before a restart. Absent if never.</summary>
     public DateTimeOffset? LastEviction { get; init; }
 
+    /// <summary>Gets the agreed time from which holds keep each channel's files, or the shared ones. Absent without holds.</summary>
+    public IReadOnlyDictionary<string, DateTimeOffset>? HeldSince { get; init; }
+
+    /// <summary>Gets the size of the files that only legal holds keep from expiry or eviction. Absent if there are none.</summary>
+    public long? HeldBytes { get; init; }
+
     /// <summary>Gets a forecast for its size limit, and for that of each channel that has one.</summary>
     public IReadOnlyList<RetentionForecast> Forecasts { get; init; } = [];
 }

@@ -16,6 +16,16 @@ public sealed record ArchiveCoverage(string Core, DomainArchive? Keeps, DateTime
 
     /// <summary>Gets <see cref="Oldest"/> for each channel that has events in its own files; null if that is unknown.</summary>
     public IReadOnlyDictionary<string, DateTimeOffset>? OldestByChannel { get; init; }
+
+    /// <summary>Gets from when legal holds keep each channel's files, or the shared ones; null without holds.</summary>
+    public IReadOnlyDictionary<string, DateTimeOffset>? HeldSince { get; init; }
+
+    /// <summary>Returns the time from which it keeps the files of a channel, if it has an archive.</summary>
+    internal DateTimeOffset CutoffOf(string channel, DateTimeOffset now)
+    {
+        var cutoff = now.AddDays(-Keeps!.DaysOf(channel));
+        return HeldSince is { } holds && holds.TryGetValue(channel, out var held) && held < cutoff ? held : cutoff;
+    }
 }
 
 /// <summary>Decides whether a core can leave without shortening the span that a search covers, which needs f + 1 cores.</summary>
@@ -50,7 +60,7 @@ public static class ReplacementRule
         foreach (var channel in keeps.Channels.Keys.Order(StringComparer.Ordinal).Prepend(""))
         {
             if (OldestOf(leaving, channel) is not { } oldest) continue;
-            var cutoff = now.AddDays(-keeps.DaysOf(channel));
+            var cutoff = leaving.CutoffOf(channel, now);
             var needed = oldest > cutoff ? oldest : cutoff;
             var covering = remaining.Count(core => Covers(core, channel, needed, now));
             if (covering > faults) continue;
@@ -90,7 +100,11 @@ public static class ReplacementRule
         };
         var byChannel = keeps.Channels.Keys.Where(channel => Earliest(channel) is not null)
             .ToDictionary(channel => channel, channel => Earliest(channel)!.Value);
-        return new(core, keeps, Earliest("")) { OldestByChannel = byChannel.Count == 0 ? null : byChannel };
+        return new(core, keeps, Earliest(""))
+        {
+            OldestByChannel = byChannel.Count == 0 ? null : byChannel,
+            HeldSince = remaining.Select(one => one.HeldSince).Where(held => held is not null).ElementAtOrDefault(rank - 1),
+        };
 
         DateTimeOffset? Earliest(string channel) =>
             remaining.Select(one => OldestOf(one, channel)).Where(time => time is not null).Order().ElementAtOrDefault(rank - 1);
@@ -123,7 +137,7 @@ public static class ReplacementRule
         if (channel.Length > 0)
         {
             // A channel can be silent for months, so its oldest event shows a loss only on a core that has lost something.
-            if (!core.HasGap && !core.HasEvicted) return now.AddDays(-keeps.DaysOf(channel)) <= needed;
+            if (!core.HasGap && !core.HasEvicted) return core.CutoffOf(channel, now) <= needed;
             if (!keeps.Channels.ContainsKey(channel)) oldest = core.Oldest;
         }
 

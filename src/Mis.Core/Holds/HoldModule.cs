@@ -1,12 +1,37 @@
+using Massif.Archive;
+using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
+using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Replicated.Holds;
 
 namespace Massif.Mis.Core;
 
-internal sealed class HoldModule : CoreModule
+internal sealed class HoldModule(LedgerModule ledger) : CoreModule, IHostModule
 {
-    public override IEnumerable<ApiEndpoint> Polls => [HoldApi.List];
+    private StateConfirmation? _confirmation;
 
-    public override void Map(ApiRouter api) => api.MapQuery(HoldApi.List, (state, _) => state.Get<AgreedHolds>().Current);
+    public override IEnumerable<ApiEndpoint> Polls => [HoldApi.List, FeedApi.Head];
+
+    /// <summary>Returns the holds of a state for its archive; null below their feature level.</summary>
+    /// <param name="holds">Returns the application, on any thread.</param>
+    public IArchiveHolds? For(Func<AgreedHolds> holds) =>
+        _confirmation is null ? null : new StateHolds(() => holds().Current, _confirmation.Confirm);
+
+    public void Connect(CoreContext core, CoreHost host, CoreReadModel model, NodeMembers members)
+    {
+        if (!core.Domain.Has(Feature.Holds)) return;
+        _confirmation = new(
+            core.Domain.Quorums, cancel => model.QueryAsync(state => state.Feed.Head, cancel),
+            cancel => FeedHeads.ReadAsync(ledger.Ledger!.Client, core.Config.Self.Id, cancel), TimeProvider.System);
+        core.Services.Add(new("holds", _confirmation.RunAsync) { ShowsInHealth = false });
+        ledger.Ledger!.HeldSince = () => For(host.State.Get<AgreedHolds>)!.Current.Min(hold => (DateTimeOffset?)hold.KeptSince);
+    }
+
+    public override void Map(ApiRouter api)
+    {
+        api.MapQuery(HoldApi.List, (state, _) => state.Get<AgreedHolds>().Current);
+        api.MapQuery(FeedApi.Head, (state, _) => new FeedHead(state.Feed.Head));
+    }
 }

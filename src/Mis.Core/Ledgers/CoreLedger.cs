@@ -145,6 +145,9 @@ public sealed class CoreLedger : IDisposable
     /// <summary>Gets or sets the function that returns the agreed time of the oldest batch in the journal; null if it is unknown.</summary>
     internal Func<DateTimeOffset?> OldestInJournal { get; set; } = static () => null;
 
+    /// <summary>Gets or sets the function that returns the agreed time from which legal holds keep events; null if none does.</summary>
+    internal Func<DateTimeOffset?> HeldSince { get; set; } = static () => null;
+
     /// <summary>Gets the connections to the cores.</summary>
     internal VotingClient Client => _client;
 
@@ -181,6 +184,7 @@ public sealed class CoreLedger : IDisposable
         var (settings, archive) = (_config.Options.ArchiveIn(_config.Domain), Archive());
         var now = TimeProvider.System.GetUtcNow();
         var cutoffs = SealRetention.CutoffsOf(settings, archive?.Evicted, days => _expiry.Cutoff(now, TimeSpan.FromDays(days)));
+        if (settings is not null && HeldSince() is { } held) cutoffs.Add((held, 0));
         // If the journal begins in the future, its later batches may have earlier times.
         var oldest = OldestInJournal() is { } time && time <= now ? time : default(DateTimeOffset?);
         return new(cutoffs, settings is null ? ulong.MaxValue : archive?.View.FirstStored, oldest);

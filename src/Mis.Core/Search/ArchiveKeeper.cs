@@ -82,6 +82,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets a position after which all cores end their cold objects; null for none.</summary>
     internal ulong? ObjectsEnd { get; init; }
 
+    /// <summary>Gets the legal holds; null below their feature level.</summary>
+    internal IArchiveHolds? Holds { get; init; }
+
     /// <summary>Gets what knows the write-offs; null for none.</summary>
     internal LossReporter? Losses { get; init; }
 
@@ -180,6 +183,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             Time = time,
             Space = () => ArchiveSpace.Of(settings.Directory, StopAtFreePercent),
         });
+        archive.Held.Source = Holds;
         using var closing = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var (healing, cold, staysOpen) = (default(Task), default(Task), false);
         try
@@ -282,8 +286,8 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
                 OnOutOfSpace(archive.IsOutOfSpace); // First, because a full disk can make the next step fail.
                 Tidy(archive);
                 var days = settings.Channels.Select(one => one.Days).Append(settings.Days).Max();
-                lock (_gapGate) gaps.Expire(archive.Cutoff(time.GetUtcNow(), days));
-                tidied = time.GetTimestamp();
+                lock (_gapGate) gaps.Expire(archive.Held.Limit(null, archive.Cutoff(time.GetUtcNow(), days)));
+                tidied = archive.Usage.AwaitsHolds ? null : time.GetTimestamp();
             }
 
             if (reading is null && PauseIfOutOfSpace(archive, cancel))

@@ -59,6 +59,7 @@ internal sealed class RetentionReporter(
         yield return Metric.Of("massif_archive_span_seconds", archive.SpanSeconds ?? 0);
         yield return Metric.Of("massif_archive_retention_seconds", archive.Days * TimeSpan.SecondsPerDay);
         yield return Metric.Of("massif_archive_evicted_events_total", archive.EvictedEvents);
+        yield return Metric.Of("massif_archive_held_bytes", archive.HeldBytes ?? 0);
         yield return Metric.Of("massif_archive_last_eviction_timestamp_seconds", archive.LastEviction?.ToUnixTimeSeconds() ?? 0);
         yield return Metric.By("channel", "massif_archive_limit_bytes", ByChannel(forecast => forecast.LimitBytes));
         yield return Metric.By("channel", "massif_archive_needed_bytes", ByChannel(forecast => forecast.NeededBytes));
@@ -74,8 +75,12 @@ internal sealed class RetentionReporter(
         var rates = archive.View.BytesPerDay(now).ToDictionary(
             rate => rate.Key,
             rate => rate.Value * (settings.Channels.Any(one => one.Name == rate.Key && one.LimitBytes is not null) ? 1 : withSeals));
+        var held = settings.Channels.Select(channel => channel.Name).Append("")
+            .Select(name => (Name: name, Since: archive.Held.SinceOf(name))).Where(one => one.Since is not null).ToList();
         return new()
         {
+            HeldSince = held.Count == 0 ? null : held.ToDictionary(one => one.Name, one => one.Since!.Value),
+            HeldBytes = usage.HeldBytes > 0 ? usage.HeldBytes : null,
             Oldest = usage.Oldest,
             OldestByChannel = settings.Channels.Select(channel => (channel.Name, Time: archive.View.OldestOf(channel.Name)))
                 .Where(one => one.Time is not null).ToDictionary(one => one.Name, one => one.Time!.Value),

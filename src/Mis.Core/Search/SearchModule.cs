@@ -6,13 +6,14 @@ using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Search;
+using Massif.Replicated.Holds;
 using Massif.Replicated.Losses;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core;
 
-internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? shared) : CoreModule, IHostModule
+internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? shared, HoldModule? holds = null) : CoreModule, IHostModule
 {
     private ColdService? _cold;
     private NodeConfig? _config;
@@ -84,6 +85,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             Members = members,
             Cold = _cold,
             Losses = losses,
+            Holds = holds?.For(host.State.Get<AgreedHolds>),
             OnProgress = model.ReportArchivedAsync,
             IsLimiting = () => pacer.IsLimiting,
             OnOutOfSpace = isOut => pacer.IsOutOfSpace = isOut,

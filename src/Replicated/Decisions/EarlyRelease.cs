@@ -24,7 +24,7 @@ internal static class EarlyRelease
     /// <summary>Returns whether the signers who count meet an approval rule of at least two administrators.</summary>
     public static bool IsApproved(DomainDescription domain, string kind, SignedText decision, Func<DomainOperator, bool> counts)
     {
-        var signers = domain.Operators.Where(one => decision.Signers.Contains(one.Id) && counts(one));
+        var signers = AdministratorsOf(domain).Where(one => decision.Signers.Contains(one.Id) && counts(one));
         return domain.Approvals.For(kind) is { Admins: >= 2 } rule && rule.IsMetBy(signers);
     }
 }

@@ -21,6 +21,15 @@ public sealed class ReplacementRuleTests
     }
 
     [Fact]
+    public void Held_events_count_beyond_the_retention()
+    {
+        ArchiveCoverage[] others = [Core(new(30), 30), Core(new(30), 30), Core(new(30), 90)];
+        var held = new Dictionary<string, DateTimeOffset> { [""] = Now.AddDays(-100) };
+        Assert.Null(Reason(Core(new(30), 90), new(30), others));
+        Assert.NotNull(Reason(Core(new(30), 90) with { HeldSince = held }, new(30), others));
+    }
+
+    [Fact]
     public void A_core_is_removed_only_if_enough_others_keep_as_much()
     {
         var brief = Core(DomainArchive.Default, 10);

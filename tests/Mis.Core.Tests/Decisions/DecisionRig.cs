@@ -1,5 +1,6 @@
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Mis.Core.Tests.Evidence.Agreed;
 using Massif.Reb.Protocol;
 using Massif.Replicated;
 
@@ -22,7 +23,7 @@ internal sealed class DecisionRig
             Archive = archive,
             Operators =
             [
-                new("operator", OperatorRole.Admin, null!), new("guest", OperatorRole.Analyst, null!),
+                EvidenceRig.NewAdministrator("operator"), new("guest", OperatorRole.Analyst, null!),
                 new("console1", OperatorRole.Console, null!), new("limited", OperatorRole.Analyst, null!) { Channels = ["events"] },
             ],
         };

@@ -76,6 +76,17 @@ public sealed class WriteOffTests
     }
 
     [Fact]
+    public void No_write_off_expires_under_a_legal_hold()
+    {
+        _rig = new(FeatureLevels.Level4, new(1));
+        Assert.Null(Order(Period));
+        Assert.Null(_rig.Order(DecisionKind.Holds, "operator", new HoldDecision(new("case", Start)).ToText()));
+        _rig.Second += 9 * 86_400;
+        Assert.Null(Order(Period with { Events = 1 }));
+        Assert.Equal(2, Current.WriteOffs.Count);
+    }
+
+    [Fact]
     public void A_write_off_ends_when_all_but_f_cores_can_read_its_range_at_the_same_time()
     {
         _rig = new(FeatureLevels.Level4, faults: 1);

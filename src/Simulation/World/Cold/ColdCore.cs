@@ -60,12 +60,15 @@ internal sealed class ColdCore(ColdWorld world, string id, bool isCorrect, Prng 
     /// <summary>Gets what it reports before a replacement.</summary>
     public ArchiveCoverage Coverage => new(id, Settings.Kept, Archive.Usage.Oldest)
     {
-        HasGap = Archive.Repair.FindGaps().Count > 0 && _skipped.Exists(gap => gap.Time > world.Context.Time.AddDays(-Settings.Days)),
+        HasGap = Archive.Repair.FindGaps().Count > 0 && _skipped.Exists(gap => gap.Time > KeptSince),
+        HeldSince = Archive.Held.SinceOf("") is { } held ? new Dictionary<string, DateTimeOffset> { [""] = held } : null,
     };
 
     public override long TimestampFrequency => VirtualTime.Second;
 
     private ArchiveSettings Settings => Local.Within(world.Domain.Archive);
+
+    private DateTimeOffset KeptSince => Archive.Held.Limit(null, world.Context.Time.AddDays(-Settings.Days));
 
     public override long GetTimestamp() => world.Context.Now;
 
@@ -90,6 +93,7 @@ internal sealed class ColdCore(ColdWorld world, string id, bool isCorrect, Prng 
             Cold = _service.CreateOptions()! with { RandomBelow = bound => prng.Between(0, bound - 1) },
             Time = this,
         });
+        Archive.Held.Source = world.Holds?.For(id);
         Archive.SetWriteOffs(world.WriteOffs);
         Archive.Losses.FindTimes = world.History.FindTimes;
         Tier.Signatures.Sign = _service.Sign; // A real core has taken its first step long before a restore sends objects.
@@ -116,6 +120,7 @@ internal sealed class ColdCore(ColdWorld world, string id, bool isCorrect, Prng 
         Directory.Delete(Disk, recursive: true);
         _disks++;
         _skipped.Clear();
+        world.Holds?.Inform(id); // A core opens its archive only when it has the state.
         Start();
         SkipTo(position + 1);
     }

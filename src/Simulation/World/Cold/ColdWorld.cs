@@ -64,6 +64,9 @@ public sealed class ColdWorld : IDisposable
 
     internal ColdOperator Operator { get; }
 
+    /// <summary>Gets the legal holds; null in a run without them.</summary>
+    internal ColdHolds? Holds { get; private set; }
+
     internal KeepingChecker Checker { get; }
 
     internal IReadOnlyList<ColdCore> Cores { get; }
@@ -103,10 +106,19 @@ public sealed class ColdWorld : IDisposable
         return Run(settings, prng, prng.Fork, lines);
     }
 
+    /// <summary>Runs one seed in which legal holds are added and lifted.</summary>
+    internal static SeedOutcome RunWithHolds(RunSettings settings, Action<string>? lines)
+    {
+        var prng = new Prng(settings.Seed);
+        return Run(settings, prng, prng.Fork, lines, hasHolds: true);
+    }
+
     /// <summary>Runs with the given random streams: that of the world itself, and those of its parts by name.</summary>
-    internal static SeedOutcome Run(RunSettings settings, Prng prng, Func<string, Prng> fork, Action<string>? lines)
+    internal static SeedOutcome Run(
+        RunSettings settings, Prng prng, Func<string, Prng> fork, Action<string>? lines, bool hasHolds = false)
     {
         using var world = new ColdWorld(settings, prng, fork, lines);
+        if (hasHolds) world.Holds = new(world, fork("holds"));
         var trace = world.Context.Trace;
         var (property, detail) = SeedOutcome.Judge(world.RunToTheEnd);
         if (property is not null) trace.Write($"BROKEN {property}: {detail}");
@@ -182,12 +194,14 @@ public sealed class ColdWorld : IDisposable
         RunFor(ColdPlan.Duration, ColdPlan.Tick, TickWithFaults);
         HasHealed = true;
         Injector.Heal();
+        Holds?.Heal();
         RunFor(RepairTime, ColdPlan.Tick, RunCores);
         Checker.CheckSearchable(SearchAll()); // It also reveals altered objects, which are repaired next.
         RunFor(RepairTime, ColdPlan.Tick, RunCores);
         Operator.WriteOffLosses();
         RunFor(CatchUpTime, ColdPlan.Tick, RunCores);
         Checker.CheckRecovered(SearchAll());
+        Holds?.LiftAll();
         RunFor(ExpiryTime, ExpiryTick, Turns);
         Checker.CheckAllDeleted();
     }
@@ -207,6 +221,7 @@ public sealed class ColdWorld : IDisposable
         Injector.Act();
         Adversary.Act();
         Operator.Act();
+        Holds?.Act();
         if (CalmFor >= CatchUpTime) _disasters.Act();
         CheckCatalogs(CorrectCores.Where(core => core.StartedAt == Context.Time));
         if (Cores.Count(core => core.IsUp) >= Cores.Count - Faults && _prng.OneIn(9)) History.Order();

@@ -16,6 +16,7 @@ internal sealed class KeepingChecker(ColdWorld world)
         foreach (var (channel, before) in _expiredBefore.ToList())
         {
             var cutoff = world.Context.Time.AddDays(-world.Operator.Retention.DaysOf(channel));
+            if (world.Holds?.SinceOf(channel) is { } held && held < cutoff) cutoff = held;
             if (cutoff > before) _expiredBefore[channel] = cutoff;
         }
     }
@@ -51,6 +52,7 @@ internal sealed class KeepingChecker(ColdWorld world)
             // By a wrong clock the retention is over. The scrub of any core sets the lock later.
             if (!world.Plan.HasLocks || core.ClockError != TimeSpan.Zero) continue;
             var until = ordered.AddDays(world.Operator.Retention.DaysOf(channel));
+            if (world.Holds is not null && until <= world.Context.Time) continue; // A hold sets no lock, which nobody could lift.
             Demand.That(world.Store.Find(entry.Name, entry.Version)!.LockedUntil >= until, "Locked", $"{core.Id} relies on {entry.Name}");
         }
     }

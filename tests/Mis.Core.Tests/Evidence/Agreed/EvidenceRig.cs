@@ -3,6 +3,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Reb.Protocol;
 using Massif.Replicated.Evidence;
+using NSec.Cryptography;
 
 namespace Massif.Mis.Core.Tests.Evidence.Agreed;
 
@@ -23,9 +24,18 @@ internal sealed class EvidenceRig
 
     public TestState Test { get; private set; }
 
+    /// <summary>Gets or sets the administrators of the next epochs.</summary>
+    public IReadOnlyList<DomainOperator> Administrators { get; set; } = [NewAdministrator("ann"), NewAdministrator("bob")];
+
     public EvidenceTable Table => Test.State.Evidence!.Table;
 
     public StoredRecord Last => Table.Records.Values.MaxBy(record => record.Info.Number)!;
+
+    public static DomainOperator NewAdministrator(string id)
+    {
+        using var key = Key.Create(SignatureAlgorithm.Ed25519);
+        return new(id, OperatorRole.Admin, key.PublicKey);
+    }
 
     /// <summary>Restores the state in the next epoch, with one core for each epoch of keys.</summary>
     public void NextEpoch(uint[] since, int admins = 0)
@@ -83,7 +93,7 @@ internal sealed class EvidenceRig
     private static RuleDefinition Rule(string id) =>
         new() { Id = id, Version = 1, Title = id, Where = "exists source.ip", Key = ["source.ip"], Keep = "7y" };
 
-    private static DomainDescription DomainOf(uint epoch, uint[] since, int admins, int level)
+    private DomainDescription DomainOf(uint epoch, uint[] since, int admins, int level)
     {
         static DomainNode Node(int index, string id, NodeRole role) =>
             new(new((ushort)index), id, role, [], null, default, Keys.Public);
@@ -95,7 +105,7 @@ internal sealed class EvidenceRig
             Approvals = admins == 0 ? ApprovalRules.None : new(new Dictionary<string, ApprovalRule> { ["domain"] = new(admins, 0) }),
             Operators =
             [
-                new("ann", OperatorRole.Admin, null!), new("bob", OperatorRole.Admin, null!), new("analyst", OperatorRole.Analyst, null!),
+                .. Administrators, new("analyst", OperatorRole.Analyst, null!),
                 new("limited", OperatorRole.Analyst, null!) { Channels = ["events"] },
             ],
         };

@@ -1,0 +1,14 @@
+using Massif.Archive;
+using Massif.Contracts;
+
+namespace Massif.Mis.Core;
+
+/// <summary>Gives an archive the holds of a replicated state.</summary>
+/// <param name="read">Returns the holds, which are immutable.</param>
+/// <param name="confirm">See <see cref="StateConfirmation.Confirm"/>.</param>
+internal sealed class StateHolds(Func<HoldsResponse> read, Func<bool> confirm) : IArchiveHolds
+{
+    public IReadOnlyList<HoldStart> Current => [.. read().Holds.Select(hold => new HoldStart(hold.Channel, hold.Since))];
+
+    public bool Confirm() => confirm();
+}
