@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Collections.ObjectModel;
 using System.Globalization;
+using Massif.Archive.Blocks;
 using Massif.Storage;
 
 namespace Massif.Archive;
@@ -92,6 +93,14 @@ internal sealed class ChannelStarts
     {
         _starts.TryAdd(channel, new(0, ulong.MaxValue)); // It may have been apart once.
         Change(name => name == channel, start => start.Without(last));
+    }
+
+    /// <summary>Notes that the files of a channel are about to be deleted up to a position. Null stands for fresh files.</summary>
+    public void DeleteFiles(string? channel, ulong last)
+    {
+        if (channel is null) SkipTo(last + 1);
+        else if (channel == ChannelSplitter.Others) DeleteShared(last);
+        else Delete(channel, last);
     }
 
     /// <summary>Notes that new shared blocks lack a channel, which may have been in the shared files at their positions.</summary>

@@ -289,7 +289,7 @@ public sealed class EventArchive : IDisposable
         _starts.Rewind(position + 1);
         _offloader?.Abandon();
         _history.Rewind(position);
-        _files.Rewind(position, lost => NoteDeleted(lost.Channel, position));
+        _files.Rewind(position, lost => _starts.DeleteFiles(lost.Channel, position));
         ResumeSegment();
         (_from, Next) = (Math.Min(_from, position + 1), Math.Min(Next, position + 1));
         Publish();
@@ -477,17 +477,9 @@ public sealed class EventArchive : IDisposable
     {
         if (files.Count == 0) return;
         foreach (var alike in files.GroupBy(file => file is BlockFile { IsPacked: false } ? null : file.Channel))
-            NoteDeleted(alike.Key, alike.Max(file => file.Last));
+            _starts.DeleteFiles(alike.Key, alike.Max(file => file.Last));
         _files.Remove(files);
         _retention.Evictions.Save();
-    }
-
-    /// <summary>Records that the files of a channel are about to be deleted up to a position. Null stands for fresh files.</summary>
-    private void NoteDeleted(string? channel, ulong last)
-    {
-        if (channel is null) _starts.SkipTo(last + 1);
-        else if (channel == ChannelSplitter.Others) _starts.DeleteShared(last);
-        else _starts.Delete(channel, last);
     }
 
     // This runs at every commit, so its cost depends on the number of files and not on that of blocks.

@@ -110,7 +110,7 @@ public static class DecisionKinds
             IsForAllReaders = true,
             IsPerTenant = true,
         },
-        new(Kind.Holds, Feature.Holds, Administrator, Console: false, Approvals: ["domain"]),
+        new(Kind.Holds, Feature.Holds, Administrator, Console: false, Approvals: ["domain"]) { IsPerTenant = true },
     ];
 
     /// <summary>Returns the row of a wire name; null if there is no such kind.</summary>

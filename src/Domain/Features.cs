@@ -258,6 +258,9 @@ public enum Feature
     /// <summary>Legal holds stop deletion, and only earlier administrators can lift one or release a record early.</summary>
     Holds,
 
+    /// <summary>A rule's records also get the events that its alarms count but do not list.</summary>
+    CompleteRecords,
+
     /// <summary>Administrators can erase events, and the other events of their batches stay provable.</summary>
     Erasure,
 }

@@ -19,6 +19,7 @@ using Massif.Replicated.Intel;
 using Massif.Replicated.Ledgers;
 using Massif.Replicated.Level1;
 using Massif.Replicated.Losses;
+using Massif.Replicated.Modules;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Policies;
 using Massif.Replicated.Renewals;
@@ -80,6 +81,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedFleet.Create(this));
         AddShared(() => ReplicatedCustody.Create(this));
         AddShared(() => ReplicatedEvidence.Create(this));
+        AddShared(() => ReplicatedEvidence.CreateUnlisted(this));
         Add(ReplicatedAssets.Create(this, assets => Policy.CheckAssets(assets)));
         Add(ReplicatedAlarms.CreateIncidents(this, change => feed.Add(change, domain.Tenant)));
         Add(ReplicatedPolicies.Create(this, authorizer));
@@ -110,6 +112,8 @@ public sealed class ReplicatedState : ReplicatedParts
 
     /// <summary>Gets this state, which must be the default tenant's, and those of all other tenants.</summary>
     public IEnumerable<ReplicatedState> AllTenants => Get<AgreedTenants>().States.Prepend(this);
+
+    internal override IEnumerable<ModuleSet> WithTenants => AllTenants;
 
     /// <summary>Returns the state of a tenant; null if the domain lacks it. Call it on the default tenant's state.</summary>
     public ReplicatedState? Of(ushort tenant) => tenant == 0 ? this : Get<AgreedTenants>().Find(tenant);

@@ -11,11 +11,20 @@ internal static class HoldOperations
 
     private static readonly TimeSpan VisiblePause = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>Returns the tenant of a session, or all that its key may read.</summary>
+    public static IEnumerable<DomainTenant> ChosenTenants(this DomainSession session, bool isAll) =>
+        isAll && session.Tenant == DomainTenant.DefaultName ? session.Domain.PresentTenants() : [session.View!.Tenant];
+
     /// <summary>Returns the holds that are in effect.</summary>
-    public static async Task<IReadOnlyList<LegalHold>> ReadHoldsAsync(this OperationContext context, CancellationToken cancel)
+    public static Task<IReadOnlyList<LegalHold>> ReadHoldsAsync(this OperationContext context, CancellationToken cancel) =>
+        context.ReadHoldsAsync(context.Tenant, cancel);
+
+    /// <summary>Returns the holds of a tenant.</summary>
+    public static async Task<IReadOnlyList<LegalHold>> ReadHoldsAsync(
+        this OperationContext context, string tenant, CancellationToken cancel)
     {
         if (!context.Has(Feature.Holds)) return [];
-        var response = await context.Cores.QueryAsync(HoldApi.List, Empty.Value, cancel);
+        var response = await context.Cores.In(tenant).QueryAsync(HoldApi.List, Empty.Value, cancel);
         return response?.Holds ?? throw context.Unknown("the list of holds");
     }
 

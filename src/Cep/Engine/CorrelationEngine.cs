@@ -385,7 +385,7 @@ public sealed class CorrelationEngine
                     continue;
                 }
 
-                foreach (ref readonly var item in window) Add(open, item, new(open.Count + 1));
+                foreach (ref readonly var item in window) Add(open, item, new(open.Count + 1), output);
                 table.Clear(key, window[^1].Time);
             }
 
@@ -420,7 +420,7 @@ public sealed class CorrelationEngine
             else if (!isReached) return; // The value is known.
         }
 
-        Add(open, item, count);
+        Add(open, item, count, output);
         if (open.Count <= ContinuedMax && !rule.CountsAlarms) output.OnContinued(open.Id, item.Index);
         if (open.HasDoubled) Tell(open, output);
     }
@@ -443,14 +443,18 @@ public sealed class CorrelationEngine
         if (table.Rule.Kind is RuleKind.Sum or RuleKind.Test)
         {
             foreach (ref readonly var item in table.After(key, window))
-                Add(open, item, open.Total + table.Rule.WeightOf(item));
+                Add(open, item, open.Total + table.Rule.WeightOf(item), output);
         }
 
         table.Clear(key, window[^1].Time);
     }
 
-    private void Add(OpenAlarm alarm, in Occurrence item, Amount count) =>
+    private void Add(OpenAlarm alarm, in Occurrence item, Amount count, ICorrelationOutput output)
+    {
+        if (alarm.Events.Count == OpenAlarm.EventsMax)
+            AlarmMaker.ReportUnlisted(alarm.Id, alarm.Table.Rule, [item], _state.Streams, output);
         _state.Open.Continue(alarm, item, count, LatestTime, _state.Streams);
+    }
 
     private void RaiseEarlier(KeyTable table, int key, ReadOnlySpan<Occurrence> window, ICorrelationOutput output)
     {
@@ -460,6 +464,7 @@ public sealed class CorrelationEngine
 
     private void Publish(Alarm alarm, Rule rule, ReadOnlySpan<Occurrence> window, ICorrelationOutput output)
     {
+        AlarmMaker.ReportUnlisted(alarm.Id, rule, window[Math.Min(window.Length, _limits.EventsPerAlarm)..], _state.Streams, output);
         output.OnAlarm(alarm);
         _alarms++;
         if (!_rules.Counting.Contains(alarm.RuleId) || output.IsSuppressed(alarm)) return;

@@ -1,3 +1,5 @@
+using Massif.Events;
+
 namespace Massif.Cep;
 
 /// <summary>Receives the alarms in the order in which they are raised.</summary>
@@ -8,6 +10,11 @@ public interface ICorrelationOutput
 
     /// <summary>Receives the index in the current batch of one of the first events that continue an alarm.</summary>
     void OnContinued(AlarmId alarm, int index)
+    {
+    }
+
+    /// <summary>Receives an event that the next revision of an alarm will count but not list, if its rule has <c>keep</c>.</summary>
+    void OnUnlisted(AlarmId alarm, in EventId id)
     {
     }
 

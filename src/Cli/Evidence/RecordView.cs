@@ -45,8 +45,9 @@ internal static class RecordView
         yield return $"pieces on  {string.Join(", ", record.Holders)}";
         yield return Invariant($"ledger     entry {record.LedgerIndex}");
         foreach (var gap in EvidenceClient.GapsOf(manifest)) yield return gap;
-        if (!record.Owner.StartsWith("rule/", StringComparison.Ordinal) || manifest.Unlisted == 0) yield break;
-        yield return Invariant($"Events that the alarm counts but does not list, and that a rule cannot keep: {manifest.Unlisted:N0}.");
+        var lacking = manifest.Unlisted - (record.UnlistedEvents ?? 0);
+        if (!record.Owner.StartsWith("rule/", StringComparison.Ordinal) || lacking <= 0) yield break;
+        yield return Invariant($"Events that the alarm counts, and that this record cannot keep: {lacking:N0}.");
         yield return $"To keep them: massif incident keep {record.Label}";
     }
 

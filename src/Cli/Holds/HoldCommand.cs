@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text.Json;
 using Massif.Admin;
 using Massif.Contracts;
 using static System.FormattableString;
@@ -33,7 +34,7 @@ internal static class HoldCommand
             "Stop the deletion of the events of a period. The archives then keep everything from its start on, also beyond their " +
             "size limits, until the hold is lifted. Events that are already deleted do not come back.")
         {
-            name, since, until, channel, reason, period, json,
+            name, since, until, channel, reason, period, json, new TenantOption(),
         };
         command.Bind(async (parse, session, cancel) =>
         {
@@ -48,7 +49,7 @@ internal static class HoldCommand
             };
             await session.ChangeHoldsAsync(new(request), cancel);
             var hold = await session.AwaitHoldAsync(request.Name, cancel);
-            if (parse.GetValue(json)) session.Show(ApiJson.Write(hold));
+            if (parse.GetValue(json)) session.Show(JsonOf(hold, session.Tenant));
             else session.Show($"Hold {hold.Name} added. {DescribeLifting(hold)}");
         });
         return command.WithExamples(
@@ -59,21 +60,28 @@ internal static class HoldCommand
     private static Command List()
     {
         var json = Json();
-        var command = new Command("ls", "List the holds. The list is confirmed by f + 1 cores.") { json };
+        var command = new Command("ls", "List the holds. The list is confirmed by f + 1 cores.")
+        {
+            json, new TenantOption(allowsAll: true),
+        };
         command.Bind(async (parse, session, cancel) =>
         {
-            var holds = await session.ReadHoldsAsync(cancel);
-            var table = new TextTable("NAME", "CHANNEL", "SINCE", "UNTIL", "ADDED BY", "PROTECTED UNTIL", "REASON");
-            foreach (var hold in holds)
+            var isAll = TenantOption.IsAll(parse);
+            string[] heads = ["NAME", "CHANNEL", "SINCE", "UNTIL", "ADDED BY", "PROTECTED UNTIL", "REASON"];
+            var table = new TextTable(isAll ? ["TENANT", .. heads] : heads);
+            var count = 0;
+            foreach (var tenant in session.ChosenTenants(isAll))
             {
-                if (parse.GetValue(json)) session.Show(ApiJson.Write(hold));
-                else table.Row(
-                    hold.Name, hold.Channel ?? "all", TextOf(hold.Since), TextOf(hold.Until), hold.By,
-                    TextOf(hold.ProtectedUntil), hold.Reason ?? "");
+                foreach (var hold in await session.ReadHoldsAsync(tenant.Name, cancel))
+                {
+                    count++;
+                    if (parse.GetValue(json)) session.Show(JsonOf(hold, tenant.Name));
+                    else table.Row(isAll ? [tenant.Name, .. CellsOf(hold)] : CellsOf(hold));
+                }
             }
 
             if (parse.GetValue(json)) return;
-            if (holds.Count > 0) table.Print(parse);
+            if (count > 0) table.Print(parse);
             else session.Show("There are no holds. To add one: massif hold add NAME --since TIME");
         });
         return command.WithExamples("massif hold ls", "massif hold ls --json | jq .name");
@@ -87,7 +95,7 @@ internal static class HoldCommand
             "End a hold. The cores then delete the events that only it has kept. While the hold is protected, this needs an " +
             "approval rule and the signatures of at least two administrators who were appointed before it, and writes a proposal.")
         {
-            name, yes,
+            name, yes, new TenantOption(),
         };
         command.Bind(async (parse, session, cancel) =>
         {
@@ -107,6 +115,19 @@ internal static class HoldCommand
         var before = hold.ProtectedUntil is null ? "" : $" before {TextOf(hold.ProtectedUntil)}";
         var administrators = string.Join(", ", hold.Administrators.Select(one => one.Id));
         return $"Lifting it{before} takes at least two of these administrators, with their present keys: {administrators}.";
+    }
+
+    private static Cell[] CellsOf(LegalHold hold) =>
+    [
+        hold.Name, hold.Channel ?? "all", TextOf(hold.Since), TextOf(hold.Until), hold.By,
+        hold.ProtectedUntil is null ? "always" : TextOf(hold.ProtectedUntil), hold.Reason ?? "",
+    ];
+
+    private static string JsonOf(LegalHold hold, string tenant)
+    {
+        var json = JsonSerializer.SerializeToNode(hold, ApiJson.Options)!;
+        json["tenant"] = tenant;
+        return json.ToJsonString(ApiJson.Options);
     }
 
     private static string TextOf(DateTimeOffset? time) => time is null ? "-" : Invariant($"{time:u}");

@@ -98,6 +98,9 @@ public sealed record LackingPieces(string Core, int Records);
 /// <param name="Last">The last time.</param>
 public sealed record RejectedKeeps(string Owner, string Reason, long Count, DateTimeOffset Last)
 {
+    /// <summary>The reason if a revision was kept, but not all of the events that it counts.</summary>
+    public const string UnlistedEvents = "unlisted_events";
+
     /// <summary>Returns a reason in words.</summary>
     public static string Explain(string reason) => reason switch
     {
@@ -106,6 +109,7 @@ public sealed record RejectedKeeps(string Owner, string Reason, long Count, Date
         "owner_full" => "its evidence quota is used up",
         "ledger_quota" => "its quota in the ledger is used up",
         "backlog" => "too many records are waiting to be sealed",
+        UnlistedEvents => "an alarm was kept without all its events, which may use only half of a quota",
         _ => reason,
     };
 }

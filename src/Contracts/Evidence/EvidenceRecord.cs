@@ -46,6 +46,9 @@ public sealed record EvidenceRecord(
     string Id, long Number, string Label, string Subject, string Owner, DateTimeOffset Requested, DateTimeOffset Until, RecordState State,
     IReadOnlyList<string> Holders, long Bytes, long Version = 0, RecordHeader? Header = null, long? LedgerIndex = null)
 {
+    /// <summary>Gets how many events a rule has added that its alarm does not list. Absent if none.</summary>
+    public int? UnlistedEvents { get; init; }
+
     /// <summary>Returns whether a text has the form of the ID of a record or an alarm.</summary>
     public static bool IsId(string text) => text is { Length: 32 } && text.All(char.IsAsciiHexDigitLower);
 }

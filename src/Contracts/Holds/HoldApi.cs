@@ -11,5 +11,9 @@ public static class HoldApi
 
     /// <summary>Gets <c>GET /v1/holds</c>.</summary>
     public static ApiEndpoint<Empty, HoldsResponse> List { get; } =
-        new("listHolds", "/v1/holds", "List the legal holds") { VersionOf = response => response.Version };
+        new("listHolds", "/v1/holds", "List the legal holds")
+        {
+            VersionOf = response => response.Version,
+            Tenancy = Tenancy.PerTenant,
+        };
 }

@@ -22,7 +22,7 @@ public sealed record HoldDecision(NewHold? Add = null, string? Lift = null)
         var error = request switch
         {
             { Add: { } hold, Lift: null } => hold.FindError(),
-            { Add: null, Lift: { } name } => NewHold.CheckName(name),
+            { Add: null, Lift: { } name } => NewHold.CheckName(DomainTenant.Split(name).Name),
             _ => "expected a JSON object with either add or lift",
         };
         if (error is null) return request;
@@ -56,7 +56,7 @@ public sealed record HoldDecision(NewHold? Add = null, string? Lift = null)
 /// <param name="Since">The start of its period.</param>
 public sealed record NewHold(string Name, DateTimeOffset Since)
 {
-    /// <summary>The value of <see cref="For"/> if it is absent and the domain has one administrator.</summary>
+    /// <summary>The value of <see cref="For"/> if it is absent and the provider has one administrator.</summary>
     /// <remarks>Otherwise nobody could ever lift such a hold, and the archives would grow until the disks are full.</remarks>
     public const string SoleAdministratorPeriod = "30d";
 

@@ -21,12 +21,19 @@ public sealed record LegalHold(
     /// <summary>Gets the time from which any administrator can lift it. Absent if that always takes two.</summary>
     public DateTimeOffset? ProtectedUntil { get; init; }
 
+    /// <summary>Gets whether the provider has added it to a tenant, whose keys then cannot lift it. Absent otherwise.</summary>
+    public bool? IsImposed { get; init; }
+
+    /// <summary>Gets the removed tenant whose events it keeps. Absent unless the default tenant has taken it over.</summary>
+    public string? RemovedTenant { get; init; }
+
     /// <summary>Returns whether it covers a part of a period, including both ends.</summary>
     /// <param name="channel">The channel of the events; null if it is unknown, or if they have several.</param>
     /// <param name="first">Their earliest time, in nanoseconds since 1970 UTC.</param>
     /// <param name="last">Their latest time.</param>
     public bool Covers(string? channel, long first, long last) =>
-        (Channel is null || channel is null || Channel == channel) && TimeOf(last) >= Since && !(TimeOf(first) >= Until);
+        RemovedTenant is null && (Channel is null || channel is null || Channel == channel)
+        && TimeOf(last) >= Since && !(TimeOf(first) >= Until);
 
     private static DateTimeOffset TimeOf(long time) => DateTimeOffset.UnixEpoch.AddTicks(time / TimeSpan.NanosecondsPerTick);
 }

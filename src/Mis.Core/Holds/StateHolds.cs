@@ -8,7 +8,8 @@ namespace Massif.Mis.Core;
 /// <param name="confirm">See <see cref="StateConfirmation.Confirm"/>.</param>
 internal sealed class StateHolds(Func<HoldsResponse> read, Func<bool> confirm) : IArchiveHolds
 {
-    public IReadOnlyList<HoldStart> Current => [.. read().Holds.Select(hold => new HoldStart(hold.Channel, hold.Since))];
+    public IReadOnlyList<HoldStart> Current =>
+        [.. read().Holds.Where(hold => hold.RemovedTenant is null).Select(hold => new HoldStart(hold.Channel, hold.Since))];
 
     public bool Confirm() => confirm();
 }

@@ -7,10 +7,12 @@ using Massif.Cep.Intel;
 using Massif.Cep.Schedules;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated.Alarms;
+using Massif.Replicated.Evidence;
 using Massif.Replicated.Formats;
 using Massif.Replicated.Preparation;
 using Massif.RuleFiles;
@@ -108,6 +110,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
     /// <summary>Gets what groups the alarms; null below feature level 3.</summary>
     internal AgreedIncidents? Incidents { get; init; }
+
+    /// <summary>Gets the events that kept alarms do not list; null below their feature level.</summary>
+    internal UnlistedEvents? Unlisted { get; init; }
 
     /// <summary>Gets the parts that the decided rules can name; null below feature level 4.</summary>
     internal AgreedRuleParts? Parts { get; init; }
@@ -220,7 +225,14 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     }
 
     /// <inheritdoc />
-    public void OnAlarm(Alarm alarm) => OnAlarm(alarm, raising: null);
+    public void OnAlarm(Alarm alarm)
+    {
+        OnAlarm(alarm, raising: null);
+        Unlisted?.Take(alarm.Id); // What remains belongs to a revision that was held back or not kept.
+    }
+
+    /// <inheritdoc />
+    public void OnUnlisted(AlarmId alarm, in EventId id) => Unlisted?.Add(alarm, id, _inTime.Agreed);
 
     /// <summary>Takes a revision of the alarm of a scheduled search, whose events are not in the current batch.</summary>
     internal void OnScheduledAlarm(ScheduledAlarm scheduled, bool isCounted)

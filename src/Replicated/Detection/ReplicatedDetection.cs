@@ -1,5 +1,6 @@
 using Massif.Cep;
 using Massif.Replicated.Alarms;
+using Massif.Replicated.Evidence;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Modules;
 using Massif.Replicated.Preparation;
@@ -14,6 +15,7 @@ internal static class ReplicatedDetection
         var correlation = new Correlation(state.Domain, rules, state.Counters, state.Get<AlarmTriage>(), effects.Raise)
         {
             Incidents = state.Find<AgreedIncidents>(),
+            Unlisted = state.Domain.Tenant.IsDefault ? state.Find<UnlistedEvents>() : null,
             Parts = state.Find<AgreedRuleParts>(),
         };
         if (state.Domain.Tenant.IsDefault) feed.Prepared = correlation.Prepared;

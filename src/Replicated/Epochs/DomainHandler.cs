@@ -2,11 +2,12 @@ using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Decisions;
+using Massif.Replicated.Holds;
 
 namespace Massif.Replicated.Epochs;
 
 /// <summary>Records a new domain description. The total order validates and applies it, because it ends the epoch (T13).</summary>
-internal sealed class DomainHandler(DomainDescription domain, Func<DomainDescription, Rejection?> checkHolds)
+internal sealed class DomainHandler(DomainDescription domain, HeldStores held)
     : DecisionHandler<DomainDescription>(DecisionKind.Domain, "history")
 {
     protected override DomainDescription? Parse(string text, ConfigErrors errors)
@@ -18,11 +19,9 @@ internal sealed class DomainHandler(DomainDescription domain, Func<DomainDescrip
 
     // Only admission can refuse: once a description is ordered, the epoch has ended with it.
     protected override Rejection? Validate(DomainDescription request, DecisionContext context) =>
-        context.ChecksAll ? checkHolds(request) : null;
+        context.ChecksAll ? held.Check(request) : null;
 
     protected override IReadOnlyList<Change> Describe(DomainDescription request) => DomainDifference.Describe(domain, request);
 
-    protected override void Apply(DomainDescription request, DecisionContext context, PastDecision entry)
-    {
-    }
+    protected override void Apply(DomainDescription request, DecisionContext context, PastDecision entry) => held.Inherit(request);
 }

@@ -6,5 +6,5 @@ namespace Massif.Replicated.Epochs;
 internal static class ReplicatedEpochs
 {
     public static StateModule Create(ModuleSet state) =>
-        new(null, [], [new DomainHandler(state.Domain, next => HeldStores.Check(state, next))], []);
+        new(null, [], [new DomainHandler(state.Domain, new HeldStores(state))], []);
 }

@@ -36,7 +36,8 @@ internal sealed class AgreedEvidence(DomainDescription domain, AgreedLedger ledg
         .With<ReadPermit>("reader id until")
         .With<RejectedKeeps>("owner reason count last")
         .With<StoredRecord>("info revisions draft sources")
-        .With<Contracts.EvidenceRecord>("id number label subject owner requested until state holders bytes version header ledger_index")
+        .With<Contracts.EvidenceRecord>(
+            "id number label subject owner requested until state holders bytes version header ledger_index unlisted_events")
         .With<RecordState>("settling building sealed safe unreadable")
         .With<RecordHeader>("manifest wrap bytes sha256")
         .With<RecordDraft>("salt alarms events proposals due alarms_only")

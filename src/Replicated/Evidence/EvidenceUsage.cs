@@ -49,6 +49,17 @@ internal sealed class EvidenceUsage(ImmutableDictionary<string, (int Records, lo
         return null;
     }
 
+    /// <summary>Returns whether half of each quota stays free after a record has been added or enlarged.</summary>
+    public bool IsWithinHalf(StoredRecord? before, StoredRecord after, EvidenceLimits limits)
+    {
+        var more = Growth(before, after);
+        return QuotasOf(after.Info.Owner, limits).All(quota =>
+        {
+            var (_, bytes, backlog) = scopes.GetValueOrDefault(quota.Scope);
+            return bytes + more.Bytes <= quota.Most.Bytes / 2 && backlog + more.Backlog <= quota.Backlog / 2;
+        });
+    }
+
     private static (int Records, long Bytes, long Backlog) Growth(StoredRecord? before, StoredRecord? after) => (
         (after is null ? 0 : 1) - (before is null ? 0 : 1),
         (after?.Info.Bytes ?? 0) - (before?.Info.Bytes ?? 0),

@@ -20,4 +20,8 @@ internal static class ReplicatedEvidence
             [new EvidenceHandler(evidence, state.Get<AlarmTriage>().Store, custody), retention],
             [new("index of kept evidence, with its copies", 5 * ((EvidenceLimits.MaxRecords * 1536L) + EvidenceUsage.MaxBacklog))]);
     }
+
+    public static StateModule CreateUnlisted(ModuleSet state) => new(
+        Feature.CompleteRecords, [new UnlistedEvents(state.Domain)], [],
+        [new("events that kept alarms do not list, with their copies", 512L * UnlistedEvents.MaxRanges)]);
 }

@@ -11,8 +11,10 @@ public sealed class AgreedHolds(DomainDescription domain)
 {
     private static readonly StateFormat Format = new StateFormat()
         .With<HoldsResponse>("holds version")
-        .With<LegalHold>("name since until channel reason by time protected_until administrators")
+        .With<LegalHold>("name since until channel reason by time protected_until administrators is_imposed removed_tenant")
         .With<HoldAdministrator>("id key");
+
+    private readonly string _tenantOption = domain.Tenant.IsDefault ? "" : $" --tenant {domain.Tenant.Name}";
 
     /// <summary>Returns why some events must not be deleted; null if no hold covers them.</summary>
     /// <inheritdoc cref="LegalHold.Covers" path="/param"/>
@@ -24,8 +26,11 @@ public sealed class AgreedHolds(DomainDescription domain)
     /// <summary>Returns a rejection while there is any hold.</summary>
     /// <param name="what">What is not possible, such as "ledger entries cannot be erased".</param>
     public Rejection? CheckNone(string what) => Current.Holds is [var hold, ..]
-        ? new(RejectionCodes.Forbidden, $"{what} while the legal hold {hold.Name} is in effect; see: massif hold ls")
+        ? new(RejectionCodes.Forbidden, $"{what} while the legal hold {hold.Name} is in effect; see: massif hold ls{_tenantOption}")
         : null;
+
+    /// <summary>Returns whether a removed tenant still has holds, so that its archive and key must stay. Ask the default tenant.</summary>
+    public bool Protects(string removedTenant) => Current.Holds.Any(hold => hold.RemovedTenant == removedTenant);
 
     /// <inheritdoc />
     /// <remarks>A hold that began by the wrong time would otherwise cover nothing until the clocks reach it.</remarks>
@@ -35,5 +40,13 @@ public sealed class AgreedHolds(DomainDescription domain)
         var error = TimeSpan.FromTicks(Math.Max(0, reset.From - reset.To) / TimeSpan.NanosecondsPerTick);
         var moved = Current.Holds.Select(hold => hold.Since <= reset.Now ? hold : hold with { Since = hold.Since - error });
         Current = new([.. moved], Current.Version + 1);
+    }
+
+    /// <summary>Takes over the holds of a tenant that is removed.</summary>
+    internal void Inherit(string tenant, IReadOnlyList<LegalHold> holds)
+    {
+        if (holds.Count == 0) return;
+        var inherited = holds.Select(hold => hold with { Name = DomainTenant.Qualify(tenant, hold.Name), RemovedTenant = tenant });
+        Current = new([.. Current.Holds, .. inherited], Current.Version + 1);
     }
 }

@@ -3,14 +3,11 @@ using Massif.Replicated.Modules;
 
 namespace Massif.Replicated.Holds;
 
-/// <summary>Refuses a description that would put held events out of reach. Shorter days are fine, as holds override them.</summary>
-internal static class HeldStores
+/// <summary>Applies the holds of all tenants to what they share: the description and the ledger.</summary>
+/// <param name="provider">The state of the default tenant.</param>
+internal sealed class HeldStores(ModuleSet provider)
 {
-    /// <summary>Returns why the holds do not allow the next description; null if they do.</summary>
-    public static Rejection? Check(ModuleSet state, DomainDescription next) =>
-        Check(state.Get<AgreedHolds>(), state.Domain.Archive, next.Archive);
-
-    /// <summary>The same for the settings of one archive.</summary>
+    /// <summary>Returns why the holds do not allow other settings of an archive; null if they do. Holds override shorter days.</summary>
     public static Rejection? Check(AgreedHolds holds, DomainArchive? before, DomainArchive? after)
     {
         if (before is null) return null;
@@ -23,4 +20,31 @@ internal static class HeldStores
             ? new(RejectionCodes.Forbidden, $"a legal hold covers the channel {held}, so it must keep a retention of its own")
             : null;
     }
+
+    /// <summary>Returns a rejection while any tenant has a hold.</summary>
+    /// <inheritdoc cref="AgreedHolds.CheckNone" path="/param"/>
+    public Rejection? CheckNone(string what) => FirstOf(state => state.Get<AgreedHolds>().CheckNone(what));
+
+    /// <summary>Returns why the next description would put held events out of reach; null if it would not.</summary>
+    public Rejection? Check(DomainDescription next) => FirstOf(state =>
+    {
+        var (holds, tenant) = (state.Get<AgreedHolds>(), state.Domain.Tenant);
+        return next.FindTenant(tenant.Name) is { } staying
+            ? Check(holds, ArchiveOf(provider.Domain, tenant), ArchiveOf(next, staying))
+            : holds.CheckNone($"the tenant {tenant.Name} cannot be removed");
+    });
+
+    /// <summary>Takes over the holds of the tenants that a description removes, so that their events stay.</summary>
+    /// <remarks>Admission refuses such a description. It is ordered if a hold overtakes it, or with the help of a faulty core.</remarks>
+    public void Inherit(DomainDescription next)
+    {
+        foreach (var state in provider.WithTenants.Where(state => next.FindTenant(state.Domain.Tenant.Name) is null))
+            provider.Get<AgreedHolds>().Inherit(state.Domain.Tenant.Name, state.Get<AgreedHolds>().Current.Holds);
+    }
+
+    private static DomainArchive? ArchiveOf(DomainDescription domain, DomainTenant tenant) =>
+        tenant.Archive is { } own ? own with { Cold = domain.Archive?.Cold } : domain.Archive;
+
+    private Rejection? FirstOf(Func<ModuleSet, Rejection?> check) =>
+        provider.WithTenants.Select(check).FirstOrDefault(rejection => rejection is not null);
 }

@@ -21,7 +21,7 @@ internal sealed class HoldHandler(DomainDescription domain, AgreedHolds holds)
     {
         var (all, version) = holds.Current;
         var remaining = all.Where(hold => hold.Name != request.Lift).ToList();
-        if (request.Add is { } added) remaining.Add(Create(added, entry.Signers(), TimeOf(context)));
+        if (request.Add is { } added) remaining.Add(Create(added, entry.Signers(), context));
         holds.Current = new(remaining, version + 1);
     }
 
@@ -43,11 +43,13 @@ internal sealed class HoldHandler(DomainDescription domain, AgreedHolds holds)
     // A removed channel with its own retention still has events.
     private bool IsKnown(string channel) =>
         channel == "events" || domain.Channels.Any(one => one.Name == channel)
-        || domain.Archive?.Channels.ContainsKey(channel) == true;
+        || (domain.Tenant.Archive ?? domain.Archive)?.Channels.ContainsKey(channel) == true;
 
     private Rejection? CheckLift(string name, DecisionContext context)
     {
         if (Find(name) is not { } hold) return Rejection.Invalid($"there is no hold {name}");
+        if (hold.IsImposed is true && !IsOfProvider(context))
+            return new(RejectionCodes.Forbidden, $"the provider has added the hold {name}, and only the provider can lift it");
         if (hold.ProtectedUntil <= TimeOf(context)) return null;
         var keys = hold.Administrators.Select(one => one.Key).ToHashSet();
         if (EarlyRelease.IsApproved(domain, Kind, context.Decision, signer => keys.Contains(EarlyRelease.FingerprintOf(signer))))
@@ -59,16 +61,23 @@ internal sealed class HoldHandler(DomainDescription domain, AgreedHolds holds)
             + $"Only the keys count that these had when it was added: {string.Join(", ", hold.Administrators.Select(one => one.Id))}");
     }
 
-    private LegalHold Create(NewHold hold, string by, DateTimeOffset now)
+    private bool IsOfProvider(DecisionContext context) =>
+        domain.Operators.Any(one => one.Id == context.Decision.Signer && one.Tenant is null);
+
+    private LegalHold Create(NewHold hold, string by, DecisionContext context)
     {
-        var administrators = EarlyRelease.AdministratorsOf(domain)
+        var now = TimeOf(context);
+        var isImposed = !domain.Tenant.IsDefault && IsOfProvider(context);
+        var ofProvider = EarlyRelease.AdministratorsOf(domain).Where(one => one.Tenant is null).ToList();
+        var administrators = (isImposed ? ofProvider : EarlyRelease.AdministratorsOf(domain))
             .Select(one => new HoldAdministrator(one.Id, EarlyRelease.FingerprintOf(one))).ToList();
-        var period = hold.For ?? (administrators.Count < 2 ? NewHold.SoleAdministratorPeriod : null);
+        var period = hold.For ?? (ofProvider.Count < 2 ? NewHold.SoleAdministratorPeriod : null);
         return new(hold.Name, hold.Since.ToUniversalTime(), by, now, administrators)
         {
             Until = hold.Until?.ToUniversalTime(),
             Channel = hold.Channel,
             Reason = hold.Reason,
+            IsImposed = isImposed ? true : null,
             ProtectedUntil = period is null ? null : KeepPeriod.EndOf(period, now),
         };
     }

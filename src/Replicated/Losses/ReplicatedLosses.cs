@@ -18,7 +18,7 @@ internal static class ReplicatedLosses
         var longestDays = state.Domain.Archive is { } archive ? archive.Channels.Values.Append(archive.Days).Max() : (int?)null;
         var handler = new WriteOffHandler(writeOffs, () => feed.Position, () => (ulong)ledger.Size, longestDays)
         {
-            IsHeld = () => state.Get<AgreedHolds>().Current.Holds.Count > 0,
+            IsHeld = () => state.WithTenants.Any(tenant => tenant.Get<AgreedHolds>().Current.Holds.Count > 0),
         };
         var reportBytes = 8L * AgreedWriteOffs.MaxPostLength * state.Domain.Replicas.Count;
         return new(Feature.WriteOffs, [writeOffs], [handler], [new("write-offs, with their copies", MaxBytes + reportBytes)]);

@@ -53,6 +53,9 @@ public abstract class ModuleSet
 
     internal Counters Counters { get; }
 
+    /// <summary>Gets the default tenant's modules, which these must be, and those of all other tenants.</summary>
+    internal abstract IEnumerable<ModuleSet> WithTenants { get; }
+
     /// <summary>Returns an application. It stays empty while the domain lacks its feature.</summary>
     public T Get<T>()
         where T : IOrderedApplication => (T)Lookup(typeof(T)).Application;

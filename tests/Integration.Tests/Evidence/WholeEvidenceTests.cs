@@ -40,15 +40,16 @@ public sealed class WholeEvidenceTests
             Assert.DoesNotMatch("omit|Events (that|of)", await File.ReadAllTextAsync(Path.Combine(folder, "README.txt")));
         }
 
-        // A rule keeps the listed events, and the record states how many others there are.
+        // A rule keeps the unlisted events too. On a slow machine, the later revisions go into a second record.
         var alarm = await AlarmAsync(it, "kept", 99, 80);
         var record = await new EvidenceClient(it.Client).WaitAsync(
             new KeepRequest(alarm, [alarm]).Subject(), RecordState.Safe, default);
-        var lacking = 80 - record.Header!.ReadManifest()!.Events;
-        Assert.True(lacking > 0);
-        Assert.Contains($"cannot keep: {lacking}.", await RunAsync(it, "evidence", "show", record.Id), StringComparison.Ordinal);
+        var manifest = record.Header!.ReadManifest()!;
+        Assert.Equal((manifest.Unlisted, 0), (record.UnlistedEvents ?? 0L, manifest.Missing));
+        Assert.True(manifest.Unlisted > 0 && manifest.Events > manifest.Unlisted);
+        Assert.DoesNotContain("cannot keep", await RunAsync(it, "evidence", "show", record.Id), StringComparison.Ordinal);
         await RunAsync(it, "evidence", "export", record.Id, "--out", it.At("rule"));
-        Assert.Contains($"not in this record: {lacking}.", await File.ReadAllTextAsync(it.At("rule/README.txt")), StringComparison.Ordinal);
+        Assert.DoesNotContain("not in this record", await File.ReadAllTextAsync(it.At("rule/README.txt")), StringComparison.Ordinal);
     }
 
     [Fact]

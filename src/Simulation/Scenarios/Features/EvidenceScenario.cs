@@ -16,6 +16,7 @@ internal sealed class EvidenceScenario(DomainWorld world, Prng prng) : Driver
 
     private readonly Dictionary<(string Core, uint Since), Machine> _machines = [];
     private readonly Dictionary<string, RecordHeader> _sealed = [];
+    private readonly HashSet<string> _uncheckedOfRules = [];
     private readonly CaseDecisions _cases = new(world, prng.Fork("cases"));
     private int _keeps, _posts;
 
@@ -23,6 +24,9 @@ internal sealed class EvidenceScenario(DomainWorld world, Prng prng) : Driver
         "Evidence",
         "Alarms are kept in resilient storage, while cores crash, forge pieces and are replaced.",
         Draw);
+
+    /// <summary>Gets the check of each sealed record of a rule.</summary>
+    public Action<DomainWorld, PlainRecord>? OnRuleRecord { get; init; }
 
     /// <summary>Members change only while every record is complete (E11).</summary>
     public override bool? IsEpochChangeDue => MissingPiece() is null;
@@ -82,14 +86,19 @@ internal sealed class EvidenceScenario(DomainWorld world, Prng prng) : Driver
     private void Check()
     {
         foreach (var record in Tables.SelectMany(table => table.Records.Values).Where(record => record.Draft is null))
-            _sealed.TryAdd(record.Info.Id, record.Info.Header!);
+        {
+            var isOfRule = record.Info.Owner.StartsWith(EvidenceUsage.Rules, StringComparison.Ordinal);
+            if (_sealed.TryAdd(record.Info.Id, record.Info.Header!) && isOfRule) _uncheckedOfRules.Add(record.Info.Id);
+        }
+
         foreach (var (id, header) in _sealed)
         {
             var joiner = new PieceJoiner(header);
             foreach (var core in world.CorrectCores) joiner.Add(core.Name, MachineOf(core).Store.Serve(id, header));
             Demand.That(joiner.Ciphertext is not null, "EvidenceSurvives", $"the correct cores cannot rebuild record {id}");
-            var manifest = RecordCodec.Open(header, joiner.Ciphertext, header.WrapBytes()).Manifest;
-            Demand.That(manifest.Domain == world.Domain.Name, "EvidenceIsGenuine", $"record {id} is forged");
+            var plain = RecordCodec.Open(header, joiner.Ciphertext, header.WrapBytes());
+            Demand.That(plain.Manifest.Domain == world.Domain.Name, "EvidenceIsGenuine", $"record {id} is forged");
+            if (_uncheckedOfRules.Remove(id)) OnRuleRecord?.Invoke(world, plain);
         }
     }
 

@@ -1,0 +1,74 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Mis.Core.Tests.Decisions;
+using Massif.Mis.Core.Tests.Evidence.Agreed;
+using Massif.Replicated;
+using Massif.Replicated.Holds;
+using static Massif.Domain.RejectionCodes;
+
+namespace Massif.Mis.Core.Tests.Holds;
+
+public sealed class TenantHoldTests
+{
+    private static readonly NewHold Case = new("case", DateTimeOffset.UnixEpoch) { For = "1s" };
+    private static readonly DomainTenant Acme =
+        new(1, "acme") { Operators = [EvidenceRig.NewAdministrator("tom") with { Tenant = "acme" }] };
+
+    private readonly DomainDescription _domain = DomainEdit.WithTenants(new DecisionRig(FeatureLevels.Level4).Domain, [Acme]);
+    private readonly ReplicatedState _state;
+    private long _second = 1_000_000;
+
+    public TenantHoldTests() => _state = new TestState(_domain).State;
+
+    [Fact]
+    public void A_hold_covers_only_its_tenant_and_what_all_share()
+    {
+        Assert.Null(Decide("acme", "tom", new(Case)));
+        Assert.NotNull(_state.Of("acme")!.Get<AgreedHolds>().Check(null, 0, 1));
+        Assert.Null(_state.Get<AgreedHolds>().Check(null, 0, 1));
+        Assert.Equal(Forbidden, Order("default", DecisionKind.Ledger, "operator", "erase: [1]\n"));
+        Assert.Null(Decide("acme", "tom", new(Lift: Case.Name)));
+        Assert.Null(Order("default", DecisionKind.Ledger, "operator", "erase: [1]\n"));
+    }
+
+    [Fact]
+    public void A_tenant_cannot_lift_a_hold_of_the_provider()
+    {
+        Assert.Null(Decide("acme", "operator", new(Case)));
+        Assert.Equal(["operator"], _state.Of("acme")!.Get<AgreedHolds>().Current.Holds[0].Administrators.Select(one => one.Id));
+        Assert.Equal(Forbidden, Decide("acme", "tom", new(Lift: Case.Name)));
+        Assert.Null(Decide("acme", "operator", new(Lift: Case.Name)));
+    }
+
+    [Fact]
+    public void A_tenant_with_a_hold_is_not_removed_and_its_hold_outlasts_a_removal_that_is_ordered_anyway()
+    {
+        var (held, holds) = (new HeldStores(_state), _state.Get<AgreedHolds>());
+        var removal = DomainEdit.WithTenants(_domain, [Acme with { IsRemoved = true, Operators = [] }]);
+        Assert.Null(held.Check(removal));
+        Assert.Null(Decide("acme", "tom", new(Case)));
+        Assert.Contains("the tenant acme cannot be removed", held.Check(removal)?.Message, StringComparison.Ordinal);
+
+        held.Inherit(removal);
+        Assert.True(holds.Protects("acme"));
+        Assert.Null(holds.Check(null, 0, 1));
+        Assert.Null(Decide("default", "operator", new(Lift: "acme/case")));
+        Assert.False(holds.Protects("acme"));
+    }
+
+    private string? Decide(string tenant, string who, HoldDecision change) => Order(tenant, DecisionKind.Holds, who, change.ToText());
+
+    private string? Order(string tenant, string kind, string who, string text)
+    {
+        var decision = new SignedText(kind, _domain.Epoch, who, DateTimeOffset.FromUnixTimeSeconds(++_second), text, default)
+        {
+            Tenant = tenant,
+        };
+        var time = _second * 1_000_000_000;
+        foreach (var application in _state.Applications) application.BeginCut(time);
+        var rejection = _state.Of(decision).Decisions.Admit(decision, time);
+        foreach (var application in _state.Applications) application.Decide(decision, time);
+        foreach (var application in _state.Applications) application.EndCut();
+        return rejection?.Code;
+    }
+}
