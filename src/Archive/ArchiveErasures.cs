@@ -174,7 +174,8 @@ public sealed class ArchiveErasures : IFileHost
     private ulong FindFirstNeeded()
     {
         var view = _archive.View;
-        return Math.Min(view.FirstStored, view.Reaches.Keys.Min(_retention.DeletedUpTo) + 1);
+        var firstStored = Math.Min(view.FirstStored, _archive.Cold?.Eraser.FirstObsolete ?? ulong.MaxValue);
+        return Math.Min(firstStored, view.Reaches.Keys.Min(_retention.DeletedUpTo) + 1);
     }
 
     // No block behind a damaged head is listed. Those reach up to the next file that does not just fill the resulting gap.

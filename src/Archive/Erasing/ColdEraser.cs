@@ -17,6 +17,9 @@ internal sealed class ColdEraser(
     private ErasedSet _pagesCleanOf = ErasedSet.Empty;
     private volatile string? _outage;
 
+    /// <inheritdoc cref="ObsoleteObjects.First"/>
+    public ulong FirstObsolete => _obsolete.First;
+
     /// <summary>Examines or replaces one object, or else works on the obsolete ones. Returns whether there may be more.</summary>
     /// <exception cref="IOException">The store or the catalog does not work.</exception>
     public bool Step(DateTimeOffset now, CancellationToken cancel)

@@ -21,6 +21,9 @@ internal sealed class ObsoleteObjects(IColdHost host, ColdReader reader, TimePro
     private volatile bool _hasOverflowed;
     private long _scanEnded;
 
+    /// <summary>Gets the first position of the objects that are still in the store; the maximum if there are none.</summary>
+    public ulong First => _waiting.Min(one => (ulong?)one.Value.Object.Entry.First) ?? ulong.MaxValue;
+
     private IColdStore Store => reader.Options.Store;
 
     /// <summary>Has the store scanned again, because an object is about to leave the catalog.</summary>
@@ -116,7 +119,7 @@ internal sealed class ObsoleteObjects(IColdHost host, ColdReader reader, TimePro
         var versions = ListVersions(waiting.Object, cancel);
         if (versions.Count == 0) return null;
         if (host.FindUsers(entry, cancel) is [_, ..] users) return Retry(waiting, $"may still be needed by {string.Join(", ", users)}");
-        if (!IsReplaced(entry)) return Retry(waiting, "has other events that may be nowhere else, so it stays until they expire");
+        if (!IsReplaced(entry)) return Retry(waiting, "has no replacement for its other events, and is deleted once they expire");
         if (!waiting.IsUnneeded) return new(waiting.Object) { IsUnneeded = true, Pause = Grace };
 
         var lockedUntil = default(DateTimeOffset?);

@@ -1,5 +1,6 @@
 using Massif.Archive.Copies;
 using Massif.Domain;
+using Massif.Mis.Core.Healing;
 
 namespace Massif.Backup;
 
@@ -26,6 +27,9 @@ internal sealed record Manifest(
 
     /// <summary>Gets the indexes of the leaves that an erasure names.</summary>
     public IReadOnlyList<long> Erased { get; init; } = [];
+
+    /// <summary>Gets how far its ledger was searched for redactions; null below the feature level that has them.</summary>
+    public RedactionMark? Redactions { get; init; }
 
     /// <summary>Gets the cold store as URL, or "URL at HOST" with a custom endpoint; null unless f + 1 cores agree on it.</summary>
     public string? ColdStore { get; init; }
@@ -94,6 +98,9 @@ internal sealed record Part(string Kind, long First = 0, long Last = 0)
 
     /// <summary>Gets the sum of the indexes of the bodies that it lacks, which tells two such sets apart.</summary>
     public long? Lacking { get; init; }
+
+    /// <summary>Gets how many events at its positions were erased when it was written, which it therefore lacks.</summary>
+    public int? Redacted { get; init; }
 
     /// <summary>Gets the agreed time of the oldest cold object that it lists.</summary>
     public DateTimeOffset? Oldest { get; init; }

@@ -1,3 +1,4 @@
+using Massif.Mis.Core.Healing;
 using Massif.Storage;
 using NSec.Cryptography;
 
@@ -21,6 +22,8 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
 
     public SortedSet<long> Erased { get; } = [.. start.Erased];
 
+    public RedactionMark? Redactions { get; set; } = start.Redactions;
+
     public long FirstPosition { get; set; } = start.FirstPosition;
 
     public bool StartsAtGap { get; set; } = start.StartsAtGap;
@@ -40,6 +43,7 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
     {
         Parts = _parts,
         Erased = [.. Erased],
+        Redactions = Redactions,
         FirstPosition = FirstPosition,
         StartsAtGap = StartsAtGap,
         ColdStore = ColdStore,
@@ -55,6 +59,13 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
         _parts.Add(files.Write(part, content));
         if (part.Kind == Part.Events) CopiedEvents += part.Count ?? 0;
         if (TimeProvider.System.GetElapsedTime(_saved) >= ProgressInterval) SaveProgress();
+    }
+
+    /// <summary>Returns the content of a part; null if it is encrypted or damaged.</summary>
+    public ReadOnlyMemory<byte>? TryRead(Part part)
+    {
+        if (IsEncrypted || files.Check(part, readsContent: true) is not null) return null;
+        return files.Read(part);
     }
 
     /// <summary>Lists a part before all others.</summary>

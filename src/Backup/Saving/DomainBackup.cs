@@ -74,6 +74,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
             FirstPosition = earlier?.FirstPosition ?? long.MaxValue,
             StartsAtGap = earlier?.StartsAtGap ?? true,
             Erased = earlier?.Erased ?? [],
+            Redactions = earlier?.Redactions,
             ColdStore = earlier?.ColdStore,
             IsColdStoreLocked = earlier?.IsColdStoreLocked ?? false,
             Retention = await ReadRetentionAsync(client, cancel) ?? earlier?.Retention,

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Massif.Archive;
 using Massif.Archive.Blocks;
 using Massif.Archive.Copies;
 using Massif.Client;
@@ -17,15 +18,23 @@ internal sealed class EventSaver(
 
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(2), Pause = TimeSpan.FromMilliseconds(100);
 
+    private ErasedSet _erased = ErasedSet.Empty;
+
     private int Faults => domain.Quorums.Faults;
 
     /// <summary>Copies the events. What the cores have and cannot deliver becomes a gap.</summary>
     public async Task SaveAsync(CancellationToken cancel)
     {
+        // A restore verifies the events against the state's ledger, so later redactions do not count.
+        var redactions = Redactions.Empty;
+        if (domain.Has(Feature.Erasure))
+            (redactions, run.Redactions) = await RedactionMark.ReadAsync(ledger, run.Redactions, run.Point.LedgerSize, cancel);
+        _erased = ErasedSet.Of(redactions.EventsOf(tenant: 0));
         var fetcher = new CopyFetcher(
-            [.. CopySource.OfCores(client, domain)], Faults, new(() => ledger),
+            [.. CopySource.OfCores(client, domain)], Faults, new(() => ledger) { ReadRedactions = () => redactions },
             (core, reason) => warn($"WARNING: rejected a copy from {core}: {reason}."));
         var needsHistory = Faults > 0;
+        await Task.Run(new EventEraser(run, _erased, Copy).Run, cancel);
         // Retention can overtake a long run, so the plan is made again.
         for (var pass = 0; await WaitForArchivesAsync(cancel) is { } ranges; pass++)
         {
@@ -178,7 +187,7 @@ internal sealed class EventSaver(
                 Only = span.Channels.Only,
                 Except = span.Channels.Except is [] ? null : span.Channels.Except,
             };
-            run.Add(part, content.WrittenSpan);
+            run.Add(part with { Redacted = EventEraser.CountIn(_erased, part) }, content.WrittenSpan);
             (batches, last, bytes, unpacked, singleCore) = ([], first - 1, 0, 0, 0);
         }
     }

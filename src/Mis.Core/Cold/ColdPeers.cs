@@ -79,6 +79,20 @@ internal sealed class ColdPeers(VotingClient client, DomainDescription domain)
                 .ToDictionary(one => one.Id, one => one.Page!.Needs);
     }
 
+    /// <summary>Returns the cores that list an object, and those that do not respond.</summary>
+    public IReadOnlyList<string> FindUsers(ColdObject entry, CancellationToken cancel)
+    {
+        var request = new ColdListRequest((long)entry.Last, entry.Channel.Length == 0 ? null : entry.Channel);
+        var name = entry.Unplaced().Name;
+        return
+        [
+            .. from one in domain.Replicas.Zip(RequestAsync(request, cancel).GetAwaiter().GetResult())
+               let newest = ColdObject.Parse(one.Second.Page?.Objects is [var line, ..] ? line : null)
+               where one.Second.Error is not null || newest?.Unplaced().Name == name
+               select one.First.Id,
+        ];
+    }
+
     /// <summary>Returns the objects of a core that fewer than f other cores list too.</summary>
     /// <exception cref="IOException">More than f cores do not respond.</exception>
     public IEnumerable<ColdObject> FindUnconfirmed(ColdTier own, Func<ColdObject, bool> isSuspect, CancellationToken cancel)

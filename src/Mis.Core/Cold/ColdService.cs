@@ -200,6 +200,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     {
         archive.Cold!.Signatures.Chain = Chain;
         archive.Cold.Signatures.Sign = Sign;
+        archive.Cold.FindUsers = peers is null ? null : peers.FindUsers;
         var hasWorked = archive.Cold.Step(Time.GetUtcNow(), cancel);
         if (_adoptionError is not null && archive.Repair.FindGaps().Count == 0) _adoptionError = null;
         return hasWorked;

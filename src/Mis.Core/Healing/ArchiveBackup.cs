@@ -46,7 +46,10 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         var manifest = Prepare(directory, checkpoint.Head.Origin, ranges);
         using var exclusive = Lock(directory);
         await RequireSameHistoryAsync(directory, manifest, reader.Tree, cancel);
-        manifest = manifest with { LedgerSize = checkpoint.Head.Size, LedgerRoot = Base64Text.Of(checkpoint.Head.Root) };
+        var (redactions, mark) = domain.Has(Feature.Erasure)
+            ? await RedactionMark.ReadAsync(reader, manifest.Redactions, checkpoint.Head.Size, cancel)
+            : (Redactions.Empty, null);
+        manifest = manifest with { LedgerSize = checkpoint.Head.Size, LedgerRoot = Base64Text.Of(checkpoint.Head.Root), Redactions = mark };
         manifest.Write(directory);
         using var archive = new EventArchive(new(directory, Days)
         {
@@ -56,13 +59,17 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         });
         var loss = manifest.CheckEvents(archive.Range);
         if (loss is not null) warn($"WARNING: {directory}: {loss}. They are fetched again if the cores still have them.");
+        var erased = ErasedSet.Of(redactions.EventsOf(tenant: 0));
+        manifest = Erase(archive, erased, manifest, cancel);
         var before = archive.Range.Events;
         if (last >= archive.Next) archive.SkipTo(last + 1);
         var writeOffs = await ReadWriteOffsAsync(cancel);
         archive.SetWriteOffs(WriteOffSpans.Of(writeOffs));
         List<CopySource> sources = [.. CopySource.OfCores(client, domain)];
         if (OpenFallback is not null) sources.Add(OpenFallback(checkpoint.Head.Origin));
-        var copied = await Task.Run(() => Fill(archive, sources, new(() => reader), verifies, cancel), cancel);
+        var seals = new SealCheck(() => reader) { ReadRedactions = () => redactions };
+        var copied = await Task.Run(() => Fill(archive, sources, seals, verifies, cancel), cancel);
+        var isErased = ConfirmErasure(archive, erased, cancel);
         var lacksNothing = !archive.View.HasGaps && archive.Repair.CountDamaged(TimeProvider.System.GetUtcNow()) == 0
             && Reaches("") && manifest.Channels.All(Reaches);
         archive.SetWriteOffs([]); // Whoever reads the manifest later does not know them.
@@ -70,7 +77,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         var isWhole = loss is null || (!archive.View.HasGaps && has.First <= manifest.First && has.Events >= manifest.Events);
         var expected = isWhole ? has.Events : manifest.Events + has.Events - before;
         (manifest with { Events = expected, First = Math.Min(manifest.First, has.First) }).Write(directory);
-        return new(has.Events, copied, has.Bytes, has.First, has.Last, isWhole && lacksNothing);
+        return new(has.Events, copied, has.Bytes, has.First, has.Last, isWhole && lacksNothing && isErased);
 
         bool Reaches(string channel)
         {
@@ -89,6 +96,29 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         throw new IOException(
             $"the cores' ledger does not extend the one that confirmed {directory}, so their history has been rolled back or " +
             "rewritten. Keep that directory as evidence, and use a new one");
+    }
+
+    /// <summary>Removes erased events, and returns the manifest with as many events fewer.</summary>
+    private static BackupDirectory Erase(EventArchive archive, ErasedSet erased, BackupDirectory manifest, CancellationToken cancel)
+    {
+        archive.Erasures.Set(erased);
+        if (erased.IsEmpty) return manifest;
+
+        // If this run is interrupted, the missing events must not look like damage.
+        var before = archive.Range.Events;
+        (manifest with { Events = Math.Max(0, manifest.Events - erased.Count) }).Write(archive.Options.Directory);
+        while (archive.Erasures.Step(cancel)) cancel.ThrowIfCancellationRequested();
+        manifest = manifest with { Events = Math.Max(0, manifest.Events - (before - archive.Range.Events)) };
+        manifest.Write(archive.Options.Directory);
+        return manifest;
+    }
+
+    private bool ConfirmErasure(EventArchive archive, ErasedSet erased, CancellationToken cancel)
+    {
+        while (archive.Erasures.Step(cancel)) cancel.ThrowIfCancellationRequested(); // It examines the blocks that were just copied.
+        var remains = archive.Erasures.FindRemains(erased.Between(0, archive.Range.Last));
+        foreach (var remain in remains) warn($"WARNING: {archive.Options.Directory} may still have erased events: {remain.Reason}.");
+        return remains.Count == 0;
     }
 
     private static FileStream Lock(string directory)

@@ -21,6 +21,9 @@ public sealed record BackupDirectory(string Domain, string Origin, IReadOnlyList
     /// <summary>Gets the root of the ledger at that size, in base64.</summary>
     public string LedgerRoot { get; init; } = "";
 
+    /// <summary>Gets how far that ledger was searched for redactions; null below the feature level that has them.</summary>
+    public RedactionMark? Redactions { get; init; }
+
     /// <summary>Gets the highest number of events that the backup had after a run. If it has fewer, files are damaged.</summary>
     public long Events { get; init; }
 

@@ -63,6 +63,9 @@ internal sealed partial class HealingService(
     /// <inheritdoc cref="SealCheck.HistoryFile"/>
     public string? HistoryFile { get; init; }
 
+    /// <inheritdoc cref="SealCheck.ReadRedactions"/>
+    public Func<Redactions> ReadRedactions { get; init; } = static () => Redactions.Empty;
+
     /// <summary>Returns the metrics.</summary>
     public IEnumerable<Metric> Metrics() =>
     [
@@ -86,7 +89,7 @@ internal sealed partial class HealingService(
     /// <param name="cancel">Ends it.</param>
     public void Run(EventArchive archive, SuspectPositions suspects, Action tidy, Action onProgress, CancellationToken cancel)
     {
-        var seals = new SealCheck(ledger) { HistoryFile = HistoryFile };
+        var seals = new SealCheck(ledger) { HistoryFile = HistoryFile, ReadRedactions = ReadRedactions };
         CopySource[] own = Journal is null ? [] : [Journal];
         var fetcher = new CopyFetcher([.. OpenBackup(), .. peers, .. own], domain.Quorums.Faults, seals, OnRejected)
         {

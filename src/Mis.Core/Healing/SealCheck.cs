@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Globalization;
+using Massif.Archive;
 using Massif.Archive.Blocks;
 using Massif.Archive.Copies;
 using Massif.Events;
@@ -16,9 +17,13 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     private readonly ContentSplitter _splitter = new();
     private readonly ArrayBufferWriter<byte> _unpacked = new();
     private readonly HashSet<ulong> _eventless = [];
+    private Redactions _redactions = Redactions.Empty; // At the last verification.
 
     /// <summary>Gets the file that remembers where the first epoch with several cores is; null for none.</summary>
     public string? HistoryFile { get; init; }
+
+    /// <summary>Gets the function that returns the redactions of that tree. Only they explain why a copy lacks events.</summary>
+    public Func<Redactions> ReadRedactions { get; init; } = static () => Redactions.Empty;
 
     /// <summary>Returns the position from which the seals confirm a copy; the one after the span if they confirm nothing.</summary>
     /// <param name="span">The channels and the last position of the copy.</param>
@@ -31,6 +36,7 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     {
         var (confirmed, next) = (copy.First, copy.First);
         _eventless.Clear();
+        _redactions = ReadRedactions();
         var batches = new Queue<PlacedBatch[]>(ByPosition(copy));
         foreach (var (seal, items) in ledger().ReadSealsAsync(copy.First, cancel).ToBlockingEnumerable(cancel))
         {
@@ -41,9 +47,10 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
             {
                 RequireNoneUpTo(item.Position - 1);
                 var parts = batches.TryPeek(out var first) && first[0].Position == item.Position ? batches.Dequeue() : [];
-                if (Matches(item, parts, span.Channels, allowsOthers)) continue;
+                var current = _redactions.Current(item); // None if the batch was redacted without a digest.
+                if (current is not null && Matches(current, parts, span.Channels, allowsOthers)) continue;
                 // An archive may have split such a batch, which only a faulty edge sends. It then has another digest.
-                if (item.Channels is not [{ Channel: ContentSplitter.AllChannels }]) throw Mismatch(item.Position);
+                if (current is not null && item.Channels is not [{ Channel: ContentSplitter.AllChannels }]) throw Mismatch(item.Position);
                 Skip(item.Position);
             }
 
@@ -81,9 +88,10 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
         return items;
     }
 
-    /// <summary>Removes the batches without events from the copy that was checked last. Nothing confirms their bytes or times.</summary>
+    /// <summary>Removes the erased events and the batches without events from the copy that was checked last.</summary>
+    /// <remarks>Nothing confirms their bytes or times.</remarks>
     public ArchiveCopy WithoutEventless(ArchiveCopy copy) =>
-        copy with { Batches = [.. copy.Batches.Where(batch => !_eventless.Contains(batch.Position))] };
+        copy with { Batches = [.. ByPosition(copy).Where(parts => !_eventless.Contains(parts[0].Position)).SelectMany(parts => parts)] };
 
     /// <summary>Returns the epoch in which the ledger began, and the last position before it had several cores, or else 0.</summary>
     /// <exception cref="LedgerGapException">The ledger is not available, or does not have the epoch with more cores yet.</exception>
@@ -128,14 +136,19 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     public bool PrecedesLedger(ulong position, CancellationToken cancel) =>
         ledger().ReadSealsAsync(0, cancel).ToBlockingEnumerable(cancel).Select(one => one.Seal).FirstOrDefault()?.First > position;
 
-    private static IEnumerable<PlacedBatch[]> ByPosition(ArchiveCopy copy) =>
-        copy.Batches.GroupBy(part => part.Position).Select(parts => parts.ToArray());
-
     private static SealedBatch ItemOf(in PlacedBatch part) =>
         new(part.Position, part.Time, new(part.Edge, part.Incarnation, part.Seq, 0), part.DeadlineMilliseconds, []);
 
     private static InvalidDataException Mismatch(ulong position) =>
         new(FormattableString.Invariant($"the events at position {position} are not those that the cores ordered"));
+
+    // A source may not have erased yet, so the erased events are neither compared nor passed on.
+    private IEnumerable<PlacedBatch[]> ByPosition(ArchiveCopy copy) =>
+        from parts in copy.Batches.GroupBy(part => part.Position)
+        let erased = _redactions.At(parts.Key).SelectMany(one => one.Indexes, (one, index) => (one.Position, (int)index))
+        select ErasedSet.Of(erased).RemoveFrom(parts).ToArray() into remaining
+        where remaining.Length > 0
+        select remaining;
 
     private long ReadIndex() =>
         File.Exists(HistoryFile) && long.TryParse(File.ReadAllText(HistoryFile), CultureInfo.InvariantCulture, out var index) && index > 0

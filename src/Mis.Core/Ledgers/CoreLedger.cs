@@ -164,6 +164,7 @@ public sealed class CoreLedger : IDisposable
     {
         Previous = _previous,
         HistoryFile = Path.Combine(_config.Options.DataDirectory, "ledger-history"),
+        ReadRedactions = ReadRedactions,
     };
 
     /// <summary>Returns the metrics.</summary>

@@ -53,6 +53,10 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
 
     public List<string> Rejected { get; } = [];
 
+    public Redactions Redactions { get; set; } = Redactions.Empty;
+
+    public ErasedSet Erased => ErasedSet.Of(Redactions.EventsOf(tenant: 0));
+
     public string Name => "ledger";
 
     public static long TimeOf(ulong position) => ((Start - DateTimeOffset.UnixEpoch).Ticks * 100) + ((long)position * Hour) + 123;
@@ -109,7 +113,18 @@ internal sealed class TestHistory : ILedgerSource, IDisposable
         return core;
     }
 
-    public SealCheck Seals() => new(() => _reader);
+    public SealCheck Seals() => new(() => _reader) { ReadRedactions = () => Redactions };
+
+    /// <summary>Adds the redaction of some events of one channel, as the cores would agree on it.</summary>
+    public void Redact(ulong position, string channel, params ushort[] indexes)
+    {
+        var batch = Batches.Single(one => one.Position == position);
+        var redaction = new Redaction(position, channel, [.. indexes]) { Leaf = (Redactions.Last ?? 0) + 1 };
+        var erased = Erased.Union(ErasedSet.Of(indexes.Select(index => (position, (int)index))));
+        var parts = erased.RemoveFrom([batch]).ConvertAll(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers));
+        var remaining = new ContentSplitter().Split(parts).SingleOrDefault(content => content.Channel == channel);
+        Redactions = Redactions.With([redaction.CommitTo(Redactions.Current(ItemOf(batch))!, remaining)]);
+    }
 
     public void ForgetSeals() => _seals.Clear();
 

@@ -28,6 +28,7 @@ public sealed record RestorePlan(ulong BackupPosition, IReadOnlyList<ColdObject>
         var chosen = new List<ColdObject>();
         var firstOf = new Dictionary<string, ulong>();
         var newestFirst = entries.OrderByDescending(entry => entry.Last).ThenBy(entry => entry.First)
+            .ThenBy(entry => entry.Events) // An object with erased events stays in the store while it is locked.
             .ThenBy(entry => entry.Name, StringComparer.Ordinal);
         foreach (var entry in newestFirst)
         {

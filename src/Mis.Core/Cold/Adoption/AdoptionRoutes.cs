@@ -80,7 +80,7 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
         var body = await RequestBody.ReadAsync(call.Context, BackupApi.MaxUploadBytes, cancel);
         var span = CopySource.SpanOf(call.Request);
         var copy = ArchiveCopy.Read(body, span) ?? throw new InvalidDataException("the body is malformed");
-        var seals = new SealCheck(ledger!.ReadChecked);
+        var seals = new SealCheck(ledger!.ReadChecked) { ReadRedactions = ledger.ReadRedactions };
         return new([await CreateAdopter().AddSealedAsync(span with { First = copy.First }, copy, seals, cancel)]);
     }
 
