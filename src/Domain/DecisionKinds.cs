@@ -88,7 +88,10 @@ public static class DecisionKinds
         // Only a console signs it, and its user needs no role yet.
         new(Kind.Membership, Feature.Groups, Viewer, Console: true, Approvals: []) { FrequentRank = 12, IsPerTenant = true },
         // A parser or a pipeline decides which events the rules see, and in which channel users can read them.
-        new(Kind.Fleet, Feature.Fleet, Administrator, Console: true, Approvals: ["fleet", "rules", "users", "contexts", "commands"]),
+        new(Kind.Fleet, Feature.Fleet, Administrator, Console: true, Approvals: ["fleet", "rules", "users", "contexts", "commands"])
+        {
+            IsPerTenant = true,
+        },
         // It has the effect of editing a rule.
         new(Kind.Tuning, Feature.Tuning, Analyst, Console: true, Approvals: ["rules", "contexts", "commands"])
         {

@@ -17,6 +17,8 @@ internal sealed class GroupFollower(AgentEnrollment enrollment, FleetManifest? s
     {
         var (manifest, entry) = (certificate.Manifest, AgentPoll.EntryOf(certificate.Manifest, enrollment.Group));
         if (!certificate.IsValidIn(domain)) return "f + 1 cores of this epoch have not signed it";
+        if (domain.Find(enrollment.Edge) is not { } edge || manifest.Tenant != FleetManifest.TenantOf(edge))
+            return $"it is not from the tenant that owns {enrollment.Edge}";
         if (enrollment.IsAfter(manifest)) return "it is older than the token with which this agent joined";
         if (stored?.IsAfter(manifest) == true) return "it is older than the last one";
         if (FleetManifest.HashOf(text) != entry.Sha256) return $"it is not the text that the cores signed for {entry.Target}";

@@ -77,7 +77,7 @@ public sealed class ReplicatedState : ReplicatedParts
         AddShared(() => ReplicatedTopics.Create(this));
         AddShared(() => ReplicatedFeeds.Create(this, feed));
         Add(ReplicatedAlarms.Create(this));
-        Add(ReplicatedCommands.Create(this, authorizer));
+        Add(ReplicatedCommands.Create(this, authorizer, provider?.Commands));
         Add(ReplicatedFleet.Create(this));
         AddShared(() => ReplicatedCustody.Create(this));
         AddShared(() => ReplicatedEvidence.Create(this));
@@ -123,6 +123,9 @@ public sealed class ReplicatedState : ReplicatedParts
 
     /// <summary>Returns the state to which a batch belongs; null if it belongs to nobody.</summary>
     public ReplicatedState? Of(in BatchHeader header) => Of(Domain.TenantOf(header));
+
+    /// <summary>Returns the state of the tenant that owns a member of the domain.</summary>
+    public ReplicatedState OwnerOf(NodeIndex member) => Of(Domain.OwnerOf(member.Value))!;
 
     /// <summary>Returns the state that decides on a decision or post. The default tenant's rejects those of unknown tenants.</summary>
     public ReplicatedState Of(SignedText decision) => Of(Domain.TenantOf(decision)?.Number ?? 0) ?? this;

@@ -14,8 +14,8 @@
 - name: A new replica signs its empty book (K2)
   patches:
     - file: src/Mis.Core/Host/Replica.cs
-      find: 'new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart }'
-      replace: 'new CommandProtocol(Kernel, state.Commands) { LacksState = () => false }'
+      find: 'new CommandProtocol(Kernel, state) { LacksState = () => Order.LacksStart }'
+      replace: 'new CommandProtocol(Kernel, state) { LacksState = () => false }'
   scenario: CommandsInEpochs
   replicas: 4
   violates: [NoEmptyBook]

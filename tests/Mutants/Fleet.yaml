@@ -59,8 +59,8 @@
 - name: A new core signs an empty fleet (A1)
   patches:
     - file: src/Mis.Core/Host/Replica.cs
-      find: 'Order.LacksStart ? null : state.Get<AgreedFleet>'
-      replace: 'state.Get<AgreedFleet>'
+      find: 'Order.LacksStart ? null : state.OwnerOf(edge)'
+      replace: 'state.OwnerOf(edge)'
   scenario: Fleet
   replicas: 4
   violates: [NoEmptyFleet]

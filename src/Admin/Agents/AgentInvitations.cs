@@ -8,7 +8,11 @@ namespace Massif.Admin;
 
 /// <summary>The settings of a token. The edge defaults to the only one, and the address to port 2515 of its host.</summary>
 internal sealed record InviteRequest(
-    string? Edge = null, string Group = "default", int Uses = 1, string Expires = "1d", string? Address = null, string[]? Paths = null);
+    string? Edge = null, string Group = "default", int Uses = 1, string Expires = "1d", string? Address = null, string[]? Paths = null)
+{
+    /// <summary>Gets the tenant of the agents' events, if the provider invites them to a shared edge.</summary>
+    public string? Tenant { get; init; }
+}
 
 /// <summary>A token and the line that uses it. If there is a proposal, it works once that is applied.</summary>
 internal sealed record InviteResult(AgentToken Token, string Line, OperationException? Proposal);
@@ -22,13 +26,12 @@ internal static class AgentInvitations
     {
         context.Require(Feature.Fleet, FleetApi.Requires);
         var domain = context.Domain ?? throw context.Unknown("the domain description");
-        if (domain.Edges.Where(one => one.Id == (request.Edge ?? one.Id)).ToList() is not [var edge])
-            throw Failure.Invalid($"Choose an edge with --edge: {string.Join(", ", domain.Edges)}.");
+        var edge = ChooseEdge(context.View!, request.Edge);
         var paths = string.Concat(CheckPaths(request.Paths ?? []).Select(path => $" --allow-path '{path}'"));
         var token = new AgentToken(
             RandomNumberGenerator.GetBytes(32), AgentToken.PinOf(domain), domain.Epoch, AgentToken.UnknownVersion,
             TokenOperations.ParseExpiry(request.Expires, DateTimeOffset.UtcNow), edge.Id, request.Group, AddressOf(context, edge, request));
-        var edit = new FleetEdit(Invite: token.ToInvitation(request.Uses));
+        var edit = new FleetEdit(Invite: token.ToInvitation(request.Uses) with { Tenant = request.Tenant });
         if (edit.Check() is { } error) throw Failure.Invalid($"Invalid token: {error}.");
         OperationException? proposal = null;
         try
@@ -44,6 +47,16 @@ internal static class AgentInvitations
         }
 
         return new(token, $"sudo massif agent join {token.Encode()} --install{paths}", proposal);
+    }
+
+    /// <summary>Returns the edge for a tenant's agents: the named one, or its only own edge, or else the only shared one.</summary>
+    public static DomainNode ChooseEdge(DomainDescription view, string? id)
+    {
+        if (view.SourceEdges.Count == 0) throw Failure.Invalid($"No edge serves the tenant {view.Tenant.Name}.");
+        var candidates = id is null && view.OwnEdges.Count > 0 ? view.OwnEdges : view.SourceEdges;
+        return candidates.Where(one => one.Id == (id ?? one.Id)).ToList() is [var edge]
+            ? edge
+            : throw Failure.Invalid($"Choose an edge with --edge: {string.Join(", ", view.SourceEdges)}.");
     }
 
     /// <summary>Returns the paths if they are absolute, and can be put in single quotes for a shell and for YAML.</summary>

@@ -30,6 +30,9 @@ internal sealed record InviteOptions(string Id, NodeRole? Role, HostPort Listen,
     /// <summary>Gets the organization; null for none, or for that of the replaced node.</summary>
     public string? Organization { get; init; }
 
+    /// <summary>Gets the tenants, as in <c>massif domain add</c>; empty for none, or for those of the replaced node.</summary>
+    public IReadOnlyList<string> Tenants { get; init; } = [];
+
     /// <summary>Gets a node's host; null for the addresses and settings of the replaced node.</summary>
     public string? Host { get; init; }
 
@@ -59,8 +62,9 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         var change = new DomainChange(session, yes: true);
         if (change.Pending is { } pending) return await change.FinishAsync(pending, null, cancel);
         var own = session.ReadKey().Id;
-        if (session.Domain.AllOperators().First(one => one.Id == own).Role != OperatorRole.Admin)
-            throw Failure.Invalid("Only an administrator can invite.");
+        var inviter = session.Domain.AllOperators().First(one => one.Id == own);
+        if (inviter.Role != OperatorRole.Admin) throw Failure.Invalid("Only an administrator can invite.");
+        if (inviter.Tenant is not null) throw Failure.Invalid("Only the provider can invite.");
         string? settings;
         using (var trial = NodeKeys.Create()) // Find errors before anybody gets a token.
         {
@@ -181,7 +185,12 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             error = $"Choose another ID: the certificate of an earlier {Id}, who was removed, would be valid again.";
         if (options.Channels.Except(domain.Channels.Select(known => known.Name)).FirstOrDefault() is { } unknown)
             error = $"The domain has no channel {unknown}.";
-        var added = new DomainOperator(Id, options.Rights, key) { Channels = options.Channels, Organization = options.Organization };
+        var added = new DomainOperator(Id, options.Rights, key)
+        {
+            Channels = options.Channels,
+            Organization = options.Organization,
+            Tenant = TenantChange.TenantOfOperator(session, options.Tenants),
+        };
         string? settings = null;
         if (options.Rights == OperatorRole.Console)
         {
@@ -215,6 +224,7 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         node = node! with { PublicKey = tls, EndToEndKeys = keys, Organization = options.Organization ?? old?.Organization };
         // An invitation carries no keys of a warden.
         node = node with { Host = old?.Host, Site = old?.Site, Cluster = old?.Cluster, Warden = null };
+        node = TenantChange.Assign(session, old is null ? node : node with { Tenant = old.Tenant, Serves = old.Serves }, options.Tenants);
         return (DomainEdit.Next(domain, DomainEdit.Add(domain, options.Placement.Place(node))), settings);
     }
 }

@@ -15,11 +15,11 @@ internal static class FleetOperations
     }
 
     public static async Task<FleetOverview> OverviewAsync(OperationContext context, CancellationToken cancel) =>
-        await JoinAsync(await ReadAsync(context, cancel), context.Domain, context.Cores, cancel);
+        await JoinAsync(await ReadAsync(context, cancel), context.View, context.Cores, cancel);
 
     public static async Task<FleetOverview> JoinAsync(
         FleetState state, DomainDescription? domain, VotingClient cores, CancellationToken cancel) =>
-        new(state, domain?.Edges.Select(edge => edge.Id), await cores.GetInventoriesAsync(cancel));
+        new(state, domain?.OwnEdges.Select(edge => edge.Id), await cores.GetInventoriesAsync(cancel));
 
     public static void Check(FleetEdit edit)
     {

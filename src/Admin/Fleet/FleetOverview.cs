@@ -11,6 +11,9 @@ internal sealed record FleetMember(
     string Name, string Edge, string? Group, bool Enrolled, RolloutState Configuration, bool Retired = false, bool? Seen = null,
     long? SilentSeconds = null, string? Version = null, long? Backlog = null, long? Revision = null, string? Error = null)
 {
+    /// <summary>Gets the tenant of an agent's events at a shared edge; null for the owner of the edge.</summary>
+    public string? Tenant { get; init; }
+
     public string EnrolledText() => Enrolled ? "yes" : Retired ? "retired" : "no";
 
     public string ContactText() =>
@@ -49,9 +52,10 @@ internal sealed class FleetOverview
             var heard = fresh.SelectMany(report => report.Inventory.Agents.Select(one => Bound(one, report.AgeSeconds)))
                 .OrderBy(one => one.SilentSeconds ?? long.MaxValue).DistinctBy(one => one.Name).ToDictionary(one => one.Name);
             bool? seen = Gaps.Exists(gap => gap.Edge == edge) ? null : false;
-            foreach (var (name, _, group, _) in enrolled[edge])
+            foreach (var member in enrolled[edge])
             {
-                var agent = new FleetMember(name, edge, group, Enrolled: true, RolloutState.Unknown) { Seen = seen };
+                var (name, _, group, _) = member;
+                var agent = new FleetMember(name, edge, group, Enrolled: true, RolloutState.Unknown, Seen: seen) { Tenant = member.Tenant };
                 if (heard.Remove(name, out var status)) agent = Join(agent, status);
                 // Without a version, the edge has had no status from it yet.
                 Agents.Add(status?.Version is null ? agent : Judge(agent, FleetApi.GroupPrefix + group, status.Configuration));

@@ -47,7 +47,7 @@ internal sealed record FleetPlan(FleetOverview Fleet, ConfigurationEdit Edit, st
         var state = Fleet.State with { Configurations = [next] };
         for (var start = TimeProvider.System.GetTimestamp(); ; await Task.Delay(500, cancel))
         {
-            var fleet = await FleetOperations.JoinAsync(state, context.Domain, context.Cores, cancel);
+            var fleet = await FleetOperations.JoinAsync(state, context.View, context.Cores, cancel);
             var isOpen = fleet.MembersOf(Edit.Target)
                 .Exists(one => one is { Configuration: RolloutState.Pending or RolloutState.Unknown, SilentSeconds: not > AwaySeconds });
             if (!isOpen || TimeProvider.System.GetElapsedTime(start) >= timeout) return fleet;

@@ -69,6 +69,10 @@ internal sealed class DomainSession : OperationContext, IDisposable
     /// <summary>Makes a client for the present cores.</summary>
     public VotingClient Connect() => new(_options);
 
+    /// <summary>Opens a second session, which reads and decides in another tenant.</summary>
+    public DomainSession In(string tenant) =>
+        new(_terminal, _path, _options with { Tenant = tenant }, _domain) { IsDryRun = IsDryRun, IsReadOnly = IsReadOnly };
+
     /// <summary>Returns the operator's key for signatures, which the session owns, and its id in the domain.</summary>
     public (string Id, Key Key) ReadKey()
     {

@@ -35,7 +35,7 @@ internal static class PolicyOperations
     public static async Task<IEnumerable<string>> FindWarningsAsync(
         OperationContext context, ResponsePolicy policy, IEnumerable<ActiveContext> active, CancellationToken cancel) =>
         await context.Cores.GetCommandsAsync(null, cancel) is { Answered: true, Policy: var commands }
-            ? active.Select(one => PolicyLimits.WarningOf(policy, one, context.Domain!, commands)).OfType<string>()
+            ? active.Select(one => PolicyLimits.WarningOf(policy, one, context.View!, commands)).OfType<string>()
                 .Select(warning => $"Warning: {warning}.")
             : context.Unknown("the command policy").Lines;
 }

@@ -25,8 +25,8 @@ public static class PolicyLimits
     internal static bool Check(string name, ResponsePolicy policy, DomainDescription domain, ConfigErrors errors)
     {
         var (before, budget, services) = (errors.Count, new WorkBudget(), ServicesOf(domain).ToList());
-        foreach (var edge in policy.Edges.Where(id => domain.Find(id) is not { Role: NodeRole.Edge }))
-            errors.Add(name, 0, "edges", $"the domain has no edge {edge}");
+        foreach (var edge in policy.Edges)
+            if (domain.WhyNotOwnEdge(edge) is { } reason) errors.Add(name, 0, "edges", reason);
         var nodes = IntervalSet.Of(services.SelectMany(service => service.Set.To.Intervals));
         foreach (var context in policy.Contexts.Prepend(new(ResponsePolicy.Always, 0)))
         {
@@ -59,7 +59,7 @@ public static class PolicyLimits
 
     private static IEnumerable<(string Node, FlowSet Set)> ServicesOf(DomainDescription domain)
     {
-        foreach (var node in domain.Members)
+        foreach (var node in domain.KnownMembers())
         {
             HostPort?[] endpoints = [.. node.Addresses, node.ApiAddress];
             foreach (var endpoint in endpoints)

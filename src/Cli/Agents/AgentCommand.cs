@@ -41,7 +41,12 @@ internal static partial class AgentCommand
             file, AgentInviteCommand.Create(), AgentJoinCommand.Create(),
         };
         command.SetAction((parse, _) => RunAsync(parse, parse.GetValue(file)!));
-        foreach (var subcommand in AgentListCommands.Create()) command.Add(subcommand);
+        foreach (var subcommand in AgentListCommands.Create())
+        {
+            subcommand.Add(new TenantOption());
+            command.Add(subcommand);
+        }
+
         return command.WithExamples("massif agent -c /etc/massif/agent.yaml", "massif check-config /etc/massif/agent.yaml");
     }
 

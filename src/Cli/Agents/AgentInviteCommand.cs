@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Massif.Admin;
+using Massif.Domain;
 
 namespace Massif.Cli;
 
@@ -15,14 +16,14 @@ internal static class AgentInviteCommand
         var (paths, json) = (Paths(), new Option<bool>("--json") { Description = "Print the token as a JSON object." });
         var command = new Command("invite", "Create a token, and print the line that enrolls a machine. Requires the role admin.")
         {
-            edge, group, uses, expires, address, paths, json,
+            edge, group, uses, expires, address, paths, json, new TenantOption(),
         };
         command.Bind(async (parse, session, cancel) =>
         {
             var request = new InviteRequest(
                 parse.GetValue(edge), parse.GetValue(group) ?? "default", parse.GetValue(uses) ?? 1, parse.GetValue(expires) ?? "1d",
                 parse.GetValue(address), parse.GetValue(paths));
-            var (token, line, proposal) = await AgentInvitations.CreateAsync(session, request, cancel);
+            var (token, line, proposal) = await CreateAsync(session, request, cancel);
             var (id, end) = (token.ToInvitation().Id(), token.Expires.UtcDateTime);
             var created = new { id, token = token.Encode(), command = line, edge = token.Edge, group = token.Group, expires = end };
             if (parse.GetValue(json)) Output.PrintJson(parse, created);
@@ -37,4 +38,15 @@ internal static class AgentInviteCommand
 
     public static Option<string[]> Paths() =>
         new("--allow-path") { Description = "Let central configurations read files in this directory. Repeatable.", HelpName = "DIR" };
+
+    /// <summary>The agents of a shared edge are in the provider's fleet, and their token names the tenant.</summary>
+    private static async Task<InviteResult> CreateAsync(DomainSession session, InviteRequest request, CancellationToken cancel)
+    {
+        var edge = session.Tenant == DomainTenant.DefaultName ? null : AgentInvitations.ChooseEdge(session.View!, request.Edge);
+        if (edge is null || edge.Tenant == session.Tenant) return await AgentInvitations.CreateAsync(session, request, cancel);
+        if (session.FindOperator()?.Tenant is not null)
+            throw Failure.NotDone($"{edge.Id} is shared, so only the provider can invite agents to it.");
+        using var provider = session.In(DomainTenant.DefaultName);
+        return await AgentInvitations.CreateAsync(provider, request with { Edge = edge.Id, Tenant = session.Tenant }, cancel);
+    }
 }

@@ -74,7 +74,10 @@ internal static class BlockCommands
             Description = "Show what would happen and who would be affected, without changing anything.",
         };
         var name = shortName ?? YamlMap.Word(verb);
-        var command = new Command(name, description) { addresses, file, edges, all, length, reason, yes, dry, json, domain };
+        var command = new Command(name, description)
+        {
+            addresses, file, edges, all, length, reason, yes, dry, json, domain, new TenantOption(),
+        };
         command.SetAction(async (parse, cancel) =>
         {
             if (parse.GetValue(all) && parse.GetValue(edges) is { Length: > 0 })
@@ -114,10 +117,12 @@ internal static class BlockCommands
     /// <summary>Checks the whole list first: it is ordered in parts, and a mistake must not leave it half done.</summary>
     private static async Task CheckAsync(DomainSession session, CommandRequest request, CancellationToken cancel)
     {
+        if (session.View is { Tenant.IsDefault: false, OwnEdges.Count: 0 })
+            throw Failure.NotDone($"Rejected; nothing was changed: {ChangeWording.Of(Change.Of("cause.no_own_edge"))}.");
         using var client = session.Connect();
         var (known, ranges) = (await client.GetCommandsAsync(null, cancel), request.Addresses);
         var refusal = request.Verb != CommandVerb.Deny ? null
-            : ranges.Select(range => CommandLimits.RefusalOf(range, session.Domain) ?? known.RefusalOf(range))
+            : ranges.Select(range => CommandLimits.RefusalOf(range, session.View!) ?? known.RefusalOf(range))
                 .FirstOrDefault(one => one is not null) ?? OperatorAddresses.RefusalOf(ranges);
         var open = known.Commands.Values.Count(one => one.IsOpen);
         if (refusal is null && open + ranges.Count > CommandBook.OpenMax)

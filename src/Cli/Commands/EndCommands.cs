@@ -38,7 +38,7 @@ internal static class EndCommands
         var reason = BlockCommands.ReasonOption();
         var json = new Option<bool>("--json") { Description = "Print one JSON object per command." };
         var file = CommandChoice.FileOption("id, address or network");
-        var command = new Command(name, description) { ids, file, reason, json, domain };
+        var command = new Command(name, description) { ids, file, reason, json, domain, new TenantOption() };
         command.SetAction(async (parse, cancel) =>
         {
             var words = CommandChoice.WordsOf(parse.GetValue(ids), parse.GetValue(file));

@@ -21,7 +21,7 @@ internal static class ListCommands
             $"List active and pending {what}. Each is shown with the alarm or user that caused it, as confirmed by f + 1 cores. A block " +
             "is shown as enforced once an enforcer has applied it or a firewall has fetched it.")
         {
-            all, json,
+            all, json, new TenantOption(),
         };
         TimeRange.AddTo(command, $"{what} in force").Bind(async (parse, session, cancel) =>
         {

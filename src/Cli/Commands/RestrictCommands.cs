@@ -56,7 +56,7 @@ internal static class RestrictCommands
             return null;
         }
 
-        return request.Targets.Select(target => Restrictions.CauseOf(request.Verb, target, session.Domain, policy))
+        return request.Targets.Select(target => Restrictions.CauseOf(request.Verb, target, session.View!, policy))
             .OfType<Change>().Select(cause => ChangeWording.Of(cause)).FirstOrDefault();
     }
 

@@ -131,11 +131,7 @@ internal static class DomainCommand
         };
         var (ports, organization) = (new PortOptions(), DomainInviteCommand.OrganizationOption());
         command.Add(organization);
-        var tenants = new Option<string[]>("--tenant")
-        {
-            Description = "The tenant of an edge, gateway, operator, or console. An edge with several, or all, is the provider's.",
-            HelpName = "NAME",
-        };
+        var tenants = DomainInviteCommand.TenantsOption();
         command.Add(tenants);
         var placement = new PlacementOptions(command, role);
         ports.AddTo(command, role);

@@ -25,6 +25,13 @@ internal static class DomainInviteCommand
         return option;
     }
 
+    /// <summary>Creates the option <c>--tenant</c> of a new member.</summary>
+    public static Option<string[]> TenantsOption() => new("--tenant")
+    {
+        Description = "The tenant of an edge, gateway, operator, or console. An edge with several, or all, is the provider's.",
+        HelpName = "NAME",
+    };
+
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
@@ -47,13 +54,14 @@ internal static class DomainInviteCommand
         var token = new TokenOptions("15m");
         var (listen, valid) = (token.Listen, token.Valid);
         var (domain, organization, ports) = (OperatorAccess.DomainOption(), OrganizationOption(), new PortOptions());
+        var tenants = TenantsOption();
         var command = new Command(
             "invite",
             "Add a node or operator whose private keys never leave its machine. The command prints a \"massif join\" command with a " +
             "single-use token, waits until the new machine runs it, and then changes the domain without a further prompt. If an " +
             "approval rule applies, it writes a proposal instead. It needs ca.key.")
         {
-            role, id, address, rights, channels, organization, replace, force, listen, valid, domain,
+            role, id, address, rights, channels, organization, tenants, replace, force, listen, valid, domain,
         };
         var placement = new PlacementOptions(command, role);
         ports.AddTo(command, role, onlyNodes: true);
@@ -62,7 +70,8 @@ internal static class DomainInviteCommand
             if (result.GetResult(role)?.Tokens is not [{ Value: var word }]) return;
             Option[] others = word == "warden" ? [.. command.Options.Except([listen, valid, domain])]
                 : word == "console" ? [rights, channels, replace, force]
-                : word == "operator" ? [address, replace, force] : [rights, channels];
+                : word == "operator" ? [address, replace, force]
+                : word is "core" or "relay" ? [rights, channels, tenants] : [rights, channels];
             foreach (var option in others.Where(option => result.GetResult(option) is { Implicit: false }))
                 result.AddError($"{option.Name} does not apply to {word}.");
             if (word == "operator" && result.GetResult(rights) is null) result.AddError("An operator needs --role.");
@@ -79,6 +88,7 @@ internal static class DomainInviteCommand
                     : Enum.Parse<OperatorRole>(parse.GetValue(rights) ?? "analyst", ignoreCase: true),
                 Channels = [.. (parse.GetValue(channels) ?? []).Distinct()],
                 Organization = parse.GetValue(organization),
+                Tenants = parse.GetValue(tenants) ?? [],
                 Host = parse.GetValue(address),
                 Placement = placement.Read(parse),
                 Ports = ports.Read(parse),

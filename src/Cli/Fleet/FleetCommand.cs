@@ -12,13 +12,21 @@ namespace Massif.Cli;
 /// <summary><c>massif fleet</c>: the central configurations of edges and groups of agents.</summary>
 internal static class FleetCommand
 {
-    public static Command Create() => new Command(
-        "fleet", "Set inputs, parsers and pipelines of edges and agents centrally. Changes require the role admin (docs/collect/fleet.md).")
+    public static Command Create()
     {
-        List(), Show(), Apply(), Rollback(),
+        var command = new Command(
+            "fleet",
+            "Set inputs, parsers and pipelines of edges and agents centrally. Changes require the role admin (docs/collect/fleet.md).")
+        {
+            List(), Show(), Apply(), Rollback(), Remove(),
+        };
+        foreach (var child in command.Subcommands) child.Add(new TenantOption());
+        return command.WithExamples("massif fleet apply group/web web.yaml", "massif fleet ls");
+    }
+
+    private static Command Remove() =>
         Change(new("rm", "Remove a central configuration."), (_, state, target) => (FleetOperations.Find(state, target, null).Target, ""))
-            .WithExamples("massif fleet rm group/web"),
-    }.WithExamples("massif fleet apply group/web web.yaml", "massif fleet ls");
+            .WithExamples("massif fleet rm group/web");
 
     private static Argument<string> Target() => new("TARGET") { Description = "Either edge/ID, or group/NAME for a group of agents." };
 

@@ -76,7 +76,7 @@ internal static class PolicyFileCommands
         var errors = new ConfigErrors();
         var assets = await PolicyOperations.ReadAssetsAsync(session, cancel);
         if (YamlDocument.ReadText(path, errors)?.ReplaceLineEndings("\n") is { } text
-            && PolicyReader.Parse(path, text, assets, errors, session.Domain) is { } policy)
+            && PolicyReader.Parse(path, text, assets, errors, session.View) is { } policy)
         {
             Print(parse, policy, await RuleOperations.FindAsync(session, cancel));
             var contexts = policy.Contexts.Select(context => context.Name).Prepend(ResponsePolicy.Always)

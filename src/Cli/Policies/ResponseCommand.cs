@@ -6,16 +6,22 @@ namespace Massif.Cli;
 internal static class ResponseCommand
 {
     /// <summary>Creates the command.</summary>
-    public static Command Create() => new Command("response", "Define which connections and accounts are blocked in which situation.")
+    public static Command Create()
     {
-        PolicyFileCommands.Check(),
-        PolicyFileCommands.Apply(),
-        PolicyFileCommands.Show(),
-        ResponseImportCommand.Create(),
-        ContextCommands.Status(),
-        ContextCommands.Start(),
-        ContextCommands.End(),
-        TryCommand.Create(),
-        RankCommand.Create(),
-    }.WithExamples("massif response apply policy.yaml", "massif response status");
+        var command = new Command("response", "Define which connections and accounts are blocked in which situation.")
+        {
+            PolicyFileCommands.Check(),
+            PolicyFileCommands.Apply(),
+            PolicyFileCommands.Show(),
+            ResponseImportCommand.Create(),
+            ContextCommands.Status(),
+            ContextCommands.Start(),
+            ContextCommands.End(),
+            TryCommand.Create(),
+            RankCommand.Create(),
+        };
+        foreach (var child in command.Subcommands.Where(one => one.Options.Any(option => option.Name == "--domain")))
+            child.Add(new TenantOption());
+        return command.WithExamples("massif response apply policy.yaml", "massif response status");
+    }
 }

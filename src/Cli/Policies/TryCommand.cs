@@ -38,7 +38,7 @@ internal static class TryCommand
                 throw Failure.NotDone("The domain has no response policy. To try a file, add: --policy FILE");
             var assets = await AssetOperations.ReadAsync(session.Cores, session.Home, cancel);
             if ((path is null ? current.Text : YamlDocument.ReadText(path, errors)) is not { } text
-                || PolicyReader.Parse(path ?? "policy", text, assets, errors, path is null ? null : session.Domain)
+                || PolicyReader.Parse(path ?? "policy", text, assets, errors, path is null ? null : session.View)
                     is not { } policy)
                 return Report.Errors(errors.Items, parse) ?? ExitCodes.Usage;
 

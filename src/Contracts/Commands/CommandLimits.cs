@@ -51,7 +51,7 @@ public static class CommandLimits
         if (IsLarge(range)) return Change.Of("cause.too_large", ("address", range));
         foreach (var (special, kind) in Special)
             if (range.Hits(special)) return Change.Of("cause.special_address", ("address", range), ("kind", kind));
-        foreach (var node in domain.Members)
+        foreach (var node in domain.KnownMembers())
         {
             HostPort?[] addresses = [.. node.Addresses, node.ApiAddress];
             if (addresses.Any(one => one?.Address is { } own && range.Hits(AddressRange.Of(own))))

@@ -40,7 +40,7 @@ public static class Restrictions
         ArgumentNullException.ThrowIfNull(domain);
         if (CommandLimits.IsLarge(flow.From) && CommandLimits.IsLarge(flow.To)) return Change.Of("cause.flow_too_large", ("flow", flow));
         if (IsVoid(flow)) return Change.Of("cause.flow_special", ("flow", flow));
-        foreach (var node in domain.Members)
+        foreach (var node in domain.KnownMembers())
         {
             HostPort?[] endpoints = [.. node.Addresses, node.ApiAddress];
             if (endpoints.Any(one => one is { Address: { } address, Port: var port }

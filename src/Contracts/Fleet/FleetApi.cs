@@ -5,7 +5,7 @@ namespace Massif.Contracts;
 /// <summary>The enrolled agents, and the central configurations of edges and groups of agents.</summary>
 public static class FleetApi
 {
-    /// <summary>The limits for the whole domain.</summary>
+    /// <summary>The limits for one tenant.</summary>
     public const int AgentsMax = 10_000, RetiredMax = 2_000, InvitationsMax = 1_000, TargetsMax = 200;
 
     /// <summary>The limits for one configuration in UTF-8, and for all current ones as JSON strings.</summary>
@@ -24,17 +24,22 @@ public static class FleetApi
 
     /// <summary>Gets <c>GET /v1/fleet</c>.</summary>
     public static ApiEndpoint<Empty, FleetState> Get { get; } =
-        new("getFleet", "/v1/fleet", "List the enrolled agents and central configurations") { VersionOf = state => state.Version };
+        new("getFleet", "/v1/fleet", "List the enrolled agents and central configurations")
+        {
+            VersionOf = state => state.Version,
+            Tenancy = Tenancy.PerTenant,
+        };
 
     /// <summary>Gets <c>GET /v1/fleet/reports</c>.</summary>
     public static ApiEndpoint<Empty, FleetReports> Reports { get; } =
-        new("getFleetReports", "/v1/fleet/reports", "Get the edges' latest reports on their agents");
+        new("getFleetReports", "/v1/fleet/reports", "Get the edges' latest reports on their agents") { Tenancy = Tenancy.PerTenant };
 
     private static string? Render(Change c) => c.Code switch
     {
         "fleet.set" => $"central configuration of {c["target"]} set to revision {c["revision"]}",
         "fleet.removed" => $"central configuration of {c["target"]} removed",
-        "fleet.invited" => $"agent token {c["id"]} created (edge: {c["edge"]}; group: {c["group"]}; uses: {c["uses"]})",
+        "fleet.invited" => $"agent token {c["id"]} created (edge: {c["edge"]}; group: {c["group"]}; uses: {c["uses"]}"
+            + (c["tenant"] is { } tenant ? $"; tenant: {tenant})" : ")"),
         "fleet.revoked" => $"agent token {c["id"]} revoked",
         "fleet.retired" => c["count"] == "1" ? $"agent {c["first"]} retired" : $"{c["count"]} agents retired, including {c["first"]}",
         _ => null,

@@ -34,6 +34,7 @@ public sealed record FleetEdit(
         { Set: { } set } when Encoding.UTF8.GetByteCount(set.Text) > FleetApi.TextBytesMax => "a configuration must not exceed 128 KiB",
         { Invite: { } invite } when !DomainNames.IsValid(invite.Group) || !DomainNames.IsValid(invite.Edge) =>
             $"the names of a group and an edge have {DomainNames.Format}",
+        { Invite.Tenant: { } tenant } when !DomainTenant.IsValidName(tenant) => "the token names no tenant other than default",
         { Invite: { } invite } when !Enrollment.IsHex(invite.Key, 64) => "the key must have 64 hex digits",
         { Invite.Uses: < 1 or > FleetApi.AgentsMax } => "a token must have 1 to 10000 uses",
         { Revoke: { } id } when !Enrollment.IsHex(id, AgentInvitation.IdLength) => "the ID of a token has 12 hex digits",
@@ -47,7 +48,8 @@ public sealed record FleetEdit(
     {
         { Set: { } set } =>
             Change.Of(set.Text.Length > 0 ? "fleet.set" : "fleet.removed", ("target", set.Target), ("revision", set.Replaces + 1)),
-        { Invite: { } one } => Change.Of("fleet.invited", ("id", one.Id()), ("edge", one.Edge), ("group", one.Group), ("uses", one.Uses)),
+        { Invite: { } one } => Change.Of(
+            "fleet.invited", ("id", one.Id()), ("edge", one.Edge), ("group", one.Group), ("uses", one.Uses), ("tenant", one.Tenant)),
         { Retire: { } names } => Change.Of("fleet.retired", ("count", names.Count), ("first", names[0])),
         _ => Change.Of("fleet.revoked", ("id", Revoke)),
     };

@@ -13,6 +13,12 @@ public sealed record FleetManifest(uint Epoch, long Version, IReadOnlyList<Manif
 {
     private const byte StatementKind = 0xE9;
 
+    /// <summary>Gets the tenant whose fleet it describes; null for the default one.</summary>
+    public string? Tenant { get; init; }
+
+    /// <summary>Returns the <see cref="Tenant"/> of the manifests that an edge and its agents accept.</summary>
+    public static string? TenantOf(DomainNode edge) => edge?.Tenant is DomainTenant.DefaultName ? null : edge?.Tenant;
+
     /// <summary>Returns the SHA-256 of a configuration or a part of the roster, in hex.</summary>
     public static string HashOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 

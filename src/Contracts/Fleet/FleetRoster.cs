@@ -35,10 +35,11 @@ public sealed record FleetRoster(
     {
         ArgumentNullException.ThrowIfNull(request);
         var token = Invitations.First(one => one.Key == request.Invitation);
+        var agent = new EnrolledAgent(request.Name, token.Edge, token.Group, request.Key) { Tenant = token.Tenant };
         return this with
         {
             Invitations = Invitations.Replace(token, token with { Uses = token.Uses - 1 }),
-            Agents = Agents.Insert(~IndexOf(request.Name), new(request.Name, token.Edge, token.Group, request.Key)),
+            Agents = Agents.Insert(~IndexOf(request.Name), agent),
         };
     }
 
@@ -55,6 +56,9 @@ public sealed record AgentInvitation(string Key, string Edge, string Group, int 
 {
     internal const int IdLength = 12;
 
+    /// <summary>Gets the tenant of its agents' events at a shared edge; null for the owner of the edge.</summary>
+    public string? Tenant { get; init; }
+
     /// <summary>Returns the ID by which users refer to it.</summary>
     public string Id() => Key[..IdLength];
 }
@@ -64,7 +68,11 @@ public sealed record AgentInvitation(string Key, string Edge, string Group, int 
 /// <param name="Edge">The edge that admits it.</param>
 /// <param name="Group">The group whose configuration it may read.</param>
 /// <param name="Key">The SHA-256 of the SubjectPublicKeyInfo of its TLS certificate, in hex.</param>
-public sealed record EnrolledAgent(string Name, string Edge, string Group, string Key);
+public sealed record EnrolledAgent(string Name, string Edge, string Group, string Key)
+{
+    /// <summary>Gets the tenant of its events at a shared edge; null for the owner of the edge.</summary>
+    public string? Tenant { get; init; }
+}
 
 /// <summary>An agent that was retired. A new agent may have enrolled under its name since.</summary>
 /// <param name="Name">Its name.</param>

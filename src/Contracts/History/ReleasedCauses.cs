@@ -48,6 +48,7 @@ internal static class ReleasedCauses
         "cause.rule_limit" => "there are too many commands of rules",
         "cause.edge_removed" => "the edge is not in the domain any more",
         "cause.no_edge" => "the domain has none of the edges that the rule names",
+        "cause.no_own_edge" => "the tenant has no edge of its own, and only the provider commands a shared edge",
         "cause.exempt" => "the policy of the domain exempts it",
         "cause.policy_changed" => "the policy exempts it now",
         "cause.wrong_time" => $"a wrong time ended it before {c["until"]}",

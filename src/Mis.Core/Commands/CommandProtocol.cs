@@ -3,6 +3,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated;
 using Massif.Replicated.Commands;
 using Massif.Telemetry;
 
@@ -10,8 +11,8 @@ namespace Massif.Mis.Core.Commands;
 
 /// <summary>A replica's part in sending commands to edges: it signs each new state, and sends what an edge lacks (K2).</summary>
 /// <remarks>
-/// It has no journal records: what it sends follows from the <see cref="CommandBook"/>. Each attempt takes another path, until the edge
-/// says that it has the state.
+/// It has no journal records: what it sends follows from the <see cref="CommandBook"/> of the edge's owner. Each attempt takes another
+/// path, until the edge says that it has the state.
 /// </remarks>
 public sealed class CommandProtocol : IProtocol
 {
@@ -20,7 +21,7 @@ public sealed class CommandProtocol : IProtocol
     private const int TargetsMax = 4 * CommandState.CommandsMax;
 
     private readonly IKernel _kernel;
-    private readonly CommandBook _book;
+    private readonly ReplicatedState _state;
     private readonly SortedDictionary<ushort, EdgeView> _edges = [];
     private readonly VerdictCounters _onQuestion;
     private readonly Counters.Counter _sent;
@@ -28,15 +29,15 @@ public sealed class CommandProtocol : IProtocol
     private bool _isStarted;
 
     /// <summary>Makes the protocol of one replica.</summary>
-    public CommandProtocol(IKernel kernel, CommandBook book)
+    public CommandProtocol(IKernel kernel, ReplicatedState state)
     {
         ArgumentNullException.ThrowIfNull(kernel);
-        ArgumentNullException.ThrowIfNull(book);
-        (_kernel, _book, _path) = (kernel, book, kernel.Self.Index);
+        ArgumentNullException.ThrowIfNull(state);
+        (_kernel, _state, _path) = (kernel, state, kernel.Self.Index);
         _onQuestion = kernel.VerdictsOn("command_question");
         _sent = kernel.Parts.Counters.Of("massif_command_states_sent_total");
-        book.Changed += OnChanged;
-        book.Replaced += _edges.Clear;
+        state.Commands.Changed += OnChanged;
+        state.Commands.Replaced += _edges.Clear;
     }
 
     /// <summary>Gets whether this replica still lacks the state with which the epoch began.</summary>
@@ -71,7 +72,7 @@ public sealed class CommandProtocol : IProtocol
             return true;
         }
 
-        if (!_edges.ContainsKey(node.Value) && _book.IsChanging(node))
+        if (!_edges.ContainsKey(node.Value) && _state.OwnerOf(node).Commands.IsChanging(node))
         {
             _onQuestion.Count(Verdict.Early); // The state has no index yet. It is sent at the end of the cut.
             return true;
@@ -138,7 +139,7 @@ public sealed class CommandProtocol : IProtocol
     private EdgeView ViewOf(ushort node)
     {
         if (_edges.TryGetValue(node, out var edge)) return edge;
-        var state = _book.StateOf(new(node));
+        var state = _state.OwnerOf(new(node)).Commands.StateOf(new(node));
         _edges.Add(node, edge = new() { Latest = state, KnownFrom = state.Index });
         return edge;
     }

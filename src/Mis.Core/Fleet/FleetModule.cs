@@ -11,6 +11,6 @@ internal sealed class FleetModule : CoreModule
     public override void Map(ApiRouter api)
     {
         api.MapQuery(FleetApi.Get, (state, _) => state.Get<AgreedFleet>().Current);
-        api.MapJson(FleetApi.Reports, async call => await api.Model.GetFleetReportsAsync(call.Cancel));
+        api.MapJson(FleetApi.Reports, async call => await call.Model.GetFleetReportsAsync(call.Cancel));
     }
 }

@@ -10,13 +10,13 @@ namespace Massif.Mis.Core.Fleet;
 
 /// <summary>Signs the fleet's manifest for the edges that ask, serves its texts, and keeps their reports (A1).</summary>
 /// <param name="kernel">The kernel.</param>
-/// <param name="state">Returns the agreed state; null while this replica lacks the one with which the epoch began.</param>
-internal sealed class FleetProtocol(IKernel kernel, Func<FleetState?> state) : IProtocol
+/// <param name="state">Returns the fleet of an edge's owner; null while this replica lacks the one with which the epoch began.</param>
+internal sealed class FleetProtocol(IKernel kernel, Func<NodeIndex, FleetState?> state) : IProtocol
 {
     private const int PartLength = 256 * 1024, OffersMax = 4, Machines = 3, RequestCost = 8 * 1024, BytesPerSecond = 4 * 1024 * 1024;
 
     private readonly VerdictCounters _verdicts = kernel.VerdictsOn("fleet_request");
-    private readonly List<Offer> _offers = []; // An edge may still be fetching the texts of an older one.
+    private readonly Dictionary<string, List<Offer>> _offers = []; // By tenant. An edge may still be fetching an older one.
     private readonly Dictionary<NodeIndex, (Instant Until, long Bytes)> _budgets = [];
     private readonly SortedDictionary<(ushort Edge, int Machine), (Instant At, string Inventory)> _reports = [];
 
@@ -33,13 +33,19 @@ internal sealed class FleetProtocol(IKernel kernel, Func<FleetState?> state) : I
 
     public void AddTo(MemoryBound bound)
     {
-        bound.Add("signed versions of the fleet", OffersMax, (2L * FleetApi.TotalBytesMax) + (1_200L * FleetApi.AgentsMax));
+        var owners = Math.Max(1, kernel.Parts.Domain.Edges.DistinctBy(edge => edge.Tenant).Count());
+        bound.Add("signed versions of the fleet", owners * OffersMax, (2L * FleetApi.TotalBytesMax) + (1_200L * FleetApi.AgentsMax));
         bound.Add("reports of edges on their agents", Machines * kernel.Parts.Domain.Edges.Count, 2L * FleetInventory.PackedMax);
     }
 
-    public FleetReports Reports(Instant now) => new([.. _reports.Select(one => new FleetReport(
-        kernel.Parts.Domain.Nodes[one.Key.Edge].Id, one.Key.Machine, (now.Nanoseconds - one.Value.At.Nanoseconds) / 1_000_000_000,
-        one.Value.Inventory))]);
+    /// <summary>Returns the reports of the edges that a tenant owns.</summary>
+    public FleetReports Reports(ushort tenant, Instant now) => new(
+    [
+        .. from one in _reports
+           where kernel.Parts.Domain.OwnerOf(one.Key.Edge) == tenant
+           let age = (now.Nanoseconds - one.Value.At.Nanoseconds) / 1_000_000_000
+           select new FleetReport(kernel.Parts.Domain.Nodes[one.Key.Edge].Id, one.Key.Machine, age, one.Value.Inventory),
+    ]);
 
     private Verdict Take(DomainNode edge, ReadOnlySpan<byte> body, uint path, Instant now)
     {
@@ -55,36 +61,41 @@ internal sealed class FleetProtocol(IKernel kernel, Func<FleetState?> state) : I
         if (request.After is { } epoch && request.Core == kernel.Self.Index && kernel.Parts.Descriptions?.After(epoch) is { } next)
             Send(edge, new(Description: Encoding.UTF8.GetString(next.Span)), path, now);
         // Signed for a new epoch, the empty state would remove every configuration and agent.
-        if (state() is not { } current) return Verdict.Early;
+        if (state(edge.Index) is not { } current) return Verdict.Early;
         if (request.Wanted is { } wanted && request.Core == kernel.Self.Index && TextFor(edge, wanted, current) is { } text)
             Send(edge, new(Text: Encoding.UTF8.GetBytes(text)), path, now);
-        if (request.Known < current.Version) Send(edge, new(OfferOf(current).Certificate), path, now);
+        if (request.Known < current.Version) Send(edge, new(OfferOf(edge, current).Certificate), path, now);
         return Verdict.Accepted;
     }
 
     private string? TextFor(DomainNode edge, string digest, FleetState current)
     {
         // An edge that got the current manifest before this core restarted does not ask for it again.
-        return _offers.Prepend(OfferOf(current)).SelectMany(offer => offer.Texts)
+        var newest = OfferOf(edge, current);
+        return _offers[edge.Tenant].Prepend(newest).SelectMany(offer => offer.Texts)
             .FirstOrDefault(one => one.Sha256 == digest && FleetManifest.IsFor(edge, one.Target)).Text;
     }
 
-    private Offer OfferOf(FleetState current)
+    private Offer OfferOf(DomainNode edge, FleetState current)
     {
-        if (_offers is [.., var newest] && ReferenceEquals(newest.State, current)) return newest;
+        if (!_offers.TryGetValue(edge.Tenant, out var offers)) _offers.Add(edge.Tenant, offers = []);
+        if (offers is [.., var newest] && ReferenceEquals(newest.State, current)) return newest;
         var configurations = current.InForce().ToList();
         var entries = configurations.ConvertAll(one => new ManifestEntry(one.Target, one.Revision, FleetManifest.HashOf(one.Text)));
         var roster = ApiJson.Write(current.Roster).Chunk(PartLength).Select(part => new string(part)).ToList(); // It is ASCII.
         var domain = kernel.Parts.Domain;
-        var manifest = new FleetManifest(domain.Epoch, current.Version, entries, roster.ConvertAll(FleetManifest.HashOf));
+        var manifest = new FleetManifest(domain.Epoch, current.Version, entries, roster.ConvertAll(FleetManifest.HashOf))
+        {
+            Tenant = FleetManifest.TenantOf(edge),
+        };
         var signature = new ManifestSignature(domain[domain.NodeOf(kernel.Self)].Id, kernel.Parts.Signer.Sign(manifest.Statement()));
-        if (_offers.Count == OffersMax) _offers.RemoveAt(0);
-        _offers.Add(new(current, new(manifest, [signature]),
+        if (offers.Count == OffersMax) offers.RemoveAt(0);
+        offers.Add(new(current, new(manifest, [signature]),
         [
             .. entries.Zip(configurations, (entry, one) => (one.Target, entry.Sha256, one.Text)),
             .. manifest.Roster.Zip(roster, (digest, part) => ("", digest, part)),
         ]));
-        return _offers[^1];
+        return offers[^1];
     }
 
     private void Send(DomainNode edge, FleetResponse response, uint path, Instant now)

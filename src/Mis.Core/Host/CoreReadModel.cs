@@ -57,8 +57,10 @@ public sealed class CoreReadModel(
         AskAnyTimeAsync(host => PathListing.Of(_epoch.Domain, host.Replica.Paths, host.Now), cancel);
 
     /// <inheritdoc />
-    public Task<FleetReports> GetFleetReportsAsync(CancellationToken cancel) =>
-        AskAnyTimeAsync(host => host.Replica.Fleet?.Reports(host.Now) ?? new([]), cancel);
+    public Task<FleetReports> GetFleetReportsAsync(CancellationToken cancel) => GetFleetReportsAsync(tenant: 0, cancel);
+
+    internal Task<FleetReports> GetFleetReportsAsync(ushort tenant, CancellationToken cancel) =>
+        AskAnyTimeAsync(host => host.Replica.Fleet?.Reports(tenant, host.Now) ?? new([]), cancel);
 
     /// <inheritdoc />
     public ICoreReadModel For(DomainTenant tenant) => tenant.IsDefault ? this : new TenantReadModel(this, tenant);

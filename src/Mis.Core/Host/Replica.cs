@@ -55,12 +55,12 @@ public sealed class Replica
         if (state.Find<AgreedRetained>() is { } retained) Kernel.Add(new RetainedProtocol(parts.Links, retained, () => feed.Position));
         if (parts.Domain.Has(Feature.JournalMarks)) Kernel.Add(new RollbackProtocol(Kernel, Start, () => feed.Head));
         Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
-        Kernel.Add(new CommandProtocol(Kernel, state.Commands) { LacksState = () => Order.LacksStart });
+        Kernel.Add(new CommandProtocol(Kernel, state) { LacksState = () => Order.LacksStart });
         if (parts.Domain.Has(Feature.QuietEdges))
             Kernel.Add(new QuietProtocol(Kernel, Order.Core, () => Order.LacksStart ? default : state.Correlation.Outline));
         if (PromiseBody.IsUsedIn(parts.Domain)) Kernel.Add(new PromiseProtocol(Kernel, Order.Core, state));
         if (parts.Domain.Has(Feature.Fleet))
-            Fleet = Kernel.Add(new FleetProtocol(Kernel, () => Order.LacksStart ? null : state.Get<AgreedFleet>().Current));
+            Fleet = Kernel.Add(new FleetProtocol(Kernel, edge => Order.LacksStart ? null : state.OwnerOf(edge).Get<AgreedFleet>().Current));
         if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));
         if (state.Find<DivergenceAlarms>() is { } alarms && parts.Domain.Replicas.Count > 1)
             Divergence = Kernel.Add(new DivergenceProtocol(Kernel, Order, alarms.LastAlarmOf) { Withdraw = feed.Withdraw });

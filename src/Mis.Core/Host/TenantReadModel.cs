@@ -37,7 +37,7 @@ internal sealed class TenantReadModel(CoreReadModel replica, DomainTenant own) :
 
     public Task<PathsResponse> GetPathsAsync(CancellationToken cancel) => replica.GetPathsAsync(cancel);
 
-    public Task<FleetReports> GetFleetReportsAsync(CancellationToken cancel) => replica.GetFleetReportsAsync(cancel);
+    public Task<FleetReports> GetFleetReportsAsync(CancellationToken cancel) => replica.GetFleetReportsAsync(own.Number, cancel);
 
     public Task<Rejection?> DecideAsync(ReadOnlyMemory<byte> decision, string sender, CancellationToken cancel) =>
         replica.DecideAsync(decision, sender, cancel);

@@ -69,7 +69,7 @@ internal sealed class FleetFollower(
     private void OnOffer(FleetCertificate offer, ManifestSignature signature)
     {
         if (!offer.Manifest.IsAfter(Newest)) return;
-        if (!offer.Signers(domain).Any())
+        if (!offer.Signers(domain).Any() || offer.Manifest.Tenant != FleetManifest.TenantOf(domain[self]))
         {
             CountInvalid();
             return;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Settings;
@@ -24,7 +25,7 @@ public sealed class CommandModule : EdgeModule
     {
         _sources = sources;
         _machine = source.Machine ?? 0;
-        var own = new CommandParts(parts.Domain, parts.Self, parts.Disk, parts.Counters, parts.NextNonce())
+        var own = new CommandParts(parts.Domain.ViewOfOwner(parts.Self), parts.Self, parts.Disk, parts.Counters, parts.NextNonce())
         {
             RequestSync = source.RequestSync,
             Ask = question => source.SendToReplicas(EnvelopeContent.CommandQuestion, question.ToBytes()),
@@ -58,7 +59,7 @@ public sealed class CommandModule : EdgeModule
 
     internal override void Register(EnvelopeHandlers handlers) => handlers.Add(EnvelopeContent.Commands, Host.OnMessage);
 
-    internal override void ChangeDomain(SourceParts parts, Instant now) => Host.ChangeDomain(parts.Domain, now);
+    internal override void ChangeDomain(SourceParts parts, Instant now) => Host.ChangeDomain(parts.Domain.ViewOfOwner(parts.Self), now);
 
     internal override void OnLinkUp(Instant now) => Host.OnLinkChange(now);
 

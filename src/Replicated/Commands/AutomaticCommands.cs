@@ -50,7 +50,7 @@ internal sealed class AutomaticCommands(
     {
         var (edges, count) = (EdgesOf(domain, order.Edges).ToList(), order.Flows.Count + order.Accounts.Count);
         if (count == 0) return null;
-        if (edges.Count == 0) return Change.Of("cause.no_edge");
+        if (edges.Count == 0) return checks.NoEdgeCause();
         foreach (var request in order.ToRequests())
             if (checks.RestrictionCause(request.Verb, request.Targets.Single()) is { } cause) return cause;
         var bytes = (long)count * (RestrictionBytesMax + order.Context.Length);
@@ -127,7 +127,7 @@ internal sealed class AutomaticCommands(
 
     private Change? RefusalOf(AddressRange? blocked, List<DomainNode> edges)
     {
-        if (edges.Count == 0) return Change.Of("cause.no_edge");
+        if (edges.Count == 0) return checks.NoEdgeCause();
         var isFull = table.OpenCount >= CommandBook.OpenMax || table.Automatic >= CommandBook.AutomaticMax
             || (blocked is null && table.AutomaticOnDemand >= CommandBook.AutomaticOnDemandMax)
             || edges.Exists(edge => !table.Edges.HasRoom(edge.Index.Value, isOfRule: true));

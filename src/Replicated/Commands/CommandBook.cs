@@ -65,7 +65,7 @@ public sealed class CommandBook : StoredState, IOrderedApplication
         Automatic = new(domain, _table, _steps, _checks, history);
     }
 
-    /// <summary>Tells local observers about each newer state of an edge.</summary>
+    /// <summary>Tells local observers about each newer state of an edge. The default tenant's book does so for all tenants.</summary>
     public event Action<NewEdgeState>? Changed;
 
     /// <summary>Tells local observers that the state was replaced as a whole.</summary>
@@ -122,7 +122,7 @@ public sealed class CommandBook : StoredState, IOrderedApplication
     /// </remarks>
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
-        if (!_domain.Owns(header)) return;
+        if (!_domain.OwnsWithEdge(header)) return;
         if (_hasUrgent && header.Instance.Stream.Class != StreamClass.Urgent) return;
         payload = BatchFormats.At(_domain.FeatureLevel).Readable(payload, header.UnpackedLength);
         if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
@@ -139,6 +139,9 @@ public sealed class CommandBook : StoredState, IOrderedApplication
 
     /// <summary>Takes an edge's ID, an agent's request, its position among those of the batch, and agreed time.</summary>
     internal Action<string, string, int, DateTimeOffset>? OnEnrollment { get; set; }
+
+    /// <summary>Passes on the news of another tenant's book. Observers could not follow that book, which a restore can replace.</summary>
+    internal void Relay(CommandBook other) => other.Changed += state => Changed?.Invoke(state);
 
     internal string? Validate(CommandRequest request, SignedText decision) => _checks.Validate(request, decision);
 

@@ -40,7 +40,7 @@ public sealed class EdgeErrors(DomainDescription domain) : IOrderedApplication
     /// <inheritdoc />
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
-        if (!domain.Owns(header)) return;
+        if (!domain.OwnsWithEdge(header)) return;
         payload = BatchFormats.At(domain.FeatureLevel).Readable(payload, header.UnpackedLength);
         if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
         if (!BatchReader.TryOpen(_unpacker.Unpack(payload.Span, header.UnpackedLength), out var events, out _)) return;

@@ -29,8 +29,8 @@ public sealed class Reactions(RuleSet rules, bool takesReplayed = false)
         ArgumentNullException.ThrowIfNull(domain);
         foreach (var rule in rules.Rules.Select(rule => rule.Definition))
         {
-            if (rule.Reaction?.Edges.FirstOrDefault(id => domain.Find(id) is not { Role: NodeRole.Edge }) is { } unknown)
-                return $"{rule.Id}: reaction.edges: the domain has no edge {unknown}";
+            if (rule.Reaction?.Edges.Select(domain.WhyNotOwnEdge).FirstOrDefault(reason => reason is not null) is { } foreign)
+                return $"{rule.Id}: reaction.edges: {foreign}";
         }
 
         return null;

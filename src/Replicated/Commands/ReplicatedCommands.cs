@@ -10,9 +10,10 @@ internal static class ReplicatedCommands
 {
     private const int StepBytes = 128 + (6 * CommandReport.StoredDetailMax);
 
-    public static StateModule Create(ModuleSet state, Authorizer authorizer)
+    public static StateModule Create(ModuleSet state, Authorizer authorizer, CommandBook? provider)
     {
         var book = new CommandBook(state.Domain, authorizer, state.History, state.Counters);
+        provider?.Relay(book);
         var edges = state.Domain.OwnEdges.Count;
         var entries = (long)(CommandBook.OpenMax + CommandBook.EndedMax) * (1 + edges + CommandRecord.StepsMax);
         return new(

@@ -11,8 +11,8 @@ public sealed class AgreedFleet(DomainDescription domain) : StoredValue<FleetSta
         .With<FleetState>("version configurations roster")
         .With<FleetConfiguration>("target revision text author time")
         .With<FleetRoster>("invitations agents retired")
-        .With<AgentInvitation>("key edge group uses expires")
-        .With<EnrolledAgent>("name edge group key")
+        .With<AgentInvitation>("key edge group uses expires tenant")
+        .With<EnrolledAgent>("name edge group key tenant")
         .With<RetiredAgent>("name time key");
 
     /// <summary>Applies a request that an edge has passed on, and returns the outcome for the metrics. The edge may be Byzantine.</summary>

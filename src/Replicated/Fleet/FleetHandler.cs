@@ -12,7 +12,12 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
 
     private FleetRoster Roster => fleet.Current.Roster;
 
-    protected override FleetEdit? Parse(string text, ConfigErrors errors) => FleetEdit.Parse(text, errors);
+    protected override FleetEdit? Parse(string text, ConfigErrors errors)
+    {
+        // Released cores do not know this member. They reject it with the error of an empty decision, which is part of the receipt.
+        var isTooNew = !domain.Has(Feature.Tenants) && DecisionJson.TryRead<FleetEdit>(text, errors)?.Invite?.Tenant is not null;
+        return FleetEdit.Parse(isTooNew ? "{}" : text, errors);
+    }
 
     protected override Rejection? Validate(FleetEdit request, DecisionContext context) => request switch
     {
@@ -73,8 +78,10 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
 
     private AgentInvitation? Spent(DateTimeOffset now) => Roster.Invitations.FirstOrDefault(one => one.Uses == 0 || one.Expires <= now);
 
-    private Rejection? CheckEdge(string id) =>
-        domain.Find(id) is { Role: NodeRole.Edge } ? null : Rejection.Invalid($"the domain has no edge {id}");
+    private Rejection? CheckEdge(string id) => Rejection.Invalid(domain.WhyNotOwnEdge(id));
+
+    private Rejection? CheckTenant(AgentInvitation token) =>
+        token.Tenant is null ? null : Rejection.Invalid(domain.WhyNotServed(domain.Find(token.Edge)!, token.Tenant));
 
     private Rejection? Validate(AgentInvitation token, DateTimeOffset now)
     {
@@ -82,7 +89,7 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
         if (Roster.Invitations.Any(one => one.Id() == token.Id())) return new(RejectionCodes.Conflict, "the token exists");
         return Roster.Invitations.Length >= FleetApi.InvitationsMax && Spent(now) is null
             ? Rejection.Invalid("a domain has at most 1000 usable agent tokens; revoke one")
-            : CheckEdge(token.Edge);
+            : CheckEdge(token.Edge) ?? CheckTenant(token);
     }
 
     private Rejection? Validate(ConfigurationEdit set)

@@ -19,4 +19,8 @@ public static class TenantRouting
 
     /// <summary>Returns whether a batch belongs to the tenant of a view. The default tenant is offered all.</summary>
     public static bool Owns(this DomainDescription view, in BatchHeader header) => view.TenantOf(header) == view.Tenant.Number;
+
+    /// <summary>Returns whether the tenant of a view owns both a batch and its edge, so that the edge's reports count.</summary>
+    public static bool OwnsWithEdge(this DomainDescription view, in BatchHeader header) =>
+        view.Owns(header) && (header.Tenant == 0 || view.OwnerOf(header.Instance.Stream.Source) == header.Tenant);
 }

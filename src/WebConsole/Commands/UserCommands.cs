@@ -17,7 +17,7 @@ internal sealed class UserCommands(KnownCommands known, ConsoleContext context, 
         MaySee ? known.Now?.Commands.Values.OrderByDescending(one => one.From).ThenBy(one => one.Target, StringComparer.Ordinal) : null;
 
     /// <summary>Gets the ids of all edges.</summary>
-    public IEnumerable<string> Edges => context.Domain?.Edges.Select(edge => edge.Id) ?? [];
+    public IEnumerable<string> Edges => context.View?.OwnEdges.Select(edge => edge.Id) ?? [];
 
     /// <summary>Returns a command; null if it is not known, or the visitor may not see it.</summary>
     public CommandRecord? Find(string id) => MaySee ? known.Now?.Commands.GetValueOrDefault(id) : null;
@@ -43,7 +43,7 @@ internal sealed class UserCommands(KnownCommands known, ConsoleContext context, 
 
     /// <summary>Returns why an address can be blocked nowhere in the domain; null if it can. The replicas check more.</summary>
     public string? RefusalOf(AddressRange range) =>
-        (context.Domain is { } domain ? CommandLimits.RefusalOf(range, domain) : null)
+        (context.View is { } domain ? CommandLimits.RefusalOf(range, domain) : null)
         ?? (MaySee && known.Now is { } now ? EdgeAddress.RefusalOf(range, now.Addresses) : null);
 
     /// <summary>Returns what the visitor should know before ordering a block.</summary>
