@@ -100,6 +100,9 @@ internal sealed class LiveDomain : IAsyncDisposable
 
     public DomainDescription Description { get; private set; }
 
+    /// <summary>Gets or sets what changes the settings of a node that starts inside the test.</summary>
+    public Action<NodeConfig>? BeforeStart { get; set; }
+
     public VotingClient Client { get; private set; }
 
     /// <summary>Gets the options of a client with the certificate of the operator.</summary>
@@ -150,6 +153,7 @@ internal sealed class LiveDomain : IAsyncDisposable
     {
         var (config, errors) = NodeConfig.Load(NodeFile(id), EdgeOptions.Read);
         Assert.Empty(errors);
+        BeforeStart?.Invoke(config!);
         var node = await NodeHost.StartAsync(
             id,
             (actors, next) =>

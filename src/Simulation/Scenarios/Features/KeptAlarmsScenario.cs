@@ -19,7 +19,8 @@ internal static class KeptAlarmsScenario
 
     private static RunPlan Draw(RunSettings settings, Prng prng)
     {
-        var plan = ChainsScenario.Draw(settings, prng) with { Rules = Rules, LinesPerEdge = 400, FaultyPeriod = 4 * VirtualTime.Second };
+        var lines = ChainsScenario.Draw(settings, prng) with { Rules = Rules, LinesPerEdge = 200, FaultyPeriod = 4 * VirtualTime.Second };
+        var plan = lines.WithEpochs(prng) with { EpochChanges = 1 };
         return plan.WithDriver("evidence", (world, choices) => new EvidenceScenario(world, choices) { OnRuleRecord = Check }) with
         {
             ProgressWithin = 5 * plan.ProgressWithin, // Rule E4 can take a minute.
