@@ -20,6 +20,7 @@ public static class DecisionKinds
         },
         new(Kind.Outputs, null, Operator, Console: true, Approvals: ["outputs"])
         {
+            IsPerTenant = true,
             Operations = [new(["define"], Administrator, "an operator may only pause, resume and retry outputs")],
         },
         new(Kind.People, null, Administrator, Console: true, Approvals: ["users"])

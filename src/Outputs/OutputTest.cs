@@ -16,14 +16,18 @@ public static class OutputTest
     /// <param name="cancel">Ends the attempt.</param>
     /// <returns>Where it went to.</returns>
     /// <exception cref="DestinationException">The other side did not take it.</exception>
-    public static async Task<string> RunAsync(OutputDefinition output, TimeProvider time, CancellationToken cancel)
+    public static Task<string> RunAsync(OutputDefinition output, TimeProvider time, CancellationToken cancel) =>
+        RunAsync(output, time, limit: null, cancel);
+
+    /// <summary>The same, within the addresses that a tenant may reach.</summary>
+    internal static async Task<string> RunAsync(OutputDefinition output, TimeProvider time, AddressLimit? limit, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(output);
         ArgumentNullException.ThrowIfNull(time);
         var (options, format) = OutputSettings.Of(output);
         if (options is FileDestinationOptions)
             throw new DestinationException($"{options.Target} cannot be tested: only the gateway may write to it. See: massif output ls");
-        await using var destination = options.Create(new(output.Name, Path.GetTempPath(), time, NullLogger.Instance));
+        await using var destination = options.Create(new(output.Name, Path.GetTempPath(), time, NullLogger.Instance) { Limit = limit });
         if (destination is TicketDestination tickets) return $"{options.Target} as ticket {await tickets.TestAsync(cancel)}";
         if (destination is NotifyingDestination people) await people.TestAsync(cancel);
         else await WriteAsync(destination, options, format, output, time.GetUtcNow(), cancel);

@@ -102,6 +102,9 @@ public abstract class ReplicatedParts(DomainDescription domain, Counters counter
     /// <summary>Gets the feed, which also holds the definitions of the outputs.</summary>
     public AgreedFeed Feed { get; } = feed;
 
+    /// <summary>Gets the outputs of this tenant.</summary>
+    internal IOutputStore Outputs => Domain.Tenant.IsDefault ? Feed : Get<TenantOutputs>();
+
     /// <summary>Gets resilient storage; null at feature level 1.</summary>
     internal AgreedEvidence? Evidence => Find<AgreedEvidence>();
 }

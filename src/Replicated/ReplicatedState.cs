@@ -75,7 +75,7 @@ public sealed class ReplicatedState : ReplicatedParts
         AddShared(() => ReplicatedSigning.Create(this));
         AddShared(() => ReplicatedTopics.CreateRetained(this));
         AddShared(() => ReplicatedTopics.Create(this));
-        AddShared(() => ReplicatedFeeds.Create(this, feed));
+        Add(provider is null ? ReplicatedFeeds.Create(this, feed) : ReplicatedFeeds.CreateOfTenant(this, feed));
         Add(ReplicatedAlarms.Create(this));
         Add(ReplicatedCommands.Create(this, authorizer, provider?.Commands));
         Add(ReplicatedFleet.Create(this));

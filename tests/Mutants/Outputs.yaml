@@ -73,7 +73,7 @@
 - name: Gateways do not hear of new outputs
   patches:
     - file: src/Mis.Core/Feeds/OutputProtocol.cs
-      find: "        foreach (var gateway in _up) _kernel.Parts.Links.TrySend(gateway, OutputFrames.Build(agreed));\n"
+      find: "            foreach (var gateway in _up) SendList(gateway, agreed.Tenant, frame);\n"
       replace: ''
   scenario: Outputs
   replicas: 4

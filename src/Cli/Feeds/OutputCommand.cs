@@ -20,6 +20,9 @@ internal static class OutputCommand
         {
             Add(), Test(), List(), Show(), Apply(), Pause(), Resume(), Retry(), Remove(),
         };
+
+        // A test runs on this machine, so the provider must not run what a tenant has defined.
+        foreach (var child in command.Subcommands.Where(one => one.Name != "test")) child.Add(new TenantOption());
         return command.WithExamples(
             "massif output add archive --to file path=/var/log/massif/events.jsonl",
             "massif output add night --to mail address=soc@example.org",
@@ -85,7 +88,8 @@ internal static class OutputCommand
         {
             var id = parse.GetValue(name)!;
             if (present.Outputs.Any(output => output.Name == id)) throw Failure.Invalid($"Output {id} already exists.");
-            var gateways = session.Domain.Gateways;
+            var usable = session.View!.UsableGateways();
+            var gateways = usable.Where(one => one.Tenant == session.Tenant).ToList() is [_, ..] own ? own : usable;
             if (gateways.Count == 0) throw NoGateway(session);
             if (parse.GetValue(gateway) is null && gateways.Count > 1)
                 throw Failure.Invalid("There are several gateways: add --gateway ID");

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using System.Net;
 using Massif.Admin;
 using Massif.Domain;
 
@@ -19,7 +20,7 @@ internal static class TenantCommand
         var names = new Argument<string[]>("NAME") { Description = "The new tenants.", Arity = ArgumentArity.OneOrMore };
         var days = new Option<int?>("--days") { Description = "Days to keep its events. Default: as the domain.", HelpName = "N" };
         var command = new Command("add", "Add tenants. Each starts with the built-in rules.") { names, days, Help.YesOption() };
-        var quotas = new QuotaOptions(command);
+        var quotas = new LimitOptions(command);
         command.Bind((parse, session, cancel) =>
         {
             var archive = parse.GetValue(days) is { } kept ? new DomainArchive(kept) : null;
@@ -33,7 +34,7 @@ internal static class TenantCommand
     {
         var (name, yes) = (new Argument<string>("NAME") { Description = "The tenant." }, Help.YesOption());
         var command = new Command("set", "Change the quotas of a tenant. 0 removes one.") { name, yes };
-        var quotas = new QuotaOptions(command);
+        var quotas = new LimitOptions(command);
         command.Bind((parse, session, cancel) =>
             TenantChange.SetAsync(session, parse.GetValue(name)!, tenant => quotas.Apply(parse, tenant), parse.GetValue(yes), cancel));
         return command.WithExamples("massif tenant set acme --rate 10000");
@@ -65,14 +66,21 @@ internal static class TenantCommand
         static string Text(int? quota) => quota?.ToString(CultureInfo.InvariantCulture) ?? "";
     }
 
-    private sealed class QuotaOptions
+    private sealed class LimitOptions
     {
         private readonly Option<int?> _rate = new("--rate") { Description = "Most events per second.", HelpName = "N" };
         private readonly Option<int?> _memory = new("--memory-mib") { Description = "Memory for its state on each core.", HelpName = "N" };
         private readonly Option<int?> _archive = new("--archive-gib") { Description = "Size of its archive on each core.", HelpName = "N" };
 
-        public QuotaOptions(Command command)
+        private readonly Option<string[]> _networks = new("--output-network")
         {
+            Description = "An internal network that its outputs may reach from your gateways, or none. Repeatable.",
+            HelpName = "CIDR",
+        };
+
+        public LimitOptions(Command command)
+        {
+            command.Add(_networks);
             command.Add(_rate);
             command.Add(_memory);
             command.Add(_archive);
@@ -86,7 +94,8 @@ internal static class TenantCommand
                 MemoryMib = Choose(_memory, tenant.Quotas.MemoryMib),
                 ArchiveGib = Choose(_archive, tenant.Quotas.ArchiveGib),
             };
-            return tenant with { Quotas = quotas };
+            var networks = parse.GetValue(_networks) is [_, ..] texts ? texts.Where(text => text != "none").Select(NetworkOf) : null;
+            return tenant with { Quotas = quotas, OutputNetworks = [.. networks ?? tenant.OutputNetworks] };
 
             int? Choose(Option<int?> option, int? present) => parse.GetValue(option) switch
             {
@@ -95,5 +104,9 @@ internal static class TenantCommand
                 var chosen => chosen,
             };
         }
+
+        private static IPNetwork NetworkOf(string text) => IPNetwork.TryParse(text, out var network)
+            ? network
+            : throw Failure.Invalid($"--output-network is {text}; allowed: a network such as 10.1.0.0/16, or none.");
     }
 }

@@ -49,7 +49,8 @@ internal sealed partial class ClientJsonContext : JsonSerializerContext
         ];
         return report.Peers.Count <= PeersMax && report.Streams.Count <= StreamsMax && report.Members.Count <= PeersMax
             && report.Gaps.Count <= StreamsMax && report.EdgeMembers.Count <= StreamsMax
-            && report.Outputs.Count <= DomainDescription.OutputsMax && report.Archive is not { Gaps.Count: > ArchiveGapsMax }
+            && report.Outputs.Count <= OutputList.OutputsMax + (DomainTenant.MaxCount * OutputList.OutputsOfTenantMax)
+            && report.Archive is not { Gaps.Count: > ArchiveGapsMax }
             && report.Retention?.Archive is not { Forecasts.Count: > ForecastsMax }
             && Array.TrueForAll(lists, list => !list.Contains(null))
             && report.EdgeMembers.All(one => one is { Edge: not null, Member: not null })

@@ -41,6 +41,7 @@ public static class DecisionApi
         new("getOutputs", "/v1/outputs", "Get the definitions of all outputs")
         {
             VersionOf = response => response.Version,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/rules</c>.</summary>

@@ -59,6 +59,12 @@ public sealed record OutputDefinition(string Name, string Gateway, OutputContent
     /// <summary>If an output writes nothing for so long although something waits, and is not paused, operators are told.</summary>
     public static readonly TimeSpan StuckAfter = TimeSpan.FromSeconds(60);
 
+    /// <summary>Gets the tenant whose records it sends. The text does not have it, because each tenant has a list of its own.</summary>
+    public DomainTenant Tenant { get; init; } = DomainTenant.Default;
+
+    /// <summary>Gets its name among the outputs of all tenants, for metrics and the provider's status.</summary>
+    public string QualifiedName => DomainTenant.Qualify(Tenant.Name, Name);
+
     /// <summary>Gets where it begins.</summary>
     public OutputStart From { get; init; }
 
@@ -121,11 +127,14 @@ public sealed record OutputDefinition(string Name, string Gateway, OutputContent
     };
 }
 
-/// <summary>All outputs of a domain: a text that an operator decides for all cores and gateways.</summary>
+/// <summary>All outputs of a tenant: a text that an operator decides for all cores and gateways.</summary>
 public sealed class OutputList
 {
-    /// <summary>Most outputs of a domain.</summary>
+    /// <summary>Most outputs of the default tenant.</summary>
     public const int OutputsMax = DomainDescription.OutputsMax;
+
+    /// <summary>Most outputs of another tenant. Each one costs the cores a digest for every position of the feed.</summary>
+    public const int OutputsOfTenantMax = 8;
 
     private const int ShownMax = 400; // Characters of a condition.
 

@@ -80,7 +80,8 @@ public static class DomainDifference
     {
         if (tenant is null or { IsRemoved: true }) return tenant is null ? null : "removed";
         var quotas = tenant.Quotas.Entries().Select(quota => FormattableString.Invariant($"{quota.Key} {quota.Value}"));
-        return string.Join(", ", quotas.Prepend(tenant.Archive?.DescribeDays() ?? "the domain's retention"));
+        var networks = tenant.OutputNetworks.Select(network => $"outputs to {network}");
+        return string.Join(", ", quotas.Concat(networks).Prepend(tenant.Archive?.DescribeDays() ?? "the domain's retention"));
     }
 
     private static string? TenantsOf(DomainNode? node) => node is null or { Tenant: DomainTenant.DefaultName, Serves.Count: 0 }

@@ -52,7 +52,7 @@ public class StatementVerifier(DomainDescription domain)
     /// <summary>Returns whether the node is a gateway, and signed a register value's digest with its current key.</summary>
     public bool VerifyRegister(NodeIndex node, Digest value, ReadOnlySpan<byte> signature) =>
         node.Value < domain.Nodes.Count
-        && domain[node].Role == NodeRole.Gateway
+        && domain[node] is { Role: NodeRole.Gateway, Tenant: DomainTenant.DefaultName }
         && SignatureAlgorithm.Ed25519.Verify(
             domain[node].EndToEndKeys.Signature, StatementSigner.RegisterMessageOf(domain, node, value), signature);
 }

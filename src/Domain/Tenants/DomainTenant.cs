@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Massif.Domain;
 
 /// <summary>An organization whose events, rules and users the cores keep apart from all others (docs/operate/tenants.md).</summary>
@@ -31,6 +33,9 @@ public sealed record DomainTenant(ushort Number, string Name)
 
     /// <summary>Gets what it may use of the cores.</summary>
     public TenantQuotas Quotas { get; init; } = new();
+
+    /// <summary>Gets the internal networks that its outputs may reach from the provider's gateways, besides public addresses.</summary>
+    public IReadOnlyList<IPNetwork> OutputNetworks { get; init; } = [];
 
     /// <summary>Gets the keys that count in this tenant only. They are not among <see cref="DomainDescription.Operators"/>.</summary>
     public IReadOnlyList<DomainOperator> Operators { get; init; } = [];

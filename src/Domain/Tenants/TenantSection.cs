@@ -1,3 +1,4 @@
+using System.Net;
 using Massif.Configuration;
 using static System.FormattableString;
 
@@ -10,6 +11,7 @@ internal static class TenantSection
 
     private const int MaxRate = 10_000_000, MaxMemoryMib = 1024 * 1024, MaxArchiveGib = 1024 * 1024;
     private const int MinMemoryMib = 4; // The built-in rules need room for their windows and alarms.
+    private const int MaxNetworks = 16;
 
     /// <summary>Reads the section.</summary>
     /// <param name="domain">The description.</param>
@@ -30,7 +32,13 @@ internal static class TenantSection
                 if (operators.Exists(one => one.Role == OperatorRole.Holder))
                     item.Error("operators", "a holder reads the whole ledger, so it cannot belong to a tenant");
                 known.AddRange(operators);
-                tenant = tenant with { Archive = ReadArchive(item), Quotas = ReadQuotas(item), Operators = operators };
+                tenant = tenant with
+                {
+                    Archive = ReadArchive(item),
+                    Quotas = ReadQuotas(item),
+                    OutputNetworks = item.Values("output_networks", NetworkOf, "a network such as 10.1.0.0/16", 0, MaxNetworks),
+                    Operators = operators,
+                };
             }
 
             item.End();
@@ -80,6 +88,8 @@ internal static class TenantSection
         yield return $"- name: {YamlText.Value(tenant.Name)}";
         if (tenant.IsRemoved) yield return "  removed: true";
         foreach (var (key, value) in tenant.Quotas.Entries()) yield return Invariant($"  {key}: {value}");
+        if (tenant.OutputNetworks.Count > 0)
+            yield return $"  output_networks: [{string.Join(", ", tenant.OutputNetworks.Select(network => $"\"{network}\""))}]";
         if (tenant.Archive is not { } archive) yield break;
         yield return $"  {DomainArchive.Key}:";
         foreach (var line in archive.ToLines()) yield return $"    {line}";
@@ -109,6 +119,8 @@ internal static class TenantSection
         if (earlier.Exists(other => other.Name == name)) item.Error("name", $"\"{name}\" is a duplicate tenant name");
         return name;
     }
+
+    private static IPNetwork? NetworkOf(string text) => IPNetwork.TryParse(text, out var network) ? network : null;
 
     private static DomainArchive? ReadArchive(YamlMap item)
     {

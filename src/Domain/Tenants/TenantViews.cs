@@ -28,6 +28,13 @@ public static class TenantViews
         return domain.Operators.Where(one => one.Tenant is null).Concat(domain.Tenants.SelectMany(tenant => tenant.Operators));
     }
 
+    /// <summary>Returns the gateways that can write the outputs of a view's tenant: its own, and the provider's.</summary>
+    public static IReadOnlyList<DomainNode> UsableGateways(this DomainDescription view)
+    {
+        ArgumentNullException.ThrowIfNull(view);
+        return [.. view.Gateways.Where(gateway => gateway.Tenant == view.Tenant.Name || gateway.Tenant == DomainTenant.DefaultName)];
+    }
+
     /// <summary>Returns whether an edge may send events of a tenant.</summary>
     public static bool MayServe(this DomainNode edge, string tenant)
     {

@@ -59,6 +59,8 @@ public static class PublishWire
             refusal = trust.CheckNode(certificate as X509Certificate2, isServer: !isEdge, out peer)?.Text();
             if (refusal is null && peer!.Role != (isEdge ? NodeRole.Gateway : NodeRole.Edge))
                 refusal = $"{peer.Id} is not {(isEdge ? "a gateway" : "an edge")}";
+            else if (refusal is null && peer!.Tenant != DomainTenant.DefaultName)
+                refusal = $"{peer.Id} belongs to a tenant, and the MQTT broker is the provider's";
             return refusal is null;
         }
     }

@@ -41,7 +41,7 @@ internal sealed class ItemMaker(OutputDefinition definition, Func<StreamIncarnat
     public bool TryMake(in FeedEntry entry, bool needsPayload, out OutputItem? item)
     {
         item = null;
-        if (entry.Head.Tenant != 0) return true;
+        if (entry.Head.Tenant != definition.Tenant.Number) return true;
         if (!(definition.IsOfBroker ? IsForBroker(entry) : _condition.Accepts(entry))) return true;
         if (entry.Head.Kind != OutputItemKind.Batch)
         {

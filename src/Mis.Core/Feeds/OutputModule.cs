@@ -8,5 +8,5 @@ internal sealed class OutputModule : CoreModule
     public override IEnumerable<ApiEndpoint> Polls => [DecisionApi.Outputs];
 
     public override void Map(ApiRouter api) =>
-        api.MapQuery(DecisionApi.Outputs, (state, _) => new(state.Feed.Outputs.Text, state.Feed.OutputsVersion));
+        api.MapQuery(DecisionApi.Outputs, (state, _) => new(state.Outputs.Outputs.Text, state.Outputs.OutputsVersion));
 }

@@ -4,6 +4,7 @@ using Massif.Reb.Kernel;
 using Massif.Reb.Links;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Feeds;
 using Massif.Replicated.Preparation;
 using static System.Runtime.InteropServices.CollectionsMarshal;
 
@@ -25,7 +26,8 @@ public sealed class OutputProtocol : IProtocol
     private readonly VerdictCounters _onAck, _onQuestion;
     private readonly List<OutputFilter> _filters = [];
     private List<OutputSession> _sessions = [];
-    private OutputList? _known;
+    private Dictionary<ushort, byte[]> _lists = []; // As frames, by tenant.
+    private long _changes = -1;
     private uint _restart; // The epoch of the last restart that the gateways were told.
     private Instant? _noteAt;
 
@@ -48,6 +50,9 @@ public sealed class OutputProtocol : IProtocol
         [(byte)FrameType.OutputAck, (byte)FrameType.OutputFetch, (byte)FrameType.OutputQuestion, (byte)FrameType.OutputFind];
 
     /// <inheritdoc />
+    public bool ServesGatewaysOfTenants => true;
+
+    /// <inheritdoc />
     public Instant? NextDeadline
     {
         get
@@ -62,6 +67,8 @@ public sealed class OutputProtocol : IProtocol
     /// <summary>Gets the outputs that operators have defined, as this replica sees them.</summary>
     internal IEnumerable<OutputSession> Sessions => _sessions.Where(session => !session.Definition.IsOfBroker);
 
+    private IEnumerable<IOutputStore> Stores => _feed.OutputsOfTenants().Where(store => store.OutputsVersion > 0).Prepend(_feed);
+
     /// <inheritdoc />
     public void OnLink(NodeIndex node, bool isUp, in ClockReading now)
     {
@@ -70,7 +77,8 @@ public sealed class OutputProtocol : IProtocol
         foreach (var session in SessionsOf(node)) session.Sender.OnLink();
         if (isUp) _up.Add(node);
         else _up.Remove(node);
-        if (isUp) _kernel.Parts.Links.TrySend(node, OutputFrames.Build(_feed.Agreed));
+        if (!isUp) return;
+        foreach (var store in Stores) SendList(node, store.Agreed.Tenant, OutputFrames.Build(store.Agreed));
     }
 
     /// <inheritdoc />
@@ -107,7 +115,7 @@ public sealed class OutputProtocol : IProtocol
     /// <inheritdoc />
     public void EndTurn(in ClockReading now)
     {
-        if (_known != _feed.Outputs || _restart != _feed.Agreed.RestartEpoch) Renew();
+        if (_changes != _feed.OutputChanges || _restart != _feed.Agreed.RestartEpoch) Renew();
         foreach (var session in _sessions)
         {
             if (!session.Definition.Paused) session.Sender.Advance(_feed.Head, now.Now, session);
@@ -127,7 +135,7 @@ public sealed class OutputProtocol : IProtocol
         _filters.Clear();
         foreach (var session in _sessions)
         {
-            if (session.ActiveFilter is not { } filter) continue;
+            if (!session.Definition.Tenant.IsDefault || session.ActiveFilter is not { } filter) continue;
             _filters.Add(filter);
             needed = Math.Min(needed, session.Position);
         }
@@ -171,7 +179,7 @@ public sealed class OutputProtocol : IProtocol
     /// <summary>The output of a broker lasts as long as its link. A broker without state starts at the oldest unexpired entry.</summary>
     private void AddBroker(NodeIndex gateway, in ClockReading now)
     {
-        if (_feed.Topics is not { } topics) return;
+        if (_feed.Topics is not { } topics || _kernel.Parts.Domain[gateway].Tenant != DomainTenant.DefaultName) return;
         var definition = OutputDefinition.OfBroker(_kernel.Parts.Domain[gateway].Id);
         var start = Math.Min(_feed.Head, _feed.Log.PositionBefore(now.WallNanoseconds - topics.Table.KeepNanoseconds));
         var maker = new ItemMaker(definition, _read, _kernel.Parts.Domain.FeatureLevel);
@@ -184,28 +192,40 @@ public sealed class OutputProtocol : IProtocol
     /// <summary>The outputs have changed. What did not change goes on as it is.</summary>
     private void Renew()
     {
-        var agreed = _feed.Agreed;
-        (_known, _restart) = (_feed.Outputs, agreed.RestartEpoch);
+        (_changes, _restart) = (_feed.OutputChanges, _feed.Agreed.RestartEpoch);
         var sessions = _sessions.FindAll(session => session.Definition.IsOfBroker);
-        for (var i = 0; i < agreed.Keys.Count; i++)
+        var lists = new Dictionary<ushort, byte[]>();
+        foreach (var store in Stores)
         {
-            var ((key, start), definition) = (agreed.Keys[i], _known.Outputs[i]);
-            if (_sessions.Find(one => one.Key == key && one.Definition.IsEqualTo(definition)) is { } same)
-            {
-                sessions.Add(same);
-                continue;
-            }
-
-            var maker = new ItemMaker(definition, _read, _kernel.Parts.Domain.FeatureLevel) { Prepared = _feed.Selections };
-            var session = new OutputSession(_kernel, _feed, definition, key, start, maker);
-            // A gateway that was replaced with this epoch begins with a life of its own, whatever the old one had said.
-            var isNew = _kernel.Parts.Domain.Find(definition.Gateway)?.Since == _kernel.Parts.Domain.Epoch;
-            if (_feed.Gateways[key.Number] is var (life, position)) session.Sender.Restore(isNew ? 0 : life, position);
-            sessions.Add(session);
+            var agreed = store.Agreed;
+            var tenant = _kernel.Parts.Domain.TenantAt(agreed.Tenant)!;
+            foreach (var ((key, start), definition) in agreed.Keys.Zip(store.Outputs.Outputs))
+                sessions.Add(SessionFor(definition with { Tenant = tenant }, key, start));
+            var frame = lists[agreed.Tenant] = OutputFrames.Build(agreed);
+            if (frame.AsSpan().SequenceEqual(_lists.GetValueOrDefault(agreed.Tenant))) continue;
+            foreach (var gateway in _up) SendList(gateway, agreed.Tenant, frame);
         }
 
-        foreach (var gone in _sessions.Where(one => !sessions.Exists(other => other.Key.Number == one.Key.Number))) gone.End();
-        _sessions = sessions;
-        foreach (var gateway in _up) _kernel.Parts.Links.TrySend(gateway, OutputFrames.Build(agreed));
+        foreach (var gone in _sessions.ExceptBy(sessions.Select(one => one.Key.Number), one => one.Key.Number)) gone.End();
+        (_sessions, _lists) = (sessions, lists);
+    }
+
+    private OutputSession SessionFor(OutputDefinition definition, OutputKey key, ulong start)
+    {
+        if (_sessions.Find(one => one.Key == key && one.Definition.IsEqualTo(definition)) is { } same) return same;
+        var maker = new ItemMaker(definition, _read, _kernel.Parts.Domain.FeatureLevel) { Prepared = _feed.Selections };
+        var session = new OutputSession(_kernel, _feed, definition, key, start, maker);
+
+        // A gateway that was replaced with this epoch begins with a life of its own, whatever the old one had said.
+        var isNew = _kernel.Parts.Domain.Find(definition.Gateway)?.Since == _kernel.Parts.Domain.Epoch;
+        if (_feed.Gateways[key.Number] is var (life, position)) session.Sender.Restore(isNew ? 0 : life, position);
+        return session;
+    }
+
+    /// <summary>A gateway of the provider gets the lists of all tenants, and any other only that of its own.</summary>
+    private void SendList(NodeIndex gateway, ushort tenant, byte[] frame)
+    {
+        var owner = _kernel.Parts.Domain.OwnerOf(gateway.Value);
+        if (owner == 0 || owner == tenant) _kernel.Parts.Links.TrySend(gateway, frame);
     }
 }

@@ -15,6 +15,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
     private const int ReportMs = 5_000; // A gateway reports every second.
     private const ulong OutOfOrderMax = 1_024; // Positions.
     private const ulong MaxLag = 1_024; // Positions. Further behind, prepared selections would only wait in memory.
+    private const int MaxCountedEntries = 4_096; // For the backlog of a tenant, which is counted once a second.
 
     private readonly IKernel _kernel;
     private readonly Feed _feed;
@@ -37,7 +38,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
         (Definition, Key, Start) = (definition, key, start);
         var domain = kernel.Parts.Domain;
         _gateway = domain.Find(definition.Gateway)?.Index ?? default;
-        _lag = kernel.Parts.Counters.Of($"massif_output_lag_events{{output=\"{definition.Name}\"}}");
+        _lag = kernel.Parts.Counters.Of($"massif_output_lag_events{{output=\"{definition.QualifiedName}\"}}");
         Sender = new(kernel.Self, domain.Quorums, domain.Epoch, key.Number, new());
     }
 
@@ -111,7 +112,7 @@ internal sealed class OutputSession : IForwardingSenderEffects
     public OutputReport Status()
     {
         var (lag, since) = Waiting();
-        return new(Definition.Name, Definition.Gateway, Position, lag, Report?.Records ?? 0, Report?.Refused ?? 0, Error())
+        return new(Definition.QualifiedName, Definition.Gateway, Position, lag, Report?.Records ?? 0, Report?.Refused ?? 0, Error())
         {
             WaitingSince = since,
             StandsSeconds = _standstill.Nanoseconds / 1_000_000_000,
@@ -155,8 +156,23 @@ internal sealed class OutputSession : IForwardingSenderEffects
     {
         var next = Math.Max(Position + 1, _feed.Log.Low);
         if (next > _feed.Head || _feed.Find(next, _forStatus) is not { } record) return (0, null);
+        if (!Definition.Tenant.IsDefault) return WaitingOfTenant(next);
         var before = record.EventsBefore + record.Entries.Take((int)(next - record.First)).Sum(entry => entry.Events);
         return (_feed.Events - before, DateTimeOffset.UnixEpoch.AddTicks(record[next].Head.Time / TimeSpan.NanosecondsPerTick));
+    }
+
+    /// <summary>The feed's counts include all tenants, so this one's entries are counted. For a long backlog that is a minimum.</summary>
+    private (long Events, DateTimeOffset? Since) WaitingOfTenant(ulong next)
+    {
+        var (events, since, cursor) = (0L, default(DateTimeOffset?), new FeedCursor());
+        for (var position = next; position <= _feed.Head && position < next + MaxCountedEntries; position++)
+        {
+            if (_feed.Find(position, cursor)?[position] is not { } entry || entry.Head.Tenant != Definition.Tenant.Number) continue;
+            events += entry.Events;
+            since ??= DateTimeOffset.UnixEpoch.AddTicks(entry.Head.Time / TimeSpan.NanosecondsPerTick);
+        }
+
+        return (events, since);
     }
 
     private string? Error()

@@ -1,4 +1,5 @@
 using Massif.Configuration;
+using Massif.Contracts;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Outputs;
@@ -105,6 +106,9 @@ public sealed record DestinationContext(string Output, string Directory, TimePro
 {
     /// <summary>Gets whether the output is past its start, so that the files of an earlier run should exist.</summary>
     public bool IsResumed { get; init; }
+
+    /// <summary>Gets the addresses that it may reach; null for all. A kind that obeys it is in <see cref="SharedGatewayRules"/>.</summary>
+    public AddressLimit? Limit { get; init; }
 }
 
 /// <summary>A kind of destination. To add one, add a folder in <c>Destinations</c> and a line in <see cref="DestinationKinds"/>.</summary>

@@ -13,8 +13,6 @@ namespace Massif.Outputs.Gateway;
 /// <remarks>Synchronous and deterministic: production and simulation use this class.</remarks>
 public sealed class GatewayHost
 {
-    private const uint ListEntry = 0; // Among the outputs in the log, which have numbers from 1 on.
-
     private readonly NodeIndex _self;
     private readonly ILinks _links;
     private readonly IDisk _disk;
@@ -24,13 +22,10 @@ public sealed class GatewayHost
     private readonly Counters _counters;
     private readonly VerdictCounters _onDigests, _onItem, _onGone;
     private readonly Dictionary<uint, GatewayOutput> _outputs = [];
+    private readonly Dictionary<ushort, ListVote> _lists = []; // By tenant.
     private readonly Queue<(long Ticket, uint Output, int Run, ulong Position)> _unsynced = new();
     private DomainDescription _domain;
     private RollbackWatch _rollback;
-    private Digest?[] _lists; // By replica: the digest of the list of outputs that it sent.
-    private Digest? _list;
-    private IReadOnlyList<(OutputKey Key, ulong Start)> _starts = [];
-    private (ulong Version, uint RestartEpoch) _known; // Of the last list that was used, also before this start.
     private long _ticket;
     private bool _mustSync;
     private int _runs;
@@ -58,8 +53,6 @@ public sealed class GatewayHost
         (_log, _broker) = (new(disk), broker);
         _rollback = new(_log, domain.Quorums);
         if (_log[OutputKey.OfBroker(self).Number] is var (_, queued)) broker?.Open(queued); // It also serves without a quorum.
-        if (_log[ListEntry] is var (version, last)) _known = (version, last.Revision);
-        _lists = new Digest?[domain.Replicas.Count];
         (_onDigests, _onItem, _onGone) = (new("output_digests", counters), new("output_item", counters), new("output_gone", counters));
     }
 
@@ -108,9 +101,17 @@ public sealed class GatewayHost
         ArgumentNullException.ThrowIfNull(next);
         _domain = next;
         _rollback = new(_log, next.Quorums);
-        _lists = new Digest?[next.Replicas.Count];
+        foreach (var list in _lists.Values) list.DropVotes();
+        End(_outputs.Values.Where(output => next.TenantAt(output.Definition.Tenant.Number) is not { IsRemoved: false }));
         _broker?.ChangeDomain(next);
         foreach (var output in _outputs.Values) output.ChangeDomain(next);
+
+        // They begin again with the next lists, so that no connection outlasts the provider's permission.
+        var changed = _outputs.Values.Select(output => output.Definition.Tenant)
+            .Where(tenant => !tenant.OutputNetworks.SequenceEqual(next.TenantAt(tenant.Number)!.OutputNetworks))
+            .Select(tenant => tenant.Number).ToHashSet();
+        foreach (var tenant in changed) _lists[tenant].InUse = null;
+        End(_outputs.Values.Where(output => changed.Contains(output.Definition.Tenant.Number)));
     }
 
     /// <summary>A writer reports.</summary>
@@ -203,45 +204,48 @@ public sealed class GatewayHost
     /// <summary>A replica sent the list of outputs. It counts when f + 1 replicas have sent the same.</summary>
     private bool OnList(ReplicaId from, ReadOnlySpan<byte> body, in ClockReading now)
     {
+        if (_domain.TenantAt(OutputFrames.TenantOfList(body)) is not { IsRemoved: false } tenant) return false;
+        if (!_lists.TryGetValue(tenant.Number, out var list)) _lists[tenant.Number] = list = new(tenant.Number, _log);
         var digest = Digest.Of(body);
-        _lists[from.Index] = digest;
-        var count = _lists.Count(list => list == digest);
-        if (digest == _list || count < _domain.Quorums.OneCorrect) return true;
+        var count = list.Add(from, digest);
+        if (digest == list.InUse || count < _domain.Quorums.OneCorrect) return true;
         if (OutputFrames.ReadList(body) is not { } agreed) return false;
+
         // Cores that have just started can name an earlier list. It counts only if all do, as after a restart of the domain.
-        if (agreed.Version < _known.Version && count < _domain.Replicas.Count) return true;
+        if (agreed.Version < list.Known.Version && count < _domain.Replicas.Count) return true;
         var outputs = OutputList.Parse("outputs", agreed.Text, new());
         if (outputs?.Outputs.Count != agreed.Keys.Count) return false;
-        _list = digest;
-        _starts = agreed.Keys;
-        var goesBack = agreed.RestartEpoch > _known.RestartEpoch;
-        if (_known != (agreed.Version, agreed.RestartEpoch)) Note(agreed);
-        var gone = _outputs.Keys.ToHashSet();
-        var all = outputs.Outputs.Zip(agreed.Keys.Select(one => one.Key));
-        if (_broker is not null) all = all.Append((OutputDefinition.OfBroker(_domain[_self].Id), OutputKey.OfBroker(_self)));
-        if (goesBack) _broker?.Host.OnRecovery();
+        (list.InUse, list.Starts) = (digest, agreed.Keys);
+        var goesBack = agreed.RestartEpoch > list.Known.RestartEpoch;
+        if (list.Known != (agreed.Version, agreed.RestartEpoch))
+        {
+            list.Note(agreed);
+            _mustSync = true;
+        }
+
+        var all = outputs.Outputs.Select(output => output with { Tenant = tenant }).Zip(agreed.Keys.Select(one => one.Key));
+        var broker = tenant.IsDefault ? _broker : null;
+        if (broker is not null) all = all.Append((OutputDefinition.OfBroker(_domain[_self].Id), OutputKey.OfBroker(_self)));
+        if (goesBack) broker?.Host.OnRecovery();
+        var used = new HashSet<uint>();
         foreach (var (definition, key) in all)
         {
             if (definition.Gateway != _domain[_self].Id) continue;
-            gone.Remove(key.Number);
+            used.Add(key.Number);
             Use(definition, key, goesBack ? agreed.RestartPosition : ulong.MaxValue, now);
         }
 
-        foreach (var number in gone)
-        {
-            _outputs[number].End();
-            _outputs.Remove(number);
-        }
-
+        End(_outputs.Values.Where(output => output.Definition.Tenant.Number == tenant.Number && !used.Contains(output.Key.Number)));
         return true;
     }
 
-    /// <summary>Writes down which list is used, so that a later start does not go back to an earlier one.</summary>
-    private void Note(AgreedOutputs agreed)
+    private void End(IEnumerable<GatewayOutput> gone)
     {
-        _known = (agreed.Version, agreed.RestartEpoch);
-        _log.Append(ListEntry, agreed.Version, OutputProgress.Behind(0) with { Revision = agreed.RestartEpoch });
-        _mustSync = true;
+        foreach (var output in gone.ToList())
+        {
+            output.End();
+            _outputs.Remove(output.Key.Number);
+        }
     }
 
     /// <summary>Begins an output, or goes on with its new definition.</summary>
@@ -257,8 +261,8 @@ public sealed class GatewayHost
             present.End();
         }
 
-        var output = new GatewayOutput(
-            _domain, _links, definition.IsOfBroker ? _broker! : _writers, definition, key, new(definition.Name, _domain, _counters));
+        var health = new OutputHealth(definition.QualifiedName, _domain, _counters);
+        var output = new GatewayOutput(_domain, _links, definition.IsOfBroker ? _broker! : _writers, definition, key, health);
         _outputs[key.Number] = output;
         // Another revision may have been written by another gateway, so the cores are asked where it stands.
         if (_log[key.Number] is not var (life, progress) || progress.Revision != key.Revision) return;
@@ -275,7 +279,8 @@ public sealed class GatewayHost
 
     private void Begin(GatewayOutput output, ulong life, OutputProgress progress)
     {
-        progress = progress with { Start = _starts.FirstOrDefault(one => one.Key == output.Key).Start };
+        var starts = _lists[output.Definition.Tenant.Number].Starts;
+        progress = progress with { Start = starts.FirstOrDefault(one => one.Key == output.Key).Start };
         // The mark of one destination says nothing about another: a file could be cut to the length of another file.
         if (progress.Destination != output.Definition.Destination)
             progress = progress with { Mark = default, Destination = output.Definition.Destination };

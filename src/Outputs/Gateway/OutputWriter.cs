@@ -50,11 +50,17 @@ internal sealed class OutputWriter : IAsyncDisposable
     {
         (_definition, _time, _expiry, _logger, _report) = (definition, time, expiry, logger, report);
         _makers = [new(domain, settings.Format), new(domain, settings.Format)];
-        var context = new DestinationContext(definition.Name, directory, time, logger) { IsResumed = progress.Position > progress.Start };
+        var context = new DestinationContext(definition.Name, directory, time, logger)
+        {
+            IsResumed = progress.Position > progress.Start,
+            Limit = definition.Tenant is { IsDefault: false } tenant && SharedGatewayRules.Apply(tenant, domain.Find(definition.Gateway)!)
+                ? new(tenant.OutputNetworks)
+                : null,
+        };
         _link = new(settings.Options, context, progress.Mark, error => report(null, error), _stop.Token);
         _delivery = new(_link, context, progress, report, _stop.Token);
         _ = Cutoff(); // The clock is read before it can step.
-        _run = Task.Run(() => RunAsync(after));
+        _run = Task.Run(() => RunAsync(after, directory));
     }
 
     /// <summary>Continues with the nodes of the next epoch. Earlier items stay valid, because positions never change.</summary>
@@ -76,7 +82,7 @@ internal sealed class OutputWriter : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private async Task RunAsync(Task after)
+    private async Task RunAsync(Task after, string directory)
     {
         var writing = Task.CompletedTask;
         try
@@ -84,6 +90,7 @@ internal sealed class OutputWriter : IAsyncDisposable
             try
             {
                 await after;
+                if (!_definition.Tenant.IsDefault) await _link.RetryAsync(() => { Directory.CreateDirectory(directory); });
                 await _delivery.StartAsync(_definition.Retries);
                 for (var block = 0; await WaitForItemsAsync(writing); block++)
                 {

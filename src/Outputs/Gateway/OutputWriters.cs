@@ -23,17 +23,17 @@ internal sealed class OutputWriters(
     public void Open(uint output, int run, OutputDefinition definition, OutputProgress progress)
     {
         Close(output);
-        if (!OutputSettings.Knows(definition))
+        if (WhyUnusable(definition) is { } reason)
         {
-            const string Error = "this gateway version does not support the destination or its settings; upgrade the gateway";
-            _ = post(HostInput.OfRequest(new Report(new(output, run, null, Error)))).AsTask();
+            _ = post(HostInput.OfRequest(new Report(new(output, run, null, reason)))).AsTask();
             return;
         }
 
         // The earlier writer may still hold the file or connection.
         var before = _closing.GetValueOrDefault(output, Task.CompletedTask);
         _writers[output] = new(
-            before, domain, definition, OutputSettings.Of(definition), progress, directory, TimeProvider.System, expiry, logger,
+            before, domain, definition, OutputSettings.Of(definition), progress, DirectoryOf(definition.Tenant), TimeProvider.System,
+            expiry, logger,
             async (written, error) => await post(HostInput.OfRequest(new Report(new(output, run, written, error)))));
     }
 
@@ -58,6 +58,21 @@ internal sealed class OutputWriters(
     {
         foreach (var output in _writers.Keys.ToList()) Close(output);
         await Task.WhenAll(_closing.Values);
+    }
+
+    private string DirectoryOf(DomainTenant tenant) => tenant.IsDefault ? directory : Path.Combine(directory, "tenants", tenant.Name);
+
+    private string? WhyUnusable(OutputDefinition definition)
+    {
+        if (!definition.Tenant.IsDefault && SharedGatewayRules.Apply(definition.Tenant, domain.Find(definition.Gateway)!)
+            && SharedGatewayRules.ErrorIn(definition, definition.Tenant) is { } forbidden)
+        {
+            return forbidden;
+        }
+
+        return OutputSettings.Knows(definition)
+            ? null
+            : "this gateway version does not support the destination or its settings; upgrade the gateway";
     }
 
     private sealed class Report(WriterReport report) : IHostRequest

@@ -22,6 +22,9 @@ public interface IProtocol
     /// <summary>Gets the types of frames that it receives from gateways; none of them may be in <see cref="FrameTypes"/> of any.</summary>
     IReadOnlyCollection<byte> GatewayFrameTypes => [];
 
+    /// <summary>Gets whether a gateway that belongs to a tenant may send those frames. It must then get only that tenant's data.</summary>
+    bool ServesGatewaysOfTenants => false;
+
     /// <summary>Gets the contents of envelopes from edges that it receives.</summary>
     IReadOnlyCollection<EnvelopeContent> Contents => [];
 

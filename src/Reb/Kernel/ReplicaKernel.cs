@@ -201,7 +201,11 @@ public sealed class ReplicaKernel : IKernel
     private bool IsTaken(IProtocol owner, byte type, NodeIndex from, ReadOnlyMemory<byte> frame, in ClockReading now)
     {
         if (owner.GatewayFrameTypes.Contains(type))
-            return _domain[from].Role == NodeRole.Gateway && owner.OnGatewayFrame(from, frame, now);
+        {
+            var isAllowed = _domain[from].Tenant == DomainTenant.DefaultName || owner.ServesGatewaysOfTenants;
+            return _domain[from].Role == NodeRole.Gateway && isAllowed && owner.OnGatewayFrame(from, frame, now);
+        }
+
         return _domain.ReplicaOf(from) is { } peer && owner.OnFrame(peer, frame, now);
     }
 

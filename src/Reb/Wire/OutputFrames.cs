@@ -40,6 +40,9 @@ public sealed record AgreedOutputs(IReadOnlyList<(OutputKey Key, ulong Start)> K
 
     /// <summary>Gets the position at which the feed went on then. What a gateway had above it was not agreed on.</summary>
     public ulong RestartPosition { get; init; }
+
+    /// <summary>Gets the number of the tenant whose outputs these are.</summary>
+    public ushort Tenant { get; init; }
 }
 
 /// <summary>The frames between replicas and gateways.</summary>
@@ -53,6 +56,7 @@ public static class OutputFrames
 
     private const int KeyLength = 8;
     private const int ListHeadLength = 8 + 4 + 8 + 2;
+    private const ushort HasTenant = 0x8000; // In the number of outputs, which the tenant then follows.
 
     /// <summary>Returns an acknowledgement.</summary>
     public static byte[] Build(OutputAck ack)
@@ -172,12 +176,13 @@ public static class OutputFrames
     {
         ArgumentNullException.ThrowIfNull(outputs);
         var text = Encoding.UTF8.GetBytes(outputs.Text);
-        var length = ListHeadLength + ((KeyLength + 8) * outputs.Keys.Count) + text.Length;
+        var length = ListHeadLength + ((KeyLength + 8) * outputs.Keys.Count) + text.Length + (outputs.Tenant == 0 ? 0 : sizeof(ushort));
         var frame = ReplicaFrames.New(FrameType.OutputList, length, out var writer);
         writer.UInt64(outputs.Version);
         writer.UInt32(outputs.RestartEpoch);
         writer.UInt64(outputs.RestartPosition);
-        writer.UInt16((ushort)outputs.Keys.Count);
+        writer.UInt16((ushort)(outputs.Keys.Count | (outputs.Tenant == 0 ? 0 : HasTenant)));
+        if (outputs.Tenant != 0) writer.UInt16(outputs.Tenant);
         foreach (var (key, start) in outputs.Keys)
         {
             Write(ref writer, key);
@@ -188,16 +193,25 @@ public static class OutputFrames
         return frame;
     }
 
+    /// <summary>Returns the tenant that the body of a list of outputs names, without reading the rest.</summary>
+    public static ushort TenantOfList(ReadOnlySpan<byte> body)
+    {
+        var reader = new WireReader(body[Math.Min(body.Length, ListHeadLength - sizeof(ushort))..]);
+        return (reader.UInt16() & HasTenant) == 0 ? default : reader.UInt16();
+    }
+
     /// <summary>Reads the body of a list of outputs. The text is not checked here.</summary>
     public static AgreedOutputs? ReadList(ReadOnlySpan<byte> body)
     {
         var reader = new WireReader(body);
         var (version, epoch, position) = (reader.UInt64(), reader.UInt32(), reader.UInt64());
-        var keys = new (OutputKey Key, ulong Start)[Math.Min((int)reader.UInt16(), Domain.DomainDescription.OutputsMax)];
+        var count = reader.UInt16();
+        var tenant = (count & HasTenant) == 0 ? default : reader.UInt16();
+        var keys = new (OutputKey Key, ulong Start)[Math.Min(count & ~HasTenant, Domain.DomainDescription.OutputsMax)];
         for (var i = 0; i < keys.Length; i++) keys[i] = (ReadKey(ref reader), reader.UInt64());
-        return reader.Ok
-            ? new(keys, Encoding.UTF8.GetString(reader.Rest)) { Version = version, RestartEpoch = epoch, RestartPosition = position }
-            : null;
+        if (!reader.Ok) return null;
+        var text = Encoding.UTF8.GetString(reader.Rest);
+        return new(keys, text) { Version = version, RestartEpoch = epoch, RestartPosition = position, Tenant = tenant };
     }
 
     private static void Write(ref WireWriter writer, OutputKey output)

@@ -21,7 +21,7 @@ namespace Massif.Replicated.Feeds;
 /// at all correct replicas, and counted through all epochs. Outputs and clients read it.
 /// </summary>
 /// <remarks>It must be the last ordered application, because it takes the alarms and decisions of the others.</remarks>
-public abstract class AgreedFeed : StoredState, IOrderedApplication
+public abstract class AgreedFeed : StoredState, IOrderedApplication, IOutputStore
 {
     private const int EntriesPerRecord = 1_000;
     private const int BytesPerRecord = 256 * 1024;
@@ -86,6 +86,12 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
 
     /// <summary>Gets when the outputs were decided, in seconds since 1970 UTC; 0 before the first decision.</summary>
     public long OutputsVersion => _state.Signed;
+
+    /// <summary>Gets or sets a number that rises whenever the outputs of any tenant may have changed. It is not replicated.</summary>
+    internal long OutputChanges { get; set; }
+
+    /// <summary>Gets or sets what lists the outputs of the tenants other than the default one.</summary>
+    internal Func<IEnumerable<IOutputStore>> OutputsOfTenants { get; set; } = static () => [];
 
     /// <summary>Gets the number of the next new output.</summary>
     internal uint NumberNext => _state.NumberNext;
@@ -179,16 +185,27 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
     /// <summary>Leaves out the positions up to one, before the first entry of a restored epoch.</summary>
     internal void ContinueAfter(ulong position) => _state.Next = position + 1;
 
-    /// <summary>Replaces the outputs. New ones that begin now start behind the entries of this cut.</summary>
+    /// <inheritdoc />
+    void IOutputStore.Replace(OutputList outputs, long version) => Replace(outputs, version);
+
+    /// <inheritdoc cref="IOutputStore.Replace"/>
     internal void Replace(OutputList outputs, long version)
     {
+        var named = Number(outputs, Outputs, _state.Outputs);
+        (_state.Signed, _state.Text, _state.Outputs, Outputs) = (version, outputs.Text, named, outputs);
+    }
+
+    /// <summary>Returns the numbers for the next outputs of a tenant, given its present ones and their numbers.</summary>
+    internal List<NumberedOutput> Number(OutputList outputs, OutputList present, IReadOnlyList<NumberedOutput> numbers)
+    {
+        OutputChanges++;
         var named = new List<NumberedOutput>();
         foreach (var output in outputs.Outputs)
         {
             // A known output goes on where it is, also when it sends something else from now on.
-            if (_state.Outputs.FirstOrDefault(one => one.Name == output.Name) is { } known)
+            if (numbers.FirstOrDefault(one => one.Name == output.Name) is { } known)
             {
-                var isSame = Outputs.Outputs.First(before => before.Name == output.Name).SendsLike(output);
+                var isSame = present.Outputs.First(before => before.Name == output.Name).SendsLike(output);
                 named.Add(isSame ? known : known with { Revision = known.Revision + 1 });
             }
             else
@@ -198,7 +215,7 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
             }
         }
 
-        (_state.Signed, _state.Text, _state.Outputs, Outputs) = (version, outputs.Text, named, outputs);
+        return named;
     }
 
     /// <inheritdoc />
@@ -240,6 +257,7 @@ public abstract class AgreedFeed : StoredState, IOrderedApplication
         _cut.Clear();
         if (_state.Cut.Length > 0) _cut.AddRange(FeedRecord.Read(_state.Cut).Entries);
         Restores++;
+        OutputChanges++;
         OnHeadMoved();
     }
 

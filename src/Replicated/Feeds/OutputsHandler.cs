@@ -6,31 +6,47 @@ using Massif.Replicated.Decisions;
 namespace Massif.Replicated.Feeds;
 
 /// <summary>Replaces the list of outputs.</summary>
-internal sealed class OutputsHandler(DomainDescription domain, AgreedFeed feed)
-    : DecisionHandler<OutputList>(DecisionKind.Outputs, feed.Name)
+internal sealed class OutputsHandler(DomainDescription domain, IOutputStore store)
+    : DecisionHandler<OutputList>(DecisionKind.Outputs, "feed")
 {
-    public override (string Text, long Version)? Current => (feed.Outputs.Text, feed.OutputsVersion);
+    /// <summary>The longest list of a tenant other than the default one, in characters. A gateway may hold those of all.</summary>
+    public const int MaxTextOfTenant = 32 * 1024;
+
+    public override (string Text, long Version)? Current => (store.Outputs.Text, store.OutputsVersion);
 
     protected override OutputList? Parse(string text, ConfigErrors errors) => OutputList.Parse("outputs", text, errors);
 
     /// <summary>An output can send everything anywhere, or hide events. So operators can only pause, resume and retry one.</summary>
     protected override Permission? Requires(OutputList request, SignedText decision) =>
-        feed.Outputs.IsSteeredTo(request) ? null : Row.For("define");
+        store.Outputs.IsSteeredTo(request) ? null : Row.For("define");
 
     protected override Rejection? Validate(OutputList request, DecisionContext context) =>
-        context.CheckBase(request.Replaces, feed.Outputs.Hash, feed.OutputsVersion)
+        context.CheckBase(request.Replaces, store.Outputs.Hash, store.OutputsVersion)
+        ?? Rejection.Invalid(ExcessIn(request))
         ?? Rejection.Invalid(request.Outputs.Select(output => ErrorIn(output, context)).FirstOrDefault(error => error is not null));
 
-    protected override IReadOnlyList<Change> Describe(OutputList request) => feed.Outputs.ChangesTo(request, domain.FeatureLevel);
+    protected override IReadOnlyList<Change> Describe(OutputList request) => store.Outputs.ChangesTo(request, domain.FeatureLevel);
 
     protected override void Apply(OutputList request, DecisionContext context, PastDecision entry) =>
-        feed.Replace(request, context.VersionAfter(feed.OutputsVersion));
+        store.Replace(request, context.VersionAfter(store.OutputsVersion));
+
+    private string? ExcessIn(OutputList list) =>
+        !domain.Tenant.IsDefault && (list.Outputs.Count > OutputList.OutputsOfTenantMax || list.Text.Length > MaxTextOfTenant)
+            ? FormattableString.Invariant($"a tenant can have {OutputList.OutputsOfTenantMax} outputs, in {MaxTextOfTenant} characters")
+            : null;
 
     private string? ErrorIn(OutputDefinition output, DecisionContext context)
     {
-        if (context.IsStrict && domain.Find(output.Gateway) is not { Role: NodeRole.Gateway })
-            return $"{output.Name}: the domain has no gateway {output.Gateway}";
-        var isNew = !feed.Outputs.Outputs.Any(old => (old.Name, old.Content, old.Where) == (output.Name, output.Content, output.Where));
+        // Another tenant's gateway is as unknown as one that does not exist.
+        var gateway = domain.UsableGateways().FirstOrDefault(one => one.Id == output.Gateway);
+        if (context.IsStrict && gateway is null) return $"{output.Name}: the domain has no gateway {output.Gateway}";
+        if (gateway is not null && SharedGatewayRules.Apply(domain.Tenant, gateway)
+            && SharedGatewayRules.ErrorIn(output, domain.Tenant) is { } forbidden)
+        {
+            return $"{output.Name}: {forbidden}";
+        }
+
+        var isNew = !store.Outputs.Outputs.Any(old => (old.Name, old.Content, old.Where) == (output.Name, output.Content, output.Where));
         if (context.LimitsPatterns && isNew && OutputCondition.ExcessIn(output, domain.FeatureLevel) is { } excess)
             return $"{output.Name}: where: {excess}";
         var estimatesCost = context.ChecksAll && !domain.Has(Feature.BoundedPatterns);

@@ -25,4 +25,12 @@ internal static class ReplicatedFeeds
                 new("events selected for outputs", SelectionCache.MaxBytes),
             ]);
     }
+
+    public static StateModule CreateOfTenant(ModuleSet state, AgreedFeed feed)
+    {
+        var outputs = new TenantOutputs(state.Domain, feed);
+        return new(
+            null, [outputs], [new OutputsHandler(state.Domain, outputs)],
+            [new("definitions of outputs, with their copies", 8 * OutputsHandler.MaxTextOfTenant)]);
+    }
 }

@@ -9,6 +9,7 @@ internal static class ReplicatedTenants
     {
         var tenants = new AgreedTenants(provider.Domain, create, provider.Counters);
         provider.Feed.PreparedOf = number => provider.Of(number)?.Correlation.Prepared;
+        provider.Feed.OutputsOfTenants = () => tenants.States.Select(state => state.Outputs);
         var bytes = tenants.States.Sum(state => state.Memory.Sum(item => item.Bytes));
         return new(Feature.Tenants, [tenants], [], [new("states of the tenants", 64 + bytes)]);
     }

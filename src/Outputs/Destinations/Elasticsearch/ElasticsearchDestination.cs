@@ -37,7 +37,7 @@ internal sealed class ElasticsearchDestination : IDestination
     public ElasticsearchDestination(ElasticsearchDestinationOptions options, DestinationContext context)
     {
         (_options, _time) = (options, context.Time);
-        _http = new(options.Http, "ApiKey", _time);
+        _http = new(options.Http, "ApiKey", _time, context.Limit);
         _setup = new(options, _http, context);
         _parts = new(options.Http.RequestBytes, ActionBytes, _time);
     }

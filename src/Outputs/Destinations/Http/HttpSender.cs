@@ -3,6 +3,7 @@ using System.IO.Compression;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
+using Massif.Contracts;
 using Massif.Hosting;
 
 namespace Massif.Outputs.Destinations.Http;
@@ -12,7 +13,8 @@ namespace Massif.Outputs.Destinations.Http;
 /// <param name="settings">The settings.</param>
 /// <param name="tokenWord">The word before the token in the header <c>Authorization</c>, as in <c>Bearer</c>.</param>
 /// <param name="time">The clock.</param>
-internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimeProvider time) : IDisposable
+/// <param name="limit">The addresses that it may reach; null for all.</param>
+internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimeProvider time, AddressLimit? limit = null) : IDisposable
 {
     // The answer to a block of 2,000 records at Elasticsearch has 100 KB, or some MB if it refuses all with long reasons.
     private const int AnswerBytesMax = 16 * 1024 * 1024;
@@ -46,6 +48,8 @@ internal sealed class HttpSender(HttpSettings settings, string tokenWord, TimePr
             UseProxy = false,
             SslOptions = _server.Options(HttpSecrets.Certificate(settings)),
         };
+        if (limit is not null)
+            handler.ConnectCallback = (to, cancel) => LimitedSockets.OpenAsync(to.DnsEndPoint.Host, to.DnsEndPoint.Port, limit, cancel);
         _client = HttpClients.Create(Timeout.InfiniteTimeSpan, handler);
         HttpSecrets.Add(_client.DefaultRequestHeaders, settings, tokenWord);
     }

@@ -1,15 +1,16 @@
 using System.Buffers;
+using Massif.Contracts;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Destinations.Otlp;
 
 /// <summary>Sends records as logs of OpenTelemetry: OTLP/HTTP 1.x with JSON.</summary>
-internal sealed class OtlpDestination(OtlpDestinationOptions options, TimeProvider time) : IDestination
+internal sealed class OtlpDestination(OtlpDestinationOptions options, TimeProvider time, AddressLimit? limit = null) : IDestination
 {
     /// <summary>The path of logs (OTLP specification, "OTLP/HTTP Request").</summary>
     public const string Path = "v1/logs";
 
-    private readonly HttpSender _http = new(options.Http, "Bearer", time);
+    private readonly HttpSender _http = new(options.Http, "Bearer", time, limit);
     private readonly ArrayBufferWriter<byte> _body = new();
     private readonly BlockParts _parts = new(options.Http.RequestBytes, extra: 1, time);
 

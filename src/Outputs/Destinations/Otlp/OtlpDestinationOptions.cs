@@ -32,7 +32,7 @@ public sealed record OtlpDestinationOptions(HttpSettings Http) : DestinationOpti
     public override IDestination Create(DestinationContext context)
     {
         ArgumentNullException.ThrowIfNull(context);
-        return new OtlpDestination(this, context.Time);
+        return new OtlpDestination(this, context.Time, context.Limit);
     }
 
     private static void AsBody(Utf8JsonWriter json, ReadOnlySpan<byte> record, long time, string host)

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Destinations.Splunk;
@@ -30,11 +31,11 @@ internal sealed class SplunkDestination : IDestination
     private bool _lacksAcknowledgment; // The last accepted request got no ackId.
     private long? _sentAt; // When the last part of the present block was taken.
 
-    public SplunkDestination(SplunkDestinationOptions options, TimeProvider time)
+    public SplunkDestination(SplunkDestinationOptions options, TimeProvider time, AddressLimit? limit = null)
     {
         _options = options;
         _time = time;
-        _http = new(options.Http, "Splunk", time);
+        _http = new(options.Http, "Splunk", time, limit);
         _parts = new(options.Http.RequestBytes, EnvelopeBytes, time);
         var index = options.Index is { } name ? $"\"index\":{Text(name)}," : "";
         _common = Encoding.UTF8.GetBytes(

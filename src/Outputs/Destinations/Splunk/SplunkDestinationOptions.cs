@@ -62,7 +62,7 @@ public sealed record SplunkDestinationOptions(HttpSettings Http) : DestinationOp
     public override IDestination Create(DestinationContext context)
     {
         ArgumentNullException.ThrowIfNull(context);
-        return new SplunkDestination(this, context.Time);
+        return new SplunkDestination(this, context.Time, context.Limit);
     }
 
     private static void WriteMembers(Utf8JsonWriter json, ReadOnlySpan<byte> record, string host, bool isJson)

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using Massif.Contracts;
 
 namespace Massif.Outputs.Destinations.Syslog;
 
@@ -31,7 +32,8 @@ internal sealed class SyslogConnection : IAsyncDisposable
 
     /// <summary>Connects, and for TLS checks the receiver's certificate.</summary>
     /// <exception cref="DestinationException">It did not work; the message has the reason.</exception>
-    public static async Task<SyslogConnection> OpenAsync(SyslogDestinationOptions options, TimeProvider time, CancellationToken cancel)
+    public static async Task<SyslogConnection> OpenAsync(
+        SyslogDestinationOptions options, TimeProvider time, AddressLimit? addresses, CancellationToken cancel)
     {
         using var limit = new CancellationTokenSource(OpenMax, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancel, limit.Token);
@@ -40,7 +42,7 @@ internal sealed class SyslogConnection : IAsyncDisposable
         try
         {
             socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true); // Finds a dead receiver between blocks.
-            await socket.ConnectAsync(options.Host, options.Port, either.Token);
+            await socket.ConnectAsync(options.Host, options.Port, addresses, either.Token);
             Stream stream = new NetworkStream(socket, ownsSocket: true);
             if (options.Protocol == SyslogProtocol.Tls) stream = await SyslogTls.OpenAsync(stream, options, either.Token);
             opened = true;

@@ -21,7 +21,7 @@ internal sealed class SyslogDestination(SyslogDestinationOptions options, Destin
     public async Task OpenAsync(ReadOnlyMemory<byte> mark, CancellationToken cancel)
     {
         await CloseAsync();
-        _connection = await SyslogConnection.OpenAsync(options, context.Time, cancel);
+        _connection = await SyslogConnection.OpenAsync(options, context.Time, context.Limit, cancel);
     }
 
     /// <inheritdoc />

@@ -16,7 +16,7 @@ internal sealed class SyslogUdpDestination(SyslogDestinationOptions options, Des
         var socket = new Socket(SocketType.Dgram, ProtocolType.Udp);
         try
         {
-            await socket.ConnectAsync(options.Host, options.Port, cancel);
+            await socket.ConnectAsync(options.Host, options.Port, context.Limit, cancel);
             _socket = socket;
         }
         catch (SocketException failure)

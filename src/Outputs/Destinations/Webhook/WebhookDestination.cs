@@ -1,14 +1,15 @@
 using System.Buffers;
 using System.Security.Cryptography;
 using System.Text;
+using Massif.Contracts;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Destinations.Webhook;
 
 /// <summary>Sends blocks to any program. The header <c>Idempotency-Key</c> is the same when the same records come again.</summary>
-internal sealed class WebhookDestination(WebhookDestinationOptions options, TimeProvider time) : IDestination
+internal sealed class WebhookDestination(WebhookDestinationOptions options, TimeProvider time, AddressLimit? limit = null) : IDestination
 {
-    private readonly HttpSender _http = new(options.Http, "Bearer", time);
+    private readonly HttpSender _http = new(options.Http, "Bearer", time, limit);
     private readonly ArrayBufferWriter<byte> _body = new();
     private readonly BlockParts _parts = new(options.Body == WebhookBody.Record ? 0 : options.Http.RequestBytes, extra: 1, time);
 

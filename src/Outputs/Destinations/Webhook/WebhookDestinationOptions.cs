@@ -53,7 +53,7 @@ public sealed record WebhookDestinationOptions(HttpSettings Http) : DestinationO
     public override IDestination Create(DestinationContext context)
     {
         ArgumentNullException.ThrowIfNull(context);
-        return new WebhookDestination(this, context.Time);
+        return new WebhookDestination(this, context.Time, context.Limit);
     }
 
     /// <summary>Applies the defaults of a format: IDMEF receivers expect one uncompressed message per request.</summary>

@@ -2,13 +2,14 @@ using System.Net.Sockets;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;
+using Massif.Contracts;
 using Massif.Outputs.Destinations.Http;
 using MimeKit;
 
 namespace Massif.Outputs.Notifications.Mail;
 
 /// <summary>Sends mails. Each has a connection of its own, because there are few.</summary>
-internal sealed class MailSender(MailOptions options, TimeProvider time)
+internal sealed class MailSender(MailOptions options, TimeProvider time, AddressLimit? limit = null)
 {
     private readonly string _sender = options.Sender ?? $"massif@{Environment.MachineName}";
 
@@ -28,7 +29,7 @@ internal sealed class MailSender(MailOptions options, TimeProvider time)
         client.ServerCertificateValidationCallback = (_, certificate, chain, errors) => server.Accept(certificate, chain, errors);
         try
         {
-            await client.ConnectAsync(options.Server.Trim('[', ']'), options.Port, SecurityOf(options.Tls), end.Token);
+            await ConnectAsync(client, end.Token);
             if (options is { UserName: { } user, PasswordFile: { } file })
                 await client.AuthenticateAsync(user, HttpSecrets.Read(file), end.Token);
             await client.SendAsync(mail, end.Token);
@@ -84,6 +85,19 @@ internal sealed class MailSender(MailOptions options, TimeProvider time)
         MailTls.Tls => SecureSocketOptions.SslOnConnect,
         _ => SecureSocketOptions.None,
     };
+
+    private async Task ConnectAsync(Client client, CancellationToken cancel)
+    {
+        var (host, security) = (options.Server.Trim('[', ']'), SecurityOf(options.Tls));
+        if (limit is null)
+        {
+            await client.ConnectAsync(host, options.Port, security, cancel);
+            return;
+        }
+
+        var stream = await LimitedSockets.OpenAsync(host, options.Port, limit, cancel); // The client disposes of it.
+        await client.ConnectAsync(stream, host, options.Port, security, cancel);
+    }
 
     private static string? ErrorOf(Exception failure, ServerCheck server) => failure switch
     {

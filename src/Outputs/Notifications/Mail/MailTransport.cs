@@ -7,7 +7,7 @@ namespace Massif.Outputs.Notifications.Mail;
 /// <summary>Sends notifications as mails in plain text.</summary>
 internal sealed partial class MailTransport(MailOptions options, DestinationContext context) : ITransport
 {
-    private readonly MailSender _sender = new(options, context.Time);
+    private readonly MailSender _sender = new(options, context.Time, context.Limit);
 
     /// <inheritdoc />
     public async Task<string?> SendAsync(Notification message, CancellationToken cancel)

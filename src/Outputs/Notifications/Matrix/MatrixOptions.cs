@@ -24,7 +24,7 @@ public sealed partial record MatrixOptions(NotificationSettings Settings, HttpSe
     }
 
     /// <inheritdoc />
-    internal override ITransport CreateTransport(DestinationContext context) => new MatrixTransport(this, context.Time);
+    internal override ITransport CreateTransport(DestinationContext context) => new MatrixTransport(this, context.Time, context.Limit);
 
     [GeneratedRegex(@"^[!#][^\s\p{C}]{1,254}\z")]
     private static partial Regex RoomName();

@@ -1,14 +1,15 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Massif.Contracts;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Notifications.Matrix;
 
 /// <summary>Writes to a room of Matrix (client-server API v1.7).</summary>
-internal sealed class MatrixTransport(MatrixOptions options, TimeProvider time) : ITransport
+internal sealed class MatrixTransport(MatrixOptions options, TimeProvider time, AddressLimit? limit = null) : ITransport
 {
-    private readonly HttpSender _http = new(options.Http, "Bearer", time);
+    private readonly HttpSender _http = new(options.Http, "Bearer", time, limit);
     private string? _room;
 
     /// <inheritdoc />

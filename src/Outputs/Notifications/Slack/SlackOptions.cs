@@ -25,5 +25,5 @@ public sealed record SlackOptions(NotificationSettings Settings, string UrlFile)
     }
 
     /// <inheritdoc />
-    internal override ITransport CreateTransport(DestinationContext context) => new SlackTransport(this, context.Time);
+    internal override ITransport CreateTransport(DestinationContext context) => new SlackTransport(this, context.Time, context.Limit);
 }

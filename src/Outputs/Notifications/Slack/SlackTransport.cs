@@ -1,11 +1,12 @@
 using System.Buffers;
 using System.Text.Json;
+using Massif.Contracts;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Notifications.Slack;
 
 /// <summary>Writes to an incoming webhook of Slack.</summary>
-internal sealed class SlackTransport(SlackOptions options, TimeProvider time) : ITransport
+internal sealed class SlackTransport(SlackOptions options, TimeProvider time, AddressLimit? limit = null) : ITransport
 {
     private const int TextMax = 35_000; // Slack cuts messages at 40,000 characters.
 
@@ -56,7 +57,7 @@ internal sealed class SlackTransport(SlackOptions options, TimeProvider time) : 
         var text = HttpSecrets.Read(options.UrlFile);
         if (!Uri.TryCreate(text, UriKind.Absolute, out var url) || (url.Scheme != Uri.UriSchemeHttps && !url.IsLoopback))
             throw new DestinationException($"{options.UrlFile} must contain an https:// URL on a single line");
-        var http = new HttpSender(new(url) { CaFile = options.CaFile, Gzip = false }, "Bearer", time);
+        var http = new HttpSender(new(url) { CaFile = options.CaFile, Gzip = false }, "Bearer", time, limit);
         http.Open();
         return http;
     }

@@ -21,7 +21,8 @@ internal sealed partial class TicketDestination : ITimedDestination
 
     public TicketDestination(TicketOptions options, DestinationContext context)
     {
-        (_options, _context, _http, _book) = (options, context, new(options.Http, "Bearer", context.Time), new(options, context));
+        (_options, _context, _book) = (options, context, new(options, context));
+        _http = new(options.Http, "Bearer", context.Time, context.Limit);
         _client = new(options, _http, _book);
         _sync = new(options, _client, _book, context);
     }

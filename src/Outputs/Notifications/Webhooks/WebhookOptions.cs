@@ -19,5 +19,5 @@ public sealed record WebhookOptions(NotificationSettings Settings, HttpSettings 
     }
 
     /// <inheritdoc />
-    internal override ITransport CreateTransport(DestinationContext context) => new WebhookTransport(Http, context.Time);
+    internal override ITransport CreateTransport(DestinationContext context) => new WebhookTransport(Http, context.Time, context.Limit);
 }

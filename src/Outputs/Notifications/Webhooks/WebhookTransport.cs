@@ -1,11 +1,12 @@
+using Massif.Contracts;
 using Massif.Outputs.Destinations.Http;
 
 namespace Massif.Outputs.Notifications.Webhooks;
 
 /// <summary>Sends messages as JSON. The header <c>Idempotency-Key</c> is the same when a message comes again.</summary>
-internal sealed class WebhookTransport(HttpSettings settings, TimeProvider time) : ITransport
+internal sealed class WebhookTransport(HttpSettings settings, TimeProvider time, AddressLimit? limit = null) : ITransport
 {
-    private readonly HttpSender _http = new(settings, "Bearer", time);
+    private readonly HttpSender _http = new(settings, "Bearer", time, limit);
     private bool _isOpen;
 
     /// <inheritdoc />

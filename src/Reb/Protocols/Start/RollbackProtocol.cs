@@ -29,6 +29,9 @@ public sealed class RollbackProtocol(IKernel kernel, StartProtocol start, Func<u
     private bool _hasWork = true;
 
     /// <inheritdoc />
+    public bool ServesGatewaysOfTenants => true;
+
+    /// <inheritdoc />
     public string Name => "rollback";
 
     /// <inheritdoc />
