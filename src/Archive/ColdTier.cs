@@ -44,7 +44,7 @@ public sealed class ColdTier : IColdHost
         _jobs =
         [
             new(CheckKeys, KeyInterval), new(Upload), new(Drop), new(_comparison.Step), new(Repair), new(Expire, Minute),
-            new(Scrub, options.Cold?.ScrubInterval ?? Minute), new(SaveDamage), new(Signatures.SignEarlier), new(Eraser.Step),
+            new(Scrub, options.Cold?.ScrubInterval ?? Minute), new(SaveDamage), new(Signatures.SignEarlier), new(Erase),
             new((now, cancel) => _history.AwaitsHolds && Expire(now, cancel), KeyInterval),
         ];
     }
@@ -78,6 +78,9 @@ public sealed class ColdTier : IColdHost
     /// <summary>Gets or sets the function that returns the cores that list an object or do not respond; null while unknown.</summary>
     /// <remarks>An object with erased events is deleted only if there are none.</remarks>
     public Func<ColdObject, CancellationToken, IReadOnlyList<string>>? FindUsers { get; set; }
+
+    /// <summary>Gets or sets what records the erasures in the store before objects are replaced; null for nothing.</summary>
+    public Action<ArchiveOptions, DateTimeOffset, CancellationToken>? RecordErasures { get; set; }
 
     ColdCatalog IColdHost.Catalog => _archive.View.Cold;
 
@@ -379,6 +382,12 @@ public sealed class ColdTier : IColdHost
         {
             if (_files.Cold.Contains(entry)) Damages.Marks.Set(entry, kind);
         });
+    }
+
+    private bool Erase(DateTimeOffset now, CancellationToken cancel)
+    {
+        RecordErasures?.Invoke(_options, now, cancel);
+        return Eraser.Step(now, cancel);
     }
 
     private bool SaveDamage(DateTimeOffset now, CancellationToken cancel)

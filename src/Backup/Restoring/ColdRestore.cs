@@ -14,8 +14,13 @@ namespace Massif.Backup;
 /// <param name="backup">The backup.</param>
 /// <param name="options">The options.</param>
 /// <param name="newer">The newer objects.</param>
-internal sealed class ColdRestore(DomainSession session, OpenBackup backup, RestoreOptions options, RestorePlan newer)
+/// <param name="replacements">The entries that erasures have put in place of some that the backup lists.</param>
+internal sealed class ColdRestore(
+    DomainSession session, OpenBackup backup, RestoreOptions options, RestorePlan newer, IReadOnlyList<string> replacements)
 {
+    private readonly ILookup<(string, ulong, ulong, string), ColdObject> _replacements =
+        replacements.Select(ColdObject.Parse).OfType<ColdObject>().ToLookup(LaterErasures.PlaceOf);
+
     private readonly CopiedRanges _copies = new(backup.Manifest.Parts);
     private readonly ConcurrentDictionary<string, string?> _errors = new();
 
@@ -85,7 +90,8 @@ internal sealed class ColdRestore(DomainSession session, OpenBackup backup, Rest
     }
 
     private IEnumerable<ColdObject> EntriesOf(Part part) =>
-        Encoding.UTF8.GetString(backup.Read(part).Span).Split('\n').Select(line => ColdObject.Parse(line)!);
+        Encoding.UTF8.GetString(backup.Read(part).Span).Split('\n').Select(line => ColdObject.Parse(line)!)
+            .Select(entry => _replacements[LaterErasures.PlaceOf(entry)].FirstOrDefault(entry));
 
     private Task SendAsync(CoreUploads cores, ColdObject[] entries, ColdRestoreRequest request, CancellationToken cancel)
     {

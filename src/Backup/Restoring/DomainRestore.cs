@@ -74,7 +74,7 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
         session.StopIfDryRun("upload the rest of the backup");
         var newer = PendingRestore.Read(session)?.Newer ?? NewerHistory.None;
         var plan = newer.PlanFor(backup.Manifest);
-        var hasEvents = await new RestoreUpload(session, backup, options, plan).RunAsync(cancel);
+        var hasEvents = await new RestoreUpload(session, backup, options, plan) { Replacements = newer.Replacements }.RunAsync(cancel);
         if (hasEvents) PendingRestore.Delete(session);
         foreach (var line in backup.Manifest.Gaps().Concat(newer.DescribeLeftOut(backup.Manifest))) session.Say(line);
 
@@ -94,6 +94,10 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
         string[] replaced = [.. options.NewKeys ? session.Domain.Members.Select(node => node.Id) : options.Lost.Distinct()];
         await new EmptyCores(session, backup, replaced).RequireAsync(cancel);
         var newer = options.WithoutCold ? NewerHistory.None : await NewerHistory.FindAsync(session, backup, options, cancel);
+        var erasures = session.Domain.Has(Feature.Erasure)
+            ? await LaterErasures.FindAsync(session, backup, options, newer.Timeline, cancel)
+            : new([], [], []);
+        if (erasures.Replacements.Count > 0) newer = newer with { Replacements = [.. erasures.Replacements.Select(one => one.ToLine())] };
         var id = session.ReadKey().Id;
         var made = new List<NewNode>();
         try
@@ -112,8 +116,10 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             var next = DomainEdit.Restart(present, nodes, Digest.Of(state.Span), id, notes);
             if (!options.Force) await RequireRetentionAsync(next, made, newer.LaterArchive ?? present.Archive, cancel);
             ListKeys(next);
+            foreach (var line in erasures.Lines) session.Show(line);
             foreach (var line in newer.DescribeLeftOut(backup.Manifest).SkipLast(1)) session.Say(line);
             session.StopIfDryRun(DomainDifference.Between(present, next).Prepend($"restore the domain from {options.Directory}"));
+            foreach (var note in erasures.Notes) new SavedErasures(session.Home).Add(note);
             new PendingRestore(present.Epoch, $"{next.RestartState}", options.Directory, options.Identity, options.SkipsDamaged)
             {
                 Newer = newer,

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Massif.Admin;
 using Massif.Archive;
 using Massif.Client;
@@ -19,6 +20,13 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
 
     /// <summary>Gets the section <c>archive</c> of the store's newest description, unless the administrator's is as new.</summary>
     public DomainArchive? LaterArchive { get; init; }
+
+    /// <summary>Gets the entries that erasures have put in place of some that the backup lists; null for none.</summary>
+    public IReadOnlyList<string>? Replacements { get; init; }
+
+    /// <summary>Gets the cores whose signatures count; null if the store was not searched. It is not stored.</summary>
+    [JsonIgnore]
+    public ColdTimeline? Timeline { get; init; }
 
     /// <summary>Looks in the store.</summary>
     /// <exception cref="BackupException">The store cannot be listed.</exception>
@@ -58,6 +66,7 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
             sorted.LeftOut.Sum(one => one.Entry?.Events ?? 0),
             [.. sorted.LeftOut.Take(MaxExamples).Select(one => $"{one.Name}: {one.Cause}")])
         {
+            Timeline = timeline,
             LaterArchive = later.Newest?.Epoch > session.Domain.Epoch ? later.Newest.Archive : null,
         };
     }

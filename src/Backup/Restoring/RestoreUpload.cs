@@ -18,6 +18,9 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
 {
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(2), Pause = TimeSpan.FromMilliseconds(100);
 
+    /// <inheritdoc cref="NewerHistory.Replacements"/>
+    public IReadOnlyList<string>? Replacements { get; init; }
+
     private Manifest Manifest => backup.Manifest;
 
     /// <summary>Uploads the backup. Returns false if the cores lack events that are within their days of retention.</summary>
@@ -31,7 +34,7 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
         session.Show(
             $"Restored the state and {BackupSummary.Count(Manifest.Point.LedgerSize, "ledger entry", "ledger entries")}.");
         await SendEvidenceAsync(cores, cancel);
-        var cold = new ColdRestore(session, backup, options, newer);
+        var cold = new ColdRestore(session, backup, options, newer, Replacements ?? []);
         var missing = new MissingPeriods(session, Manifest, newer);
         await cold.SendAsync(cores, cancel);
         await missing.WriteOffHolesAsync(client, cancel);

@@ -27,7 +27,8 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
     private readonly ConcurrentDictionary<string, string> _errors = new();
     private volatile bool _hasColdCore;
 
-    private DateTimeOffset Since => backup.Manifest.Attestation.Time;
+    /// <summary>Gets the agreed time before which objects are skipped.</summary>
+    public DateTimeOffset Since { get; init; } = backup.Manifest.Attestation.Time;
 
     /// <summary>Returns the objects; none if the domain has no cold tier.</summary>
     /// <exception cref="BackupException">The store cannot be listed.</exception>

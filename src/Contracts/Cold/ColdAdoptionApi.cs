@@ -63,6 +63,14 @@ public static class ColdAdoptionApi
             RequiresAdmin = true,
         };
 
+    /// <summary>Gets <c>GET /v1/cold/erasures</c>.</summary>
+    public static ApiEndpoint<ColdErasuresRequest, ColdErasuresResponse> Erasures { get; } =
+        new("readColdErasures", "/v1/cold/erasures", "Get the records of erasures in this core's cold store")
+        {
+            Errors = [400, 404],
+            RequiresAdmin = true,
+        };
+
     /// <summary>Gets <c>POST /v1/cold/adopt</c>.</summary>
     public static ApiEndpoint<Empty, ColdVerdicts> Adopt { get; } =
         new("adoptColdObjects", "/v1/cold/adopt", "Fill gaps with cold objects that f + 1 cores have signed")
@@ -99,6 +107,16 @@ public sealed record ColdListing(string Name, IReadOnlyList<string> Signatures, 
 /// <param name="Names">The number of all names that the scan has seen in the store.</param>
 /// <param name="IsComplete">Whether this is the last page.</param>
 public sealed record ColdScanResponse(IReadOnlyList<ColdListing> Objects, long Names, bool IsComplete);
+
+/// <summary>Requests a page of the records of erasures.</summary>
+/// <param name="Since">Only erasures since this agreed time, in seconds since 1970 UTC.</param>
+/// <param name="After">The <c>next</c> of the previous page.</param>
+public sealed record ColdErasuresRequest([Range(0, int.MaxValue)] long Since, [MaxLength(2_048)] string? After = null);
+
+/// <summary>A page of the records of erasures. Nothing in it is verified.</summary>
+/// <param name="Files">The records, each signed by one core (docs/internals/backup.md).</param>
+/// <param name="Next">Where the next page begins. Absent on the last.</param>
+public sealed record ColdErasuresResponse(IReadOnlyList<string> Files, string? Next = null);
 
 /// <summary>The results of an adoption.</summary>
 /// <param name="Verdicts">One for each object of the request, or one for its events.</param>

@@ -22,6 +22,9 @@ public sealed class BackupSignatures
     /// <summary>Gets the signatures of cores on the objects in a cold store.</summary>
     public static BackupSignatures ColdObject { get; } = new("massif cold object 1");
 
+    /// <summary>Gets the signatures of cores on the records of erasures in a cold store.</summary>
+    public static BackupSignatures Erasure { get; } = new("massif cold erasure 1");
+
     /// <summary>Returns a signature in base64.</summary>
     public string Sign(Key key, string domain, string text) =>
         Convert.ToBase64String(SignatureAlgorithm.Ed25519.Sign(key, MessageOf(domain, text)));

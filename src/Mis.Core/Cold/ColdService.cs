@@ -34,6 +34,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     /// <inheritdoc cref="ColdSigner.Chain"/>
     public LocalChain? Chain { get; set; }
 
+    /// <summary>Gets or sets what records the erasures of all tenants in the store; null for nothing.</summary>
+    public ErasureRecorder? Recorder { get; set; }
+
     /// <inheritdoc cref="ColdOptions.Core"/>
     public string Core { get; init; } = "";
 
@@ -200,6 +203,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     {
         archive.Cold!.Signatures.Chain = Chain;
         archive.Cold.Signatures.Sign = Sign;
+        archive.Cold.RecordErasures = Recorder is null ? null : Recorder.Record;
         archive.Cold.FindUsers = peers is null ? null : peers.FindUsers;
         var hasWorked = archive.Cold.Step(Time.GetUtcNow(), cancel);
         if (_adoptionError is not null && archive.Repair.FindGaps().Count == 0) _adoptionError = null;

@@ -22,12 +22,19 @@ public static class ColdSigning
     /// <summary>Returns whether a signature was made with the key that it names.</summary>
     public static bool IsValid(ColdSignature signature)
     {
+        var statement = ColdSignature.StatementOf(signature.Origin, signature.Entry);
+        return KeyOf(signature.Key) is { } key && BackupSignatures.ColdObject.Verify(key, signature.Domain, statement, signature.Value);
+    }
+
+    /// <summary>Reads what <see cref="TextOf"/> returns; null for anything else.</summary>
+    internal static PublicKey? KeyOf(string text)
+    {
         var algorithm = SignatureAlgorithm.Ed25519;
         var bytes = new byte[algorithm.PublicKeySize];
-        var statement = ColdSignature.StatementOf(signature.Origin, signature.Entry);
-        return Convert.TryFromBase64String(signature.Key, bytes, out var length)
+        return Convert.TryFromBase64String(text, bytes, out var length)
             && PublicKey.TryImport(algorithm, bytes.AsSpan(0, length), KeyBlobFormat.RawPublicKey, out var key)
-            && BackupSignatures.ColdObject.Verify(key!, signature.Domain, statement, signature.Value);
+                ? key
+                : null;
     }
 
     internal static string TextOf(PublicKey key) => Convert.ToBase64String(key.Export(KeyBlobFormat.RawPublicKey));

@@ -111,6 +111,10 @@ public sealed class CoreLedger : IDisposable
         return ColdSigning.Sign(Domain.Name, origin, _config.Self.Id, _config.Keys.Signature, entry);
     }
 
+    /// <summary>Creates what records its redactions in a cold store.</summary>
+    internal ErasureRecorder CreateRecorder() =>
+        new(() => Redactions.Read, ReadChecked, note => note.Sign(Domain.Name, _config.Keys.Signature));
+
     /// <summary>Returns the ledger once its copy has been checked against the replicated state.</summary>
     /// <exception cref="LedgerGapException">It has not been checked yet.</exception>
     internal LedgerReader ReadChecked() =>

@@ -75,6 +75,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         }
 
         if (core.Domain.Has(Feature.SignedColdObjects)) _cold.Sign = (entry, cancel) => ledger.Ledger!.Sign(entry, model, cancel);
+        _cold.Recorder = ledger.Ledger?.CreateRecorder();
         _cold.Chain = new(core.Domain.Epoch, core.Config.Options.Descriptions.After);
         var keeper = new ArchiveKeeper(model, settings, TimeProvider.System, core.Logger)
         {

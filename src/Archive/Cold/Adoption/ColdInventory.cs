@@ -44,7 +44,7 @@ public sealed class ColdInventory(ColdOptions options)
         Names = 0;
         await foreach (var (text, _) in options.Store.ListVersionsAsync("", cancel))
         {
-            if (StoredDescriptions.IsName(text) || IndexStore.IsName(text)) continue;
+            if (StoredDescriptions.IsName(text) || IndexStore.IsName(text) || ErasureFiles.IsName(text)) continue;
             Names++;
             var name = ObjectName.Parse(text);
             if (name is null)

@@ -31,6 +31,7 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
     {
         Map(ColdAdoptionApi.Scan, ScanAsync);
         Map(ColdAdoptionApi.Descriptions, ReadDescriptionsAsync);
+        Map(ColdAdoptionApi.Erasures, ReadErasuresAsync);
         Map(ColdAdoptionApi.Adopt, AdoptAsync);
         Map(ColdAdoptionApi.AddEvents, AddEventsAsync);
     }
@@ -44,6 +45,14 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
         using var store = options.Store;
         var followers = await StoredChain.ReadFollowersAsync(options, present, cancel);
         return new([.. followers.Select(step => Encoding.UTF8.GetString(step.Text.ToFile()))]);
+    }
+
+    private async Task<ColdErasuresResponse> ReadErasuresAsync(ApiCall<ColdErasuresRequest> call, CancellationToken cancel)
+    {
+        var options = OpenStore();
+        using var store = options.Store;
+        var (files, next) = await new ErasureFiles(options).ReadAsync(call.Request.Since, call.Request.After, cancel);
+        return new(files.ConvertAll(Encoding.UTF8.GetString), next);
     }
 
     // It needs neither a state nor an open archive, so a core that waits for a restore can do it.
