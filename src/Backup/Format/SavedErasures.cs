@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Massif.Admin;
 using Massif.Ledger;
 using Massif.Mis.Core.Cold;
 using Massif.Storage;
@@ -14,12 +15,22 @@ internal sealed class SavedErasures(string home)
 
     private readonly string _directory = Path.Combine(home, "erasures");
 
-    /// <summary>Records the redactions of a verified ledger that the directory lacks.</summary>
-    /// <exception cref="IOException">The ledger is not available, or the directory cannot be written.</exception>
-    public async Task AddAsync(LedgerReader reader, Redactions redactions, CancellationToken cancel)
+    /// <summary>Records the redactions of a verified ledger that the directory lacks. A failure is only a warning.</summary>
+    public static async Task TryAddAsync(DomainSession session, LedgerReader reader, Redactions redactions, CancellationToken cancel)
     {
-        foreach (var leaf in redactions.All.GroupBy(one => one.Leaf))
-            if (!File.Exists(PathOf(reader.Tree.Head.Origin, leaf.Key))) Add(await ErasureNote.ReadAsync(reader, leaf, cancel));
+        var saved = new SavedErasures(session.Home);
+        try
+        {
+            foreach (var leaf in redactions.All.GroupBy(one => one.Leaf))
+            {
+                var isSaved = File.Exists(saved.PathOf(reader.Tree.Head.Origin, leaf.Key));
+                if (!isSaved) saved.Add(await ErasureNote.ReadAsync(reader, leaf, cancel));
+            }
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            session.Say($"WARNING: {session.Home} has not recorded all erasures, so a restore may undo some ({failure.Message}).");
+        }
     }
 
     /// <summary>Records a verified note.</summary>

@@ -30,7 +30,7 @@ internal sealed class ErasureSearch(DomainSession session, OpenBackup backup, Re
     public async Task<List<ErasureNote>?> RunAsync(CancellationToken cancel)
     {
         var files = options.Store is { } given ? await ReadDirectlyAsync(given, cancel) : await ReadThroughCoresAsync(cancel);
-        return files is null ? null : ErasureNote.FindVouched(files.Distinct(), timeline);
+        return files is null ? null : timeline.FindVouched(files.Distinct());
     }
 
     private static async Task<List<string>> ReadAllAsync(Func<string?, Task<ColdErasuresResponse>> readPage)

@@ -1,3 +1,4 @@
+using Massif.Ledger;
 using Massif.Mis.Core.Healing;
 using Massif.Storage;
 using NSec.Cryptography;
@@ -14,6 +15,7 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
 
     private readonly List<Part> _parts = [.. start.Parts];
     private readonly List<string> _shortfalls = [];
+    private RedactionMark? _mark = start.Redactions;
     private long _saved = TimeProvider.System.GetTimestamp();
 
     public BackupPoint Point => start.Point;
@@ -22,7 +24,8 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
 
     public SortedSet<long> Erased { get; } = [.. start.Erased];
 
-    public RedactionMark? Redactions { get; set; } = start.Redactions;
+    /// <summary>Gets the redactions in the state's ledger, against which a restore verifies the events.</summary>
+    public Redactions Redacted { get; private set; } = Redactions.Empty;
 
     public long FirstPosition { get; set; } = start.FirstPosition;
 
@@ -43,7 +46,7 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
     {
         Parts = _parts,
         Erased = [.. Erased],
-        Redactions = Redactions,
+        Redactions = _mark,
         FirstPosition = FirstPosition,
         StartsAtGap = StartsAtGap,
         ColdStore = ColdStore,
@@ -52,6 +55,10 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
     };
 
     public IEnumerable<Part> PartsOf(string kind) => _parts.Where(part => part.Kind == kind);
+
+    /// <summary>Reads <see cref="Redacted"/>.</summary>
+    public async Task ReadRedactionsAsync(LedgerReader ledger, CancellationToken cancel) =>
+        (Redacted, _mark) = await RedactionMark.ReadAsync(ledger, _mark, Point.LedgerSize, cancel);
 
     /// <summary>Stores a part.</summary>
     public void Add(Part part, ReadOnlySpan<byte> content)

@@ -128,6 +128,8 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         var saver = new LedgerSaver(run, ledger, client, session.Domain);
         await saver.SaveChainAsync(cancel);
         await saver.SaveAsync(cancel);
+        if (session.Domain.Has(Feature.Erasure)) await run.ReadRedactionsAsync(ledger, cancel);
+        await SavedErasures.TryAddAsync(session, ledger, run.Redacted, cancel);
         await new EventSaver(run, client, session.Domain, ledger, options, session.Say).SaveAsync(cancel);
         await new LedgerSaver(run, ledger, client, session.Domain).Seals.RetryAsync(cancel); // With no response from before the events.
         if (isEncrypted)

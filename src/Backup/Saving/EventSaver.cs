@@ -25,13 +25,9 @@ internal sealed class EventSaver(
     /// <summary>Copies the events. What the cores have and cannot deliver becomes a gap.</summary>
     public async Task SaveAsync(CancellationToken cancel)
     {
-        // A restore verifies the events against the state's ledger, so later redactions do not count.
-        var redactions = Redactions.Empty;
-        if (domain.Has(Feature.Erasure))
-            (redactions, run.Redactions) = await RedactionMark.ReadAsync(ledger, run.Redactions, run.Point.LedgerSize, cancel);
-        _erased = ErasedSet.Of(redactions.EventsOf(tenant: 0));
+        _erased = ErasedSet.Of(run.Redacted.EventsOf(tenant: 0));
         var fetcher = new CopyFetcher(
-            [.. CopySource.OfCores(client, domain)], Faults, new(() => ledger) { ReadRedactions = () => redactions },
+            [.. CopySource.OfCores(client, domain)], Faults, new(() => ledger) { ReadRedactions = () => run.Redacted },
             (core, reason) => warn($"WARNING: rejected a copy from {core}: {reason}."));
         var needsHistory = Faults > 0;
         await Task.Run(new EventEraser(run, _erased, Copy).Run, cancel);

@@ -80,6 +80,20 @@ public sealed record ColdTimeline(string Domain, IReadOnlyDictionary<string, ulo
         return new(standing, stored);
     }
 
+    /// <summary>Returns the erasures that f + 1 cores of one epoch have signed, under any origin.</summary>
+    /// <param name="files">Untrusted results of <see cref="ErasureNote.Sign"/>.</param>
+    public List<ErasureNote> FindVouched(IEnumerable<string> files)
+    {
+        var signed =
+            from file in files
+            let parts = file.Split(' ', 3)
+            where parts.Length == 3 && Epochs.Any(epoch => epoch.Keys.Contains(parts[0]))
+            where ColdSigning.KeyOf(parts[0]) is { } key && BackupSignatures.Erasure.Verify(key, Domain, parts[2], parts[1])
+            group parts[0] by parts[2];
+        var vouched = signed.Where(keys => Epochs.Any(epoch => epoch.Keys.Count(keys.Contains) > epoch.Faults));
+        return [.. vouched.Select(keys => ErasureNote.Parse(keys.Key)).OfType<ErasureNote>()];
+    }
+
     private static bool HasQuorum(ColdSigners epoch, IEnumerable<ColdSignature> signatures) =>
         signatures.Select(signature => signature.Key).Distinct().Count(epoch.Keys.Contains) > epoch.Faults;
 }

@@ -41,22 +41,6 @@ public sealed record ErasureNote(string Origin, long Leaf, DateTimeOffset Time, 
         return redactions.Count == lines.Length ? new(origin, leaf, DateTimeOffset.FromUnixTimeSeconds(seconds), tenant, redactions) : null;
     }
 
-    /// <summary>Returns the notes that f + 1 cores of one epoch have signed.</summary>
-    /// <param name="files">Untrusted results of <see cref="Sign"/>.</param>
-    /// <param name="timeline">The cores whose signatures count.</param>
-    public static List<ErasureNote> FindVouched(IEnumerable<string> files, ColdTimeline timeline)
-    {
-        ArgumentNullException.ThrowIfNull(timeline);
-        var signed =
-            from file in files
-            let parts = file.Split(' ', 3)
-            where parts.Length == 3 && timeline.Epochs.Any(epoch => epoch.Keys.Contains(parts[0]))
-            where ColdSigning.KeyOf(parts[0]) is { } key && BackupSignatures.Erasure.Verify(key, timeline.Domain, parts[2], parts[1])
-            group parts[0] by parts[2];
-        var vouched = signed.Where(keys => timeline.Epochs.Any(epoch => keys.Distinct().Count(epoch.Keys.Contains) > epoch.Faults));
-        return [.. vouched.Select(keys => Parse(keys.Key)).OfType<ErasureNote>()];
-    }
-
     /// <summary>Returns its text, which is equal on all correct cores.</summary>
     public string ToText() =>
         Invariant($"{Format} {Origin} {Leaf} {Time.ToUnixTimeSeconds()} {Tenant}\n") + string.Concat(Redactions.Select(one => one.Line));
