@@ -89,4 +89,4 @@
     - file: src/Mis.Core/Cold/Adoption/ColdTimeline.cs
       find: 'epoch.Keys.Count(keys.Contains) > epoch.Faults'
       replace: 'epoch.Keys.Any(keys.Contains)'
-  test: ErasureNoteTests.Only_a_note_that_two_known_cores_have_signed_is_vouched_for
+  test: ColdTimelineTests.Only_an_erasure_that_enough_cores_of_one_epoch_have_signed_is_vouched_for

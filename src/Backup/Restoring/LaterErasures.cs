@@ -21,7 +21,7 @@ internal sealed record LaterErasures(IReadOnlyList<ErasureNote> Notes, IReadOnly
         var lines = new List<string>();
         try
         {
-            if (timeline is not null) stored = await new ErasureSearch(session, backup, options, timeline).RunAsync(cancel);
+            if (timeline is not null) stored = await new StoredErasures(session, backup, options, timeline).RunAsync(cancel);
             if (stored is not null) replacements = await FindReplacementsAsync([.. saved, .. stored]);
         }
         catch (IOException failure)

@@ -163,6 +163,25 @@ public sealed class ColdErasureTests : IDisposable
         Assert.Empty(_store.Objects.Keys.Intersect(old));
     }
 
+    [Fact]
+    public async Task The_records_of_erasures_are_read_in_pages_from_a_time_on_and_are_no_objects()
+    {
+        var options = new ColdOptions(_store, () => [ColdCore.Key]);
+        var files = new ErasureFiles(options);
+        foreach (var second in Enumerable.Range(0, 600))
+            await files.WriteAsync(DateTimeOffset.UnixEpoch.AddSeconds(second), BitConverter.GetBytes(second), _one.Now, default);
+
+        var read = new List<int>();
+        for (var after = default(string); read.Count == 0 || after is not null;)
+        {
+            (var page, after) = await files.ReadAsync(since: 50, after, default);
+            read.AddRange(page.Select(file => BitConverter.ToInt32(file)));
+        }
+
+        Assert.Equal(Enumerable.Range(50, 550), read.Order());
+        Assert.Empty(await new ColdInventory(options).ScanAsync(default).ToListAsync());
+    }
+
     private static List<ColdObject> Offload(params ColdCore[] cores)
     {
         foreach (var core in cores)

@@ -32,6 +32,20 @@ public sealed class ColdTimelineTests
     }
 
     [Fact]
+    public void Only_an_erasure_that_enough_cores_of_one_epoch_have_signed_is_vouched_for()
+    {
+        var note = new ErasureNote(Old, 7, DateTimeOffset.UnixEpoch.AddDays(1), 0, [new(12, "events", [0, 1, 5])]);
+        var (one, other) = (note.Sign("test", Keys[1]), note.Sign("test", Keys[2]));
+        Assert.Equal(note.ToText(), Assert.Single(Timeline().FindVouched([one, "garbage", other])).ToText());
+        string[] forged =
+        [
+            one, note.Sign("test", Keys[4]), note.Sign("test", Keys[8]), note.Sign("other", Keys[2]),
+            (note with { Leaf = 8 }).Sign("test", Keys[2]).Replace($"{Old} 8 ", $"{Old} 7 ", StringComparison.Ordinal),
+        ];
+        foreach (var second in forged) Assert.Empty(Timeline().FindVouched([one, second]));
+    }
+
+    [Fact]
     public void A_signature_counts_only_for_its_domain_entry_and_origin()
     {
         var found = Signed(Entry(11, 20), Old, 1, 2);

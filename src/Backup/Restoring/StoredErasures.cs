@@ -15,7 +15,7 @@ namespace Massif.Backup;
 /// <param name="backup">The backup.</param>
 /// <param name="options">May name the store and its keys.</param>
 /// <param name="timeline">The cores whose signatures count.</param>
-internal sealed class ErasureSearch(DomainSession session, OpenBackup backup, RestoreOptions options, ColdTimeline timeline)
+internal sealed class StoredErasures(DomainSession session, OpenBackup backup, RestoreOptions options, ColdTimeline timeline)
 {
     private const long MaxLength = 256 * 1024 * 1024; // From one source. A faulty core could send files without end.
     private const int MaxPages = 4_096;
