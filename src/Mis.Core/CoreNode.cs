@@ -205,7 +205,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
     private CoreEpoch CreateEpoch(NodeConfig config, ILinks links, CoreEpoch? ended)
     {
         var epoch = new CoreEpoch(config, _rules, _runtime, links, _disk, ended?.Host.Replica) { Modules = CoreModules.Create(_archive) };
-        ended?.Host.Correlation.Prepared.Workers = null;
+        foreach (var tenant in ended?.Host.State.AllTenants ?? []) tenant.Correlation.Prepared.Workers = null;
         var prepared = epoch.Host.Correlation.Prepared;
         prepared.Workers = _workers;
         epoch.Host.Replica.Order.Core.Postpones = (source, seq) =>

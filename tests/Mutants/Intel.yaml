@@ -3,8 +3,8 @@
 - name: New rules lose the lists
   patches:
     - file: src/Replicated/Detection/Correlation.cs
-      find: ', Matcher = { Lists = lists }'
-      replace: ''
+      find: 'part.Packed)], Prepared.Setup.Lists);'
+      replace: 'part.Packed)], []);'
   test: IntelTests.A_list_counts_from_its_decision_to_its_removal_and_survives_restarts_and_rule_changes
 
 - name: A snapshot lacks the lists
@@ -24,7 +24,7 @@
 - name: A member decides what is listed
   patches:
     - file: src/Replicated/Preparation/PreparedBatches.cs
-      find: '_preparer.Matcher.Complete(matches, batch.Bytes.Span, batch.UnpackedLength)'
+      find: 'Matcher.Complete(matches, batch.Bytes.Span, batch.UnpackedLength)'
       replace: 'matches'
   test: IntelTests.Members_without_the_lists_lead_to_the_same_alarms_in_the_same_order
 

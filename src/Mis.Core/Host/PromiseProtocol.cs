@@ -4,6 +4,7 @@ using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated;
+using Massif.Replicated.Tenants;
 
 namespace Massif.Mis.Core;
 
@@ -33,6 +34,6 @@ internal sealed class PromiseProtocol(IKernel kernel, TotalOrder order, Replicat
         if (order.HasWork || _checkedHeight == order.Agreed.Height) return;
         _checkedHeight = order.Agreed.Height;
         var promises = order.Promises.InEffect(order.Agreed.OrderedOf, now.Now);
-        if (state.AllTenants.Any(tenant => tenant.Correlation.WouldRelease(promises))) order.RequestCut(now.Now);
+        if (state.Correlation.WouldRelease(promises) || state.Get<AgreedTenants>().WouldRelease(promises)) order.RequestCut(now.Now);
     }
 }

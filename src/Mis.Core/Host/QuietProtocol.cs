@@ -9,16 +9,16 @@ namespace Massif.Mis.Core;
 /// <summary>Tells the edges what the rules can match and which watermark is needed, while any of them holds events or needs one.</summary>
 /// <param name="kernel">The kernel.</param>
 /// <param name="order">The total order.</param>
-/// <param name="outlineOfRules">Returns the outline, in the same memory until it changes; empty while the rules are unknown.</param>
-internal sealed class QuietProtocol(IKernel kernel, TotalOrder order, Func<ReadOnlyMemory<byte>> outlineOfRules) : IProtocol
+/// <param name="outlines">What the rules can match, for each edge.</param>
+internal sealed class QuietProtocol(IKernel kernel, TotalOrder order, EdgeOutlines outlines) : IProtocol
 {
     private const int RepeatMs = 400;
     private const long SkewNanoseconds = 1_000_000_000;
 
     private readonly VerdictCounters _verdicts = kernel.VerdictsOn("quiet_request");
     private readonly Dictionary<NodeIndex, Instant> _nextOutline = [];
-    private ReadOnlyMemory<byte> _outline;
-    private QuietNotice _notice, _sent;
+    private long _watermark;
+    private (long Outlines, long Watermark) _sent;
     private Instant? _activeUntil, _nextRepeat;
     private uint _path = kernel.Self.Index;
 
@@ -35,37 +35,33 @@ internal sealed class QuietProtocol(IKernel kernel, TotalOrder order, Func<ReadO
 
     public void EndTurn(in ClockReading now)
     {
-        order.MayUseSkippedCuts = now.Now < _activeUntil && now.WallNanoseconds < _notice.Watermark + SkewNanoseconds;
-        if (!(now.Now < _activeUntil) || !TryUpdate() || _notice == _sent) return;
-        (_sent, _nextRepeat) = (_notice, now.Now.PlusMilliseconds(RepeatMs));
-        var body = _notice.ToBytes();
-        foreach (var edge in kernel.Parts.Domain.Edges) kernel.SendToEdge(edge.Index, EnvelopeContent.QuietNotice, body, _path);
+        order.MayUseSkippedCuts = now.Now < _activeUntil && now.WallNanoseconds < _watermark + SkewNanoseconds;
+        if (!(now.Now < _activeUntil) || !outlines.TryUpdate() || (outlines.Version, _watermark) == _sent) return;
+        _sent = (outlines.Version, _watermark);
+        _nextRepeat = now.Now.PlusMilliseconds(RepeatMs);
+        foreach (var edge in kernel.Parts.Domain.Edges) Send(edge.Index, new(outlines.Of(edge, isRequested: false).Digest, _watermark));
         _path++;
     }
 
     private Verdict Take(NodeIndex edge, in QuietRequest request, in ClockReading now)
     {
         if (kernel.Parts.Domain[edge].Role != NodeRole.Edge) return Verdict.NotEntitled;
-        if (!TryUpdate()) return Verdict.Early;
+        if (!outlines.TryUpdate()) return Verdict.Early;
 
         // Only times near this clock count, so a faulty edge causes neither a flood of notices nor a lasting effect.
-        var watermark = Math.Min(Math.Max(_notice.Watermark, request.Watermark), now.WallNanoseconds + SkewNanoseconds);
-        if (watermark > now.WallNanoseconds - SkewNanoseconds) _notice = _notice with { Watermark = QuietRequest.RoundUp(watermark) };
+        var watermark = Math.Min(Math.Max(_watermark, request.Watermark), now.WallNanoseconds + SkewNanoseconds);
+        if (watermark > now.WallNanoseconds - SkewNanoseconds) _watermark = QuietRequest.RoundUp(watermark);
         if (request.WantsToHold || PromiseBody.IsUsedIn(kernel.Parts.Domain))
             _activeUntil = now.Now.PlusMilliseconds(2 * QuietNotice.LifetimeMilliseconds);
         if (request.WantsToHold && now.Now >= _nextRepeat) _sent = default;
 
-        if (request.Known == _notice.Digest) return Verdict.Accepted;
+        var outline = outlines.Of(kernel.Parts.Domain[edge], isRequested: true);
+        if (request.Known == outline.Digest) return Verdict.Accepted;
         if (_nextOutline.TryGetValue(edge, out var next) && now.Now < next) return Verdict.Duplicate;
         _nextOutline[edge] = now.Now.PlusMilliseconds(RepeatMs);
-        kernel.SendToEdge(edge, EnvelopeContent.QuietNotice, (_notice with { Outline = _outline }).ToBytes(), _path);
+        Send(edge, new(outline.Digest, _watermark, outline.Bytes));
         return Verdict.Accepted;
     }
 
-    private bool TryUpdate()
-    {
-        var outline = outlineOfRules();
-        if (!outline.Equals(_outline)) (_outline, _notice) = (outline, _notice with { Digest = Digest.Of(outline.Span) });
-        return !outline.IsEmpty;
-    }
+    private void Send(NodeIndex edge, QuietNotice notice) => kernel.SendToEdge(edge, EnvelopeContent.QuietNotice, notice.ToBytes(), _path);
 }

@@ -57,7 +57,7 @@ public sealed class Replica
         Outputs = Kernel.Add(new OutputProtocol(Kernel, feed, ReadPayload));
         Kernel.Add(new CommandProtocol(Kernel, state) { LacksState = () => Order.LacksStart });
         if (parts.Domain.Has(Feature.QuietEdges))
-            Kernel.Add(new QuietProtocol(Kernel, Order.Core, () => Order.LacksStart ? default : state.Correlation.Outline));
+            Kernel.Add(new QuietProtocol(Kernel, Order.Core, new(state, () => Order.LacksStart)));
         if (PromiseBody.IsUsedIn(parts.Domain)) Kernel.Add(new PromiseProtocol(Kernel, Order.Core, state));
         if (parts.Domain.Has(Feature.Fleet))
             Fleet = Kernel.Add(new FleetProtocol(Kernel, edge => Order.LacksStart ? null : state.OwnerOf(edge).Get<AgreedFleet>().Current));

@@ -64,6 +64,15 @@ internal sealed class BatchWorkers : IBatchWorkers
         return job;
     }
 
+    /// <inheritdoc />
+    public IBatchJob? StartWith(MatchSetup setup, PackedBatch batch, ImmutableArray<OutputFilter> outputs)
+    {
+        if (_actors.Length == 0 || _queue.Add(batch, outputs) is not { } job) return null;
+        job.Setup = setup;
+        _queue.Enqueue(job);
+        return job;
+    }
+
     /// <inheritdoc cref="MemberWait.ShouldWaitFor"/>
     public bool ShouldWaitFor(IBatchJob? job) => job is BatchJob own && _wait.ShouldWaitFor(own);
 
@@ -98,7 +107,7 @@ internal sealed class BatchWorkers : IBatchWorkers
     {
         while (_queue.Next(worker) is { } job)
         {
-            var setup = _setup!; // The latest one, because the host would discard the matches of any other.
+            var setup = job.Setup ?? _setup!; // The latest one, because the host would discard the matches of any other.
             if (_preparers[worker] is not { } preparer || preparer.FeatureLevel != setup.FeatureLevel)
                 _preparers[worker] = preparer = new(setup.FeatureLevel);
             preparer.Use(setup);

@@ -155,6 +155,9 @@ internal sealed class BatchJob(JobQueue queue, PackedBatch batch, ImmutableArray
 
     public ImmutableArray<OutputFilter> Outputs => outputs;
 
+    /// <summary>Gets or sets the setup of its tenant, which is set before it is queued; null for the default tenant.</summary>
+    public MatchSetup? Setup { get; set; }
+
     /// <inheritdoc />
     public PreparedBatch? Result => _finished is { } finished && finished.Member?.IsWrong != true ? finished.Batch : null;
 

@@ -49,7 +49,6 @@ public sealed class CommandBook : StoredState, IOrderedApplication
     private readonly CommandSteps _steps;
     private readonly CommandChecks _checks;
     private readonly EdgeReports _reports;
-    private readonly BatchUnpacker _unpacker = new();
     private readonly bool _hasUrgent;
     private bool _isInCut;
 
@@ -81,6 +80,9 @@ public sealed class CommandBook : StoredState, IOrderedApplication
 
     /// <summary>Gets the digests of recent requests at feature level 1, with their signing times in seconds since 1970 UTC.</summary>
     internal SortedDictionary<string, long> Level1Seen { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Gets what unpacks the batches. Tenants share one.</summary>
+    internal BatchUnpacker Unpacker { get; init; } = new();
 
     /// <inheritdoc />
     public override bool IsStoredWhenEmpty => true;
@@ -125,8 +127,8 @@ public sealed class CommandBook : StoredState, IOrderedApplication
         if (!_domain.OwnsWithEdge(header)) return;
         if (_hasUrgent && header.Instance.Stream.Class != StreamClass.Urgent) return;
         payload = BatchFormats.At(_domain.FeatureLevel).Readable(payload, header.UnpackedLength);
-        if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
-        var batch = _unpacker.Unpack(payload.Span, header.UnpackedLength);
+        if (!Unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
+        var batch = Unpacker.Unpack(payload.Span, header.UnpackedLength);
         if (batch.IndexOf("command_state"u8) < 0 || !BatchReader.TryOpen(batch, out var events, out _)) return;
         var (source, enrollments) = (header.Instance.Stream.Source, 0);
         foreach (var one in events)

@@ -15,11 +15,13 @@ public sealed class EdgeErrors(DomainDescription domain) : IOrderedApplication
 {
     private const int HeadBytes = 2 * sizeof(ushort);
 
-    private readonly BatchUnpacker _unpacker = new();
     private readonly SortedDictionary<ushort, string> _reasons = []; // By the positions of the edges.
 
     /// <summary>Gets these edges with their reasons, in the order of the domain description.</summary>
     public IEnumerable<(string Edge, string Reason)> All => _reasons.Select(one => (domain.Nodes[one.Key].Id, one.Value));
+
+    /// <summary>Gets what unpacks the batches. Tenants share one.</summary>
+    internal BatchUnpacker Unpacker { get; init; } = new();
 
     /// <inheritdoc />
     public string Name => "edge-troubles";
@@ -42,8 +44,8 @@ public sealed class EdgeErrors(DomainDescription domain) : IOrderedApplication
     {
         if (!domain.OwnsWithEdge(header)) return;
         payload = BatchFormats.At(domain.FeatureLevel).Readable(payload, header.UnpackedLength);
-        if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
-        if (!BatchReader.TryOpen(_unpacker.Unpack(payload.Span, header.UnpackedLength), out var events, out _)) return;
+        if (!Unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
+        if (!BatchReader.TryOpen(Unpacker.Unpack(payload.Span, header.UnpackedLength), out var events, out _)) return;
         foreach (var one in events)
         {
             if (BlockingReport.Read(one) is not { } reason) continue;

@@ -12,12 +12,12 @@ internal static class ReplicatedCommands
 
     public static StateModule Create(ModuleSet state, Authorizer authorizer, CommandBook? provider)
     {
-        var book = new CommandBook(state.Domain, authorizer, state.History, state.Counters);
+        var book = new CommandBook(state.Domain, authorizer, state.History, state.Counters) { Unpacker = state.Unpacker };
         provider?.Relay(book);
         var edges = state.Domain.OwnEdges.Count;
         var entries = (long)(CommandBook.OpenMax + CommandBook.EndedMax) * (1 + edges + CommandRecord.StepsMax);
         return new(
-            null, [book, new EdgeErrors(state.Domain)], [new CommandsHandler(book)],
+            null, [book, new EdgeErrors(state.Domain) { Unpacker = state.Unpacker }], [new CommandsHandler(book)],
             [
                 // A character takes up to 6 bytes in JSON. The longer answers to queries, which only users issue, count like other details.
                 new("commands with their steps, and their copies", 4 * entries * StepBytes),

@@ -34,7 +34,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private long _eventsBefore, _forgottenBefore; // Of earlier rules.
     private readonly TimeOrder _inTime;
     private readonly ActiveTuning _tuning;
-    private readonly AlarmTargets _targets = new();
+    private readonly AlarmTargets _targets;
+    private readonly MatcherPool? _matchers; // Null in the default tenant.
+    private (MatchSetup? Of, ReadOnlyMemory<byte> Bytes) _outline;
     private readonly RuleCostAlarms _costAlarms;
     private readonly CounterShare _delivered;
     private readonly CounterShare _correlated;
@@ -53,6 +55,14 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <param name="raised">Receives each stored revision of an alarm, with the current rules.</param>
     public Correlation(
         DomainDescription domain, RuleSet rules, Counters counters, AlarmTriage? triage = null, Action<Alarm, RuleSet>? raised = null)
+        : this(domain, rules, counters, triage, raised, scratch: null)
+    {
+    }
+
+    /// <summary>Creates one that uses the buffers and matchers of all tenants, unless <paramref name="scratch"/> is null.</summary>
+    internal Correlation(
+        DomainDescription domain, RuleSet rules, Counters counters, AlarmTriage? triage, Action<Alarm, RuleSet>? raised,
+        TenantScratch? scratch)
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(rules);
@@ -64,11 +74,13 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _costAlarms = new(Store, counters, this);
         _channels = [.. domain.Channels.Select(channel => channel.Name)];
         rules = rules.At(Dialect);
-        _engine = new(AtLevel(rules)) { Channels = _channels, Matcher = { HasFuel = HasFuel } };
+        _engine = new(AtLevel(rules)) { Channels = _channels };
         Rules = rules;
         _compiled = ("", rules);
-        Prepared = new(domain.FeatureLevel);
-        PrepareWithNewRules([]);
+        _targets = scratch?.Targets ?? new();
+        _matchers = scratch?.Matchers;
+        Prepared = new(domain.FeatureLevel, scratch);
+        PrepareWithNewRules([], _engine.Rules.Indicators);
         _delivered = new(counters.Of("massif_events_delivered_total"), domain.Tenant);
         _correlated = new(counters.Of("massif_events_correlated_total"), domain.Tenant);
         _alarmsMade = counters.Of("massif_alarms_total");
@@ -91,7 +103,14 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     public RuleSwitches Switches { get; }
 
     /// <inheritdoc cref="EventMatcher.Outline" />
-    public ReadOnlyMemory<byte> Outline => _engine.Matcher.Outline;
+    public ReadOnlyMemory<byte> Outline
+    {
+        get
+        {
+            if (!ReferenceEquals(_outline.Of, Prepared.Setup)) _outline = (Prepared.Setup, Prepared.Matcher.Outline);
+            return _outline.Bytes;
+        }
+    }
 
     /// <summary>Gets how many alarms have changes that no revision has yet.</summary>
     public int ChangedAlarms => _engine.ChangedAlarms;
@@ -161,7 +180,12 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <inheritdoc />
     public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
-        if (!_domain.Owns(header)) return;
+        if (!_domain.Owns(header))
+        {
+            if (_domain.IsFromSharedEdge(header)) AdvanceWatermark(header.Instance.Incarnation, header.WallNanoseconds);
+            return;
+        }
+
         SkipDisabled();
         Prepared.Hold(header);
         _inTime.Add(header, payload, Correlate);
@@ -195,6 +219,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _forgotten.Value = _forgottenBefore + _engine.ForgottenKeys;
     }
 
+    /// <inheritdoc cref="TimeOrder.Advance"/>
+    internal void AdvanceWatermark(StreamIncarnation key, long time) => _inTime.Advance(key, time);
+
     /// <summary>Returns what the condition of an active exception costs.</summary>
     internal PatternCost CostOfException(string where) => _tuning.Compile(where).Cost;
 
@@ -202,8 +229,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     internal Dialect Dialect => Dialects.Of(_domain);
 
     /// <summary>Replaces the indicator lists, also for the batches that are waiting.</summary>
-    internal void ReplaceLists(ImmutableArray<IndicatorList> lists) =>
-        Prepared.Use(Prepared.Setup with { Lists = lists }, _engine.Matcher);
+    internal void ReplaceLists(ImmutableArray<IndicatorList> lists) => Prepared.Use(Prepared.Setup with { Lists = lists });
 
     /// <summary>Takes what the restored state lacks from the previous epoch: its compiled rules and its clock warnings.</summary>
     internal void TakeOver(Correlation ended)
@@ -259,7 +285,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         var isFirst = !Store.Has(alarm.Id); // Also of a later revision: an exception can have held back the earlier ones.
         if (_domain.Has(Feature.Triage)) alarm = alarm.WithTarget(Store.TargetOf(alarm.Id) ?? _targets.Find(alarm));
         alarm = alarm.WithLists(Store.ListsOf(alarm.Id));
-        if (_domain.Has(Feature.AlarmLists)) alarm = alarm.WithLists(_targets.FindLists(alarm, _engine.Matcher));
+        if (_domain.Has(Feature.AlarmLists)) alarm = alarm.WithLists(_targets.FindLists(alarm, Prepared.Matcher));
         if (Incidents is { } incidents) alarm = incidents.Continue(alarm) ?? Place(incidents, alarm, raising);
         if (!Store.Add(alarm)) return;
         if (isFirst) _alarmsMade.Add();
@@ -323,7 +349,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     {
         if (Store.Has(alarm.Id)) return alarm; // A prediction that was withdrawn before the upgrade.
         var links = new BatchMatches();
-        raising ??= _targets.FindRaising(alarm, _engine.Matcher, links);
+        raising ??= _targets.FindRaising(alarm, Prepared.Matcher, links);
         incidents.Learn(links, alarm.Stream.Edge, _channels, _inTime.Agreed, _engine.LatestTime);
         return incidents.Place(alarm, raising, _inTime.Agreed);
     }
@@ -367,28 +393,23 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
     private void SkipDisabled()
     {
-        if (Prepared.Setup.Disabled != Tuning.Disabled) Prepared.Use(Prepared.Setup with { Disabled = Tuning.Disabled }, _engine.Matcher);
+        if (Prepared.Setup.Disabled != Tuning.Disabled) Prepared.Use(Prepared.Setup with { Disabled = Tuning.Disabled });
     }
 
     private RuleSet AtLevel(RuleSet rules) => MatchSetup.RulesAt(_domain.FeatureLevel, rules);
 
-    private void PrepareWithNewRules(ImmutableArray<string> texts)
-    {
-        var setup = new MatchSetup(_domain.FeatureLevel, _channels, _engine.Rules) { RuleTexts = texts, Lists = _engine.Matcher.Lists };
-        Prepared.Use(setup, _engine.Matcher);
-    }
+    private void PrepareWithNewRules(ImmutableArray<string> texts, ImmutableArray<IndicatorList> lists) =>
+        Prepared.Use(new(_domain.FeatureLevel, _channels, _engine.Rules) { RuleTexts = texts, Lists = lists, Pool = _matchers });
 
     private void Use(RuleSet rules)
     {
         rules = rules.At(Dialect);
         _eventsBefore += _engine.Events;
         _forgottenBefore += _engine.ForgottenKeys;
-        var lists = _engine.Matcher.Lists;
-        _engine = new(AtLevel(rules)) { LatestTime = _engine.LatestTime, Channels = _channels, Matcher = { Lists = lists } };
-        _engine.Matcher.HasFuel = HasFuel;
+        _engine = new(AtLevel(rules)) { LatestTime = _engine.LatestTime, Channels = _channels };
         Rules = rules;
         _compiled = (_rulesText, rules);
-        PrepareWithNewRules([_rulesText, .. DecidedParts().Select(part => part.Packed)]);
+        PrepareWithNewRules([_rulesText, .. DecidedParts().Select(part => part.Packed)], Prepared.Setup.Lists);
     }
 
     private static ReadOnlySpan<byte> TakePart(ref ReadOnlySpan<byte> state)

@@ -12,7 +12,7 @@ internal static class ReplicatedDetection
     public static StateModule Create(ModuleSet state, RuleSet rules, AgreedFeed feed)
     {
         var effects = new AlarmEffects(state, feed);
-        var correlation = new Correlation(state.Domain, rules, state.Counters, state.Get<AlarmTriage>(), effects.Raise)
+        var correlation = new Correlation(state.Domain, rules, state.Counters, state.Get<AlarmTriage>(), effects.Raise, state.Scratch)
         {
             Incidents = state.Find<AgreedIncidents>(),
             Unlisted = state.Domain.Tenant.IsDefault ? state.Find<UnlistedEvents>() : null,

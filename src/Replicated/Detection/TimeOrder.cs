@@ -84,6 +84,10 @@ internal sealed class TimeOrder(DomainDescription domain)
         if (domain.Has(Feature.IdlePromises)) _times[WatermarkPolicy.KeyOf(promise)] = Math.Min(promise.Time, Agreed);
     }
 
+    /// <summary>Raises a watermark, for a promise or for another tenant's batch from an edge that serves both.</summary>
+    public void Advance(StreamIncarnation key, long time) =>
+        _times[key] = Math.Max(Math.Min(time, Agreed), _times.GetValueOrDefault(key, long.MinValue));
+
     /// <summary>Returns whether a cut with these promises would release a batch.</summary>
     public bool WouldRelease(IEnumerable<IdlePromise> promises)
     {

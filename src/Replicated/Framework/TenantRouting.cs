@@ -17,6 +17,13 @@ public static class TenantRouting
         return domain.FindTenant(Post.Read(decision, domain)?.Tenant ?? decision.Tenant);
     }
 
+    /// <summary>Returns whether a batch is from an edge that serves several tenants.</summary>
+    public static bool IsFromSharedEdge(this DomainDescription domain, in BatchHeader header)
+    {
+        ArgumentNullException.ThrowIfNull(domain);
+        return domain.Nodes[header.Instance.Stream.Source].Serves.Count > 0;
+    }
+
     /// <summary>Returns whether a batch belongs to the tenant of a view. The default tenant is offered all.</summary>
     public static bool Owns(this DomainDescription view, in BatchHeader header) => view.TenantOf(header) == view.Tenant.Number;
 

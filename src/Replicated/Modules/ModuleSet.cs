@@ -1,8 +1,10 @@
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Events;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Decisions;
 using Massif.Replicated.Posts;
+using Massif.Replicated.Preparation;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Modules;
@@ -52,6 +54,15 @@ public abstract class ModuleSet
     internal DomainDescription Domain { get; }
 
     internal Counters Counters { get; }
+
+    /// <summary>Gets what this tenant shares with the others; null in the default tenant.</summary>
+    internal TenantScratch? Scratch => _provider?.ScratchOfTenants;
+
+    /// <summary>Gets an unpacker for an application that needs a batch only while it applies it.</summary>
+    internal BatchUnpacker Unpacker => Scratch?.Unpacker ?? new();
+
+    /// <summary>Gets or sets what the other tenants share. Only the default tenant has it.</summary>
+    internal TenantScratch? ScratchOfTenants { get; set; }
 
     /// <summary>Gets the default tenant's modules, which these must be, and those of all other tenants.</summary>
     internal abstract IEnumerable<ModuleSet> WithTenants { get; }

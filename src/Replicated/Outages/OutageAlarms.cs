@@ -18,9 +18,11 @@ public sealed class OutageAlarms(DomainDescription domain, ICorrelationOutput al
 {
     private const int EntryLength = sizeof(ushort) + sizeof(uint);
 
-    private readonly BatchUnpacker _unpacker = new();
     private readonly SortedDictionary<ushort, NodePhase> _phases = []; // By node index, for nodes that have ever been down.
     private long _time; // Agreed time of the current cut, which can continue after a restore.
+
+    /// <summary>Gets what unpacks the batches. Tenants share one.</summary>
+    internal BatchUnpacker Unpacker { get; init; } = new();
 
     /// <inheritdoc />
     public string Name => "outages";
@@ -59,8 +61,8 @@ public sealed class OutageAlarms(DomainDescription domain, ICorrelationOutput al
     {
         if (!domain.Owns(header)) return;
         payload = BatchFormats.At(domain.FeatureLevel).Readable(payload, header.UnpackedLength);
-        if (!_unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
-        if (!BatchReader.TryOpen(_unpacker.Unpack(payload.Span, header.UnpackedLength), out var events, out _)) return;
+        if (!Unpacker.HasInternalEvents(payload.Span, header.UnpackedLength)) return;
+        if (!BatchReader.TryOpen(Unpacker.Unpack(payload.Span, header.UnpackedLength), out var events, out _)) return;
         var (source, number) = header.Instance.Incarnation;
         var stream = new SourceStream(domain.Nodes[source.Source].Id, (byte)source.Class, number);
         var index = 0;

@@ -7,7 +7,7 @@ namespace Massif.Replicated.Outages;
 internal static class ReplicatedOutages
 {
     public static StateModule Create(ModuleSet state) => new(
-        Feature.Outages, [new OutageAlarms(state.Domain, state.Get<Correlation>())], [],
+        Feature.Outages, [new OutageAlarms(state.Domain, state.Get<Correlation>()) { Unpacker = state.Unpacker }], [],
         [new("outages of nodes", 128L * state.Domain.Nodes.Count)]);
 
     public static StateModule CreateDivergence(ModuleSet state) => new(

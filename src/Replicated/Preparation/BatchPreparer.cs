@@ -18,28 +18,30 @@ internal sealed class BatchPreparer(int featureLevel)
     private readonly ContentSplitter _splitter = new();
     private readonly EventSelector _selector = new(featureLevel);
     private readonly BatchMatches _matches = new();
-    private (MatchSetup Setup, EventMatcher Matcher)? _current;
+    private (MatchSetup Setup, EventMatcher Matcher)? _own, _rented;
+    private MatchSetup? _setup;
 
     /// <summary>Gets the feature level.</summary>
     public int FeatureLevel => featureLevel;
 
     /// <summary>Gets the matcher of the current setup.</summary>
-    public EventMatcher Matcher => _current!.Value.Matcher;
+    public EventMatcher Matcher => Setup.Pool is null ? _own!.Value.Matcher : Rent();
 
     /// <summary>Gets the current setup.</summary>
-    public MatchSetup Setup => _current!.Value.Setup;
+    public MatchSetup Setup => _setup!;
 
     /// <summary>Matches with a setup from now on.</summary>
     /// <param name="setup">The setup.</param>
     /// <param name="matcher">An existing matcher for its rules, which saves indexing them; null if there is none.</param>
     public void Use(MatchSetup setup, EventMatcher? matcher = null)
     {
-        matcher ??= _current?.Setup.Rules == setup.Rules && Setup.Channels == setup.Channels
-            ? Matcher
+        _setup = setup;
+        if (setup.Pool is not null) return;
+        matcher ??= _own is { } own && own.Setup.Rules == setup.Rules && own.Setup.Channels == setup.Channels
+            ? own.Matcher
             : new(setup.Rules, setup.Channels) { HasFuel = Feature.BoundedPatterns.IsAt(featureLevel) };
-        if (matcher.Lists != setup.Lists) matcher.Lists = setup.Lists;
-        if (matcher.Disabled != setup.Disabled) matcher.Disabled = setup.Disabled;
-        _current = (setup, matcher);
+        setup.Configure(matcher);
+        _own = (setup, matcher);
     }
 
     /// <summary>Prepares a batch as its edge sent it.</summary>
@@ -91,6 +93,18 @@ internal sealed class BatchPreparer(int featureLevel)
         else
             Matcher.FindPacked(packed, batch.UnpackedLength, _matches);
         return _matches;
+    }
+
+    private EventMatcher Rent()
+    {
+        if (_rented is var (setup, matcher))
+        {
+            if (ReferenceEquals(setup, Setup)) return matcher;
+            setup.Pool!.Return(setup.Rules, matcher);
+        }
+
+        _rented = (Setup, Setup.Pool!.Rent(Setup));
+        return _rented.Value.Matcher;
     }
 
     private List<(OutputFilter, EventSelection)> Select(UnpackedBatch events, ImmutableArray<OutputFilter> outputs)

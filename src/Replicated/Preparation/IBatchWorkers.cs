@@ -11,6 +11,9 @@ internal interface IBatchWorkers
 
     /// <summary>Starts preparing a batch; null if there is no worker or no memory for it.</summary>
     IBatchJob? Start(PackedBatch batch, ImmutableArray<OutputFilter> outputs);
+
+    /// <summary>Like <see cref="Start"/>, with the setup of a tenant. Members know only that of the default tenant.</summary>
+    IBatchJob? StartWith(MatchSetup setup, PackedBatch batch, ImmutableArray<OutputFilter> outputs) => null;
 }
 
 /// <summary>A batch that was given to the workers. Only the host calls it.</summary>

@@ -21,12 +21,22 @@ internal sealed record MatchSetup(int FeatureLevel, ImmutableArray<string> Chann
     /// <summary>Gets the IDs of the disabled rules.</summary>
     public ImmutableHashSet<string> Disabled { get; init; } = [];
 
+    /// <summary>Gets what lends the matchers of a tenant; null for the default tenant, for which each preparer has its own.</summary>
+    public MatcherPool? Pool { get; init; }
+
     /// <summary>Gets whether it has neither lists nor disabled rules, like the setup of a member.</summary>
     public bool IsPlain => Lists.IsEmpty && Disabled.IsEmpty;
 
     /// <summary>Returns rules as they match at a feature level.</summary>
     public static RuleSet RulesAt(int featureLevel, RuleSet rules) =>
         Feature.ExtendedRules.IsAt(featureLevel) ? rules : Level1Needles.ApplyTo(rules);
+
+    /// <summary>Gives the lists and the disabled rules to a matcher of these rules.</summary>
+    public void Configure(EventMatcher matcher)
+    {
+        if (matcher.Lists != Lists) matcher.Lists = Lists;
+        if (matcher.Disabled != Disabled) matcher.Disabled = Disabled;
+    }
 
     /// <summary>Returns the same rules without lists, and with none disabled.</summary>
     public MatchSetup ToPlain() => this with { Lists = [], Disabled = [] };

@@ -12,7 +12,9 @@ namespace Massif.Replicated.Preparation;
 /// </summary>
 /// <remarks>The calls for one batch are <see cref="Offer"/>, <see cref="Hold"/>, <see cref="Order"/>, <see cref="Release"/> and
 /// <see cref="Forget"/>. Any of them can be missing, and a batch can be released before it is ordered.</remarks>
-internal sealed class PreparedBatches(int featureLevel)
+/// <param name="featureLevel">The feature level of the domain.</param>
+/// <param name="shared">What a tenant shares with the others; null for the default tenant.</param>
+internal sealed class PreparedBatches(int featureLevel, TenantScratch? shared = null)
 {
     /// <summary>The limit of the matches that the host stores for waiting batches, and also that of their events.</summary>
     public const long MaxOwnBytes = 8 * 1024 * 1024;
@@ -24,8 +26,9 @@ internal sealed class PreparedBatches(int featureLevel)
     private const int CutsPerSweep = 1_024;
 
     private readonly Dictionary<InstanceId, Entry> _entries = [];
-    private readonly BatchPreparer _preparer = new(featureLevel);
-    private long _matchBytes, _eventBytes;
+    private readonly BatchPreparer _preparer = shared?.Preparer ?? new(featureLevel);
+    private readonly PreparedBytes _bytes = shared?.Bytes ?? new();
+    private MatchSetup? _setup;
     private long _cuts;
 
     /// <summary>Gets or sets the workers; null if the host prepares every batch. Setting it ends all jobs.</summary>
@@ -44,13 +47,27 @@ internal sealed class PreparedBatches(int featureLevel)
     public ImmutableArray<OutputFilter> Outputs { get; set; } = [];
 
     /// <summary>Gets the current rules and lists.</summary>
-    public MatchSetup Setup => _preparer.Setup;
+    public MatchSetup Setup => _setup!;
+
+    /// <summary>Gets the host's matcher for them. That of a tenant is valid until another tenant is served.</summary>
+    public EventMatcher Matcher => Preparer.Matcher;
+
+    private BatchPreparer Preparer
+    {
+        get
+        {
+            if (shared is not null) _preparer.Use(Setup);
+            return _preparer;
+        }
+    }
 
     /// <summary>Changes the rules or lists, also for the batches that are waiting.</summary>
     /// <param name="setup">The new setup.</param>
-    /// <param name="matcher">The host's matcher for its rules, which gets the rest of the setup.</param>
-    public void Use(MatchSetup setup, EventMatcher matcher)
+    /// <param name="matcher">An existing matcher for its rules, which gets the rest of the setup; null if there is none.</param>
+    public void Use(MatchSetup setup, EventMatcher? matcher = null)
     {
+        _setup = setup;
+        shared?.SetupChanges += 1;
         _preparer.Use(setup, matcher);
         Workers?.Use(setup);
     }
@@ -58,9 +75,10 @@ internal sealed class PreparedBatches(int featureLevel)
     /// <summary>Gives a delivered batch to the workers.</summary>
     public void Offer(in BatchHeader header, ReadOnlyMemory<byte> payload)
     {
-        if (Workers is null || _entries.ContainsKey(header.Instance)) return;
-        if (Workers.Start(new(payload, header.UnpackedLength), Outputs) is { } job)
-            _entries.Add(header.Instance, new(header, _cuts) { Job = job });
+        if ((Workers ?? shared?.Workers) is not { } workers || _entries.ContainsKey(header.Instance)) return;
+        var batch = new PackedBatch(payload, header.UnpackedLength);
+        var job = shared is null ? workers.Start(batch, Outputs) : workers.StartWith(Setup, batch, Outputs);
+        if (job is not null) _entries.Add(header.Instance, new(header, _cuts) { Job = job });
     }
 
     /// <summary>Returns the job of an offered batch; null if it has none.</summary>
@@ -87,13 +105,13 @@ internal sealed class PreparedBatches(int featureLevel)
         var entry = Find(header);
         if (entry?.Job?.Result is { } finished) return finished;
         var batch = new PackedBatch(payload, header.UnpackedLength);
-        if (entry is null) return _preparer.PrepareAccepted(batch, Outputs, withMatches: false, buffer: null);
+        if (entry is null) return Preparer.PrepareAccepted(batch, Outputs, withMatches: false, buffer: null);
 
         // Matching can cost far more than the rest, so a worker that has begun gets until the release of the batch.
-        var matchesHere = _matchBytes < MaxOwnBytes && entry.Job?.TryCancel() != false;
+        var matchesHere = _bytes.Matches < MaxOwnBytes && entry.Job?.TryCancel() != false;
         var isMatchedLater = !matchesHere && entry.Job is not null;
-        if (_eventBytes < (isMatchedLater ? MaxOwnBytes : MaxBytesForAlarms)) entry.Buffer = EventBuffers.Rent(batch);
-        var own = _preparer.PrepareAccepted(batch, Outputs, matchesHere, entry.Buffer);
+        if (_bytes.Events < (isMatchedLater ? MaxOwnBytes : MaxBytesForAlarms)) entry.Buffer = EventBuffers.Rent(batch);
+        var own = Preparer.PrepareAccepted(batch, Outputs, matchesHere, entry.Buffer);
         entry.Own = new()
         {
             Events = entry.Buffer is null ? null : own.Events! with { Contents = [] },
@@ -101,8 +119,8 @@ internal sealed class PreparedBatches(int featureLevel)
             Setup = own.Setup,
         };
         entry.MatchBytes = own.Matches?.MemoryBytes ?? 0;
-        _matchBytes += entry.MatchBytes;
-        _eventBytes += entry.Buffer?.Length ?? 0;
+        _bytes.Matches += entry.MatchBytes;
+        _bytes.Events += entry.Buffer?.Length ?? 0;
         return own;
     }
 
@@ -121,7 +139,7 @@ internal sealed class PreparedBatches(int featureLevel)
         var batch = events is { IsValid: true } ? new(events.Bytes, events.Bytes.Length) : packed;
         if ((CurrentMatches(own, batch) ?? CurrentMatches(finished, batch)) is { } matches) return (matches, batch);
         _ = entry?.Job?.TryCancel();
-        return (_preparer.Match(packed, events), batch);
+        return (Preparer.Match(packed, events), batch);
     }
 
     /// <summary>Frees what is stored for a batch.</summary>
@@ -155,13 +173,13 @@ internal sealed class PreparedBatches(int featureLevel)
         // Plain matches can be corrected: the host adds the rules that read lists, and correlation removes the disabled ones. But
         // a disabled rule leaves its fuel to the others, which may then decide more.
         if (used.Rules != Setup.Rules || !used.IsPlain || matches.Undecided.Count > 0) return null;
-        return _preparer.Matcher.Complete(matches, batch.Bytes.Span, batch.UnpackedLength);
+        return Matcher.Complete(matches, batch.Bytes.Span, batch.UnpackedLength);
     }
 
     private void End(Entry entry)
     {
-        _matchBytes -= entry.MatchBytes;
-        _eventBytes -= entry.Buffer?.Length ?? 0;
+        _bytes.Matches -= entry.MatchBytes;
+        _bytes.Events -= entry.Buffer?.Length ?? 0;
         entry.Job?.End();
         EventBuffers.Return(entry.Buffer);
     }

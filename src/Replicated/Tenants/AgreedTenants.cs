@@ -4,6 +4,8 @@ using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
+using Massif.Replicated.Detection;
+using Massif.Replicated.Preparation;
 using Massif.Telemetry;
 
 namespace Massif.Replicated.Tenants;
@@ -11,7 +13,7 @@ namespace Massif.Replicated.Tenants;
 /// <summary>Passes each batch, decision and post to the state of its tenant, and to no other (docs/internals/tenants.md).</summary>
 /// <remarks>
 /// A tenant takes part in a cut only if the cut has something for it, if its batches wait, or at a tick. That depends on stored state
-/// alone. Deadlines only cause cuts, so they may differ between cores without harm.
+/// alone. Deadlines only cause cuts, so they may differ between cores without harm. Only a tick visits all tenants.
 /// </remarks>
 public sealed class AgreedTenants : IOrderedApplication
 {
@@ -24,13 +26,20 @@ public sealed class AgreedTenants : IOrderedApplication
     private readonly Func<DomainTenant, ReplicatedState> _create;
     private readonly Counters _counters;
     private readonly TenantState?[] _byNumber; // Null for the default tenant and for removed ones.
+    private readonly MatcherPool _matchers;
+    private readonly CutWatermarks _watermarks = new();
+    private readonly List<TenantState> _inCut = [];
+    private readonly List<TenantState> _waiting = []; // Those whose batches waited at the end of the last cut, by number.
     private TenantState[] _all;
+    private long? _idleDeadline; // The earliest of the other tenants since the last tick.
     private long _time;
     private uint _epoch;
 
     /// <summary>Creates the tenants of a domain without state.</summary>
-    internal AgreedTenants(DomainDescription domain, Func<DomainTenant, ReplicatedState> create, Counters counters)
+    internal AgreedTenants(
+        DomainDescription domain, Func<DomainTenant, ReplicatedState> create, MatcherPool matchers, Counters counters)
     {
+        _matchers = matchers;
         (_domain, _create, _counters) = (domain, create, counters);
         _byNumber = [null, .. domain.Tenants.Select(tenant => tenant.IsRemoved ? null : new TenantState(create(tenant)))];
         _all = [.. _byNumber.OfType<TenantState>()];
@@ -57,13 +66,16 @@ public sealed class AgreedTenants : IOrderedApplication
     /// <summary>Returns the state of a tenant; null for the default one, a removed one, or nobody.</summary>
     public ReplicatedState? Find(ushort number) => At(number)?.State;
 
+    /// <summary>Returns whether a cut with these promises would release a waiting batch of a tenant.</summary>
+    public bool WouldRelease(IEnumerable<IdlePromise> promises) => _waiting.Exists(one => one.Correlation.WouldRelease(promises));
+
     /// <inheritdoc />
     public void BeginCut(long time)
     {
         var isTick = time / TickNanoseconds != _time / TickNanoseconds || _epoch != _domain.Epoch;
         (_time, _epoch) = (time, _domain.Epoch);
-        foreach (var tenant in _all)
-            if (isTick || tenant.HasWaitingBatches) Wake(tenant);
+        if (isTick) Tick();
+        foreach (var tenant in _waiting) Wake(tenant);
     }
 
     /// <inheritdoc />
@@ -77,16 +89,10 @@ public sealed class AgreedTenants : IOrderedApplication
     public void Confirm(in CoreStatement statement, long time)
     {
         if (_all.Length == 0) return;
-        if (IdlePromise.From(statement) is not { } promise)
-        {
-            if (statement.Subject < (ulong)_domain.Nodes.Count && At(_domain.OwnerOf((ushort)statement.Subject)) is { } owner)
-                Wake(owner).Confirm(statement, time);
-            return;
-        }
-
-        if (promise.Edge >= _domain.Nodes.Count) return;
-        foreach (var tenant in _all)
-            if (tenant.IsInCut && _domain.Nodes[promise.Edge].MayServe(tenant.Tenant.Name)) tenant.Applications.Confirm(statement, time);
+        if (IdlePromise.From(statement) is { } promise)
+            _watermarks.Add(WatermarkPolicy.KeyOf(promise), promise.Time);
+        else if (statement.Subject < (ulong)_domain.Nodes.Count && At(_domain.OwnerOf((ushort)statement.Subject)) is { } owner)
+            Wake(owner).Confirm(statement, time);
     }
 
     /// <inheritdoc />
@@ -97,6 +103,7 @@ public sealed class AgreedTenants : IOrderedApplication
     {
         var number = _domain.TenantOf(header);
         if (At(number) is { } tenant) Wake(tenant).Order(header, payload);
+        if (_all.Length > 0 && _domain.IsFromSharedEdge(header)) _watermarks.Add(header.Instance.Incarnation, header.WallNanoseconds);
         if (number != DomainTenant.Nobody) return;
         var edge = _domain.Nodes[header.Instance.Stream.Source].Id;
         _counters.Of($"massif_batches_wrong_tenant_total{{edge=\"{edge}\"}}").Add();
@@ -112,15 +119,18 @@ public sealed class AgreedTenants : IOrderedApplication
     /// <inheritdoc />
     public void EndCut()
     {
-        foreach (var tenant in _all)
+        if (_all.Length == 0) return;
+        _inCut.Sort(static (one, other) => one.Tenant.Number.CompareTo(other.Tenant.Number)); // As after a restore.
+        foreach (var tenant in _inCut)
         {
-            if (!tenant.IsInCut) continue;
+            if (tenant.HasWaitingBatches) _watermarks.PassTo(tenant);
             tenant.Applications.EndCut();
             tenant.IsInCut = false;
-            tenant.Deadline = tenant.Applications.OrderedDeadline;
         }
 
-        Deadline = FindDeadline();
+        PlanNextCut(_inCut);
+        _inCut.Clear();
+        _watermarks.Clear();
     }
 
     /// <inheritdoc />
@@ -132,6 +142,7 @@ public sealed class AgreedTenants : IOrderedApplication
         BinaryPrimitives.WriteInt64LittleEndian(head, _time);
         BinaryPrimitives.WriteUInt32LittleEndian(head[sizeof(long)..], _epoch);
         destination.Advance(HeadBytes);
+        LengthPrefix.Write(destination, _watermarks.Write);
         foreach (var tenant in _all)
         {
             var entry = destination.GetSpan(EntryBytes);
@@ -148,9 +159,8 @@ public sealed class AgreedTenants : IOrderedApplication
     {
         var hasRun = _epoch != 0;
         var restored = new HashSet<ushort>();
-        _time = state.IsEmpty ? 0 : BinaryPrimitives.ReadInt64LittleEndian(state);
-        _epoch = state.IsEmpty ? 0 : BinaryPrimitives.ReadUInt32LittleEndian(state[sizeof(long)..]);
-        for (state = state[Math.Min(state.Length, HeadBytes)..]; !state.IsEmpty;)
+        state = RestoreHead(state.IsEmpty ? new byte[HeadBytes + sizeof(int)] : state);
+        while (!state.IsEmpty)
         {
             var number = BinaryPrimitives.ReadUInt16LittleEndian(state);
             var length = BinaryPrimitives.ReadInt32LittleEndian(state[EntryBytes..]);
@@ -160,9 +170,16 @@ public sealed class AgreedTenants : IOrderedApplication
         }
 
         foreach (var added in _all.Where(one => hasRun && !restored.Contains(one.Tenant.Number)))
+        {
+            added.Correlation.Prepared.Clear();
             _byNumber[added.Tenant.Number] = new(_create(added.Tenant));
+        }
+
         _all = [.. _byNumber.OfType<TenantState>()];
-        Deadline = FindDeadline();
+        _inCut.Clear();
+        _inCut.AddRange(_all.Where(one => one.IsInCut));
+        _idleDeadline = null;
+        PlanNextCut(_all);
     }
 
     private static void Restore(TenantState tenant, ReadOnlySpan<byte> state, bool isInCut)
@@ -170,31 +187,59 @@ public sealed class AgreedTenants : IOrderedApplication
         if (!tenant.Applications.TryRestoreOrdered(state))
             throw new FormatException($"This version cannot read the state of the tenant {tenant.Tenant.Name}.");
         tenant.IsInCut = isInCut;
-        tenant.Deadline = tenant.Applications.OrderedDeadline;
+    }
+
+    private static long? Earlier(long? one, long? other) => one is null || other < one ? other : one;
+
+    private ReadOnlySpan<byte> RestoreHead(ReadOnlySpan<byte> state)
+    {
+        _time = BinaryPrimitives.ReadInt64LittleEndian(state);
+        _epoch = BinaryPrimitives.ReadUInt32LittleEndian(state[sizeof(long)..]);
+        var length = BinaryPrimitives.ReadInt32LittleEndian(state[HeadBytes..]);
+        _watermarks.Read(state.Slice(HeadBytes + sizeof(int), length));
+        return state[(HeadBytes + sizeof(int) + length)..];
     }
 
     private TenantState? At(ushort number) => number < _byNumber.Length ? _byNumber[number] : null;
+
+    private void Tick()
+    {
+        _idleDeadline = null;
+        _matchers.Expire(_time);
+        foreach (var idle in _all) Wake(idle);
+    }
 
     private Applications Wake(TenantState tenant)
     {
         if (tenant.IsInCut) return tenant.Applications;
         tenant.IsInCut = true;
+        _inCut.Add(tenant);
         tenant.Applications.BeginCut(_time);
         return tenant.Applications;
     }
 
-    // A cut before the next tick would not call an idle tenant, so its deadline must not cause one.
-    private long? FindDeadline()
+    /// <summary>Notes which tenants wait, and when a cut is needed. The tenants that were not called have not changed.</summary>
+    private void PlanNextCut(IReadOnlyList<TenantState> called)
     {
-        var nextTick = ((_time / TickNanoseconds) + 1) * TickNanoseconds;
-        long? earliest = null;
-        foreach (var tenant in _all)
+        _waiting.Clear();
+        Deadline = null;
+        foreach (var tenant in called)
         {
-            if (tenant.Deadline is not { } wanted) continue;
-            var tickOfWanted = Math.Max(nextTick, (((wanted - 1) / TickNanoseconds) + 1) * TickNanoseconds);
-            earliest = Math.Min(earliest ?? long.MaxValue, tenant.HasWaitingBatches ? wanted : tickOfWanted);
+            var wanted = tenant.Applications.OrderedDeadline;
+            if (tenant.HasWaitingBatches)
+            {
+                _waiting.Add(tenant);
+                Deadline = Earlier(Deadline, wanted);
+            }
+            else
+            {
+                _idleDeadline = Earlier(_idleDeadline, wanted);
+            }
         }
 
-        return earliest;
+        // A cut before the next tick would not call an idle tenant, so its deadline must not cause one.
+        if (_idleDeadline is { } idle) Deadline = Earlier(Deadline, TickAfter(Math.Max(_time, idle - 1)));
+
+        static long TickAfter(long time) => ((time / TickNanoseconds) + 1) * TickNanoseconds;
     }
 }

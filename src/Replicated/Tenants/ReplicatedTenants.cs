@@ -7,7 +7,9 @@ internal static class ReplicatedTenants
 {
     public static StateModule Create(ReplicatedState provider, Func<DomainTenant, ReplicatedState> create)
     {
-        var tenants = new AgreedTenants(provider.Domain, create, provider.Counters);
+        var prepared = provider.Correlation.Prepared;
+        var scratch = provider.ScratchOfTenants = new(provider.Domain, () => prepared.Workers);
+        var tenants = new AgreedTenants(provider.Domain, create, scratch.Matchers, provider.Counters);
         provider.Feed.PreparedOf = number => provider.Of(number)?.Correlation.Prepared;
         provider.Feed.OutputsOfTenants = () => tenants.States.Select(state => state.Outputs);
         var bytes = tenants.States.Sum(state => state.Memory.Sum(item => item.Bytes));

@@ -1,5 +1,6 @@
 using Massif.Domain;
 using Massif.Reb.Kernel;
+using Massif.Replicated.Detection;
 
 namespace Massif.Replicated.Tenants;
 
@@ -9,10 +10,17 @@ internal sealed class TenantState
     public TenantState(ReplicatedState state)
     {
         State = state;
+        Correlation = state.Correlation;
+        SourceEdges = [.. state.Domain.SourceEdges.Select(edge => edge.Index.Value)];
         foreach (var application in state.Applications) Applications.Add(application);
     }
 
     public ReplicatedState State { get; }
+
+    public Correlation Correlation { get; }
+
+    /// <summary>Gets the positions of the edges that may send its events.</summary>
+    public HashSet<ushort> SourceEdges { get; }
 
     public DomainTenant Tenant => State.Domain.Tenant;
 
@@ -21,8 +29,5 @@ internal sealed class TenantState
     public bool IsInCut { get; set; }
 
     /// <summary>Gets whether batches wait for their place in time, which any cut can give them.</summary>
-    public bool HasWaitingBatches => State.Correlation.Waiting > 0;
-
-    /// <summary>Gets or sets when its applications wanted a cut when they were last called. It is not replicated.</summary>
-    public long? Deadline { get; set; }
+    public bool HasWaitingBatches => Correlation.Waiting > 0;
 }

@@ -21,18 +21,25 @@ internal sealed class SimulatedBatchWorkers(Prng prng, Trace trace) : IBatchWork
     public void Use(MatchSetup setup) => (_setup, _plain) = (setup, setup.ToPlain());
 
     /// <inheritdoc />
-    public IBatchJob? Start(PackedBatch batch, ImmutableArray<OutputFilter> outputs)
+    public IBatchJob? Start(PackedBatch batch, ImmutableArray<OutputFilter> outputs) =>
+        StartJob(() => prng.Chance(50) ? OnMember(batch, outputs) : OnWorker(_setup!, batch, outputs));
+
+    /// <inheritdoc />
+    public IBatchJob? StartWith(MatchSetup setup, PackedBatch batch, ImmutableArray<OutputFilter> outputs) =>
+        StartJob(() => OnWorker(setup, batch, outputs));
+
+    private Job? StartJob(Func<PreparedBatch> prepare)
     {
         if (prng.OneIn(8)) return null;
         var missedPolls = prng.Chance(50) ? 0 : prng.Below(Polls + 1);
-        var result = missedPolls == Polls ? null : prng.Chance(50) ? OnMember(batch, outputs) : OnWorker(batch, outputs);
-        return new Job(result, missedPolls, hasBegun: prng.Chance(70), trace);
+        var result = missedPolls == Polls ? null : prepare();
+        return new(result, missedPolls, hasBegun: prng.Chance(70), trace);
     }
 
-    private PreparedBatch OnWorker(PackedBatch batch, ImmutableArray<OutputFilter> outputs)
+    private PreparedBatch OnWorker(MatchSetup setup, PackedBatch batch, ImmutableArray<OutputFilter> outputs)
     {
         var buffer = prng.Chance(70) ? new byte[Math.Min(batch.UnpackedLength, BatchBuilder.BytesMax)] : null;
-        var prepared = PreparerFor(_setup!).Prepare(batch, outputs, buffer);
+        var prepared = PreparerFor(setup).Prepare(batch, outputs, buffer);
         return buffer is null ? prepared with { Events = null } : prepared;
     }
 

@@ -1,0 +1,35 @@
+using Massif.Cep;
+using Massif.Domain;
+using Massif.Events;
+
+namespace Massif.Replicated.Preparation;
+
+/// <summary>The buffers and caches that all tenants but the default one share. The host serves one tenant at a time.</summary>
+/// <param name="domain">The domain.</param>
+/// <param name="findWorkers">Returns the workers of the core; null if it has none.</param>
+internal sealed class TenantScratch(DomainDescription domain, Func<IBatchWorkers?> findWorkers)
+{
+    public IBatchWorkers? Workers => findWorkers();
+
+    public MatcherPool Matchers { get; } = new([.. domain.Channels.Select(channel => channel.Name)]);
+
+    public BatchPreparer Preparer { get; } = new(domain.FeatureLevel);
+
+    public PreparedBytes Bytes { get; } = new();
+
+    public AlarmTargets Targets { get; } = new();
+
+    /// <summary>Gets the unpacker for applications that read the reports of edges.</summary>
+    public BatchUnpacker Unpacker { get; } = new();
+
+    /// <summary>Gets or sets how often the rules or lists of a tenant have changed.</summary>
+    public long SetupChanges { get; set; }
+}
+
+/// <summary>How much memory the host uses for the matches and the events of waiting batches.</summary>
+internal sealed class PreparedBytes
+{
+    public long Matches { get; set; }
+
+    public long Events { get; set; }
+}
