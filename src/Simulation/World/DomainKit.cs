@@ -119,7 +119,7 @@ internal sealed class DomainKit
     {
         var wardens = plan.Wardens;
         var recovering = Math.Sign(wardens);
-        return WithKeys(new(
+        var domain = new DomainDescription(
             Name, (Replicas - 1 - (2 * recovering)) / 3, recovering, pathFaults: Relays / 2, epoch: 1, demo: true,
             [.. Nodes.Take(wardens).Select(WithWarden), .. Nodes.Skip(wardens)], ChannelsOf(plan), plan.Constants, plan.FeatureLevel)
         {
@@ -129,7 +129,8 @@ internal sealed class DomainKit
                 new(Operator, OperatorRole.Admin, _operator.Signature.PublicKey),
                 .. plan.SecondOperator is { } role ? [new(FormerOperator, role, _formerOperator.Signature.PublicKey)] : NoOperators,
             ],
-        });
+        };
+        return WithKeys(plan.Arrange?.Invoke(this, domain) ?? domain);
     }
 
     /// <summary>Returns a description without the operator who does not stay, at the given feature level.</summary>

@@ -320,7 +320,7 @@ public sealed class DomainWorld : INetworkUser<ReadOnlyMemory<byte>>, INetworkFa
             return edge < Kit.Edges ? new BrokerEdge(this, node) : new BrokerProcess(this, node, _nodes.OfType<BrokerEdge>().First());
         if (edge == Kit.Edges) return new GatewayProcess(this, node);
         if (edge < Plan.CorrectEdges) return Plan.HasLines ? new LineEdge(this, node) : new BatchEdge(this, node);
-        return edge >= Kit.Edges - Plan.ByzantineEdges ? new ByzantineEdge(this, node) : null;
+        return edge >= Kit.Edges - Plan.ByzantineEdges ? new ByzantineEdge(this, node) : Plan.CreateSpareEdge?.Invoke(this, node);
     }
 
     private void RunToTheEnd()

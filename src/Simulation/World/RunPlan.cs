@@ -62,6 +62,12 @@ internal sealed record RunPlan
     /// <summary>The feature level of the first epoch.</summary>
     public int FeatureLevel { get; init; } = FeatureLevels.Newest;
 
+    /// <summary>Changes the description of the first epoch; null for no change.</summary>
+    public Func<DomainKit, DomainDescription, DomainDescription>? Arrange { get; init; }
+
+    /// <summary>Creates each edge that is neither correct nor Byzantine; null if those never start.</summary>
+    public Func<DomainWorld, int, SimulatedNode>? CreateSpareEdge { get; init; }
+
     /// <summary>The rules with which the cores begin.</summary>
     public RuleSet Rules { get; init; } = DomainKit.Rules;
 

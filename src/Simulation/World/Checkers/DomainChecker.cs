@@ -450,6 +450,9 @@ internal sealed class DomainChecker(DomainWorld world)
     /// <summary>Returns the payload of a batch that was handed on in order; null if no correct replica could read it then.</summary>
     public byte[]? PayloadOf(StreamIncarnation incarnation, ulong seq) => _ordered.GetValueOrDefault((incarnation, seq))?.Payload;
 
+    /// <summary>The same for its header.</summary>
+    public byte[]? HeaderOf(StreamIncarnation incarnation, ulong seq) => _ordered.GetValueOrDefault((incarnation, seq))?.Header;
+
     private Batch? FindPublished(StreamIncarnation incarnation, ulong seq)
     {
         for (var epoch = world.Domain.Epoch; epoch > 0; epoch--)

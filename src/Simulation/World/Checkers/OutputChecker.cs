@@ -38,6 +38,9 @@ internal sealed class OutputChecker(DomainWorld world)
     /// <summary>Gets or sets whether an output may leave out what too few cores have.</summary>
     public bool AllowsGaps { get; set; } = true;
 
+    /// <summary>Gets the entries of the feed so far, in their order.</summary>
+    public IEnumerable<FeedEntry> Feed => _feed.OrderBy(entry => entry.Key).Select(entry => entry.Value);
+
     /// <summary>A correct replica is back: its whole feed has to be right again.</summary>
     public static void Restarted(CoreProcess core) => core.FeedSeen = core.Host!.Feed.Log.Low - 1;
 
