@@ -15,8 +15,8 @@ internal sealed class ArchiveFiles : IDisposable
 
     private readonly ArchiveOptions _options;
     private readonly Retention _retention;
-    private readonly IBlockPacker _packer;
-    private readonly ChannelSplitter _splitter;
+    private readonly SparePacker _packer;
+    private readonly ChannelSplitter? _splitter;
     private readonly SegmentBuilds _builds;
     private readonly List<ArchiveFile> _packed;
     private readonly List<BlockFile> _fresh;
@@ -26,8 +26,8 @@ internal sealed class ArchiveFiles : IDisposable
     public ArchiveFiles(ArchiveOptions options, Retention retention)
     {
         (_options, _retention) = (options, retention);
-        _packer = CreatePacker(options);
-        _splitter = new(options.Channels.Select(channel => channel.Name));
+        _packer = options.Group?.Packer ?? new();
+        _splitter = options.Group is null ? CreateSplitter() : null;
         _builds = new(options.HasSegments ? options.SegmentWorkers : [], [.. options.Channels.Select(channel => channel.Name)]);
         (Cold, ColdReader) = (ColdCatalog.Open(options.Directory), new(options.Cold, options.Directory));
         Catalog = new(options.Directory, options.Members);
@@ -101,7 +101,8 @@ internal sealed class ArchiveFiles : IDisposable
     public void Append(ulong first, byte[] block)
     {
         if (Open is null) _fresh.Add(Open = BlockFile.Create(_options.Directory, first));
-        Open.Append(block);
+        if (_options.Group is { } group) group.Append(_options.Directory, Open, block);
+        else Open.Append(block);
     }
 
     /// <summary>Has idle workers pack the closed files that follow the oldest, until <see cref="EndPackingAhead"/>.</summary>
@@ -122,7 +123,9 @@ internal sealed class ArchiveFiles : IDisposable
             .Select(block => block.Head).ToList();
         damaged.ForEach(onDamaged);
         if (damaged.Count > 0) built = null;
-        AppendPacked(fresh, built ?? Compaction.Pack(fresh, _splitter, _packer, damaged));
+        var packer = _packer.Take() ?? CreatePacker(_options);
+        AppendPacked(fresh, built ?? Compaction.Pack(fresh, _splitter ?? CreateSplitter(), packer, damaged));
+        _packer.Return(packer);
         Remove([fresh]);
         foreach (var head in damaged)
             foreach (var block in _packed.SelectMany(file => file.Blocks).Where(block => block.Head == head))
@@ -220,6 +223,8 @@ internal sealed class ArchiveFiles : IDisposable
         if (packed.Blocks.Find(block => block.Head.First >= unpacked) is { } again) packed.CutFrom(again);
     }
 
+    private ChannelSplitter CreateSplitter() => new(_options.Channels.Select(channel => channel.Name));
+
     // After a crash while a file was moving to or from a member, both may have its blocks.
     private void CutCataloged(IEnumerable<BlockFile> local)
     {
@@ -310,13 +315,14 @@ internal sealed class ArchiveFiles : IDisposable
     private byte[] Shorten(ArchiveBlock block, ulong position, bool isPacked)
     {
         var fresh = new BlockBuilder();
+        var packer = CreatePacker(_options);
         foreach (var batch in block.ReadBatches().Where(batch => batch.Position <= position))
         {
-            if (isPacked) _packer.Add(batch);
+            if (isPacked) packer.Add(batch);
             else fresh.Add(batch);
         }
 
         var (first, ordered) = (block.Head.First, block.Head.Ordered);
-        return isPacked ? _packer.Build(first, position, ordered) : fresh.Build(first, position, ordered);
+        return isPacked ? packer.Build(first, position, ordered) : fresh.Build(first, position, ordered);
     }
 }

@@ -51,6 +51,12 @@ public sealed record ArchiveOptions(string Directory, int Days)
     /// <summary>Gets the size of the cache for what searches counted in blocks, in bytes. Default 8 MiB.</summary>
     public int CacheBytes { get; init; } = BlockCache.DefaultBytes;
 
+    /// <summary>Gets the archives with which it shares its buffers, cache, clock and syncs; null for none.</summary>
+    public ArchiveGroup? Group { get; init; }
+
+    /// <summary>Gets the <see cref="ArchiveView.Mark"/> of an earlier run, if one was saved.</summary>
+    public ArchiveMark Mark { get; init; }
+
     /// <summary>Gets the source of the monotonic time that expiry requires besides the wall clock.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 

@@ -55,6 +55,10 @@ public sealed class ArchiveView
     public ulong FirstStored =>
         _packed.Concat(_fresh).Select(blocks => blocks.IsEmpty ? null : (ulong?)blocks[0].Head.First).Append(Cold.First).Min() ?? Unwritten;
 
+    /// <summary>Gets where its blocks end.</summary>
+    public ArchiveMark Mark =>
+        new(_packed.Concat(_fresh).Select(blocks => blocks.IsEmpty ? 0 : blocks[^1].Head.Last).Append(Cold.Last).Max(), Unwritten);
+
     /// <summary>Gets the position up to which it took events from a single core, without proof; 0 for none.</summary>
     public ulong SingleCoreUntil { get; internal init; }
 
@@ -138,6 +142,11 @@ public sealed class ArchiveView
             Erasures = new(directory),
         };
     }
+
+    /// <summary>Returns a position before which it has no event. A block also covers the positions at which it was idle before.</summary>
+    public ulong FindFirstBatch() => _packed.Concat(_fresh).Select(blocks => blocks.Find(block => block.Head.Events > 0))
+        .OfType<ArchiveBlock>().DistinctBy(block => block.File.Channel).Select(BlockStart.PositionOf)
+        .Append(Cold.First ?? ulong.MaxValue).Min();
 
     /// <summary>Returns about when the oldest searchable batch in the own files of a channel was ordered; null if it has none.</summary>
     public DateTimeOffset? OldestOf(string channel)

@@ -35,7 +35,7 @@ public sealed class EventArchive : IDisposable
     private const int BlocksPerFile = 1_024; // Fresh blocks have no index. One commit a second fills a file in a quarter of an hour.
 
     private readonly ArchiveOptions _options;
-    private readonly BlockBuilder _block = new();
+    private readonly BlockBuilder _block;
     private readonly Retention _retention;
     private readonly ArchiveFiles _files;
     private readonly ChannelStarts _starts;
@@ -61,10 +61,11 @@ public sealed class EventArchive : IDisposable
         _options = options;
         if (OperatingSystem.IsWindows()) Directory.CreateDirectory(options.Directory);
         else Directory.CreateDirectory(options.Directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        _cache = new(options.CacheBytes);
+        _cache = options.Group?.Cache ?? new(options.CacheBytes);
+        _block = new() { KeepsBuffer = options.Group is null };
         _retention = new(options);
         _files = new(options, _retention);
-        _from = Next = _files.All.Select(file => file.Last).Append(_files.Cold.Last).Max() + 1;
+        _from = Next = options.Mark.NextAfter(_files.All.Select(file => file.Last).Append(_files.Cold.Last).Max());
         var unpacked = _files.Fresh is [var oldest, ..] ? oldest.First : Next;
         var first = ArchiveFiles.RunsOfShared(_files.All, _files.Cold, _from).Runs[^1].First;
         _starts = new(options.Directory, [.. options.Channels.Select(channel => channel.Name)], first, unpacked);

@@ -10,7 +10,8 @@ internal sealed class Retention(ArchiveOptions options)
     private const int FilesPerAge = 10; // Files are deleted whole. So events may stay a tenth longer than the settings say.
 
     private readonly Dictionary<string, ulong> _deleted = [];
-    private readonly ExpiryClockFile _clock = new(Path.Combine(options.Directory, ExpiryClockFile.Name), options.Time);
+    private readonly ExpiryClockFile _clock =
+        options.Group?.Clock ?? new(Path.Combine(options.Directory, ExpiryClockFile.Name), options.Time);
     private readonly BlockStart _start = new();
     private volatile ArchiveUsage _usage = new(0, long.MaxValue, options.Days, null, null);
     private IReadOnlyList<HoldStart> _holds = [];

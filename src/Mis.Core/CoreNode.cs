@@ -224,6 +224,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
             && domain.Epoch == present.Domain.Epoch + 1
             && domain.FeatureLevel == present.Domain.FeatureLevel
             && domain.Archive == present.Domain.Archive // The open archive has its settings.
+            && domain.Tenants.Zip(present.Domain.Tenants).All(pair => pair.First.IsRemoved || pair.First.Archive == pair.Second.Archive)
             && domain.Find(present.Self.Id) is { } self && NextDomain.IsSame(present.Self, self)
             && ReadFiles() == _files;
     }

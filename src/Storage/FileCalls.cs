@@ -58,6 +58,20 @@ internal class FileCalls
         return (drive.AvailableFreeSpace, drive.TotalSize);
     }
 
+    /// <summary>Starts to write the dirty pages of a file. It is only a hint, and the sync that follows reports any error.</summary>
+    public static void BeginWriteback(SafeFileHandle file)
+    {
+        const uint Write = 2; // SYNC_FILE_RANGE_WRITE
+        if (!OperatingSystem.IsLinux()) return;
+        WithDescriptor(file, Begin, "sync_file_range");
+
+        static int Begin(int descriptor)
+        {
+            _ = Native.SyncFileRange(descriptor, offset: 0, bytes: 0, Write);
+            return 0;
+        }
+    }
+
     private static SafeFileHandle OpenDirectory(string directory)
     {
         var path = Encoding.UTF8.GetBytes(directory + '\0');
@@ -98,6 +112,10 @@ internal class FileCalls
         [DllImport("libc", EntryPoint = "fsync", SetLastError = true)]
         [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
         public static extern int FileSync(int descriptor);
+
+        [DllImport("libc", EntryPoint = "sync_file_range")]
+        [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+        public static extern int SyncFileRange(int descriptor, long offset, long bytes, uint flags);
 
         [DllImport("libc", EntryPoint = "open", SetLastError = true)]
         [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]

@@ -16,6 +16,9 @@ public static class FileSync
         file.SafeFileHandle.Sync();
     }
 
+    /// <summary>Has the disk begin to write a file. Syncs of many such files then share one commit of the file system.</summary>
+    public static void BeginSync(this SafeFileHandle file) => FileCalls.BeginWriteback(file);
+
     /// <summary>Syncs a file. A pipe or a device has nothing to sync.</summary>
     /// <exception cref="IOException">The disk has failed or is full.</exception>
     public static void Sync(this SafeFileHandle file)

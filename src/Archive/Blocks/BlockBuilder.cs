@@ -12,9 +12,12 @@ internal sealed class BlockBuilder
     /// <summary>Most bytes of the body before packing, exceeded by at most one batch.</summary>
     public const int BytesMax = 8 * 1024 * 1024;
 
-    private readonly ArrayBufferWriter<byte> _body = new();
+    private ArrayBufferWriter<byte> _body = new();
     private int _events;
     private long _bytes; // Unpacked, because compaction and searches hold a whole block in that form.
+
+    /// <summary>Gets whether its buffer stays allocated for the next block.</summary>
+    public bool KeepsBuffer { get; init; } = true;
 
     /// <summary>Gets whether it has no batch.</summary>
     public bool IsEmpty => _body.WrittenCount == 0;
@@ -43,7 +46,8 @@ internal sealed class BlockBuilder
     {
         var (earliest, latest) = IsEmpty ? (long.MaxValue, long.MinValue) : (long.MinValue, long.MaxValue);
         var block = new BlockHead(_events, first, last, ordered, earliest, latest, 0, 0, 0, 0).ToBlock([], _body.WrittenSpan);
-        _body.ResetWrittenCount();
+        if (KeepsBuffer) _body.ResetWrittenCount();
+        else _body = new();
         (_events, _bytes) = (0, 0);
         return block;
     }

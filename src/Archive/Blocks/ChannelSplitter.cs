@@ -12,8 +12,9 @@ internal sealed class ChannelSplitter(IEnumerable<string> channels)
 
     private readonly (string Name, byte[] Bytes)[] _channels = [.. channels.Select(name => (name, Encoding.UTF8.GetBytes(name)))];
     private readonly BatchUnpacker _unpacker = new();
-    private readonly BatchBuilder _builder = new();
     private readonly List<ushort> _numbers = [];
+
+    private BatchBuilder Builder => field ??= new(); // It takes a megabyte, and most archives never need it.
 
     /// <summary>Returns the batch, or parts of it, with the events of one channel. The places of the events stay known.</summary>
     /// <param name="placed">The batch.</param>
@@ -43,10 +44,10 @@ internal sealed class ChannelSplitter(IEnumerable<string> channels)
         {
             if (ChannelOf(view) == channel)
             {
-                if (!_builder.TryAdd(view))
+                if (!Builder.TryAdd(view))
                 {
                     parts.Add(Build(placed));
-                    _builder.TryAdd(view);
+                    Builder.TryAdd(view);
                 }
 
                 _numbers.Add((ushort)placed.NumberOf(number));
@@ -61,9 +62,9 @@ internal sealed class ChannelSplitter(IEnumerable<string> channels)
 
     private PlacedBatch Build(in PlacedBatch placed)
     {
-        var bytes = _builder.Build();
+        var bytes = Builder.Build();
         var part = placed with { Batch = new(bytes, bytes.Length), Numbers = _numbers.ToArray() };
-        _builder.Reset();
+        Builder.Reset();
         _numbers.Clear();
         return part;
     }

@@ -29,7 +29,8 @@ internal static class FieldsCommand
             "List the fields that stored events have, with their types and most frequent values. If a field has more than 500 values, " +
             "those come from a sample and have no counts. Requires feature level 3.")
         {
-            where, since, until, times.Clock, times.Zone, top, sample, json, OperatorAccess.DomainOption(), OperatorAccess.TimeoutOption(),
+            where, since, until, times.Clock, times.Zone, top, sample, json, new TenantOption(),
+            OperatorAccess.DomainOption(), OperatorAccess.TimeoutOption(),
         };
         command.SetAction((parse, cancel) =>
         {

@@ -63,7 +63,8 @@ internal static class SearchCommand
             "Exit status:\n0: The search completed, with or without matches.\n1: Fewer than f + 1 cores returned the same result, or " +
             "too few responded for part of the time range. Matches from the rest of the range are still printed.")
         {
-            where, since, until, times.Clock, times.Zone, count, countBy, sql, limit, json, csv, parquet, domain, timeout,
+            where, since, until, times.Clock, times.Zone, count, countBy, sql, limit, json, csv, parquet, new TenantOption(),
+            domain, timeout,
         };
         command.Validators.Add(result =>
         {

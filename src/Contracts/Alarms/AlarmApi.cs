@@ -27,6 +27,7 @@ public static class AlarmApi
         {
             Errors = [400, 404],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/alarm-cases</c>.</summary>

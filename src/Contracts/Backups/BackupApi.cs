@@ -78,6 +78,7 @@ public static class BackupApi
         "restoreEvents", "events", "Fill gaps of the archive", "Batches, in the format of /v1/archive/copy.") with
     {
         MediaType = "application/json",
+        Tenancy = Tenancy.PerTenant,
     };
 
     /// <summary>Gets <c>POST /v1/restore/record</c>.</summary>

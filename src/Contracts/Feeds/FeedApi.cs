@@ -42,6 +42,7 @@ public static class FeedApi
         {
             Errors = [400, 404],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/batches/{edge}/{incarnation}</c>.</summary>

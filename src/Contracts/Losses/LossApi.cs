@@ -38,6 +38,7 @@ public static class LossApi
             Description = "Leaves out what has been written off. Returns 404 if the core keeps no archive.",
             Errors = [404],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/archive/write-offs</c>.</summary>
@@ -46,6 +47,7 @@ public static class LossApi
         {
             VersionOf = response => response.Version,
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     private static string? Render(Change change)

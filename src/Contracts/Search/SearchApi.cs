@@ -41,6 +41,7 @@ public static class SearchApi
             Description = "Returns 404 if the core keeps no archive.",
             Errors = [404],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/archive/copy</c>.</summary>
@@ -52,6 +53,7 @@ public static class SearchApi
                 + "reached it yet. Requires feature level 2.",
             MediaType = "application/octet-stream",
             Errors = [400, 404, 500],
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/search</c>.</summary>
@@ -63,6 +65,7 @@ public static class SearchApi
                 + "can run 16 searches at a time, 6 for each user, and further searches wait. A core's certificate cannot search.",
             Errors = [400, 404, 409, 422, 500],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>POST /v1/search/merge</c>.</summary>
@@ -74,6 +77,7 @@ public static class SearchApi
             Body = "The rows in the parts of its slices, oldest first, at most 8 MiB.",
             Errors = [400, 404, 409, 422, 500],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

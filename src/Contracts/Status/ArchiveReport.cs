@@ -32,6 +32,19 @@ public sealed record ArchiveReport
 
     /// <summary>Gets the state of its index of rare values. Absent while the archive is not open.</summary>
     public IndexReport? Index { get; init; }
+
+    /// <summary>Gets some of the tenants whose archives lack or have evicted events. Absent if there is none.</summary>
+    public IReadOnlyList<TenantArchiveReport>? Tenants { get; init; }
+}
+
+/// <summary>What the archive of a tenant lacks on one core.</summary>
+/// <param name="Name">The name of the tenant.</param>
+/// <param name="Gaps">The number of its gaps.</param>
+/// <param name="Damaged">The number of its damaged blocks.</param>
+public sealed record TenantArchiveReport(string Name, int Gaps = 0, int Damaged = 0)
+{
+    /// <summary>Gets when a size limit last deleted events within their retention. Absent if never.</summary>
+    public DateTimeOffset? LastEviction { get; init; }
 }
 
 /// <summary>The state of a core's index of rare values.</summary>

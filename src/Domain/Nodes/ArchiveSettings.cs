@@ -8,6 +8,9 @@ namespace Massif.Domain;
 /// <param name="LimitBytes">Size limit of everything in bytes; the oldest events are deleted first.</param>
 public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes)
 {
+    /// <summary>The folder of an archive, or of its backup, that has a directory for each tenant except the default one.</summary>
+    public const string TenantsFolder = "tenants";
+
     private const long Gibibyte = 1024 * 1024 * 1024;
 
     /// <summary>Gets the channels with settings of their own.</summary>
@@ -46,6 +49,22 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
             Days = Math.Max(ownDays, domain.Days),
             Channels = [.. listed.Concat(added).OrderBy(channel => channel.Name, StringComparer.Ordinal)],
             Cold = Cold is not null ? Cold with { OfDomain = domain.Cold } : domain.Cold is null ? null : Access.For(domain.Cold),
+        };
+    }
+
+    /// <summary>Returns the settings of a tenant's archive, given that these are the effective ones of the core.</summary>
+    /// <remarks>The cold tier and the size limits of channels apply only to the default tenant.</remarks>
+    public ArchiveSettings For(DomainTenant tenant)
+    {
+        ArgumentNullException.ThrowIfNull(tenant);
+        if (tenant.IsDefault) return this;
+        var kept = tenant.Archive ?? Kept;
+        var channels = kept.Channels.Select(channel => new ArchiveChannel(channel.Key, channel.Value, null, null));
+        var limit = Math.Min(LimitBytes, (tenant.Quotas.ArchiveGib * Gibibyte) ?? long.MaxValue);
+        return new(Path.Combine(Directory, TenantsFolder, tenant.Name), kept.Days, limit)
+        {
+            Channels = [.. channels.OrderBy(channel => channel.Name, StringComparer.Ordinal)],
+            RestoreFrom = RestoreFrom is null ? null : Path.Combine(RestoreFrom, TenantsFolder, tenant.Name),
         };
     }
 

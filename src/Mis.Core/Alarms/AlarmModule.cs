@@ -21,7 +21,7 @@ internal sealed class AlarmModule(LedgerModule ledger) : CoreModule
             if (await FindAsync(api, call) is { } alarm)
                 await api.Responses.AnswerAsync(call.Context, json => AlarmJson.Write(json, alarm, call.Scope.AllowsChannel), call.Cancel);
         });
-        api.Map(AlarmApi.Events, call => EventsAsync(api, new(call.Model, ledger.Ledger), call));
+        api.Map(AlarmApi.Events, call => EventsAsync(api, new(call.Model, ledger.Ledger, call.Scope.Tenant), call));
         api.MapJson(AlarmApi.Cases, async call =>
             ToResponse(await call.Model.QueryAsync(state => state.Triage.After(call.Request.After), call.Cancel)));
     }

@@ -31,6 +31,9 @@ public interface ICoreReadModel
     /// <summary>Returns a reader of the events in the journals, for the archive, which fetches skipped ones itself.</summary>
     IFeedReader OpenJournal() => OpenFeed(OutputContent.Events);
 
+    /// <summary>Returns the same reader for the events of all tenants. Only the default tenant's model has those of others.</summary>
+    IFeedReader OpenJournalOfAllTenants() => OpenJournal();
+
     /// <summary>
     /// Returns the last epoch that an operator began by restarting the domain, and the position of the feed then; 0 for none. Waits
     /// until the replica has the state with which the epoch began.

@@ -58,6 +58,8 @@ internal sealed class BackupRoutes(ApiRouter api, CoreBackup? host, CoreLedger? 
     private async Task AddEventsAsync(ApiCall<CopyRequest> call, ReadOnlyMemory<byte> body, CancellationToken cancel)
     {
         var healing = ledger!.Healing ?? throw new FileNotFoundException("this core has no archive");
+        if (!call.Scope.Tenant.IsDefault)
+            healing = ledger.Archives?.Find(call.Scope.Tenant.Number)?.Healing ?? throw new IOException("its archive is not open");
         var span = CopySource.SpanOf(call.Request);
         var copy = ArchiveCopy.Read(body, span) ?? throw Malformed();
         await api.SendJsonAsync(call.Context, await healing.Uploads.AddAsync(span with { First = copy.First }, copy, cancel), cancel);

@@ -20,13 +20,9 @@ internal sealed class ArchivedBatches(CoreLedger ledger)
         var wasCatchingUp = IsCatchingUp();
         try
         {
-            var view = (ledger.Archive() ?? throw new IOException("the archive is not open")).View;
-            if (FindSealed(batch, cancel) is { } item && view.Read(item.Position) is [_, ..] parts)
-            {
-                return new(
-                    [.. parts.Select(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers))],
-                    item.Channels.Sum(one => one.Events));
-            }
+            if (ledger.Archive() is null) throw new IOException("the archive is not open");
+            if (FindSealed(batch, cancel) is { } item && EventLookup.ReadArchived(ledger, item) is [_, ..] parts)
+                return new(parts, item.Channels.Sum(one => one.Events));
         }
         catch (Exception error) when (error is IOException or LedgerGapException or FormatException)
         {
@@ -37,7 +33,8 @@ internal sealed class ArchivedBatches(CoreLedger ledger)
         return null;
     }
 
-    private bool IsCatchingUp() => ledger.Archive() is null || !ledger.Scrubber.IsChecked || ledger.Healing?.IsBackfilling == true;
+    private bool IsCatchingUp() => ledger.Archives is not { IsOpen: true } archives || !ledger.Scrubber.IsChecked
+        || archives.All.Any(own => own.Healing is { IsBackfilling: true });
 
     private SealedBatch? FindSealed(EventId batch, CancellationToken cancel)
     {

@@ -27,7 +27,7 @@ internal sealed class FeedModule(LedgerModule ledger) : CoreModule
         api.MapJson(FeedApi.Event, async call =>
         {
             var id = new EventId(call.Request.Edge, call.Request.Incarnation, call.Request.Seq, call.Request.Index);
-            var lookup = new EventLookup(api.Model, ledger.Ledger);
+            var lookup = new EventLookup(call.Model, ledger.Ledger, call.Scope.Tenant);
             var parts = await lookup.FindBatchAsync(id, call.Cancel);
             if (lookup.Outage is { } outage) throw outage;
             return EventLookup.Locate(parts, id, call.Scope) is { } place

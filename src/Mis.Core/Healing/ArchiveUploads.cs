@@ -9,6 +9,9 @@ internal sealed class ArchiveUploads
 {
     private Upload? _waiting;
 
+    /// <summary>Gets whether an upload waits to be stored.</summary>
+    public bool IsWaiting => Volatile.Read(ref _waiting) is not null;
+
     /// <summary>Waits until the archive has taken what it lacks of a copy.</summary>
     /// <exception cref="InvalidDataException">The copy contradicts the ledger.</exception>
     /// <exception cref="IOException">The archive cannot take it yet.</exception>

@@ -17,14 +17,10 @@ namespace Massif.Mis.Core.Healing;
 internal sealed partial class HealingService(
     DomainDescription domain, IReadOnlyList<CopySource> peers, Func<LedgerReader> ledger, string? backup, ILogger logger)
 {
-    private const int ScrubPauseFactor = 100; // Verification takes 1 % of one processor.
     private const int UploadWaitMs = 600_000, UploadPauseMs = 15_000; // For the first upload of a restore, and for each further one.
 
-    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), LongestPause = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan UploadTick = TimeSpan.FromMilliseconds(10), UploadIdle = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1), UploadIdle = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan StallTimeout = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan ScrubPause = TimeSpan.FromMinutes(10), ScrubBurst = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan MaxScrubDebt = ScrubPause / ScrubPauseFactor; // A step may have waited for a store or a disk.
 
     private readonly TimeProvider _time = TimeProvider.System;
     private volatile bool _isSettled;
@@ -33,6 +29,12 @@ internal sealed partial class HealingService(
     private string? _lastFailure;
     private int _gapsExpected;
     private volatile int _gapsSeen;
+
+    /// <summary>Gets the usual time between two steps.</summary>
+    public static TimeSpan Tick { get; } = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Gets the tenant whose archive it heals.</summary>
+    public string Tenant { get; init; } = DomainTenant.DefaultName;
 
     /// <summary>Gets whether the archive may lack something that another core or the backup can still provide.</summary>
     public bool IsBackfilling =>
@@ -48,10 +50,10 @@ internal sealed partial class HealingService(
     /// <summary>Gets why the backup cannot be used; null if it can, or if there is none.</summary>
     public string? BackupError { get; private set; }
 
-    /// <summary>Gets or sets the core's own journal, as a source for the next <see cref="Run"/>.</summary>
+    /// <summary>Gets or sets the core's own journal, as a source for the next <see cref="Begin"/>.</summary>
     public CopySource? Journal { get; set; }
 
-    /// <summary>Gets or sets the cold tier for the next <see cref="Run"/>.</summary>
+    /// <summary>Gets or sets the cold tier for the next <see cref="Begin"/>.</summary>
     public ColdService? Cold { get; set; }
 
     /// <summary>Gets or sets the action that runs after each back-fill pass, before the remaining gaps are abandoned.</summary>
@@ -66,14 +68,14 @@ internal sealed partial class HealingService(
     /// <inheritdoc cref="SealCheck.ReadRedactions"/>
     public Func<Redactions> ReadRedactions { get; init; } = static () => Redactions.Empty;
 
-    /// <summary>Returns the metrics.</summary>
-    public IEnumerable<Metric> Metrics() =>
+    /// <summary>Returns the metrics of some archives together.</summary>
+    public static IEnumerable<Metric> Metrics(IReadOnlyList<HealingService> all) =>
     [
-        Metric.Of("massif_archive_backfilling", IsBackfilling ? 1 : 0),
-        Metric.Of("massif_archive_backfilled_events_total", Interlocked.Read(ref _events)),
-        Metric.Of("massif_archive_rejected_copies_total", Interlocked.Read(ref _rejected)),
-        Metric.Of("massif_archive_corrupt_blocks_total", Interlocked.Read(ref _found)),
-        Metric.Of("massif_archive_damaged_blocks", Damaged),
+        Metric.Of("massif_archive_backfilling", all.Any(one => one.IsBackfilling) ? 1 : 0),
+        Metric.Of("massif_archive_backfilled_events_total", all.Sum(one => Interlocked.Read(ref one._events))),
+        Metric.Of("massif_archive_rejected_copies_total", all.Sum(one => Interlocked.Read(ref one._rejected))),
+        Metric.Of("massif_archive_corrupt_blocks_total", all.Sum(one => Interlocked.Read(ref one._found))),
+        Metric.Of("massif_archive_damaged_blocks", all.Sum(one => one.Damaged)),
     ];
 
     private bool HasUnseenGap => Volatile.Read(ref _gapsExpected) != _gapsSeen;
@@ -81,15 +83,16 @@ internal sealed partial class HealingService(
     /// <summary>Notes that the archive has skipped positions, so that back-fill counts as under way before its next pass.</summary>
     public void ExpectGap() => Interlocked.Increment(ref _gapsExpected);
 
-    /// <summary>Runs on the calling thread until it is cancelled.</summary>
-    /// <param name="archive">The archive, which has read its feed at least once.</param>
-    /// <param name="suspects">What it has stored before a repair of the state.</param>
-    /// <param name="tidy">Compacts the archive and applies its retention.</param>
-    /// <param name="onProgress">Called when gaps may have been filled.</param>
-    /// <param name="cancel">Ends it.</param>
-    public void Run(EventArchive archive, SuspectPositions suspects, Action tidy, Action onProgress, CancellationToken cancel)
+    /// <summary>Creates what verifies copies against the core's ledger.</summary>
+    public SealCheck CreateSealCheck() => new(ledger) { HistoryFile = HistoryFile, ReadRedactions = ReadRedactions };
+
+    /// <summary>Notes that no more steps follow.</summary>
+    public void End() => _isSettled = false;
+
+    /// <summary>Returns the step that <see cref="HealingLoop"/> repeats. It returns whether a restore is sending events.</summary>
+    public Func<bool> Begin(HealedArchive target, SealCheck seals, ScrubBudget budget, CancellationToken cancel)
     {
-        var seals = new SealCheck(ledger) { HistoryFile = HistoryFile, ReadRedactions = ReadRedactions };
+        var (archive, suspects, tidy, onProgress) = target;
         CopySource[] own = Journal is null ? [] : [Journal];
         var fetcher = new CopyFetcher([.. OpenBackup(), .. peers, .. own], domain.Quorums.Faults, seals, OnRejected)
         {
@@ -108,50 +111,48 @@ internal sealed partial class HealingService(
         };
         var (passEnded, passPause) = (_time.GetTimestamp(), TimeSpan.Zero);
         var (needs, pause, healed, knowsHistory) = (default((ulong, int)?), Tick, _time.GetTimestamp(), domain.Quorums.Faults == 0);
-        var (scrubbed, credit, credited, changed) = (default(long?), ScrubBurst, healed, healed);
+        var (scrubbed, changed) = (default(long?), healed);
         var uploaded = default(long?);
         var awaitsUpload = StateAttestation.IsRestore(domain) && archive.Range.Events == 0;
         // Records that were being built at the time of a backup must wait for their events.
         if (awaitsUpload) _expectsUploadsUntil = Environment.TickCount64 + UploadWaitMs;
-        try
+        return Step;
+
+        bool Step()
         {
-            do
+            var hasStored = false;
+            try
             {
-                try
-                {
-                    StoreUpload();
-                    if (IsReceiving()) continue;
-                    Heal();
-                    CheckSuspects();
-                    Scrub();
-                }
-                catch (LedgerGapException)
-                {
-                    // The ledger is repaired first.
-                }
-                catch (Exception failure) when (failure is not OperationCanceledException)
-                {
-                    if (cancel.IsCancellationRequested) return; // The client for the other cores has ended with its epoch.
-                    if (_lastFailure != failure.Message) LogFailure(logger, _lastFailure = failure.Message);
-                }
+                hasStored = StoreUpload();
+                if (IsReceiving()) return true;
+                Heal();
+                CheckSuspects();
+                Scrub();
             }
-            while (!cancel.WaitHandle.WaitOne(IsReceiving() ? UploadTick : Tick));
-        }
-        finally
-        {
-            _isSettled = false;
+            catch (LedgerGapException)
+            {
+                // The ledger is repaired first.
+            }
+            catch (Exception failure) when (failure is not OperationCanceledException)
+            {
+                if (cancel.IsCancellationRequested) return false; // The client for the other cores has ended with its epoch.
+                if (_lastFailure != failure.Message) LogFailure(logger, _lastFailure = failure.Message);
+            }
+
+            return hasStored || IsReceiving();
         }
 
         // Copying from the other cores meanwhile would do the same work twice.
         bool IsReceiving() => uploaded is { } last && _time.GetElapsedTime(last) < UploadIdle;
 
-        void StoreUpload()
+        bool StoreUpload()
         {
-            if (Uploads.Store(archive, HealFrom) is not { } result) return;
+            if (Uploads.Store(archive, HealFrom) is not { } result) return false;
             awaitsUpload = false;
             uploaded = result.Missing > 0 ? _time.GetTimestamp() : null;
             Volatile.Write(ref _expectsUploadsUntil, result.Missing > 0 ? Environment.TickCount64 + UploadPauseMs : 0);
             onProgress();
+            return true;
         }
 
         void HealFrom(CopySource source)
@@ -167,7 +168,8 @@ internal sealed partial class HealingService(
             var current = Needs();
             if (current != needs || gapsExpected != _gapsSeen) (needs, pause, _isSettled) = (current, TimeSpan.Zero, current == default);
             _gapsSeen = gapsExpected;
-            if (current == default && archive.Cold is not null && archive.Range.Events > 0) Volatile.Write(ref _expectsUploadsUntil, 0);
+            var isRestored = Tenant != DomainTenant.DefaultName || (archive.Cold is not null && archive.Range.Events > 0);
+            if (current == default && isRestored) Volatile.Write(ref _expectsUploadsUntil, 0);
             if (pause == TimeSpan.Zero) changed = _time.GetTimestamp();
             if (!knowsHistory)
             {
@@ -212,15 +214,8 @@ internal sealed partial class HealingService(
         void Scrub()
         {
             ledger();
-            if (!scrubber.IsBusy && (scrubbed is null || _time.GetElapsedTime(scrubbed.Value) >= ScrubPause)) scrubber.Begin();
-            scrubbed ??= _time.GetTimestamp();
-            credit = TimeSpan.FromTicks(Math.Min(ScrubBurst.Ticks, (credit + (_time.GetElapsedTime(credited) / ScrubPauseFactor)).Ticks));
-            for (credited = _time.GetTimestamp(); scrubber.IsBusy && credit > TimeSpan.Zero; scrubbed = credited = _time.GetTimestamp())
-            {
-                scrubber.Step(cancel);
-                credit -= _time.GetElapsedTime(credited);
-                if (credit < -MaxScrubDebt) credit = -MaxScrubDebt;
-            }
+            if (!scrubber.IsBusy && (scrubbed is null || _time.GetElapsedTime(scrubbed.Value) >= ScrubBudget.PassPause)) scrubber.Begin();
+            if (budget.Spend(scrubber, cancel) || scrubbed is null) scrubbed = _time.GetTimestamp();
         }
     }
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using Massif.Archive;
 using Massif.Archive.Blocks;
 using Massif.Archive.Copies;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
 using Massif.Storage;
@@ -19,11 +20,22 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     private readonly HashSet<ulong> _eventless = [];
     private Redactions _redactions = Redactions.Empty; // At the last verification.
 
+    /// <summary>Gets the tenant whose batches a copy must have, and no others.</summary>
+    public string Tenant { get; private set; } = DomainTenant.DefaultName;
+
     /// <summary>Gets the file that remembers where the first epoch with several cores is; null for none.</summary>
     public string? HistoryFile { get; init; }
 
     /// <summary>Gets the function that returns the redactions of that tree. Only they explain why a copy lacks events.</summary>
     public Func<Redactions> ReadRedactions { get; init; } = static () => Redactions.Empty;
+
+    /// <summary>Returns the same check for another tenant. It shares the buffers, so only the same thread may use it.</summary>
+    public SealCheck For(string tenant)
+    {
+        var other = (SealCheck)MemberwiseClone();
+        other.Tenant = tenant;
+        return other;
+    }
 
     /// <summary>Returns the position from which the seals confirm a copy; the one after the span if they confirm nothing.</summary>
     /// <param name="span">The channels and the last position of the copy.</param>
@@ -43,7 +55,7 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
             if (seal.First > span.Last) break;
             if (seal.First > next) Skip(seal.First - 1); // Ordered at feature level 1, or skipped by a restore.
             if (items is null && seal.Count > 0) Skip(seal.Last);
-            foreach (var item in items?.Where(item => item.Position >= copy.First && item.Position <= span.Last) ?? [])
+            foreach (var item in items?.Where(IsInCopy) ?? [])
             {
                 RequireNoneUpTo(item.Position - 1);
                 var parts = batches.TryPeek(out var first) && first[0].Position == item.Position ? batches.Dequeue() : [];
@@ -59,6 +71,8 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
         }
 
         return span.Last + 1;
+
+        bool IsInCopy(SealedBatch item) => item.Position >= copy.First && item.Position <= span.Last && item.Tenant == Tenant;
 
         void Skip(ulong last)
         {
@@ -136,8 +150,8 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     public bool PrecedesLedger(ulong position, CancellationToken cancel) =>
         ledger().ReadSealsAsync(0, cancel).ToBlockingEnumerable(cancel).Select(one => one.Seal).FirstOrDefault()?.First > position;
 
-    private static SealedBatch ItemOf(in PlacedBatch part) =>
-        new(part.Position, part.Time, new(part.Edge, part.Incarnation, part.Seq, 0), part.DeadlineMilliseconds, []);
+    private SealedBatch ItemOf(in PlacedBatch part) =>
+        new(part.Position, part.Time, new(part.Edge, part.Incarnation, part.Seq, 0), part.DeadlineMilliseconds, []) { Tenant = Tenant };
 
     private static InvalidDataException Mismatch(ulong position) =>
         new(FormattableString.Invariant($"the events at position {position} are not those that the cores ordered"));

@@ -43,6 +43,12 @@ public sealed class CoreReadModel(
     /// <summary>Gets or sets the function that describes the time that the journal and the archive cover.</summary>
     public Func<RetentionReport?> Retention { get; set; } = static () => null;
 
+    /// <summary>Gets or sets <see cref="Archive"/> for one tenant. It tells nothing of the others.</summary>
+    public Func<DomainTenant, ArchiveReport?> ArchiveOf { get; set; } = static _ => null;
+
+    /// <summary>Gets or sets the same for <see cref="Retention"/>.</summary>
+    public Func<DomainTenant, RetentionReport?> RetentionOf { get; set; } = static _ => null;
+
     /// <summary>Gets or sets what returns the machines that help this replica to correlate.</summary>
     public Func<ImmutableArray<MemberReport>> Members { get; set; } = static () => [];
 
@@ -70,6 +76,9 @@ public sealed class CoreReadModel(
 
     /// <inheritdoc />
     public IFeedReader OpenJournal() => Open(OutputContent.Events, readsFetched: false, tenant: 0);
+
+    /// <inheritdoc />
+    public IFeedReader OpenJournalOfAllTenants() => Open(OutputContent.Events, readsFetched: false, tenant: null);
 
     /// <inheritdoc />
     public async Task<ReplicaReport> GetStatusAsync(CancellationToken cancel)

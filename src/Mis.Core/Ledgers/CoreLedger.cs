@@ -7,6 +7,7 @@ using Massif.Ledger;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Healing;
+using Massif.Mis.Core.Search;
 using Massif.Storage;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
@@ -143,8 +144,14 @@ public sealed class CoreLedger : IDisposable
     /// <summary>Gets the domain in its current epoch.</summary>
     internal DomainDescription Domain => _config.Domain;
 
-    /// <summary>Gets or sets the function that returns the core's archive, which has the events under older seals.</summary>
-    internal Func<EventArchive?> Archive { get; set; } = static () => null;
+    /// <summary>Gets or sets the core's archives, which have the events under older seals; null if it keeps none.</summary>
+    internal TenantArchives? Archives { get; set; }
+
+    /// <summary>Returns the archive of the default tenant; null while it is not open.</summary>
+    internal EventArchive? Archive() => ArchiveOf(DomainTenant.DefaultName);
+
+    /// <summary>Returns the archive of a tenant; null while it is not open, or if the tenant was removed.</summary>
+    internal EventArchive? ArchiveOf(string tenant) => Archives?.Find(tenant)?.Archive;
 
     /// <summary>Gets or sets the function that returns the agreed time of the oldest batch in the journal; null if it is unknown.</summary>
     internal Func<DateTimeOffset?> OldestInJournal { get; set; } = static () => null;
@@ -155,18 +162,22 @@ public sealed class CoreLedger : IDisposable
     /// <summary>Gets the connections to the cores.</summary>
     internal VotingClient Client => _client;
 
-    /// <summary>Gets the result of <see cref="CreateHealing"/>.</summary>
-    internal HealingService? Healing { get; private set; }
+    /// <summary>Returns those connections for requests in a tenant.</summary>
+    internal VotingClient ClientFor(DomainTenant tenant) => tenant.IsDefault ? _client : _client.In(tenant.Name);
 
-    /// <summary>Creates the service that heals the core's archive, which it verifies against this ledger.</summary>
-    internal HealingService CreateHealing(ILogger logger) => Healing = new(
+    /// <summary>Gets or sets what heals the archive of the default tenant.</summary>
+    internal HealingService? Healing { get; set; }
+
+    /// <summary>Creates the service that heals the archive of a tenant, which it verifies against this ledger.</summary>
+    internal HealingService CreateHealing(DomainTenant tenant, ILogger logger) => new(
         _config.Domain,
-        [.. CopySource.OfCores(_client, _config.Domain).Where(core => core.Name != _config.Self.Id)],
+        [.. CopySource.OfCores(ClientFor(tenant), _config.Domain).Where(core => core.Name != _config.Self.Id)],
         ReadChecked,
-        _config.Options.Core!.Archive?.RestoreFrom,
-        logger)
+        FindBackup(tenant),
+        TenantLogger.For(logger, tenant))
     {
-        Previous = _previous,
+        Tenant = tenant.Name,
+        Previous = tenant.IsDefault ? _previous : null,
         HistoryFile = Path.Combine(_config.Options.DataDirectory, "ledger-history"),
         ReadRedactions = ReadRedactions,
     };
@@ -184,14 +195,27 @@ public sealed class CoreLedger : IDisposable
         .. _previous.Metrics(),
     ];
 
+    // A backup has no directory for a tenant that was added later.
+    private string? FindBackup(DomainTenant tenant) =>
+        _config.Options.Core!.Archive?.For(tenant).RestoreFrom is { } path && (tenant.IsDefault || Directory.Exists(path)) ? path : null;
+
     private SealRetention FindNeededSeals()
     {
         var (settings, archive) = (_config.Options.ArchiveIn(_config.Domain), Archive());
         var now = TimeProvider.System.GetUtcNow();
-        var cutoffs = SealRetention.CutoffsOf(settings, archive?.Evicted, days => _expiry.Cutoff(now, TimeSpan.FromDays(days)));
+        var cutoffs = SealRetention.CutoffsOf(settings, archive?.Evicted, CutoffFor);
         if (settings is not null && HeldSince() is { } held) cutoffs.Add((held, 0));
         // If the journal begins in the future, its later batches may have earlier times.
         var oldest = OldestInJournal() is { } time && time <= now ? time : default(DateTimeOffset?);
-        return new(cutoffs, settings is null ? ulong.MaxValue : archive?.View.FirstStored, oldest);
+        if (settings is null) return new(cutoffs, ulong.MaxValue, oldest);
+        if (Domain.Tenants.Count == 0) return new(cutoffs, archive?.View.FirstStored, oldest);
+        if (Archives is not { IsOpen: true, All: [_, ..] all }) return new(cutoffs, null, oldest);
+
+        // A tenant that lacks nothing needs only the seals of its own events, however long its retention is.
+        var lacking = all.Skip(1).Where(own => own.Archive.Range.Channels.Values.Append(own.Archive.Range.First).Max() > 1);
+        cutoffs.AddRange(lacking.SelectMany(own => SealRetention.CutoffsOf(own.Settings, own.Archive.Evicted, CutoffFor)));
+        return new(cutoffs, all.Min(own => own.Archive.View.FindFirstBatch()), oldest);
+
+        DateTimeOffset CutoffFor(int days) => _expiry.Cutoff(now, TimeSpan.FromDays(days));
     }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Massif.Archive;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
 using Massif.Mis.Core.Api;
@@ -10,7 +11,8 @@ namespace Massif.Mis.Core;
 /// <summary>Finds events by ID for one request: in the journal, or else in the archive, at the position that their seal names.</summary>
 /// <param name="model">Has the journal.</param>
 /// <param name="ledger">Has the seals and the archive; null at feature level 1.</param>
-internal sealed class EventLookup(ICoreReadModel model, CoreLedger? ledger)
+/// <param name="tenant">The tenant of the model. It finds no batch of another.</param>
+internal sealed class EventLookup(ICoreReadModel model, CoreLedger? ledger, DomainTenant tenant)
 {
     // An alarm can refer to a thousand batches. A response with some of them is better than a timeout.
     private static readonly TimeSpan ArchiveTime = TimeSpan.FromSeconds(3);
@@ -44,22 +46,25 @@ internal sealed class EventLookup(ICoreReadModel model, CoreLedger? ledger)
         if (BatchReader.TryOpen(place.Part.Batch.Span, out var events, out _)) EventJson.Write(json, events[place.Index], id);
     }
 
-    /// <summary>Returns the unpacked parts of the batch at a position of the archive.</summary>
+    /// <summary>Returns the unpacked parts of a batch in the archive of its tenant.</summary>
     /// <exception cref="IOException">Its block cannot be read.</exception>
-    public static BatchPart[] ReadArchived(CoreLedger ledger, ulong position) =>
-        [.. ledger.Archive()?.View.Read(position).Select(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers)) ?? []];
+    public static BatchPart[] ReadArchived(CoreLedger ledger, SealedBatch batch)
+    {
+        var parts = ledger.ArchiveOf(batch.Tenant)?.View.Read(batch.Position) ?? [];
+        return [.. parts.Select(part => new BatchPart(part.Batch.Unpack().Bytes, part.Numbers))];
+    }
 
     /// <summary>Returns the unpacked parts of an event's batch; empty if this core does not have it.</summary>
     public async Task<BatchPart[]> FindBatchAsync(EventId id, CancellationToken cancel)
     {
         if (await model.FindReadableBatchAsync(id, cancel) is { } stored) return [new(stored.Batch.Unpack().Bytes, default)];
-        if (ledger?.Archive() is null) return [];
+        if (ledger?.ArchiveOf(tenant.Name) is null) return [];
         var isLate = TimeProvider.System.GetElapsedTime(_began) > ArchiveTime;
         IsIncomplete |= isLate;
         if (isLate) return [];
         try
         {
-            return await FindSealedAsync(ledger, id with { Index = 0 }, cancel) is { } batch ? ReadArchived(ledger, batch.Position) : [];
+            return await FindSealedAsync(ledger, id with { Index = 0 }, cancel) is { } batch ? ReadArchived(ledger, batch) : [];
         }
         catch (IOException failure)
         {
@@ -85,6 +90,6 @@ internal sealed class EventLookup(ICoreReadModel model, CoreLedger? ledger)
 
         return null;
 
-        SealedBatch? InLastSeal() => _sealed.FirstOrDefault(one => one.Batch == batch);
+        SealedBatch? InLastSeal() => _sealed.FirstOrDefault(one => one.Batch == batch && one.Tenant == tenant.Name);
     }
 }

@@ -83,7 +83,7 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
         var batch = Seal.BatchesOf(lines.Span)[item];
         var stored = await model.FindReadableBatchAsync(id, cancel);
         var content = new ContentSplitter()
-            .Split(stored is null ? ReadArchived(batch.Position) : [new(stored.Batch.Unpack().Bytes, default)])
+            .Split(stored is null ? ReadArchived(batch) : [new(stored.Batch.Unpack().Bytes, default)])
             .FirstOrDefault(one => one.JsonOf(id, batch.Cutoff) is not null);
         if (content is null && stored is null && id.Index < batch.Channels.Sum(one => one.Events) && !scope.IsRestricted)
             throw new LedgerGapException("the event has no entry of its own, and is no longer in the journal or the archive");
@@ -101,11 +101,11 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
         return (entry, ledger.Sign(_reader.Tree.Head.Origin, EventStatement.Of(data, content.JsonOf(id, batch.Cutoff)), entry.Leaf.When));
     }
 
-    private BatchPart[] ReadArchived(ulong position)
+    private BatchPart[] ReadArchived(SealedBatch batch)
     {
         try
         {
-            return EventLookup.ReadArchived(ledger, position);
+            return EventLookup.ReadArchived(ledger, batch);
         }
         catch (IOException)
         {

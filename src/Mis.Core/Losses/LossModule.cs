@@ -11,7 +11,7 @@ internal sealed class LossModule : CoreModule
     /// <summary>Returns what a reader may know of a loss; null if it is in another's channel.</summary>
     public static HistoryLoss? Restrict(HistoryLoss loss, ReadScope scope)
     {
-        if (!scope.IsRestricted) return loss;
+        if (!scope.IsRestricted) return scope.IsConfined ? loss with { Events = null } : loss; // It may count those of other tenants.
         var mayBeOwn = loss.Channel is "" or HistoryLoss.AllChannels or HistoryLoss.Seals || scope.AllowsChannel(loss.Channel);
         return mayBeOwn ? loss with { Events = null } : null;
     }
@@ -19,7 +19,7 @@ internal sealed class LossModule : CoreModule
     public override void Map(ApiRouter api) => api.MapJson(LossApi.WriteOffs, async call =>
     {
         var all = await api.Model.QueryAsync(state => state.Get<AgreedWriteOffs>().Current, call.Cancel);
-        if (!call.Scope.IsRestricted) return all;
+        if (call.Scope is { IsRestricted: false, IsConfined: false }) return all;
         var readable = from one in all.WriteOffs
                        let loss = Restrict(one.Loss, call.Scope)
                        where loss is not null

@@ -14,8 +14,8 @@ using Microsoft.Extensions.Logging;
 namespace Massif.Mis.Core.Search;
 
 /// <summary>
-/// Keeps the archive of a replica: reads the feed as a client does, and adds the events. Agreement never waits for the archive, but the
-/// edges slow down if the archives of several replicas lag.
+/// Keeps the archives of a replica: reads the feed as a client does, and adds the events to the archive of their tenant. Agreement never
+/// waits for that, but the edges slow down if the archives of several replicas lag.
 /// </summary>
 /// <param name="model">Reads the feed.</param>
 /// <param name="settings">The settings of the archive.</param>
@@ -33,13 +33,10 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     // Each read is a request to the host, so the archive does not follow every cut.
     private static readonly TimeSpan ReadPause = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan TidyPause = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan MemberPause = TimeSpan.FromSeconds(1); // Members can be added or drained at any time.
 
-    private readonly Lock _gapGate = new(); // A gap is recorded and skipped in one step, so that back-fill cannot take it for filled.
-    private readonly Lock _tidyGate = new(); // Back-fill tidies too, and each eviction is logged once.
     private ulong? _uncommitted; // The next position, while the archive has taken others since its last commit.
-    private volatile SuspectPositions? _suspects;
+    private long? _destroyed; // When the archives of removed tenants were looked for.
     private long _skipped;
     private bool _hasExplainedLevel;
 
@@ -51,6 +48,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     /// <inheritdoc cref="ArchiveOptions.HasSegments"/>
     public bool HasSegments { get; init; }
+
+    /// <summary>Gets the tenants that the description lists, including the removed ones.</summary>
+    public IReadOnlyList<DomainTenant> Tenants { get; init; } = [];
 
     /// <summary>Gets where the archive stays open for the keeper of the next epoch; null to close it after each run.</summary>
     public OpenArchive? Shared { get; init; }
@@ -73,8 +73,11 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets the free space at which the journal stops, in percent.</summary>
     public int StopAtFreePercent { get; init; } = 5;
 
-    /// <summary>Gets what fills gaps and repairs damage; null at feature level 1.</summary>
+    /// <summary>Gets what fills gaps and repairs damage for the default tenant; null at feature level 1.</summary>
     internal HealingService? Healing { get; init; }
+
+    /// <summary>Gets the function that creates the same for another tenant.</summary>
+    internal Func<DomainTenant, HealingService?> CreateHealing { get; init; } = static _ => null;
 
     /// <summary>Gets what runs the cold tier; null for none.</summary>
     internal ColdService? Cold { get; init; }
@@ -82,25 +85,32 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets a position after which all cores end their cold objects; null for none.</summary>
     internal ulong? ObjectsEnd { get; init; }
 
-    /// <summary>Gets the legal holds; null below their feature level.</summary>
-    internal IArchiveHolds? Holds { get; init; }
+    /// <summary>Gets the function that returns the legal holds of a tenant; null below their feature level.</summary>
+    internal Func<DomainTenant, IArchiveHolds?> HoldsOf { get; init; } = static _ => null;
+
+    /// <summary>Gets the function that returns whether a legal hold keeps the events of a removed tenant.</summary>
+    internal Func<DomainTenant, CancellationToken, Task<bool>> IsHeld { get; init; } = static (_, _) => Task.FromResult(false);
 
     /// <summary>Gets what knows the write-offs; null for none.</summary>
     internal LossReporter? Losses { get; init; }
 
     /// <summary>Gets the function that asks the cores how far their history has expired; null at feature level 1.</summary>
-    internal Func<CancellationToken, Task<ExpiredHistory>>? ReadExpired { get; init; }
+    internal Func<DomainTenant, CancellationToken, Task<ExpiredHistory>>? ReadExpired { get; init; }
 
-    /// <summary>Gets the gaps, oldest first.</summary>
-    public IReadOnlyList<ArchiveGap> Gaps => Open.Gaps?.All ?? [];
+    /// <summary>Gets the gaps of the default tenant, oldest first.</summary>
+    public IReadOnlyList<ArchiveGap> Gaps => Open.Latest is [var first, ..] ? first.Gaps : [];
 
-    /// <summary>Gets the archive; null while it is being opened.</summary>
-    public EventArchive? Archive => Losses is null ? Open.Archive : Losses.WithWriteOffs(Open.Archive);
+    /// <summary>Gets the archive of the default tenant; null while it is being opened.</summary>
+    public EventArchive? Archive => Archives.Find(tenant: 0)?.Archive;
+
+    /// <summary>Gets the archives of all tenants.</summary>
+    internal TenantArchives Archives => field ??= new(Open, Tenants);
+
+    /// <summary>Gets the archives of the removed tenants.</summary>
+    internal RemovedArchives Removed => field ??= new(settings, Tenants, logger);
 
     /// <summary>Gets why it does not work; null if it does.</summary>
     public string? Error { get; private set; }
-
-    private List<ArchiveGap> OpenGaps => [.. Gaps.Where(gap => Losses?.IsWrittenOff(gap) is not true)];
 
     private OpenArchive Open { get => Shared ?? field; } = new();
 
@@ -119,31 +129,18 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             .Concat(removed.Select(held => new MemberReport(held.Key, "", "was removed without a drain") { StoredBytes = held.Value }));
     }
 
-    /// <summary>Adds to a report what the archive lacks.</summary>
-    internal ArchiveReport Complete(ArchiveReport report) => report with
+    /// <summary>Adds to a report what the archives of all tenants lack.</summary>
+    internal ArchiveReport Complete(ArchiveReport report)
     {
-        Gaps = OpenGaps,
-        Backfilling = Healing is null ? null : report.Backfilling is true || Healing.IsBackfilling,
-        Damaged = Healing?.Damaged,
-        RestoreError = Healing?.BackupError,
-        Cold = Cold?.Report(),
-        Index = Open.Archive is { } archive ? IndexService.Report(archive) : null,
-    };
-
-    /// <summary>Returns <see cref="LossesResponse.Expired"/>; null while the archive is not open.</summary>
-    internal Dictionary<string, ulong>? ListExpired()
-    {
-        var archive = Archive;
-        lock (_gapGate) return archive?.Losses.ListExpired([.. Gaps.Select(gap => (gap.First, gap.Last))]);
+        var summary = new ArchiveSummary(Open.Latest, Archives.IsOpen);
+        return summary.Complete(report, heals: Healing is not null) with { Cold = Cold?.Report(), Tenants = summary.ListTroubled() };
     }
 
-    /// <summary>Forgets the gaps that have expired on other cores. This core then reports them as expired too.</summary>
-    internal void DropExpiredGaps(ExpiredHistory expired)
+    /// <summary>Adds to a report what the archive of one tenant lacks.</summary>
+    internal ArchiveReport Complete(ArchiveReport report, DomainTenant tenant)
     {
-        if (Archive is not { } archive) return;
-        using var scope = _gapGate.EnterScope();
-        var open = archive.Repair.FindGaps().Where(gap => gap.Last > expired.LastOf(gap.Channels.Only ?? ""));
-        Open.Gaps!.CutFrom(open.Select(gap => gap.Last).DefaultIfEmpty().Max() + 1);
+        List<TenantArchive> own = [.. Open.Latest.Where(one => one.Tenant.Number == tenant.Number)];
+        return new ArchiveSummary(own, Archives.Find(tenant.Number) is not null).Complete(report, heals: Healing is not null);
     }
 
     /// <summary>Runs until it is cancelled.</summary>
@@ -151,7 +148,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     public async Task RunAsync(CancellationToken cancel)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var indexing = new IndexService(() => Open.Archive, settings.LimitBytes, time).RunAsync(ended.Token);
+        var indexing = new IndexService(() => Archives.All, time).RunAsync(ended.Token);
         try
         {
             await LowPriority.RunAsync("archive", () => Run(cancel));
@@ -169,140 +166,129 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         }
     }
 
+    /// <summary>Gets the metrics.</summary>
+    public IEnumerable<Metric> Metrics() =>
+    [
+        .. new ArchiveSummary(Open.Latest, Archives.IsOpen).Metrics(),
+        Metric.Of("massif_archive_skipped_positions_total", Interlocked.Read(ref _skipped)),
+        .. Healing is null ? [] : HealingService.Metrics([Healing, .. Open.Latest.Skip(1).Select(own => own.Healing!)]),
+        .. Losses?.Metrics() ?? [],
+        .. Cold?.Metrics() ?? [],
+    ];
+
     private void Run(CancellationToken cancel)
     {
-        var archive = Open.Archive ?? new EventArchive(new(settings.Directory, settings.Days)
-        {
-            Channels = [.. settings.Channels.Select(one => new KeptChannel(one.Name, one.Days, one.LimitBytes))],
-            StreamsSql = StreamsSql,
-            IsColumnar = IsColumnar,
-            HasSegments = HasSegments,
-            SegmentWorkers = Open.SegmentWorkers,
-            Members = Members is null ? null : new ArchiveMembers(Members, time, logger),
-            Cold = Cold?.CreateOptions(),
-            Time = time,
-            Space = () => ArchiveSpace.Of(settings.Directory, StopAtFreePercent),
-        });
-        archive.Held.Source = Holds;
         using var closing = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var (healing, cold, staysOpen) = (default(Task), default(Task), false);
+        var (writer, healing, cold, staysOpen) = (default(ArchiveWriter), default(Task), default(Task), false);
         try
         {
-            var gaps = Open.Gaps = new(settings.Directory);
-            if (Open.Archive is null) Rewind(archive, cancel);
-            var suspects = _suspects = new(settings.Directory, archive.Next);
-            Losses?.WithWriteOffs(archive);
+            var opener = new ArchiveOpener(Open, settings, Tenants, time, logger) { Model = model, OptionsOf = OptionsOf, Connect = Connect };
+            writer = opener.Open(cancel);
+            var (archives, archive) = (writer.Archives, writer.Default.Archive);
+            var tidier = new ArchiveTidier(archives, Open.Shares, FindBudget, time, logger);
             if (ObjectsEnd is { } end) archive.EndObjectsAfter(end);
-            Open.Archive = archive;
-            cold = Cold?.RunAsync(archive, () => Tidy(archive), closing.Token);
-            Keep(archive, gaps, suspects, () => healing ??= HealAsync(archive, gaps, suspects, closing.Token), cancel);
+            cold = Cold?.RunAsync(archive, () => tidier.Tidy(archives[0]), closing.Token);
+            Keep(writer, tidier, () => healing ??= HealAsync(archives, tidier, closing.Token), cancel);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
         {
-            if (Shared?.Archive is null) return; // What is not committed is read again at the next start.
-            if (_uncommitted is { } next) archive.Commit(next);
+            if (Shared is not { All.Count: > 0 }) return; // What is not committed is read again at the next start.
+            if (_uncommitted is { } next) writer!.Commit(next);
             staysOpen = true;
         }
         finally
         {
             _uncommitted = null;
-            if (!staysOpen) Open.Archive = null;
+            var closed = staysOpen ? [] : Open.Withdraw();
             closing.Cancel();
             healing?.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
             cold?.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
-            if (!staysOpen) archive.Dispose();
+            foreach (var own in closed) own.Archive.Dispose();
         }
     }
 
-    private Task HealAsync(EventArchive archive, ArchiveGaps gaps, SuspectPositions suspects, CancellationToken cancel)
+    private long FindBudget() => settings.LimitBytes - Math.Min(SealBytes(), settings.LimitBytes / 2);
+
+    private ArchiveOptions OptionsOf(DomainTenant tenant)
     {
-        Healing?.Journal = JournalCopies.SourceOf(model.OpenJournal());
-        Healing?.Cold = Cold;
-        Healing?.AfterPass = () =>
+        var own = settings.For(tenant);
+        var options = new ArchiveOptions(own.Directory, own.Days)
         {
-            if (gaps.All.Count > 0 && ReadExpired is not null) DropExpiredGaps(Wait(ReadExpired(cancel)));
+            Channels = [.. own.Channels.Select(one => new KeptChannel(one.Name, one.Days, one.LimitBytes))],
+            StreamsSql = StreamsSql,
+            IsColumnar = IsColumnar,
+            HasSegments = HasSegments,
+            Time = time,
+            Space = () => ArchiveSpace.Of(settings.Directory, StopAtFreePercent),
         };
-        return Healing is null
-            ? Task.CompletedTask
-            : LowPriority.RunAsync("archive-heal", () => Healing.Run(archive, suspects, () => Tidy(archive), CutFilled, cancel));
-
-        void CutFilled()
+        return !tenant.IsDefault ? options : options with
         {
-            lock (_gapGate) gaps.CutFrom(archive.Repair.FindGaps().Select(gap => gap.Last).DefaultIfEmpty().Max() + 1);
-        }
+            SegmentWorkers = Open.SegmentWorkers,
+            Members = Members is null ? null : new ArchiveMembers(Members, time, logger),
+            Cold = Cold?.CreateOptions(),
+        };
     }
 
-    private void Tidy(EventArchive archive)
+    private TenantArchive Connect(DomainTenant tenant, EventArchive archive)
     {
-        using var scope = _tidyGate.EnterScope();
-        var before = archive.Usage;
-        archive.Tidy(time.GetUtcNow(), settings.LimitBytes - Math.Min(SealBytes(), settings.LimitBytes / 2));
-        var after = archive.Usage;
-        if (after.EvictedBytes > before.EvictedBytes)
-            LogEvicted(logger, after.EvictedEvents - before.EvictedEvents, after.EvictedBytes - before.EvictedBytes);
+        archive.Held.Source = HoldsOf(tenant);
+        var own = new TenantArchive(tenant, settings.For(tenant), archive)
+        {
+            Healing = tenant.IsDefault ? Healing : CreateHealing(tenant),
+            ReadWriteOffs = Losses is null ? null : () => Losses.WriteOffs,
+        };
+        own.ApplyWriteOffs();
+        return own;
     }
 
-    /// <summary>Gets the metrics.</summary>
-    public IEnumerable<Metric> Metrics()
+    private Task HealAsync(IReadOnlyList<TenantArchive> archives, ArchiveTidier tidier, CancellationToken cancel)
     {
-        yield return Metric.Of("massif_archive_gaps", OpenGaps.Count);
-        yield return Metric.Of("massif_archive_gap_events", OpenGaps.Sum(gap => gap.Events ?? 0));
-        yield return Metric.Of("massif_archive_skipped_positions_total", Interlocked.Read(ref _skipped));
-        foreach (var metric in Healing?.Metrics() ?? []) yield return metric;
-        foreach (var metric in Losses?.Metrics() ?? []) yield return metric;
-        foreach (var metric in Cold?.Metrics() ?? []) yield return metric;
-        if (Archive is not { Range: var range } archive) yield break;
-        yield return Metric.Of("massif_archive_position", range.Last);
-        yield return Metric.Of("massif_archive_events", range.Events);
-        yield return Metric.Of("massif_archive_bytes", range.Bytes);
-        yield return Metric.Of("massif_archive_backlog_files", archive.Backlog);
-        foreach (var metric in IndexService.Metrics(archive)) yield return metric;
-        var suspect = _suspects?.Current.Runs.Sum(run => (long)(run.Last + 1 - run.First));
-        yield return Metric.Of("massif_archive_suspect_positions", suspect ?? 0);
+        if (Healing is null) return Task.CompletedTask;
+        Healing.Cold = Cold;
+        return LowPriority.RunAsync("archive-heal", () =>
+        {
+            var loop = new HealingLoop(Healing.CreateSealCheck());
+            foreach (var own in archives)
+            {
+                own.Healing!.Journal = JournalCopies.SourceOf(model.For(own.Tenant).OpenJournal());
+                own.Healing.AfterPass = () =>
+                {
+                    if (own.Gaps.Count > 0 && ReadExpired is not null) own.DropExpiredGaps(Wait(ReadExpired(own.Tenant, cancel)));
+                };
+                loop.Add(own.Healing, new(own.Archive, own.Suspects, () => tidier.Tidy(own), own.CutFilledGaps), cancel);
+            }
+
+            loop.Run(cancel);
+        });
     }
 
-    // An operator may have restarted the domain with an earlier state. Then other events follow it than those that the archive has.
-    private void Rewind(EventArchive archive, CancellationToken cancel)
+    private void Keep(ArchiveWriter writer, ArchiveTidier tidier, Action onRead, CancellationToken cancel)
     {
-        var (epoch, position) = Wait(model.GetFeedRestartAsync(cancel));
-        if (archive.Rewind(epoch, position) is > 0 and var events) LogRewound(logger, events, position);
-    }
-
-    private void Keep(EventArchive archive, ArchiveGaps gaps, SuspectPositions suspects, Action onRead, CancellationToken cancel)
-    {
-        var feed = model.OpenJournal();
-        var (next, last) = (archive.Next, default(JournalPlace?));
+        var (feed, archive) = (model.OpenJournalOfAllTenants(), writer.Default.Archive);
+        var (next, last) = (writer.Next, default(JournalPlace?));
         var events = CountEvents(feed, next, cancel); // Before next. The feed log may have dropped that position by the time of a gap.
-        var (idle, reading, tidied) = (time.GetTimestamp(), default(long?), default(long?));
+        var (idle, reading) = (time.GetTimestamp(), default(long?));
         // The journal may trim what is stored, even if the archive has no space to store more.
         if (Wait(feed.ReadAsync(next, cancel)).Entries is [var waiting, ..]) last = waiting.Place;
         Wait(OnProgress(next, last, cancel));
         while (true)
         {
-            Losses?.WithWriteOffs(archive);
-            if (Exchange(archive)) tidied = null;
-            if (reading is null && (archive.HasFullFile || tidied is null || time.GetElapsedTime(tidied.Value) >= TidyPause))
-            {
-                OnOutOfSpace(archive.IsOutOfSpace); // First, because a full disk can make the next step fail.
-                Tidy(archive);
-                var days = settings.Channels.Select(one => one.Days).Append(settings.Days).Max();
-                lock (_gapGate) gaps.Expire(archive.Held.Limit(null, archive.Cutoff(time.GetUtcNow(), days)));
-                tidied = archive.Usage.AwaitsHolds ? null : time.GetTimestamp();
-            }
-
+            writer.Default.ApplyWriteOffs();
+            if (Exchange(archive)) writer.Default.Tidied = null;
+            if (reading is null) Tidy(writer, tidier, cancel);
             if (reading is null && PauseIfOutOfSpace(archive, cancel))
             {
-                tidied = null;
+                foreach (var own in writer.Archives) own.Tidied = null;
                 continue;
             }
 
             var part = Wait(feed.ReadAsync(next, cancel));
+            cancel.ThrowIfCancellationRequested(); // The part may be from the next epoch, whose new tenants have no archive here.
             while (Cold is { IsHeld: true }) Wait(Task.Delay(ReadPause, time, cancel));
-            if (part.Generation is { } generation && generation != suspects.Current.Generation)
+            if (part.Generation is { } generation && generation != writer.Default.Suspects.Current.Generation)
             {
-                archive.CommitBlocks(next);
-                (next, reading, _uncommitted) = (archive.Next, null, null);
-                suspects.Begin(generation, next);
+                writer.BeginGeneration(generation, next);
+                (next, reading, _uncommitted) = (writer.Next, null, null);
                 events = CountEvents(feed, next, cancel);
                 Wait(OnProgress(next, last, cancel));
                 continue;
@@ -310,36 +296,28 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
             if (part.IsGap)
             {
-                archive.Commit(next);
+                writer.Commit(next);
                 while (Wait(feed.ReadAsync(part.Next, cancel)) is { IsGap: true } more) part = more;
                 var after = CountEvents(feed, part.Next, cancel);
-                using var scope = _gapGate.EnterScope();
-                Record(gaps, new(next, part.Next - 1, after - events, time.GetUtcNow()));
-                archive.SkipTo(part.Next);
-                Healing?.ExpectGap();
+                cancel.ThrowIfCancellationRequested();
+                Skip(writer, new(next, part.Next - 1, after - events, time.GetUtcNow()));
                 events = after;
             }
 
             onRead();
-            if (part.Entries is [var first, ..])
-                lock (_gapGate) gaps.CutFrom(first.Position); // After a recovery, the domain reuses positions.
-            foreach (var entry in part.Entries)
-            {
-                archive.Add(JournalCopies.BatchOf(entry));
-                (events, last) = (events + entry.Batch!.Batch.Count, entry.Place);
-            }
-
+            writer.Add(part.Entries);
+            foreach (var entry in part.Entries) (events, last) = (events + entry.Batch!.Batch.Count, entry.Place);
             var isNew = part.Next > next;
             next = part.Next;
             if (isNew) (reading, _uncommitted) = (reading ?? time.GetTimestamp(), next);
             if (reading is not { } began)
             {
-                WaitForMore(feed, next, PauseOf(archive), cancel);
+                WaitForMore(feed, next, PauseOf(writer), cancel);
                 idle = time.GetTimestamp();
             }
             else if (IsCommitDue(isNew, idle, began))
             {
-                archive.Commit(next);
+                writer.Commit(next);
                 (idle, reading, _uncommitted, Error) = (time.GetTimestamp(), null, null, null);
                 Wait(OnProgress(next, last, cancel));
             }
@@ -348,6 +326,20 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
                 Wait(Task.Delay(ReadPause, time, cancel));
             }
         }
+    }
+
+    private void Tidy(ArchiveWriter writer, ArchiveTidier tidier, CancellationToken cancel)
+    {
+        if (_destroyed is not { } last || time.GetElapsedTime(last) >= ArchiveTidier.Interval)
+        {
+            Removed.Destroy(tenant => Wait(IsHeld(tenant, cancel)));
+            _destroyed = time.GetTimestamp();
+        }
+
+        if (!writer.Archives.Any(tidier.IsDue)) return;
+        OnOutOfSpace(writer.Default.Archive.IsOutOfSpace); // First, because a full disk can make the next step fail.
+        tidier.TidyDue();
+        writer.Save(); // Otherwise files that have expired would count as lost after a crash.
     }
 
     // The events wait in the journal, and then in the spools of the edges.
@@ -375,8 +367,10 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         return false;
     }
 
-    private TimeSpan PauseOf(EventArchive archive) =>
-        archive.HasFullFile || archive.IsExchanging ? ReadPause : Members is null ? TidyPause : MemberPause;
+    private TimeSpan PauseOf(ArchiveWriter writer) =>
+        writer.Default.Archive.IsExchanging || writer.Archives.Any(own => own.Archive.HasFullFile) ? ReadPause
+        : Members is null ? ArchiveTidier.Interval
+        : MemberPause;
 
     /// <summary>Returns whether to commit. The time spent on compaction counts as waiting, but not as reading.</summary>
     private bool IsCommitDue(bool hasMore, long idle, long reading) =>
@@ -387,9 +381,9 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     private static long? CountEvents(IFeedReader feed, ulong position, CancellationToken cancel) =>
         Wait(feed.CountEventsAsync(position, cancel));
 
-    private void Record(ArchiveGaps gaps, ArchiveGap gap)
+    private void Skip(ArchiveWriter writer, ArchiveGap gap)
     {
-        if (!gaps.Add(gap)) return;
+        if (!writer.Skip(gap)) return;
         Interlocked.Add(ref _skipped, (long)(gap.Last - gap.First + 1));
         LogGap(logger, gap.First, gap.Last, gap.Events?.ToString(CultureInfo.InvariantCulture) ?? "an unknown number of");
     }
@@ -423,20 +417,8 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        EventName = "archive_evicted",
-        Message = "archive: deleted {Events} events ({Bytes} bytes) within their retention, because the archive or a channel reached its "
-            + "size limit. To keep events longer, raise limit_gib")]
-    private static partial void LogEvicted(ILogger logger, long events, long bytes);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
         EventName = "archive_gap",
         Message = "archive: {Events} events at positions {First} to {Last} are missing, because this core no longer has them or never "
             + "received them. Until they are back-filled, searches for events up to there depend on other cores")]
     private static partial void LogGap(ILogger logger, ulong first, ulong last, string events);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "archive: {Events} events were removed, because the domain was restarted with its state at position {Position}")]
-    private static partial void LogRewound(ILogger logger, long events, ulong position);
 }

@@ -4,32 +4,33 @@ using Massif.Telemetry;
 
 namespace Massif.Mis.Core.Search;
 
-/// <summary>Runs the indexer of a core's archive in the background, and reports on it.</summary>
+/// <summary>Runs the indexers of a core's archives in the background, and reports on them.</summary>
 /// <remarks>
 /// Its thread pauses as long as it has worked, instead of having a low priority. The thread pool would inherit that priority through the
 /// requests to members and to the cold store.
 /// </remarks>
-/// <param name="findArchive">Returns the archive; null while it is not open.</param>
-/// <param name="limitBytes">The size limit of the archive.</param>
+/// <param name="listArchives">Returns the archives that are open.</param>
 /// <param name="time">The clock.</param>
-internal sealed class IndexService(Func<EventArchive?> findArchive, long limitBytes, TimeProvider time)
+internal sealed class IndexService(Func<IReadOnlyList<TenantArchive>> listArchives, TimeProvider time)
 {
+    private const long MinLimitBytes = 32 * 1024 * 1024;
+
     private static readonly TimeSpan IdlePause = TimeSpan.FromSeconds(1);
 
-    /// <summary>Returns the state of an archive's index.</summary>
-    public static IndexReport Report(EventArchive archive)
+    /// <summary>Returns the state of the indexes of some archives together.</summary>
+    public static IndexReport Report(IEnumerable<EventArchive> archives)
     {
-        var status = archive.Indexer.Status;
+        var status = Sum(archives);
         return new(status.Bytes, status.Events, status.UnindexedEvents, status.Error)
         {
             OmittedEvents = status.OmittedEvents > 0 ? status.OmittedEvents : null,
         };
     }
 
-    /// <summary>Returns the metrics of an archive's index.</summary>
-    public static IEnumerable<Metric> Metrics(EventArchive archive)
+    /// <summary>Returns their metrics.</summary>
+    public static IEnumerable<Metric> Metrics(IEnumerable<EventArchive> archives)
     {
-        var status = archive.Indexer.Status;
+        var status = Sum(archives);
         yield return Metric.Of("massif_archive_index_bytes", status.Bytes);
         yield return Metric.Of("massif_archive_index_cold_bytes", status.ColdBytes);
         yield return Metric.Of("massif_archive_unindexed_events", status.UnindexedEvents);
@@ -44,18 +45,43 @@ internal sealed class IndexService(Func<EventArchive?> findArchive, long limitBy
     public Task RunAsync(CancellationToken cancel) =>
         Task.Factory.StartNew(() => Run(cancel), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
+    private static IndexStatus Sum(IEnumerable<EventArchive> archives) => archives.Select(archive => archive.Indexer.Status)
+        .Aggregate(new IndexStatus(0, 0, 0, null), (sum, one) => new(
+            sum.Bytes + one.Bytes, sum.Events + one.Events, sum.UnindexedEvents + one.UnindexedEvents, sum.Error ?? one.Error)
+        {
+            OmittedEvents = sum.OmittedEvents + one.OmittedEvents,
+            ColdBytes = sum.ColdBytes + one.ColdBytes,
+            DamagedFiles = sum.DamagedFiles + one.DamagedFiles,
+            UnreadableBlocks = sum.UnreadableBlocks + one.UnreadableBlocks,
+            FailedSteps = sum.FailedSteps + one.FailedSteps,
+        });
+
+    // The limits of all tenants can add up to far more than the core has, so the index of each follows the size of its archive.
+    private static long LimitOf(TenantArchive own) => own.Tenant.IsDefault
+        ? own.Settings.LimitBytes
+        : Math.Min(own.Settings.LimitBytes, MinLimitBytes + (2 * own.Archive.Range.Bytes));
+
     private void Run(CancellationToken cancel)
     {
         Thread.CurrentThread.Name = "archive-index";
         var deferral = new IndexDeferral(time);
+        var (busy, surveyed) = (new List<TenantArchive>(), time.GetTimestamp());
         for (var pause = IdlePause; !cancel.WaitHandle.WaitOne(pause);)
         {
             pause = IdlePause;
-            if (findArchive() is not { } archive) continue;
-            var (began, defersWork) = (time.GetTimestamp(), deferral.Defers(archive.Range.Events));
-            if (archive.Indexer.Step(limitBytes, defersWork, cancel)) pause = time.GetElapsedTime(began);
+            if (listArchives() is not [_, ..] archives) continue;
+            var (began, defersWork) = (time.GetTimestamp(), deferral.Defers(archives.Sum(own => own.Archive.Range.Events)));
+
+            // Those without work are asked only once a second.
+            var surveys = busy.Count == 0 || time.GetElapsedTime(surveyed) >= IdlePause;
+            if (surveys) surveyed = began;
+            busy = [.. (surveys ? archives : archives.Intersect(busy)).Where(own => Step(own, defersWork))];
+            if (busy.Count > 0) pause = time.GetElapsedTime(began);
             else if (!defersWork) deferral.NoteCaughtUp();
         }
+
+        bool Step(TenantArchive own, bool defersWork) =>
+            !cancel.IsCancellationRequested && own.Archive.Indexer.Step(LimitOf(own), defersWork, cancel);
     }
 }
 

@@ -1,5 +1,6 @@
 using Massif.Archive;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Healing;
 using Massif.Telemetry;
@@ -7,13 +8,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace Massif.Mis.Core.Search;
 
-/// <summary>Gives the domain's write-offs to a core's archive, and reports the losses that remain. Thread-safe.</summary>
+/// <summary>Reports the losses of a core's archives that are not written off. Thread-safe.</summary>
 /// <param name="writeOffs">Returns the agreed write-offs, which are immutable.</param>
 internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
 {
-    private readonly Lock _gate = new();
-    private (EventArchive? Archive, long Version) _given;
-
     public WriteOffsResponse WriteOffs => writeOffs();
 
     /// <summary>Gets or sets what keeps the archive.</summary>
@@ -43,14 +41,16 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
 
         try
         {
-            var events = reporter.ListEvents();
+            // The provider answers for the history of all tenants.
+            var archives = reporter.ListArchives(call.Scope is { Tenant.IsDefault: true, IsRestricted: false } ? null : call.Scope.Tenant);
+            var events = ListEvents(archives);
             var seals = await reporter.Seals(call.Cancel);
             var response = events with
             {
                 Objects = Readable(events.Objects.Concat(seals.Losses)),
                 Gaps = Readable(events.Gaps),
                 HasMore = events.HasMore || seals.HasMore,
-                Expired = call.Scope.IsRestricted ? null : reporter.Keeper?.ListExpired(),
+                Expired = call.Scope.IsRestricted ? null : archives[0].ListExpired(),
             };
             await api.SendJsonAsync(call.Context, response, call.Cancel);
         }
@@ -63,39 +63,26 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
             [.. losses.Select(loss => LossModule.Restrict(loss, call.Scope)).OfType<HistoryLoss>()];
     }
 
-    /// <summary>Returns an archive, after giving it the current write-offs.</summary>
-    public EventArchive? WithWriteOffs(EventArchive? archive)
-    {
-        if (archive is null) return null;
-        lock (_gate)
-        {
-            var current = WriteOffs;
-            if (_given != (archive, current.Version)) archive.SetWriteOffs(WriteOffSpans.Of(current));
-            _given = (archive, current.Version);
-        }
-
-        archive.ApplyWriteOffs();
-        return archive;
-    }
-
-    /// <summary>Returns whether a recorded gap is written off.</summary>
-    public bool IsWrittenOff(ArchiveGap gap) => WriteOffs.Covers("", gap.First, gap.Last);
-
     /// <summary>Returns whether this core can read a range. While it adopts objects, it does not know that yet.</summary>
     /// <exception cref="IOException">The catalog or the ledger cannot be read.</exception>
     public bool IsReadable(HistoryLoss loss)
     {
-        if (Keeper is not { Archive: { } archive, Healing.IsBackfilling: false }) return false;
+        if (Keeper is not { Archives.IsOpen: true }) return false;
+        var archives = ListArchives(null);
+        if (archives.Any(own => own.Healing is not { IsBackfilling: false })) return false;
         if (loss.Channel == HistoryLoss.Seals) return HasSeals(loss.First, loss.Last);
-        archive.Losses.FindTimes = FindTimes;
-        return archive.Losses.IsReadable(WriteOffSpans.Of(loss), TimeProvider.System.GetUtcNow());
+
+        // Where a channel has no files of its own, the write-offs of the shared ones apply to it.
+        var span = WriteOffSpans.Of(loss);
+        var concerned = archives.Where(own => span.Channel is null or "" || own.Archive.Options.Channels.Any(one => one.Name == span.Channel));
+        return concerned.DefaultIfEmpty(archives[0]).All(own => own.Archive.Losses.IsReadable(span, TimeProvider.System.GetUtcNow()));
     }
 
     public IEnumerable<Metric> Metrics()
     {
         try
         {
-            var (objects, gaps, isBackfilling) = ListEvents();
+            var (objects, gaps, isBackfilling) = ListEvents(ListArchives(null));
             return [Metric.Of("massif_archive_losses", objects.Count + (isBackfilling ? 0 : gaps.Count) + Math.Min(1, CountSeals()))];
         }
         catch (IOException)
@@ -112,16 +99,36 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
 
     private static DateTimeOffset TimeOf(long nanoseconds) => DateTimeOffset.UnixEpoch.AddTicks(nanoseconds / TimeSpan.NanosecondsPerTick);
 
-    private LossesResponse ListEvents()
+    /// <summary>Returns the archive of a tenant, or with null those of all.</summary>
+    private List<TenantArchive> ListArchives(DomainTenant? tenant)
     {
-        if (Keeper is not { Archive: { } archive } keeper) throw new IOException("the archive of this replica is not open");
-        var skipped = keeper.Gaps.Select(gap => (gap.First, gap.Last));
-        archive.Losses.FindTimes = FindTimes;
-        var objects = archive.Losses.ListObjects(LossApi.MaxRanges);
-        var gaps = archive.Losses.ListGaps(skipped, TimeProvider.System.GetUtcNow(), LossApi.MaxRanges);
-        return new([.. objects.Select(LossOf)], [.. gaps.Select(LossOf)], keeper.Healing?.IsBackfilling ?? false)
+        var all = Keeper?.Archives is { IsOpen: true } open ? open.All : [];
+        var archives = all.Where(own => (tenant ?? own.Tenant).Number == own.Tenant.Number).ToList();
+        if (archives.Count == 0) throw new IOException("the archive of this replica is not open");
+        foreach (var own in archives)
+        {
+            own.ApplyWriteOffs();
+            own.Archive.Losses.FindTimes = FindTimes;
+        }
+
+        return archives;
+    }
+
+    private static LossesResponse ListEvents(IReadOnlyList<TenantArchive> archives)
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        var objects = Join(own => own.Archive.Losses.ListObjects(LossApi.MaxRanges));
+        var gaps = Join(own => own.Archive.Losses.ListGaps(own.Gaps.Select(gap => (gap.First, gap.Last)), now, LossApi.MaxRanges));
+        return new([.. objects.Select(LossOf)], [.. gaps.Select(LossOf)], archives.Any(own => own.Healing is { IsBackfilling: true }))
         {
             HasMore = objects.HasMore || gaps.HasMore,
         };
+
+        LostSpanCollection Join(Func<TenantArchive, LostSpanCollection> list)
+        {
+            var lists = archives.Select(list).ToList();
+            var joined = LostSpan.Condense(lists.SelectMany(spans => spans), LossApi.MaxRanges);
+            return new(joined, joined.HasMore || lists.Exists(spans => spans.HasMore));
+        }
     }
 }

@@ -12,10 +12,11 @@ namespace Massif.Mis.Core.Search;
 /// <param name="options">The settings of the core.</param>
 /// <param name="effective">The effective settings of its archive; null if it keeps none.</param>
 /// <param name="journal">Its journal.</param>
-/// <param name="findArchive">Returns its archive; null if that is disabled or not open.</param>
+/// <param name="listArchives">Returns its archives, the default one first; none if they are disabled or not open.</param>
 /// <param name="hasMembers">Returns whether members store the archive, so that its limit does not apply to the core's disk.</param>
 internal sealed class RetentionReporter(
-    NodeOptions options, ArchiveSettings? effective, Journal journal, Func<EventArchive?> findArchive, Func<bool> hasMembers)
+    NodeOptions options, ArchiveSettings? effective, Journal journal, Func<IReadOnlyList<TenantArchive>> listArchives,
+    Func<bool> hasMembers)
 {
     private const int LedgerForecastDays = 90;
 
@@ -30,11 +31,12 @@ internal sealed class RetentionReporter(
 
     public RetentionReport Report(DateTimeOffset now)
     {
-        var (archive, oldest) = (findArchive(), journal.OldestBatchTime);
+        var (archives, oldest) = (listArchives(), journal.OldestBatchTime);
+        var archive = archives is [var first, ..] ? first.Archive : null;
         List<(string, long)> stores = [(options.DataDirectory, journal.LimitBytes - journal.TotalBytes - journal.PastBytes)];
         var seals = Ledger?.Bytes.Seals ?? 0;
         if (archive is not null && !hasMembers())
-            stores.Add((_core.Archive!.Directory, _core.Archive.LimitBytes - archive.Range.Bytes - seals));
+            stores.Add((_core.Archive!.Directory, _core.Archive.LimitBytes - archives.Sum(own => own.Archive.Range.Bytes) - seals));
         stores.Add((options.DataDirectory, (Ledger?.BytesPerDay ?? 0) * LedgerForecastDays));
         return new()
         {
@@ -49,6 +51,10 @@ internal sealed class RetentionReporter(
         };
     }
 
+    /// <summary>Describes the archive of a tenant. Its limit is its quota, because the free room would tell what the others use.</summary>
+    public RetentionReport Report(TenantArchive? own, DateTimeOffset now) =>
+        own is null ? new() : new() { Archive = Describe(own.Archive, own.Settings, seals: 0, now), Keeps = own.Settings.Kept };
+
     public IEnumerable<Metric> Metrics(DateTimeOffset now)
     {
         var report = Report(now);
@@ -58,9 +64,11 @@ internal sealed class RetentionReporter(
         if (report.Archive is not { } archive) yield break;
         yield return Metric.Of("massif_archive_span_seconds", archive.SpanSeconds ?? 0);
         yield return Metric.Of("massif_archive_retention_seconds", archive.Days * TimeSpan.SecondsPerDay);
-        yield return Metric.Of("massif_archive_evicted_events_total", archive.EvictedEvents);
-        yield return Metric.Of("massif_archive_held_bytes", archive.HeldBytes ?? 0);
-        yield return Metric.Of("massif_archive_last_eviction_timestamp_seconds", archive.LastEviction?.ToUnixTimeSeconds() ?? 0);
+        var usages = listArchives().Select(own => own.Archive.Usage).ToList();
+        var lastEviction = usages.Max(usage => usage.LastEviction);
+        yield return Metric.Of("massif_archive_evicted_events_total", usages.Sum(usage => usage.EvictedEvents));
+        yield return Metric.Of("massif_archive_held_bytes", usages.Sum(usage => usage.HeldBytes));
+        yield return Metric.Of("massif_archive_last_eviction_timestamp_seconds", lastEviction?.ToUnixTimeSeconds() ?? 0);
         yield return Metric.By("channel", "massif_archive_limit_bytes", ByChannel(forecast => forecast.LimitBytes));
         yield return Metric.By("channel", "massif_archive_needed_bytes", ByChannel(forecast => forecast.NeededBytes));
 

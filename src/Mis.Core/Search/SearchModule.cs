@@ -22,7 +22,13 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
     /// <summary>Gets or sets the function that returns the archive, or null while it is not open. Null for a core without one.</summary>
     public Func<EventArchive?>? Archive { get; set; }
 
+    /// <summary>Gets the archives of all tenants; null for a core without any.</summary>
+    public TenantArchives? Archives { get; private set; }
+
     public override IEnumerable<ApiEndpoint> Polls => [ColdApi.Objects, SearchApi.Archive, LossApi.Losses];
+
+    /// <summary>Returns the archive of a tenant; null while it is not open, and on a core without one.</summary>
+    public EventArchive? ArchiveOf(DomainTenant tenant) => tenant.IsDefault ? Archive?.Invoke() : Archives?.Find(tenant.Number)?.Archive;
 
     public override void Open(CoreContext core)
     {
@@ -34,6 +40,8 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         core.Memory.Add("new blocks of the archive", 1, EventArchive.WriteBytesMax);
         core.Memory.Add("the block that is being indexed", ArchiveIndexer.MaxBytes);
         core.Memory.Add("blocks that are being back-filled or verified", 1, ArchiveRepair.BytesMax);
+        if (core.Domain.Tenants.Count > 0)
+            core.Memory.Add("new blocks and cached results of tenants", EventArchive.WriteBytesMax + EventArchive.CacheBytesMax);
         if (core.Config.Options.ArchiveIn(core.Domain)?.Cold is not null)
             core.Memory.Add("parts of cold objects", ColdTier.MaxBytes);
     }
@@ -44,7 +52,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         var settings = core.Config.Options.ArchiveIn(core.Domain);
         var isColumnar = core.Domain.Has(Feature.ColumnarArchive);
         var retention = new RetentionReporter(
-            core.Config.Options, settings, host.Replica.Kernel.Journal, () => Archive?.Invoke(),
+            core.Config.Options, settings, host.Replica.Kernel.Journal, () => Archives?.All ?? [],
             () => isColumnar && !members.Listed.IsEmpty)
         {
             Ledger = ledger.Ledger?.Scrubber,
@@ -52,6 +60,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         };
         ledger.Ledger?.OldestInJournal = () => host.Replica.Kernel.Journal.OldestBatchTime;
         model.Retention = () => retention.Report(TimeProvider.System.GetUtcNow());
+        model.RetentionOf = tenant => retention.Report(Archives?.Find(tenant.Number), TimeProvider.System.GetUtcNow());
         core.Metrics.Add(() => retention.Metrics(TimeProvider.System.GetUtcNow()));
         if (settings is null || host.Pacer is not { } pacer) return;
         if (options.JournalLimitBytes < pacer.Budget.SafeJournalBytes)
@@ -77,8 +86,10 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         if (core.Domain.Has(Feature.SignedColdObjects)) _cold.Sign = (entry, cancel) => ledger.Ledger!.Sign(entry, model, cancel);
         _cold.Recorder = ledger.Ledger?.CreateRecorder();
         _cold.Chain = new(core.Domain.Epoch, core.Config.Options.Descriptions.After);
+        ledger.Ledger?.Healing = ledger.Ledger.CreateHealing(DomainTenant.Default, core.Logger);
         var keeper = new ArchiveKeeper(model, settings, TimeProvider.System, core.Logger)
         {
+            Tenants = core.Domain.Tenants,
             Shared = shared,
             StreamsSql = core.Domain.Has(Feature.StreamedSql),
             IsColumnar = isColumnar,
@@ -86,19 +97,23 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
             Members = members,
             Cold = _cold,
             Losses = losses,
-            Holds = holds?.For(host.State.Get<AgreedHolds>),
+            HoldsOf = tenant => holds?.For(() => host.State.Of(tenant.Number)!.Get<AgreedHolds>()),
+            IsHeld = (tenant, cancel) => model.QueryAsync(state => state.Get<AgreedHolds>().Protects(tenant.Name), cancel),
             OnProgress = model.ReportArchivedAsync,
             IsLimiting = () => pacer.IsLimiting,
             OnOutOfSpace = isOut => pacer.IsOutOfSpace = isOut,
             StopAtFreePercent = options.StopAtFreePercent,
             SealBytes = () => ledger.Ledger?.Scrubber.Bytes.Seals ?? 0,
-            Healing = ledger.Ledger?.CreateHealing(core.Logger),
-            ReadExpired = ledger.Ledger is { Client: var cores } ? cancel => ExpiredHistory.ReadAsync(cores, cancel) : null,
+            Healing = ledger.Ledger?.Healing,
+            CreateHealing = tenant => ledger.Ledger?.CreateHealing(tenant, core.Logger),
+            ReadExpired = ledger.Ledger is { } copy ? (tenant, cancel) => ExpiredHistory.ReadAsync(copy.ClientFor(tenant), cancel) : null,
             ObjectsEnd = settings.Cold is null ? null : FindPositionBeforeNewCore(core.Domain, host),
         };
         Archive = () => keeper.Archive;
-        ledger.Ledger?.Archive = Archive;
+        Archives = keeper.Archives;
+        ledger.Ledger?.Archives = Archives;
         model.Archive = Report;
+        model.ArchiveOf = tenant => keeper.Complete(new() { LagSeconds = pacer.Report(TimeProvider.System.GetUtcNow()).LagSeconds }, tenant);
         model.ArchiveTrouble = () => keeper.Error;
         model.Members = () => [.. keeper.WithStoredBytes(members.Reports)];
         // Whether events are agreed on does not depend on it, so it is told in the status of the replica.
@@ -118,7 +133,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
 
     public override void Map(ApiRouter api)
     {
-        new SearchRoutes(api, Archive) { WriteOffVersion = () => _losses?.WriteOffs.Version ?? 0 }.Map();
+        new SearchRoutes(api, Archive is null ? null : ArchiveOf) { WriteOffVersion = () => _losses?.WriteOffs.Version ?? 0 }.Map();
         api.Map(LossApi.Losses, call => LossReporter.RespondAsync(_losses, api, call));
         new ColdRoutes(api, Archive, _cold).Map();
         new ArchivePreviewRoute(api, _config, Archive).Map();

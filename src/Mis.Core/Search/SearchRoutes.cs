@@ -16,8 +16,11 @@ namespace Massif.Mis.Core;
 
 /// <summary>Answers searches in the archive of this replica.</summary>
 /// <remarks>The function returns null while the archive is not open, and is null for a replica without one.</remarks>
-internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
+internal sealed class SearchRoutes(ApiRouter api, Func<DomainTenant, EventArchive?>? find)
 {
+    private const int OpenAttempts = 40;
+
+    private static readonly TimeSpan OpenPause = TimeSpan.FromMilliseconds(50);
     private static readonly byte[] Heartbeat = [(byte)'\n'];
 
     /// <summary>Gets the function that returns how many write-offs the domain has decided.</summary>
@@ -25,15 +28,15 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
 
     public void Map()
     {
-        api.Map(SearchApi.Archive, call => RangeAsync(call.Context, call.Request));
+        api.Map(SearchApi.Archive, call => RangeAsync(call.Context, call.Request, call.Scope));
         api.Map(SearchApi.Search, call => SearchAsync(call, isMerge: false));
         api.Map(SearchApi.Merge, call => SearchAsync(call, isMerge: true));
         api.Map(SearchApi.Copy, CopyAsync);
     }
 
-    private async Task RangeAsync(HttpContext context, ArchiveRequest request)
+    private async Task RangeAsync(HttpContext context, ArchiveRequest request, ReadScope scope)
     {
-        if (await ArchiveAsync(context) is not { View: { Range: var range, SingleCoreUntil: var single } } archive) return;
+        if (await ArchiveAsync(context, scope) is not { View: { Range: var range, SingleCoreUntil: var single } } archive) return;
         var channels = range.Channels.Count > 0 ? range.Channels : null;
         var evicted = archive.Evicted is { Count: > 0 } positions ? positions : null;
         var response = new ArchiveResponse(
@@ -56,7 +59,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
     private async Task CopyAsync(ApiCall<CopyRequest> call)
     {
         var (context, span) = (call.Context, CopySource.SpanOf(call.Request));
-        if (await ArchiveAsync(context) is not { View: var view } archive) return;
+        if (await ArchiveAsync(context, call.Scope) is not { View: var view } archive) return;
         try
         {
             if (!archive.IsColumnar)
@@ -94,7 +97,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
             return;
         }
 
-        if (await ArchiveAsync(context) is not { } archive) return;
+        if (await ArchiveAsync(context, call.Scope) is not { } archive) return;
         var request = api.Trust.Has(Feature.Slices) ? call.Request : call.Request with { Slice = null };
         var slicesAll = api.Trust.Has(Feature.SlicedResults);
         var parsed = SearchQuery.Read(request, call.Scope, call.Dialect, slicesAll, out var error);
@@ -108,7 +111,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
 
         // A merge reads no events, so neither retention nor a change of the lists can fail it.
         if ((isMerge ? parsed : await BindAsync(parsed, call, archive)) is not { } question) return;
-        if (await RunAsync(context, Run, isSlice: request.Slice is not null) is { } answer)
+        if (await RunAsync(context, call.Scope, Run, isSlice: request.Slice is not null) is { } answer)
         {
             void Write(Utf8JsonWriter json) => json.WriteRawValue(answer.WrittenSpan, skipInputValidation: true);
             await api.Responses.AnswerAsync(context, Write, context.RequestAborted);
@@ -144,11 +147,14 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
 
     /// <summary>Runs a search when it is its turn. Returns null after an error, which the client has got.</summary>
     private async Task<ArrayBufferWriter<byte>?> RunAsync(
-        HttpContext context, Func<ISearchTurn, CancellationToken, ArrayBufferWriter<byte>> run, bool isSlice)
+        HttpContext context, ReadScope scope, Func<ISearchTurn, CancellationToken, ArrayBufferWriter<byte>> run, bool isSlice)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
         var (cancel, own) = (end.Token, default(ISearchTurn));
         var (client, user) = (ApiClients.Of(context).Name, (string?)context.Request.Headers[ApiEndpoint.UserHeader]);
+
+        // All keys and users of a tenant together get the share of one client. No operator can have this name.
+        if (scope.IsConfined) (client, user) = ($"tenant {scope.Tenant.Name}", $"{client} {user}");
         try
         {
             var search = api.Searches.RunAsync(client, user, turn => run(own = turn, cancel), cancel);
@@ -217,12 +223,16 @@ internal sealed class SearchRoutes(ApiRouter api, Func<EventArchive?>? find)
         return answer;
     }
 
-    private async Task<EventArchive?> ArchiveAsync(HttpContext context)
+    private async Task<EventArchive?> ArchiveAsync(HttpContext context, ReadScope scope)
     {
-        if (find?.Invoke() is { } archive) return archive;
+        // The archive of a new tenant is opened a moment after its epoch has begun.
+        for (var attempt = 0; attempt < OpenAttempts && IsNew(); attempt++) await Task.Delay(OpenPause, context.RequestAborted);
+        if (find?.Invoke(scope.Tenant) is { } archive) return archive;
         // Clients must know the difference: an archive that is not open may have events that the others lack.
         if (find is null) await ApiAnswers.ErrorAsync(context, StatusCodes.Status404NotFound, "this replica has no archive");
         else await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, "the archive of this replica is not open");
         return null;
+
+        bool IsNew() => !scope.Tenant.IsDefault && find?.Invoke(DomainTenant.Default) is not null && find(scope.Tenant) is null;
     }
 }

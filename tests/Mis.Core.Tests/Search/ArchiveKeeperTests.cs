@@ -35,15 +35,16 @@ public sealed class ArchiveKeeperTests
         await using var kept = await KeptArchive.OfAsync(replica, last: 2);
         await Wait.UntilAsync(() => kept.Archive!.Range.Events == 3);
         var end = Assert.Single(kept.Keeper.Gaps).Last;
+        var own = kept.Keeper.Archives.Find(tenant: 0)!;
 
-        kept.Keeper.DropExpiredGaps(Claims(ulong.MaxValue, end - 1, 0));
+        own.DropExpiredGaps(Claims(ulong.MaxValue, end - 1, 0));
         Assert.Single(Lost());
-        Assert.Equal(0UL, kept.Keeper.ListExpired()![""]);
+        Assert.Equal(0UL, own.ListExpired()[""]);
 
-        kept.Keeper.DropExpiredGaps(Claims(end, end, 0));
+        own.DropExpiredGaps(Claims(end, end, 0));
         Assert.Empty(Lost());
         Assert.Empty(new ArchiveGaps(kept.Home).All);
-        Assert.Equal(end, kept.Keeper.ListExpired()![""]); // So its own successor learns it too.
+        Assert.Equal(end, own.ListExpired()[""]); // So its own successor learns it too.
 
         static Client.ExpiredHistory Claims(params ulong[] positions) =>
             new(new(Faults: 1), [.. positions.Select(last => new Dictionary<string, ulong> { [""] = last })]);

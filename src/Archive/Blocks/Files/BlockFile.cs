@@ -85,20 +85,29 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
 
     /// <summary>Appends a block and makes it durable.</summary>
     /// <exception cref="IOException">The disk did not take it. The file is as it was before.</exception>
-    public void Append(byte[] block)
+    public void Append(byte[] block) => Append(block, FileSync.Sync);
+
+    /// <summary>Appends a block, which is durable after <see cref="SyncLast"/>.</summary>
+    /// <exception cref="IOException">The disk did not take it. The file is as it was before.</exception>
+    public void AppendUnsynced(byte[] block) => Append(block, FileSync.BeginSync);
+
+    /// <summary>Makes the last block durable, unless the file has been replaced or deleted.</summary>
+    /// <exception cref="IOException">The disk did not take it. It is cut off, and the file must be opened again.</exception>
+    public void SyncLast()
     {
         try
         {
-            RandomAccess.Write(_file, block, Length);
-            _file.Sync();
+            if (!IsRemoved) _file.Sync();
+        }
+        catch (ObjectDisposedException) when (IsRemoved)
+        {
+            // Its replacement is durable.
         }
         catch (IOException)
         {
-            RandomAccess.SetLength(_file, Length);
+            RandomAccess.SetLength(_file, Blocks[^1].Offset);
             throw;
         }
-
-        Add(BlockHead.Read(block)!);
     }
 
     /// <summary>Gives its name to a synced file, and returns that. The caller syncs the directory.</summary>
@@ -147,6 +156,22 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
     {
         if (Blocks.Count > 0 && !Blocks[^1].IsWhole()) CutFrom(Blocks[^1]);
         RandomAccess.SetLength(_file, Length);
+    }
+
+    private void Append(byte[] block, Action<SafeFileHandle> sync)
+    {
+        try
+        {
+            RandomAccess.Write(_file, block, Length);
+            sync(_file);
+        }
+        catch (IOException)
+        {
+            RandomAccess.SetLength(_file, Length);
+            throw;
+        }
+
+        Add(BlockHead.Read(block)!);
     }
 
     private IOException Truncated(long end)

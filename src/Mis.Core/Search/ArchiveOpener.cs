@@ -1,0 +1,103 @@
+using Massif.Archive;
+using Massif.Domain;
+using Massif.Mis.Core.Api;
+using Microsoft.Extensions.Logging;
+
+namespace Massif.Mis.Core.Search;
+
+/// <summary>Opens the archives that an epoch needs and the one before it has not left open. It serves one call.</summary>
+/// <param name="open">The open archives.</param>
+/// <param name="settings">The settings of the core.</param>
+/// <param name="tenants">The tenants that the description lists.</param>
+/// <param name="time">The clock.</param>
+/// <param name="logger">The log of the node.</param>
+internal sealed partial class ArchiveOpener(
+    OpenArchive open, ArchiveSettings settings, IReadOnlyList<DomainTenant> tenants, TimeProvider time, ILogger logger)
+{
+    // Files are evicted whole, and the share of a tenant without a quota can be small.
+    private const long SmallFileBytes = 16 * 1024 * 1024;
+
+    private readonly List<EventArchive> _opened = [];
+    private (uint Epoch, ulong Position)? _restart;
+    private ArchiveProgress? _progress;
+
+    /// <summary>Gets what knows the last restart of the domain.</summary>
+    public required ICoreReadModel Model { get; init; }
+
+    /// <summary>Gets the function that returns the options of a new archive.</summary>
+    public required Func<DomainTenant, ArchiveOptions> OptionsOf { get; init; }
+
+    /// <summary>Gets the function that connects an archive to the services of the epoch.</summary>
+    public required Func<DomainTenant, EventArchive, TenantArchive> Connect { get; init; }
+
+    /// <summary>Opens and publishes the archives, and closes those of removed tenants.</summary>
+    /// <exception cref="IOException">One cannot be opened. Nothing new is open then.</exception>
+    public ArchiveWriter Open(CancellationToken cancel)
+    {
+        try
+        {
+            var before = open.All;
+            var archives = OpenAll(before.ToDictionary(own => own.Tenant.Number, own => own.Archive), cancel);
+            var writer = new ArchiveWriter(archives, open.Group, _progress);
+            writer.Save();
+            open.Publish(archives);
+            _opened.Clear();
+            foreach (var removed in before.Select(own => own.Archive).Except(archives.Select(own => own.Archive))) removed.Dispose();
+            return writer;
+        }
+        finally
+        {
+            foreach (var archive in _opened) archive.Dispose();
+        }
+    }
+
+    private List<TenantArchive> OpenAll(Dictionary<ushort, EventArchive> before, CancellationToken cancel)
+    {
+        if (tenants.Count > 0) _progress = new(settings.Directory, FindRestart(cancel));
+        List<TenantArchive> archives = [Take(DomainTenant.Default, _progress?.Next ?? 1)];
+        if (_progress is null) return archives;
+
+        // Before the folder, which without the file means that the file was lost.
+        if (_progress.IsFirst) _progress.Save(archives);
+        var next = _progress.IsFirst ? archives[0].Archive.Next : _progress.Next;
+        open.Group ??= new(Directory.CreateDirectory(Path.Combine(settings.Directory, ArchiveSettings.TenantsFolder)).FullName, time);
+        archives.AddRange(tenants.Where(tenant => !tenant.IsRemoved).Select(tenant => Take(tenant, next)));
+        return archives;
+
+        TenantArchive Take(DomainTenant tenant, ulong reached) =>
+            before.TryGetValue(tenant.Number, out var archive) ? Connect(tenant, archive) : OpenOne(tenant, reached, cancel);
+    }
+
+    private TenantArchive OpenOne(DomainTenant tenant, ulong reached, CancellationToken cancel)
+    {
+        var log = TenantLogger.For(logger, tenant);
+        var options = OptionsOf(tenant) with { Mark = _progress?.MarkOf(tenant) ?? default };
+        if (!tenant.IsDefault) options = options with { Group = open.Group };
+        if (tenant is { IsDefault: false, Quotas.ArchiveGib: null }) options = options with { PackedFileBytes = SmallFileBytes };
+        var archive = new EventArchive(options);
+        _opened.Add(archive);
+
+        // An operator may have restarted the domain with an earlier state. Then other events follow it than those that the archive has.
+        var (epoch, position) = FindRestart(cancel);
+        if (archive.Rewind(epoch, position) is > 0 and var events) LogRewound(log, events, position);
+        var own = Connect(tenant, archive);
+        var (first, end) = (archive.Next, options.Mark.Unwritten);
+        if (first < end && own.Skip(new(first, end - 1, null, time.GetUtcNow()))) LogLost(log, first, end - 1);
+        if (archive.Next < reached) archive.Commit(reached);
+        return own;
+    }
+
+    private (uint Epoch, ulong Position) FindRestart(CancellationToken cancel) =>
+        _restart ??= Model.GetFeedRestartAsync(cancel).GetAwaiter().GetResult();
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "archive: {Events} events were removed, because the domain was restarted with its state at position {Position}")]
+    private static partial void LogRewound(ILogger logger, long events, ulong position);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "archive: the files with positions {First} to {Last} are missing. Until they are back-filled, searches for events up to "
+            + "there depend on other cores")]
+    private static partial void LogLost(ILogger logger, ulong first, ulong last);
+}
