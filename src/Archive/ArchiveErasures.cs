@@ -27,7 +27,7 @@ public sealed class ArchiveErasures : IFileHost
     private (ErasedSet Erased, ulong From)? _given;
     private ulong _firstNeeded;
     private volatile ErasedSet _tidied = ErasedSet.Empty;
-    private volatile IReadOnlyList<string> _unswept = [];
+    private volatile List<string> _unswept = [];
     private volatile string? _error;
     private bool _awaitsMembers;
 

@@ -144,8 +144,8 @@ public sealed class ErasedSet
         {
             var bytes = builder.Build();
             var packed = new byte[bytes.Length];
-            var length = PackedBatch.Pack(bytes, packed);
-            remaining.Add(placed with { Batch = new(packed[..length], bytes.Length), Numbers = numbers.ToArray() });
+            Array.Resize(ref packed, PackedBatch.Pack(bytes, packed));
+            remaining.Add(placed with { Batch = new(packed, bytes.Length), Numbers = numbers.ToArray() });
             builder.Reset();
             numbers.Clear();
         }

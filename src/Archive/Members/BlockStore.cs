@@ -87,7 +87,7 @@ public sealed class BlockStore
                     case StoreRequest.Read: reply.Write(Open(reader.ReadUInt64()).Read(reader.ReadInt64(), reader.ReadInt32())); break;
                     case StoreRequest.Scan: Scan(reader, reply, turn, cancel); break;
                     case StoreRequest.List: reply.WriteList(List(reader.ReadUInt64()), reply.Write); break;
-                    case StoreRequest.Delete: reader.ReadList(reader.ReadUInt64).ForEach(id => File.Delete(PathOf(id))); break;
+                    case StoreRequest.Delete: Delete(reader.ReadList(reader.ReadUInt64)); break;
                     default: throw new InvalidDataException($"unknown archive request {request.Span[0]}");
                 }
             });
@@ -193,6 +193,13 @@ public sealed class BlockStore
             : throw file.DamagedAt(place.Offset);
     }
 
+    // The cached results of their blocks may have values of erased events.
+    private void Delete(List<ulong> ids)
+    {
+        if (!_cache.IsEmpty) _cache.Remove(ids.SelectMany(id => Open(id).ReadChecks()).ToHashSet());
+        ids.ForEach(id => File.Delete(PathOf(id)));
+    }
+
     private List<ulong> List(ulong after) =>
     [
         .. Directory.EnumerateFiles(_directory, "*.events")
@@ -215,6 +222,21 @@ public sealed class BlockStore
     private sealed class HeldFile(string path) : ArchiveFile(ChannelSplitter.Others)
     {
         public override string Path => path;
+
+        /// <summary>Returns the checksums of its blocks, as far as it can be read.</summary>
+        public IEnumerable<uint> ReadChecks()
+        {
+            try
+            {
+                ReadHeads(new FileInfo(path).Length);
+            }
+            catch (IOException)
+            {
+                // It is missing or damaged, which must not prevent its deletion.
+            }
+
+            return Blocks.Select(block => block.Head.Check);
+        }
 
         public override IOException DamagedAt(long offset) => new MemberException("", base.DamagedAt(offset).Message);
 

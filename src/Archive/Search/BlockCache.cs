@@ -17,6 +17,8 @@ internal sealed class BlockCache(int capacity)
 
     public int Capacity => capacity;
 
+    public bool IsEmpty => Volatile.Read(ref _bytes) == 0;
+
     public static int SizeOf(byte[] result) => EntryBytes + result.Length;
 
     public byte[]? Find(ArchiveBlock block, string query)
@@ -49,6 +51,18 @@ internal sealed class BlockCache(int capacity)
         _entries.Clear();
         _byUse.Clear();
         _bytes = 0;
+    }
+
+    /// <summary>Forgets the results of the blocks with some checksums.</summary>
+    public void Remove(IReadOnlySet<uint> checks)
+    {
+        using var scope = _lock.EnterScope();
+        foreach (var (key, entry) in _entries.Where(one => checks.Contains(one.Key.Head.Check)).ToList())
+        {
+            _entries.Remove(key);
+            _byUse.Remove(entry);
+            _bytes -= SizeOf(entry.Value.Result);
+        }
     }
 
     private sealed record Key(BlockHead Head, string Channel, string Query);
