@@ -31,7 +31,8 @@ public sealed class ArchiveErasures : IFileHost
     private volatile string? _error;
     private bool _awaitsMembers;
 
-    internal ArchiveErasures(EventArchive archive, ArchiveFiles files, Retention retention, Offloader? offloader, BlockCache cache)
+    internal ArchiveErasures(
+        EventArchive archive, ArchiveFiles files, Retention retention, Offloader? offloader, BlockCache cache)
     {
         (_archive, _files, _retention, _offloader, _cache) = (archive, files, retention, offloader, cache);
         var options = archive.Options;
@@ -110,12 +111,14 @@ public sealed class ArchiveErasures : IFileHost
             remains.Add(new(ErasurePlace.Local, "the archive has not reached these events yet"));
         if (remains.Count == 0 && !_tidied.Includes(events))
             remains.Add(new(ErasurePlace.Local, _error ?? "the files are not checked for leftovers yet"));
-        remains.AddRange(_unswept.Select(id => new ErasureRemain(ErasurePlace.Member, $"the member {id} may still have old files")));
+        remains.AddRange(
+            _unswept.Select(id => new ErasureRemain(ErasurePlace.Member, $"the member {id} may still have old files")));
         remains.AddRange(_archive.Cold?.Eraser.FindRemains(events, view.Cold) ?? []);
 
         var indexFiles = _archive.Indexer.Index.Files.Count(
             file => file.Blocks.Any(block => events.Overlaps(block.First, block.Last) && Known.MayHave(block)));
-        if (indexFiles > 0) remains.Add(new(ErasurePlace.Index, Invariant($"index files that are not rewritten yet: {indexFiles}")));
+        if (indexFiles > 0)
+            remains.Add(new(ErasurePlace.Index, Invariant($"index files that are not rewritten yet: {indexFiles}")));
         return remains;
     }
 

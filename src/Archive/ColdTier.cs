@@ -75,7 +75,7 @@ public sealed class ColdTier : IColdHost
     /// <summary>Gets what signs its objects.</summary>
     public ColdSigner Signatures { get; }
 
-    /// <summary>Gets or sets the function that returns the cores that list an object or do not respond; null while unknown.</summary>
+    /// <summary>Gets or sets what returns the cores that list an object or do not respond; null while unknown.</summary>
     /// <remarks>An object with erased events is deleted only if there are none.</remarks>
     public Func<ColdObject, CancellationToken, IReadOnlyList<string>>? FindUsers { get; set; }
 
@@ -280,7 +280,8 @@ public sealed class ColdTier : IColdHost
         if (_options.Cold is null) return false;
         var (plan, unreadable) = (_archive.PlanUploads(), default(IOException));
         var known = _archive.Erasures.Known; // Once uploaded, erased events might be locked for years.
-        var ready = plan.Groups().Where(group => IsIntact(group.Blocks) && !group.Blocks.Exists(one => known.MayHave(known.Current, one)));
+        var ready = plan.Groups()
+            .Where(group => IsIntact(group.Blocks) && !group.Blocks.Exists(one => known.MayHave(known.Current, one)));
         foreach (var (first, blocks) in ready.Take(MaxGroupsPerStep))
         {
             try

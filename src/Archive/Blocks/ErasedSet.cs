@@ -63,7 +63,7 @@ public sealed class ErasedSet
         return true;
     }
 
-    /// <summary>Returns what remains of some batches. The events keep their numbers, and a batch without any is left out.</summary>
+    /// <summary>Returns what remains of some batches. Events keep their numbers, and an emptied batch is left out.</summary>
     public List<PlacedBatch> RemoveFrom(IEnumerable<PlacedBatch> batches)
     {
         ArgumentNullException.ThrowIfNull(batches);

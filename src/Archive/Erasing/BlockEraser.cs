@@ -5,7 +5,7 @@ namespace Massif.Archive;
 
 /// <summary>Finds erased events in blocks of any version, and builds the blocks again without them. Thread-safe.</summary>
 /// <remarks>
-/// The new bytes depend only on the remaining events, so cores agree on them even if they have learned of erasures in other steps.
+/// The new bytes depend only on the remaining events, so cores agree on them in whichever steps they have erased.
 /// The methods throw <see cref="IOException"/> if a block cannot be read.
 /// </remarks>
 /// <param name="known">Receives the marks of the blocks that have no erased events.</param>
@@ -14,7 +14,8 @@ internal sealed class BlockEraser(KnownErasures known, Func<IBlockPacker> create
 {
     private long _blocks, _rebuiltBytes, _copiedBytes;
 
-    public ErasureCounts Counts => new(Volatile.Read(ref _blocks), Volatile.Read(ref _rebuiltBytes), Volatile.Read(ref _copiedBytes));
+    public ErasureCounts Counts =>
+        new(Volatile.Read(ref _blocks), Volatile.Read(ref _rebuiltBytes), Volatile.Read(ref _copiedBytes));
 
     /// <summary>Returns whether a block has erased events. Of a segment, it reads only the lists of batches and rows.</summary>
     public static bool HasErased(ErasedSet erased, ArchiveBlock block)
@@ -50,7 +51,8 @@ internal sealed class BlockEraser(KnownErasures known, Func<IBlockPacker> create
 
     /// <summary>Writes the blocks of a file, and rebuilds some of them on the way.</summary>
     public void Write(
-        Stream output, ErasedSet erased, IEnumerable<ArchiveBlock> blocks, HashSet<ArchiveBlock> rebuilt, CancellationToken cancel)
+        Stream output, ErasedSet erased, IEnumerable<ArchiveBlock> blocks, HashSet<ArchiveBlock> rebuilt,
+        CancellationToken cancel)
     {
         var packer = default(IBlockPacker);
         foreach (var block in blocks)
@@ -64,7 +66,8 @@ internal sealed class BlockEraser(KnownErasures known, Func<IBlockPacker> create
 
             var remaining = erased.RemoveFrom(block.ReadBatches());
             var isFresh = block.File is BlockFile { IsPacked: false };
-            foreach (var bytes in isFresh ? [BuildFresh(block.Head, remaining)] : Pack(block.Head, remaining, packer ??= createPacker()))
+            var built = isFresh ? [BuildFresh(block.Head, remaining)] : Pack(block.Head, remaining, packer ??= createPacker());
+            foreach (var bytes in built)
             {
                 output.Write(bytes);
                 known.MarkClean(erased, BlockHead.Read(bytes)!);
@@ -76,7 +79,8 @@ internal sealed class BlockEraser(KnownErasures known, Func<IBlockPacker> create
     }
 
     /// <summary>Does the same in memory, for the blocks of a member's file or of a cold object.</summary>
-    public BufferFile Rebuild(ErasedSet erased, IReadOnlyList<ArchiveBlock> blocks, HashSet<ArchiveBlock> rebuilt, CancellationToken cancel)
+    public BufferFile Rebuild(
+        ErasedSet erased, IReadOnlyList<ArchiveBlock> blocks, HashSet<ArchiveBlock> rebuilt, CancellationToken cancel)
     {
         // A quarter more, because a rebuilt block can be larger, and growing would double the buffer.
         using var output = new MemoryStream((int)(blocks.Sum(block => block.Head.TotalLength) * 5 / 4));

@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace Massif.Archive;
 
-/// <summary>Replaces the objects of a catalog that have erased events. One thread calls <see cref="Step"/>, and any the rest.</summary>
+/// <summary>Replaces the objects that have erased events. One thread calls <see cref="Step"/>, and any the rest.</summary>
 internal sealed class ColdEraser(
     IColdHost host, KnownErasures known, BlockEraser eraser, ColdReader reader, ColdWriter writer, TimeProvider time)
 {
@@ -47,7 +47,8 @@ internal sealed class ColdEraser(
             .Where(entry => events.Overlaps(entry.First, entry.Last)).ToList();
         var remains = _obsolete.FindRemains(events, _outage);
         if (suspects.Count == 0) return remains;
-        var error = suspects.Select(entry => _failures.GetValueOrDefault(entry.Hash).Error).FirstOrDefault(text => text is not null);
+        var error = suspects.Select(entry => _failures.GetValueOrDefault(entry.Hash).Error)
+            .FirstOrDefault(text => text is not null);
         var reason = Invariant($"cold objects that are not replaced yet: {suspects.Count}");
         return [new(ErasurePlace.Cold, (error ?? _outage) is { } cause ? $"{reason} ({cause})" : reason), .. remains];
     }

@@ -7,9 +7,9 @@ using static System.FormattableString;
 
 namespace Massif.Archive;
 
-/// <summary>Rewrites the files with erased events, on the core and its members. One thread changes it, and any may read.</summary>
+/// <summary>Rewrites the files with erased events, on the core and its members. One thread takes the steps.</summary>
 /// <remarks>
-/// A local file is written anew beside the old one, without the archive's lock, and renamed. The blocks of a member's file are stored
+/// A local file is written anew beside the old one, without the archive's lock, and renamed. A member's blocks are stored
 /// on the core before the catalog drops the file, and move to a member again like any others.
 /// </remarks>
 internal sealed class FileEraser(IFileHost host, KnownErasures known, BlockEraser eraser, string directory, TimeProvider time)
@@ -63,9 +63,11 @@ internal sealed class FileEraser(IFileHost host, KnownErasures known, BlockErase
         let owner = alike.Key.Member is { } member ? $" on the member {member}" : ""
         let error = alike.Select(one => _failures.GetValueOrDefault(one.File).Error).FirstOrDefault(text => text is not null)
         let reason = Invariant($"blocks{owner} that {alike.Key.State}: {alike.Count()}")
-        select new ErasureRemain(owner == "" ? ErasurePlace.Local : ErasurePlace.Member, error is null ? reason : $"{reason} ({error})");
+        select new ErasureRemain(
+            owner == "" ? ErasurePlace.Local : ErasurePlace.Member, error is null ? reason : $"{reason} ({error})");
 
-    private static IEnumerable<ImmutableList<ArchiveBlock>> Touched(IEnumerable<ImmutableList<ArchiveBlock>> files, ErasedSet erased) =>
+    private static IEnumerable<ImmutableList<ArchiveBlock>> Touched(
+        IEnumerable<ImmutableList<ArchiveBlock>> files, ErasedSet erased) =>
         files.Where(blocks => !blocks.IsEmpty && erased.Overlaps(blocks[0].Head.First, blocks[^1].Head.Last));
 
     // The repair replaces a member's file as a whole.
@@ -97,12 +99,14 @@ internal sealed class FileEraser(IFileHost host, KnownErasures known, BlockErase
     }
 
     private void Rewrite(
-        BlockFile file, ErasedSet erased, ImmutableList<ArchiveBlock> blocks, HashSet<ArchiveBlock> found, CancellationToken cancel)
+        BlockFile file, ErasedSet erased, ImmutableList<ArchiveBlock> blocks, HashSet<ArchiveBlock> found,
+        CancellationToken cancel)
     {
         File.Delete(Temporary);
         try
         {
-            using var output = new FileStream(Temporary, FileMode.CreateNew, FileAccess.Write, FileShare.ReadWrite | FileShare.Delete);
+            using var output =
+                new FileStream(Temporary, FileMode.CreateNew, FileAccess.Write, FileShare.ReadWrite | FileShare.Delete);
             eraser.Write(output, erased, blocks, found, cancel);
             output.Sync(); // Before the lock, because it can take long.
             host.Replace(file, Temporary, () => TryAddLater(output));

@@ -6,7 +6,7 @@ using Massif.Storage;
 
 namespace Massif.Archive;
 
-/// <summary>The erasures that an archive knows, and the blocks and objects that are known to be free of them. Thread-safe.</summary>
+/// <summary>The erasures that an archive knows, and the blocks and objects that are free of them. Thread-safe.</summary>
 /// <remarks>
 /// Whatever covers an erased position is suspect until it has been examined, however it got into the archive. Its mark names the
 /// erased events at its positions, so a further erasure there makes it suspect again. Both files begin with the CRC-32C of the

@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace Massif.Archive;
 
-/// <summary>Deletes the objects with erased events that no core needs. One thread changes it, and any may read the remains.</summary>
+/// <summary>Deletes the objects with erased events that no core needs. One thread takes the steps.</summary>
 internal sealed class ObsoleteObjects(IColdHost host, ColdReader reader, TimeProvider time)
 {
     private const int MaxObjects = 32_768; // About a year of objects, if locks keep them all. Each takes under 1 KiB.
@@ -57,20 +57,25 @@ internal sealed class ObsoleteObjects(IColdHost host, ColdReader reader, TimePro
     {
         var remains = new List<ErasureRemain>();
         var cause = outage is null ? "" : $" ({outage})";
-        if (!_scanned.Includes(events)) remains.Add(new(ErasurePlace.Cold, $"the cold store is not searched for old objects yet{cause}"));
-        if (_hasOverflowed) remains.Add(new(ErasurePlace.Cold, Invariant($"over {MaxObjects} old cold objects wait for their deletion")));
+        if (!_scanned.Includes(events))
+            remains.Add(new(ErasurePlace.Cold, $"the cold store is not searched for old objects yet{cause}"));
+        if (_hasOverflowed)
+            remains.Add(new(ErasurePlace.Cold, Invariant($"over {MaxObjects} old cold objects wait for their deletion")));
 
         var waiting = _waiting.Values.Where(one => events.Overlaps(one.Object.Entry.First, one.Object.Entry.Last))
             .OrderByDescending(one => one.LockedUntil).ThenBy(one => one.Object.Prefix, StringComparer.Ordinal);
         foreach (var alike in waiting.GroupBy(one => one.LockedUntil is null ? ErasurePlace.Cold : ErasurePlace.Locked))
         {
             foreach (var one in alike.Take(MaxNamed))
-                remains.Add(new(alike.Key, $"the cold object {one.Object.Entry.Name} {one.Reason}") { LockedUntil = one.LockedUntil });
+                Add(alike.Key, $"the cold object {one.Object.Entry.Name} {one.Reason}", one);
             if (alike.ElementAtOrDefault(MaxNamed) is not { } next) continue;
-            remains.Add(new(alike.Key, Invariant($"further such objects: {alike.Count() - MaxNamed}")) { LockedUntil = next.LockedUntil });
+            Add(alike.Key, Invariant($"further such objects: {alike.Count() - MaxNamed}"), next);
         }
 
         return remains;
+
+        void Add(ErasurePlace place, string reason, Waiting one) =>
+            remains.Add(new(place, reason) { LockedUntil = one.LockedUntil });
     }
 
     private static T Wait<T>(Task<T> task) => task.GetAwaiter().GetResult();
@@ -118,7 +123,8 @@ internal sealed class ObsoleteObjects(IColdHost host, ColdReader reader, TimePro
         if (host.Catalog.Find(entry.Channel, entry.Last, entry.Last).Any(own => own.Stem == entry.Stem)) return null;
         var versions = ListVersions(waiting.Object, cancel);
         if (versions.Count == 0) return null;
-        if (host.FindUsers(entry, cancel) is [_, ..] users) return Retry(waiting, $"may still be needed by {string.Join(", ", users)}");
+        if (host.FindUsers(entry, cancel) is [_, ..] users)
+            return Retry(waiting, $"may still be needed by {string.Join(", ", users)}");
         if (!IsReplaced(entry)) return Retry(waiting, "has no replacement for its other events, and is deleted once they expire");
         if (!waiting.IsUnneeded) return new(waiting.Object) { IsUnneeded = true, Pause = Grace };
 

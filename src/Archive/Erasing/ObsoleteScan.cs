@@ -14,7 +14,7 @@ internal sealed record ObsoleteObject(ColdObject Entry, bool IsUnreadable)
 
 /// <summary>Looks through a store for objects with erased events that a catalog does not have.</summary>
 /// <remarks>
-/// It relies on no record of what was replaced. So it also finds what a crash, a repair or a replaced core has left, and a renewed
+/// It relies on no record of what was replaced. So it finds what a crash, a repair or a replaced core has left, and a renewed
 /// core finds the objects that were still locked when its old instance ended.
 /// </remarks>
 internal sealed class ObsoleteScan(IColdHost host, ColdReader reader, ErasedSet erased)
@@ -36,7 +36,8 @@ internal sealed class ObsoleteScan(IColdHost host, ColdReader reader, ErasedSet 
         foreach (var prefix in reader.Keys.Select(key => ColdObject.PrefixOf(key, reader.Options.Domain)))
         {
             // The listing outlasts the token of a step, and each request ends in bounded time.
-            foreach (var (text, version) in reader.Options.Store.ListVersionsAsync(prefix, CancellationToken.None).ToBlockingEnumerable())
+            var versions = reader.Options.Store.ListVersionsAsync(prefix, CancellationToken.None);
+            foreach (var (text, version) in versions.ToBlockingEnumerable())
             {
                 if (++listed % NamesPerStep == 0) yield return null;
                 if (ObjectName.Parse(text, version) is not { IsSignature: false } name) continue;

@@ -11,7 +11,7 @@ internal sealed class IndexExpiry(IndexDirectory index, TimeProvider time)
 
     private static readonly TimeSpan MaxDelay = TimeSpan.FromHours(1);
 
-    /// <summary>Gets the function that returns whether a block may have erased events. Its terms are then removed at once.</summary>
+    /// <summary>Gets the function that returns whether a block may have erased events. Its terms then go at once.</summary>
     public Func<IndexedBlock, bool> MayHaveErased { get; init; } = static _ => false;
 
     /// <summary>Marks those blocks in their files, and removes the files that have no others.</summary>

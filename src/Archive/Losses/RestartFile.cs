@@ -11,7 +11,8 @@ internal static class RestartFile
     public static uint Read(string directory)
     {
         var path = Path.Combine(directory, Name);
-        return File.Exists(path) && uint.TryParse(File.ReadAllText(path), CultureInfo.InvariantCulture, out var epoch) ? epoch : 0;
+        if (!File.Exists(path)) return 0;
+        return uint.TryParse(File.ReadAllText(path), CultureInfo.InvariantCulture, out var epoch) ? epoch : 0;
     }
 
     public static void Write(string directory, uint epoch) =>

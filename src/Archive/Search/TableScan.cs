@@ -93,7 +93,8 @@ internal sealed class TableScan
             if (number < 0 || !erased.Overlaps(placed.Position, placed.Position)) continue;
             var (first, end) = Table.EventsOf(number);
             for (var i = first; i < end; i++)
-                if (erased.Contains(placed.Position, placed.NumberOf(i - first))) _rows[Table.Order[i]].Remove((int)Table.Rows[i]);
+                if (erased.Contains(placed.Position, placed.NumberOf(i - first)))
+                    _rows[Table.Order[i]].Remove((int)Table.Rows[i]);
         }
     }
 

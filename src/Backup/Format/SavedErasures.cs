@@ -16,7 +16,8 @@ internal sealed class SavedErasures(string home)
     private readonly string _directory = Path.Combine(home, "erasures");
 
     /// <summary>Records the redactions of a verified ledger that the directory lacks. A failure is only a warning.</summary>
-    public static async Task TryAddAsync(DomainSession session, LedgerReader reader, Redactions redactions, CancellationToken cancel)
+    public static async Task TryAddAsync(
+        DomainSession session, LedgerReader reader, Redactions redactions, CancellationToken cancel)
     {
         var saved = new SavedErasures(session.Home);
         try
@@ -29,7 +30,8 @@ internal sealed class SavedErasures(string home)
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            session.Say($"WARNING: {session.Home} has not recorded all erasures, so a restore may undo some ({failure.Message}).");
+            session.Say(
+                $"WARNING: {session.Home} has not recorded all erasures, so a restore may undo some ({failure.Message}).");
         }
     }
 

@@ -74,7 +74,8 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
         session.StopIfDryRun("upload the rest of the backup");
         var newer = PendingRestore.Read(session)?.Newer ?? NewerHistory.None;
         var plan = newer.PlanFor(backup.Manifest);
-        var hasEvents = await new RestoreUpload(session, backup, options, plan) { Replacements = newer.Replacements }.RunAsync(cancel);
+        var upload = new RestoreUpload(session, backup, options, plan) { Replacements = newer.Replacements };
+        var hasEvents = await upload.RunAsync(cancel);
         if (hasEvents) PendingRestore.Delete(session);
         foreach (var line in backup.Manifest.Gaps().Concat(newer.DescribeLeftOut(backup.Manifest))) session.Say(line);
 
@@ -97,7 +98,8 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
         var erasures = session.Domain.Has(Feature.Erasure)
             ? await LaterErasures.FindAsync(session, backup, options, newer.Timeline, cancel)
             : new([], [], []);
-        if (erasures.Replacements.Count > 0) newer = newer with { Replacements = [.. erasures.Replacements.Select(one => one.ToLine())] };
+        if (erasures.Replacements.Count > 0)
+            newer = newer with { Replacements = [.. erasures.Replacements.Select(one => one.ToLine())] };
         var id = session.ReadKey().Id;
         var made = new List<NewNode>();
         try

@@ -8,7 +8,8 @@ namespace Massif.Backup;
 /// <param name="Notes">The erasures.</param>
 /// <param name="Replacements">The cold objects that they have put in place of those that the backup lists.</param>
 /// <param name="Lines">What the user must know about them.</param>
-internal sealed record LaterErasures(IReadOnlyList<ErasureNote> Notes, IReadOnlyList<ColdObject> Replacements, IReadOnlyList<string> Lines)
+internal sealed record LaterErasures(
+    IReadOnlyList<ErasureNote> Notes, IReadOnlyList<ColdObject> Replacements, IReadOnlyList<string> Lines)
 {
     /// <summary>Looks in the domain directory, and in the cold store unless there is no timeline.</summary>
     /// <exception cref="IOException">The domain directory has a damaged record.</exception>
@@ -36,13 +37,15 @@ internal sealed record LaterErasures(IReadOnlyList<ErasureNote> Notes, IReadOnly
             lines.Add("Erasures after the backup are known only if this domain directory has recorded them. Repeat any others.");
         return new(notes, replacements, lines);
 
-        bool IsLater(ErasureNote note) => note.Origin != backup.Manifest.Point.Origin || note.Leaf >= backup.Manifest.Point.LedgerSize;
+        bool IsLater(ErasureNote note) =>
+            note.Origin != backup.Manifest.Point.Origin || note.Leaf >= backup.Manifest.Point.LedgerSize;
 
         // The objects that the backup lists have been deleted, unless they are locked.
         async Task<List<ColdObject>> FindReplacementsAsync(List<ErasureNote> all)
         {
             var erased = ErasedSet.Of(all.Where(IsLater).SelectMany(note => note.Redactions).Select(one => (one.Position, 0)));
-            var listed = erased.IsEmpty ? [] : backup.ReadColdObjects().Where(entry => erased.Overlaps(entry.First, entry.Last)).ToList();
+            if (erased.IsEmpty) return [];
+            var listed = backup.ReadColdObjects().Where(entry => erased.Overlaps(entry.First, entry.Last)).ToList();
             if (listed.Count == 0) return [];
             var since = Part.TimeOf(listed.Min(entry => entry.Ordered));
             var found = await new StoreSearch(session, backup, options, timeline!) { Since = since }.RunAsync(cancel);

@@ -80,7 +80,8 @@ internal sealed class StoredErasures(DomainSession session, OpenBackup backup, R
             {
                 return await ReadAllAsync(after => ReadPageAsync(core, after));
             }
-            catch (Exception failure) when (failure is IOException or OperationCanceledException && !cancel.IsCancellationRequested)
+            catch (Exception failure)
+                when (failure is IOException or OperationCanceledException && !cancel.IsCancellationRequested)
             {
                 errors[core] = $"{core}: {(failure is IOException ? failure.Message : "it is too slow")}";
                 return null;
@@ -93,7 +94,8 @@ internal sealed class StoredErasures(DomainSession session, OpenBackup backup, R
 
         async Task<ColdErasuresResponse> ReadPageAsync(string core, string? after)
         {
-            var response = await new BackupClient(client).GetAsync(core, ColdAdoptionApi.Erasures.PathFor(new(Since, after)), late.Token);
+            var path = ColdAdoptionApi.Erasures.PathFor(new(Since, after));
+            var response = await new BackupClient(client).GetAsync(core, path, late.Token);
             if (response.Status == HttpStatusCode.NotFound) Interlocked.Increment(ref withoutStore);
             return response.As<ColdErasuresResponse>() ?? throw new IOException(response.Error ?? "its response is malformed");
         }

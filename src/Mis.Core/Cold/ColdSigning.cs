@@ -23,7 +23,8 @@ public static class ColdSigning
     public static bool IsValid(ColdSignature signature)
     {
         var statement = ColdSignature.StatementOf(signature.Origin, signature.Entry);
-        return KeyOf(signature.Key) is { } key && BackupSignatures.ColdObject.Verify(key, signature.Domain, statement, signature.Value);
+        return KeyOf(signature.Key) is { } key
+            && BackupSignatures.ColdObject.Verify(key, signature.Domain, statement, signature.Value);
     }
 
     /// <summary>Reads what <see cref="TextOf"/> returns; null for anything else.</summary>

@@ -6,7 +6,7 @@ using static System.FormattableString;
 
 namespace Massif.Mis.Core.Cold;
 
-/// <summary>What a restore needs of a <c>redact</c> leaf to repeat it. It names batches and indexes, and has no digests.</summary>
+/// <summary>What a restore needs of a <c>redact</c> leaf to repeat it. It has no digests or salts.</summary>
 /// <param name="Origin">The origin of the ledger.</param>
 /// <param name="Leaf">The index of the leaf.</param>
 /// <param name="Time">Its agreed time in whole seconds.</param>
@@ -18,11 +18,13 @@ public sealed record ErasureNote(string Origin, long Leaf, DateTimeOffset Time, 
 
     /// <summary>Creates the note for the redactions of one leaf.</summary>
     /// <exception cref="LedgerGapException">The leaf is not available.</exception>
-    public static async Task<ErasureNote> ReadAsync(LedgerReader reader, IGrouping<long, Redaction> leaf, CancellationToken cancel)
+    public static async Task<ErasureNote> ReadAsync(
+        LedgerReader reader, IGrouping<long, Redaction> leaf, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(reader);
         ArgumentNullException.ThrowIfNull(leaf);
-        if (leaf.Key >= reader.Tree.Head.Size) throw new LedgerGapException("the copy of the ledger does not have the redaction yet");
+        if (leaf.Key >= reader.Tree.Head.Size)
+            throw new LedgerGapException("the copy of the ledger does not have the redaction yet");
         var time = DateTimeOffset.FromUnixTimeSeconds((await reader.ReadLeafAsync(leaf.Key, cancel)).Time / 1_000_000_000);
         var redactions = leaf.OrderBy(one => one.Position).ThenBy(one => one.Channel, StringComparer.Ordinal)
             .Select(one => one with { Replaces = null, Batch = one.Batch is { } batch ? batch with { Channels = [] } : null });
@@ -38,12 +40,14 @@ public sealed record ErasureNote(string Origin, long Leaf, DateTimeOffset Time, 
         if (!uint.TryParse(time, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)) return null;
         if (!int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var tenant)) return null;
         var redactions = lines.Select(line => Redaction.Parse(line + "\n")).OfType<Redaction>().ToList();
-        return redactions.Count == lines.Length ? new(origin, leaf, DateTimeOffset.FromUnixTimeSeconds(seconds), tenant, redactions) : null;
+        if (redactions.Count < lines.Length) return null;
+        return new(origin, leaf, DateTimeOffset.FromUnixTimeSeconds(seconds), tenant, redactions);
     }
 
     /// <summary>Returns its text, which is equal on all correct cores.</summary>
     public string ToText() =>
-        Invariant($"{Format} {Origin} {Leaf} {Time.ToUnixTimeSeconds()} {Tenant}\n") + string.Concat(Redactions.Select(one => one.Line));
+        Invariant($"{Format} {Origin} {Leaf} {Time.ToUnixTimeSeconds()} {Tenant}\n")
+        + string.Concat(Redactions.Select(one => one.Line));
 
     /// <summary>Returns a core's public key, its signature and the text.</summary>
     public string Sign(string domain, Key key)

@@ -37,7 +37,8 @@ internal sealed class ErasureRecorder(Func<Redactions> redactions, Func<LedgerRe
         var reader = ledger();
         var files = new ErasureFiles(archive.Cold!);
         var days = archive.Channels.Select(channel => channel.Days).Append(archive.Days).Max();
-        foreach (var leaf in all.All.Where(one => !(one.Leaf <= _recorded)).GroupBy(one => one.Leaf).OrderByDescending(leaf => leaf.Key))
+        var later = all.All.Where(one => one.Leaf > (_recorded ?? -1));
+        foreach (var leaf in later.GroupBy(one => one.Leaf).OrderByDescending(leaf => leaf.Key))
         {
             var note = await ErasureNote.ReadAsync(reader, leaf, cancel);
             if (_recorded is null && note.Time < now - Recent) return;

@@ -49,7 +49,8 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         var (redactions, mark) = domain.Has(Feature.Erasure)
             ? await RedactionMark.ReadAsync(reader, manifest.Redactions, checkpoint.Head.Size, cancel)
             : (Redactions.Empty, null);
-        manifest = manifest with { LedgerSize = checkpoint.Head.Size, LedgerRoot = Base64Text.Of(checkpoint.Head.Root), Redactions = mark };
+        manifest = manifest with { LedgerSize = checkpoint.Head.Size, LedgerRoot = Base64Text.Of(checkpoint.Head.Root) };
+        manifest = manifest with { Redactions = mark };
         manifest.Write(directory);
         using var archive = new EventArchive(new(directory, Days)
         {
@@ -99,7 +100,8 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
     }
 
     /// <summary>Removes erased events, and returns the manifest with as many events fewer.</summary>
-    private static BackupDirectory Erase(EventArchive archive, ErasedSet erased, BackupDirectory manifest, CancellationToken cancel)
+    private static BackupDirectory Erase(
+        EventArchive archive, ErasedSet erased, BackupDirectory manifest, CancellationToken cancel)
     {
         archive.Erasures.Set(erased);
         if (erased.IsEmpty) return manifest;
@@ -115,9 +117,11 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
 
     private bool ConfirmErasure(EventArchive archive, ErasedSet erased, CancellationToken cancel)
     {
-        while (archive.Erasures.Step(cancel)) cancel.ThrowIfCancellationRequested(); // It examines the blocks that were just copied.
+        // This examines the blocks that were just copied.
+        while (archive.Erasures.Step(cancel)) cancel.ThrowIfCancellationRequested();
         var remains = archive.Erasures.FindRemains(erased.Between(0, archive.Range.Last));
-        foreach (var remain in remains) warn($"WARNING: {archive.Options.Directory} may still have erased events: {remain.Reason}.");
+        foreach (var remain in remains)
+            warn($"WARNING: {archive.Options.Directory} may still have erased events: {remain.Reason}.");
         return remains.Count == 0;
     }
 

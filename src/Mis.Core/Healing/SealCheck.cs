@@ -62,7 +62,8 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
                 var current = _redactions.Current(item); // None if the batch was redacted without a digest.
                 if (current is not null && Matches(current, parts, span.Channels, allowsOthers)) continue;
                 // An archive may have split such a batch, which only a faulty edge sends. It then has another digest.
-                if (current is not null && item.Channels is not [{ Channel: ContentSplitter.AllChannels }]) throw Mismatch(item.Position);
+                if (current is not null && item.Channels is not [{ Channel: ContentSplitter.AllChannels }])
+                    throw Mismatch(item.Position);
                 Skip(item.Position);
             }
 
@@ -104,8 +105,11 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
 
     /// <summary>Removes the erased events and the batches without events from the copy that was checked last.</summary>
     /// <remarks>Nothing confirms their bytes or times.</remarks>
-    public ArchiveCopy WithoutEventless(ArchiveCopy copy) =>
-        copy with { Batches = [.. ByPosition(copy).Where(parts => !_eventless.Contains(parts[0].Position)).SelectMany(parts => parts)] };
+    public ArchiveCopy WithoutEventless(ArchiveCopy copy)
+    {
+        var confirmed = ByPosition(copy).Where(parts => !_eventless.Contains(parts[0].Position));
+        return copy with { Batches = [.. confirmed.SelectMany(parts => parts)] };
+    }
 
     /// <summary>Returns the epoch in which the ledger began, and the last position before it had several cores, or else 0.</summary>
     /// <exception cref="LedgerGapException">The ledger is not available, or does not have the epoch with more cores yet.</exception>

@@ -148,7 +148,7 @@ public sealed class ColdErasureTests : IDisposable
         using var archive = IndexRig.Create();
         archive.ReopenWith(options => options with { Cold = new(_store, () => [ColdCore.Key]) });
         foreach (var block in Enumerable.Range(0, 16))
-            archive.AddBlock([.. Enumerable.Range(200 * block, 200).Select(number => $"<13>1 - web app - - - {IndexRig.Word(number)}")]);
+            archive.AddBlock(Enumerable.Range(200 * block, 200).Select(i => $"<13>1 - web app - - - {IndexRig.Word(i)}"));
         archive.Open.Tidy(archive.Now(), long.MaxValue);
         const long LimitBytes = 96 * 1024;
         Assert.Equal(1, archive.BuildIndex(LimitBytes).ColdFiles);
@@ -194,7 +194,8 @@ public sealed class ColdErasureTests : IDisposable
         return cores[0].Objects;
     }
 
-    private static List<string> Reasons(ColdCore core) => [.. core.Open.Erasures.FindRemains(Erased).Select(remain => remain.Reason)];
+    private static List<string> Reasons(ColdCore core) =>
+        [.. core.Open.Erasures.FindRemains(Erased).Select(remain => remain.Reason)];
 
     /// <summary>Lets enough time pass for every retry.</summary>
     private static void Run(ColdCore core)

@@ -13,7 +13,7 @@ internal static class ErasureRig
     public const string Person = "mallory";
     public const int Batches = 8;
 
-    /// <summary>Gets the events of that user: in both channels, at both ends of a batch, in a large batch, and a whole batch.</summary>
+    /// <summary>Gets their events: in both channels, at both ends of a batch, in a large batch, and a whole batch.</summary>
     public static ErasedSet Erased { get; } = ErasedSet.Of(
         [(2, 0), (2, 5), (2, 11), (3, 299), (3, 300), .. Enumerable.Range(0, 12).Select(index => (5UL, index)), (8, 1)]);
 
@@ -24,7 +24,8 @@ internal static class ErasureRig
             var lines = Enumerable.Range(0, position == 3 ? 600 : 12).Select(index =>
             {
                 var user = Erased.Contains(position, index) ? Person : Invariant($"user{index % 5}");
-                return Invariant($"<13>Nov 20 12:00:01 host{index % 3} sshd[7]: Failed password for {user} from 10.0.0.{index % 9} port 22");
+                return Invariant(
+                    $"<13>Nov 20 12:00:01 host{index % 3} sshd[7]: Failed password for {user} from 10.0.0.{index % 9} port 22");
             });
             archive.With([.. lines]);
         }

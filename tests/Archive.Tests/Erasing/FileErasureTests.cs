@@ -225,7 +225,8 @@ public sealed class FileErasureTests(ITestOutputHelper output)
 
         Assert.Equal(0, archive.BuildIndex().UnindexedEvents);
         Assert.Empty(archive.Remains(erased));
-        Assert.DoesNotContain(IndexedBlock.KeyOf(old), archive.IndexFiles().SelectMany(path => IndexFile.Open(path).Blocks).Select(KeyOf));
+        Assert.DoesNotContain(
+            IndexedBlock.KeyOf(old), archive.IndexFiles().SelectMany(path => IndexFile.Open(path).Blocks).Select(KeyOf));
         Assert.Empty(archive.Events(archive.All(IndexRig.Word(3))));
         archive.AssertFindsOnce(IndexRig.Word(4));
 
@@ -283,11 +284,13 @@ public sealed class FileErasureTests(ITestOutputHelper output)
         var segments = Tier.Cases(150, fast: 8);
         using var archive = new TestArchive(3);
         archive.ReopenWith(options => options with { PackedFileBytes = 30_000 });
-        var lines = Enumerable.Range(0, BatchEvents).Select(i => Invariant($"<13>1 - web app - - - {IndexRig.Word(i)[..6]} of user{i % 50}"));
+        var lines = Enumerable.Range(0, BatchEvents)
+            .Select(i => Invariant($"<13>1 - web app - - - {IndexRig.Word(i)[..6]} of user{i % 50}"));
         var bytes = Samples.Batch(TestArchive.Received, lines.Select(Encoding.UTF8.GetBytes));
         var batch = new PackedBatch(new BatchPacker().Pack(bytes, true, allowsShapes: true).ToArray(), bytes.Length);
         var last = (ulong)(segments * SegmentBatches);
-        for (var position = 1UL; position <= last; position++) archive.Open.Add(new(position, archive.Ordered, "edge1", 7, position, batch));
+        for (var position = 1UL; position <= last; position++)
+            archive.Open.Add(new(position, archive.Ordered, "edge1", 7, position, batch));
         archive.Open.Commit(last + 1);
         archive.Open.Tidy(archive.Now(), long.MaxValue);
         var before = archive.Open.Blocks;
@@ -295,7 +298,8 @@ public sealed class FileErasureTests(ITestOutputHelper output)
 
         var touched = new[] { before[1], before[^2] };
         var erased = ErasedSet.Of(
-            touched.SelectMany(block => Enumerable.Range(0, 500).Select(i => (block.Head.First + (ulong)(i % SegmentBatches), i))));
+            touched.SelectMany(block => Enumerable.Range(0, 500)
+                .Select(i => (block.Head.First + (ulong)(i % SegmentBatches), i))));
         archive.Open.Erasures.Set(erased);
         archive.Rewrite();
 
@@ -303,7 +307,8 @@ public sealed class FileErasureTests(ITestOutputHelper output)
         output.WriteLine(Invariant($"{archive.Open.Range.Events} events in {archive.Open.Range.Bytes} bytes: {counts}"));
         Assert.Equal((2, ((long)last * BatchEvents) - 1_000), (counts.Blocks, archive.Open.Range.Events));
         Assert.Equal(touched.Select(block => block.Head), before.Select(block => block.Head).Except(Heads(archive)));
-        Assert.Equal(touched.Select(block => block.File), before.Select(block => block.File).Distinct().Where(file => file.IsRemoved));
+        Assert.Equal(
+            touched.Select(block => block.File), before.Select(block => block.File).Distinct().Where(file => file.IsRemoved));
         Assert.Equal(touched.Sum(block => block.File.Length - block.Head.TotalLength), counts.CopiedBytes);
 
         static IEnumerable<Blocks.BlockHead> Heads(TestArchive archive) => archive.Open.Blocks.Select(block => block.Head);

@@ -14,7 +14,7 @@ namespace Massif.Archive.Blocks;
 /// <param name="IndexCheck">The CRC-32C of its index alone; known only for blocks on members.</param>
 internal sealed record ArchiveBlock(ArchiveFile File, long Offset, BlockHead Head, uint? IndexCheck = null) : ISegmentSource
 {
-    /// <summary>Gets the events that a search must skip; null if it has none. Its head, index and summary still count them.</summary>
+    /// <summary>Gets the events that a search must skip; null for none. Its head, index and summary still count them.</summary>
     public ErasedSet? Erased { get; init; }
 
     /// <summary>Gets the length of index and body together.</summary>

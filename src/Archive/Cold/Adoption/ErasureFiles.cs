@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace Massif.Archive;
 
-/// <summary>The files in a store that record erasures, so that the restore of an earlier backup can repeat them. Thread-safe.</summary>
+/// <summary>The files in a store that record erasures, for the restore of an earlier backup. Thread-safe.</summary>
 /// <remarks>Nothing is verified here. The methods throw <see cref="IOException"/> if the store does not work.</remarks>
 /// <param name="options">The store, its keys and the domain.</param>
 public sealed class ErasureFiles(ColdOptions options)
@@ -22,7 +22,8 @@ public sealed class ErasureFiles(ColdOptions options)
     /// <param name="file">The file. It has a signature, so a faulty core cannot take its name in advance.</param>
     /// <param name="lockUntil">The end of its lock, if the settings ask for locks.</param>
     /// <param name="cancel">Ends it.</param>
-    public async Task WriteAsync(DateTimeOffset time, ReadOnlyMemory<byte> file, DateTimeOffset lockUntil, CancellationToken cancel)
+    public async Task WriteAsync(
+        DateTimeOffset time, ReadOnlyMemory<byte> file, DateTimeOffset lockUntil, CancellationToken cancel)
     {
         var key = _reader.Keys[0];
         var digest = key.DigestOf(Convert.ToHexString(SHA256.HashData(file.Span)));
@@ -61,10 +62,13 @@ public sealed class ErasureFiles(ColdOptions options)
     }
 
     /// <summary>Returns whether a name in a store is that of such a file.</summary>
-    internal static bool IsName(string name) => name.Split('/') is [_, var file] && file.StartsWith(Mark, StringComparison.Ordinal);
+    internal static bool IsName(string name) =>
+        name.Split('/') is [_, var file] && file.StartsWith(Mark, StringComparison.Ordinal);
 
     private static long SecondsOf(string name) =>
-        name.Split('.') is [_, var text, _, _] && long.TryParse(text, CultureInfo.InvariantCulture, out var seconds) ? seconds : -1;
+        name.Split('.') is [_, var text, _, _] && long.TryParse(text, CultureInfo.InvariantCulture, out var seconds)
+            ? seconds
+            : -1;
 
     // A prefix of their own keeps them out of the listings of the objects.
     private string PrefixOf(ColdKey key) => ColdObject.PrefixOf(key, $"{options.Domain}/erasures") + Mark;
