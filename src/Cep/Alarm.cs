@@ -194,6 +194,16 @@ public sealed class Alarm
     public Alarm MovedTo(AlarmId incident, ImmutableArray<EntityLink> links) =>
         new(this) { Incident = incident, Links = links, Moves = Moves + 1 };
 
+    /// <summary>Returns this revision without erased events, and without what it has taken from single events.</summary>
+    public Alarm Without(Func<EventId, bool> isErased) => new(this)
+    {
+        Events = [.. Events.Where(id => !isErased(id))],
+        Target = null,
+        Related = [],
+        Links = [],
+        Moves = Moves + 1,
+    };
+
     /// <summary>Returns this revision with the techniques and the author of its rule, for readers that do not know the rules.</summary>
     public Alarm WithAttack(RuleSet rules)
     {

@@ -200,6 +200,20 @@ internal sealed class KeyTable
         CountBytes();
     }
 
+    /// <summary>Removes erased events, and all keys without events. An alarm leaves its key in the table.</summary>
+    public void Erase(Func<Occurrence, bool> isErased, StreamEdges edges)
+    {
+        for (var key = 0; key < _keys.Count; key++)
+        {
+            var hasErased = false;
+            foreach (ref readonly var item in _keys.ItemsOf(key)) hasErased |= isErased(item);
+            if (hasErased) _keys.WindowOf(key).RemoveAll(isErased, _rule);
+        }
+
+        OccurrenceCount = _keys.Evict(edges, [.. Enumerable.Repeat(long.MinValue, edges.Count)]);
+        CountBytes();
+    }
+
     /// <summary>Returns the name of a key; keys are numbered in the order of their first event.</summary>
     public ReadOnlySpan<byte> NameOf(int key) => _keys.NameOf(key);
 

@@ -157,6 +157,17 @@ internal struct KeyWindow
         Drop(first, rule, pool);
     }
 
+    /// <summary>Removes the events that match.</summary>
+    public void RemoveAll(Func<Occurrence, bool> matches, Rule rule)
+    {
+        var kept = 0;
+        foreach (ref readonly var item in Items)
+            if (!matches(item)) _items[kept++] = item;
+        _length = kept;
+        if (rule.Kind == RuleKind.Distinct) CountLatest(_items.AsSpan(0, _length));
+        SumRecent(rule);
+    }
+
     /// <summary>Removes the oldest events.</summary>
     public void Drop(int count, Rule rule, OccurrencePool pool)
     {

@@ -68,6 +68,7 @@ internal static class TopLevelCommands
             ("verify", VerifyCommand.Create),
             ("evidence", EvidenceCommand.Create),
             ("hold", HoldCommand.Create),
+            ("erase", EraseCommand.Create),
         ]),
         ("Operate a domain",
         [

@@ -115,6 +115,8 @@ public static class DecisionKinds
             IsPerTenant = true,
         },
         new(Kind.Holds, Feature.Holds, Administrator, Console: false, Approvals: ["domain"]) { IsPerTenant = true },
+        // It also erases the entries of the ledger that quote its events.
+        new(Kind.Erasure, Feature.Erasure, Administrator, Console: false, Approvals: ["erasure", "ledger"]) { IsPerTenant = true },
     ];
 
     /// <summary>Returns the row of a wire name; null if there is no such kind.</summary>

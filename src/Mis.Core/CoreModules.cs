@@ -21,6 +21,7 @@ internal static class CoreModules
             new LossModule(),
             ledger,
             new ColdKeyModule(ledger),
+            new ErasureModule(ledger, search),
             evidence,
             new StatusModule(backup),
             new ProcessModule(),

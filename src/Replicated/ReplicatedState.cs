@@ -11,6 +11,7 @@ using Massif.Replicated.Decisions;
 using Massif.Replicated.Detection;
 using Massif.Replicated.Diversity;
 using Massif.Replicated.Epochs;
+using Massif.Replicated.Erasures;
 using Massif.Replicated.Evidence;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Fleet;
@@ -101,6 +102,8 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedScans.Create(this));
         Add(ReplicatedWorkspace.Create(this));
         AddShared(() => ReplicatedLosses.Create(this, feed));
+        AddShared(() => ReplicatedErasures.Create(this, Of));
+        Add(ReplicatedErasures.CreateHandler(this, feed));
         AddShared(() => ReplicatedTenants.Create(this, tenant => new(domain.ViewOf(tenant), rules, feed, counters, null, this)));
         Complete(
             authorizer, domain.Has(Feature.Receipts) ? null : new Level1ReplayCheck(Triage, Commands),

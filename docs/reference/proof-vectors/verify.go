@@ -175,7 +175,8 @@ func verify(proof, policy string) map[string]any {
 		return map[string]any{"ordered": leaf[1], "kind": leaf[0], "body": string(data.Body)}
 	}
 
-	require(leaf[0] == "seal" && encode(root(sealed.Item, sealed.Index, number(leaf[4]), sealed.Path)) == leaf[5], "the item is not sealed")
+	require(leaf[0] == "seal" || leaf[0] == "redact", "the leaf is no seal")
+	require(encode(root(sealed.Item, sealed.Index, number(leaf[4]), sealed.Path)) == leaf[5], "the item is not sealed")
 	item := strings.Fields(sealed.Item)
 	id := fmt.Sprintf("%s/%d", item[2], sealed.Event)
 	if !isStated {

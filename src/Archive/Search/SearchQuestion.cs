@@ -73,6 +73,11 @@ public sealed record SearchQuestion(ulong First, ulong Last)
     /// <summary>Gets whether only the likely top values are counted if there are very many. Ignored at feature level 1.</summary>
     public bool MayEstimate { get; init; }
 
+    /// <summary>
+    /// Gets whether each event is only named, with its position. A member cannot do that: it is not self-contained.
+    /// </summary>
+    public bool OmitsContent { get; init; }
+
     /// <summary>Gets how the search shares the machine; null if it does not. It has no effect on the result.</summary>
     public ISearchTurn? Turn { get; init; }
 

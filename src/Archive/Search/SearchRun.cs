@@ -65,11 +65,26 @@ internal sealed class SearchRun(IReadOnlyList<ArchiveBlock> blocks, SearchQuesti
         return question.SortBy is null ? events.Count : 0;
     }
 
-    private static byte[] ToJson(in EventView view, in PlacedBatch batch, int index, ArrayBufferWriter<byte> buffer)
+    private static void WritePlace(Utf8JsonWriter json, in EventView view, EventId id, ulong position)
+    {
+        json.WriteStartObject();
+        json.WriteString("event.id", id.ToString());
+        json.WriteString("event.created", Rfc3339.ToString(view.TimeObserved));
+        json.WriteString("massif.channel", EventText.Decode(view.Channel));
+        json.WriteNumber("massif.position", position);
+        json.WriteEndObject();
+    }
+
+    private byte[] ToJson(in EventView view, in PlacedBatch batch, int index, ArrayBufferWriter<byte> buffer)
     {
         buffer.ResetWrittenCount();
         using (var json = new Utf8JsonWriter(buffer, Readable))
-            EventJson.Write(json, view, new(batch.Edge, batch.Incarnation, batch.Seq, index));
+        {
+            var id = new EventId(batch.Edge, batch.Incarnation, batch.Seq, index);
+            if (question.OmitsContent) WritePlace(json, view, id, batch.Position);
+            else EventJson.Write(json, view, id);
+        }
+
         return buffer.WrittenSpan.ToArray();
     }
 

@@ -237,6 +237,14 @@ public sealed class CorrelationEngine
         FlushFindings(output);
     }
 
+    /// <summary>Forgets erased events, given the alarms that their erasure has deleted and those that are stored.</summary>
+    public void Erase(
+        Func<EventId, bool> isErased, IReadOnlySet<AlarmId> deleted, Func<AlarmId, bool> isStored, ICorrelationOutput output)
+    {
+        AdoptRules(output);
+        new StateEraser(_state, isErased).Run(deleted, isStored);
+    }
+
     /// <summary>Gets how many keys were removed because there was no room. Attacks may be missed then.</summary>
     public long ForgottenKeys => _state.ForgottenKeys;
 

@@ -140,6 +140,27 @@ public sealed class IncidentGrouper
         if (_recent.Find(alarm) is { } step) _recent.Remove(step);
     }
 
+    /// <summary>Forgets the entities of an alarm. It stays in its incident, but no later alarm joins it.</summary>
+    public void ForgetEntities(AlarmId alarm)
+    {
+        if (_recent.Find(alarm) is { } step) _recent.Remove(step);
+    }
+
+    /// <summary>
+    /// Removes the links that erased events may have shown first or last, and returns their names and addresses.
+    /// </summary>
+    /// <remarks>
+    /// A link names no events. One from old logs has the times in their lines, which the periods say nothing about.
+    /// </remarks>
+    public IReadOnlySet<(string Name, string Address)> EraseLinks(IEnumerable<ErasedPeriod> periods)
+    {
+        var byOrigin = periods.ToLookup(period => (period.Edge, period.Channel));
+        var live = _live.RemoveAll(link =>
+            byOrigin[(link.Edge, link.Channel)].Any(period => period.Contains(link.First) || period.Contains(link.Last)));
+        var replayed = _replayed.RemoveAll(link => byOrigin.Contains((link.Edge, link.Channel)));
+        return live.Concat(replayed).Select(link => (link.Name, $"{link.Address}")).ToHashSet();
+    }
+
     /// <summary>Writes the state.</summary>
     public void Snapshot(IBufferWriter<byte> destination)
     {

@@ -107,6 +107,15 @@ internal sealed class LinkTable
         return link;
     }
 
+    /// <summary>Removes the links that match, and returns them.</summary>
+    public List<SeenLink> RemoveAll(Func<SeenLink, bool> matches)
+    {
+        var removed = _byUse.Where(matches).ToList();
+        removed.ForEach(Remove);
+        _next = _byUse.Select(link => link.Number + 1).DefaultIfEmpty().Max(); // As after a restore.
+        return removed;
+    }
+
     public void Write(IBufferWriter<byte> to) => to.WriteList(_byUse, link =>
     {
         to.WriteVariable((ulong)link.Number);

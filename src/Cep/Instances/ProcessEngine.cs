@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using Massif.Events;
 
 namespace Massif.Cep;
 
@@ -141,6 +142,27 @@ internal sealed class ProcessEngine(RuleSet rules, CorrelationLimits limits, lon
                 process.Live.Remove(one);
             }
         }
+    }
+
+    /// <summary>
+    /// Removes the cases with an erased event. Their predictions stay, because a withdrawal would repeat the key.
+    /// </summary>
+    public void Erase(Func<EventId, bool> isErased)
+    {
+        foreach (var (process, table) in Processes.SelectMany(process => process.Tables, (process, table) => (process, table)))
+        {
+            foreach (var one in table.Instances.Where(HasErased).ToList())
+            {
+                _bytes -= one.Bytes;
+                table.Remove(one);
+                if (!one.Is(InstanceMarks.Finished)) process.Evicted++;
+            }
+
+            table.Compact();
+        }
+
+        bool HasErased(ProcessInstance one) =>
+            one.Trail.ToArray().Concat(one.Held?.Select(held => held.Link) ?? []).Any(link => isErased(link.Id));
     }
 
     /// <summary>Applies all held events without waiting.</summary>

@@ -21,8 +21,9 @@ internal static class LedgerEraseCommand
         var yes = Help.YesOption();
         var command = new Command(
             "erase",
-            "Delete the content of ledger entries on all cores, for example personal data. All other proofs stay valid, and the " +
-            "erasure is itself an entry. The journal, the archive and the list of alarms keep their copies until their retention ends.")
+            "Delete the content of ledger entries on all cores, such as a note or an audit record. " +
+            "All other proofs stay valid, and the erasure is itself an entry. Nothing outside the ledger changes: " +
+            "to delete a person's events and alarms, use massif erase.")
         {
             ids, entries, yes,
         };

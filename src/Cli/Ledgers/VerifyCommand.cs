@@ -131,6 +131,7 @@ internal static class VerifyCommand
                 ["size"] = head.Size,
                 ["cosigned_by"] = new JsonArray([.. witnesses.Select(name => JsonValue.Create(name))]),
                 ["statement"] = proof.Data.Statement is not null,
+                ["redacted"] = entry.Redacted,
                 ["signed_by"] = edge?.ToJson(),
                 ["content"] = content,
             });
@@ -144,6 +145,9 @@ internal static class VerifyCommand
             Invariant($"log          {head.Origin}, entry {proof.Index} of {head.Size}"),
             $"cosigned by  {string.Join(", ", witnesses)}",
             $"content      {(proof.Data.Statement is null ? "hashed into the log" : "stated by the cores, from a batch in the log")}",
+            .. entry.Redacted is { } when
+                ? [Invariant($"redacted     {when:u}: other events of its batch were erased, and the rest was sealed again")]
+                : Array.Empty<string>(),
             .. edge?.Lines ?? [],
             "",
             .. content.TrimEnd('\n').Split('\n'),

@@ -142,6 +142,9 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
     {
         var (policy, proofs) = (DomainPolicy.OfCores(domain, checkpoint.Head.Origin), new List<(Proof Proof, ProvenEntry Entry)>());
         var responses = await AskAllAsync(LedgerApi.Proof.PathFor(new(id, checkpoint.Head.Size)), cancel);
+        // A core that has missed the erasure can still prove the event.
+        var denials = responses.Count(one => one.Response.Error?.EndsWith(Redaction.IsErased, StringComparison.Ordinal) == true);
+        if (denials > client.Options.Faults) throw new LedgerGapException(Redaction.IsErased);
         foreach (var (core, response) in responses.Where(one => one.Response.Bytes is not null))
         {
             try

@@ -159,6 +159,11 @@ public sealed record SearchRequest
     /// </summary>
     public bool IsUrgent { get; init; }
 
+    /// <summary>
+    /// Gets whether the events have only their places, and the audit omits the condition. Requires the role admin.
+    /// </summary>
+    public bool IsForErasure { get; init; }
+
     /// <summary>Gets the callback for the progress of a search with several slices. The search waits for it.</summary>
     public Action<SearchProgress>? OnProgress { get; init; }
 
@@ -228,6 +233,7 @@ public sealed record SearchRequest
             Stages = Kind == SearchKind.Table ? Stages : null,
             Sample = Kind == SearchKind.Fields ? Sample : null,
             Limit = Limit,
+            Purpose = IsForErasure ? ErasureApi.Purpose : null,
             SplitBy = Kind == SearchKind.Times ? SplitBy : null,
             SortBy = Kind == SearchKind.Events ? SortBy : null,
             Accuracy = !IsExact && (Kind == SearchKind.Values || SplitBy is not null) ? "bounded" : null,

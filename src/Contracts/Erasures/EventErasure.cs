@@ -16,17 +16,22 @@ public sealed record ErasedEvents(ulong Position, string Channel, long Second, I
     /// <summary>Stands for the channels with invalid names, which only a faulty edge sends.</summary>
     public const string UnnamedChannel = "*";
 
-    private const long MaxSecond = long.MaxValue / 1_000_000_000 - 1;
+    private const long MaxSecond = (long.MaxValue / 1_000_000_000) - 1;
 
-    /// <summary>Returns whether an erasure can name a channel.</summary>
-    public static bool IsName(string channel) =>
-        channel is { Length: > 0 and <= 64 } && channel.All(c => c is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-');
+    /// <summary>Returns how an erasure names the channel of an event.</summary>
+    public static string NameOf(string channel) =>
+        channel is { Length: > 0 and <= 64 } && channel.All(c => c is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-')
+            ? channel
+            : UnnamedChannel;
+
+    /// <summary>Returns a channel as legal holds take it: null, which every hold covers, for the unnamed one.</summary>
+    public static string? ChannelOnHold(string channel) => channel == UnnamedChannel ? null : channel;
 
     /// <summary>Reads what <see cref="ToString"/> returns; null for anything else.</summary>
     public static ErasedEvents? Parse(string? text) =>
         text?.Split(' ') is [var at, var channel, var when, var list]
         && ulong.TryParse(at, NumberStyles.None, CultureInfo.InvariantCulture, out var position) && position > 0
-        && (IsName(channel) || channel == UnnamedChannel)
+        && NameOf(channel) == channel
         && long.TryParse(when, NumberStyles.None, CultureInfo.InvariantCulture, out var second) && second <= MaxSecond
         && EventIndexes.Parse(list) is { } indexes
         && new ErasedEvents(position, channel, second, indexes) is var read && read.ToString() == text

@@ -132,6 +132,10 @@ public static class SearchApi
 /// The tables that <c>lookup</c> must use, as <c>NAME:REVISION</c>, separated by commas. A core that lacks one returns 409. Default: the
 /// current ones.
 /// </param>
+/// <param name="Purpose">
+/// With <c>erasure</c>, each event has only its ID, its arrival, its channel and <c>massif.position</c>, and the audit record
+/// omits <c>where</c>. Requires the role admin, and <c>result=events</c> without <c>sort_by</c>.
+/// </param>
 public sealed record SearchParameters(
     [Range(1, int.MaxValue)] long First,
     [Range(1, int.MaxValue)] long Last,
@@ -159,7 +163,8 @@ public sealed record SearchParameters(
     long? SearchId = null,
     [AllowedValues("arrival", "event")] string? Clock = null,
     [MaxLength(8_192)] string? Zone = null,
-    [MaxLength(4_096)] string? Tables = null);
+    [MaxLength(4_096)] string? Tables = null,
+    [AllowedValues(ErasureApi.Purpose)] string? Purpose = null);
 
 /// <summary>Asks for hints on where to cut a search.</summary>
 /// <param name="Shares">The number of shares in <c>cuts</c>. Ignored below feature level 3.</param>

@@ -76,6 +76,9 @@ public sealed class DomainTrust(DomainDescription domain, X509Certificate2 autho
     /// <summary>Returns whether an operator is an administrator of the provider.</summary>
     public bool IsAdmin(string? id) => domain.Operators.Any(known => known.Id == id && known.Role == Domain.OperatorRole.Admin);
 
+    /// <summary>Returns whether an operator is an administrator of the domain or of its tenant.</summary>
+    public bool MayErase(string? id) => id is not null && FindOperator(id)?.Role == Domain.OperatorRole.Admin;
+
     /// <summary>Returns the channels that an operator may read; empty for all.</summary>
     public IReadOnlyList<string> ChannelsOf(string id) => FindOperator(id)?.Channels ?? [];
 

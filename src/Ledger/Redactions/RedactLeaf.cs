@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Domain;
 using static System.FormattableString;
 
 namespace Massif.Ledger;
@@ -18,8 +19,12 @@ public sealed record RedactLeaf(long Index, Leaf Leaf)
     public int Tenant => (int)Leaf.NumberAt(4);
 
     /// <summary>Returns the fields of a leaf whose body has the <see cref="Redaction.Line"/> of each redaction.</summary>
-    public static IReadOnlyList<string> FieldsOf(long erasure, long? previous, int tenant, ReadOnlySpan<byte> body) =>
-        [.. Seal.FieldsOf((ulong)erasure, body), previous is null ? "-" : Invariant($"{previous}"), Invariant($"{tenant}")];
+    public static IReadOnlyList<string> FieldsOf(long erasure, long? previous, DomainTenant tenant, ReadOnlySpan<byte> body)
+    {
+        ArgumentNullException.ThrowIfNull(tenant);
+        var link = previous is null ? "-" : Invariant($"{previous}");
+        return Leaf.FieldsOf(tenant.Name, [.. Seal.FieldsOf((ulong)erasure, body), link, Invariant($"{tenant.Number}")]);
+    }
 
     /// <summary>Returns the redactions in its verified body.</summary>
     /// <exception cref="FormatException">A line is malformed.</exception>

@@ -14,6 +14,9 @@ namespace Massif.Ledger;
 /// <param name="Indexes">The indexes of the erased events in the batch, ascending.</param>
 public sealed record Redaction(ulong Position, string Channel, ImmutableArray<ushort> Indexes)
 {
+    /// <summary>The error for the proof of an erased event.</summary>
+    public const string IsErased = "the event has been erased; see: massif erase status";
+
     private const string None = "-";
 
     /// <summary>Gets the digest that the channel had before; null if the cores had no seal to verify the batch against.</summary>

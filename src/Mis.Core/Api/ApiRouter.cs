@@ -180,6 +180,13 @@ internal sealed class ApiRouter(
             return await ForbidAsync(context, "this requires an operator with the role admin");
         var scope = ApiClients.Of(context).Operator is { } id ? ReadScope.All.Within(Trust.ChannelsOf(id)) : ReadScope.All;
         if (TenantAccess.Enter(context, endpoint, Trust, ref scope) is { } denial) return await ForbidAsync(context, denial);
+        // The audit omits the condition of such a search.
+        if (endpoint.RequestType == typeof(SearchParameters) && context.Request.Query.ContainsKey("purpose")
+            && !Trust.MayErase(ApiClients.Of(context).Operator))
+        {
+            return await ForbidAsync(context, "an erasure requires an operator with the role admin");
+        }
+
         if (context.Request.Headers.TryGetValue(ApiEndpoint.UserHeader, out var name))
         {
             var client = ApiClients.Of(context).Signer;

@@ -1,3 +1,4 @@
+using Massif.Ledger;
 using Massif.Reb.Kernel;
 
 namespace Massif.Mis.Core.Api;
@@ -19,6 +20,9 @@ public readonly record struct FoundEntry(ulong Position, DeliveredBatch? Batch, 
 
     /// <summary>Gets the location of the batch in the journals.</summary>
     public JournalPlace Place { get; init; }
+
+    /// <summary>Gets the events that a client must not get, nor the alarms that list them; null if none is erased.</summary>
+    public Redactions? Erased { get; init; }
 
     /// <summary>Gets how many bytes it has.</summary>
     public int Bytes => Batch?.Batch.Bytes.Length ?? Data.Length;

@@ -81,6 +81,7 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
         var details = new Dictionary<string, string> { ["route"] = endpoint.Path };
         foreach (var parameter in ApiParameter.Of(endpoint.RequestType))
             if (textOf(parameter.Name) is { } text) details[parameter.Name] = text;
+        if (textOf("purpose") == ErasureApi.Purpose) details.Remove("where"); // It names whom an erasure is about.
         details.Remove("pass");
         details.Remove("search_id");
         if (details.Remove("slice", out var slice) && slice != SearchApi.WholeSlice) details["sliced"] = "true";

@@ -60,6 +60,14 @@ public sealed class Feed : AgreedFeed
         OnHeadMoved();
     }
 
+    /// <summary>Deletes what was fetched, and the log up to a file that was closed at a head.</summary>
+    internal void Purge(long file, ulong head)
+    {
+        Log.DropThrough(file, head);
+        Refilled.Clear();
+        OnHeadMoved();
+    }
+
     /// <inheritdoc />
     protected override void Store(FeedRecord record) => Log.Append(record);
 

@@ -43,7 +43,8 @@ internal sealed class FeedItems(FeedQuestion question, CancellationToken cancel)
             var alarm = question.Content == OutputContent.Alarms ? Alarm.Read(entry.Data.Span) : null;
             var change = alarm is null ? PastDecision.FromJson(entry.Data.Span) : null;
             // The feed has each alarm once; the list of alarms shows how it grows.
-            if (alarm is null ? question.Scope.Allows(change!) : alarm.Revision == 1 && question.Scope.Allows(alarm))
+            var isErased = entry.Erased is { } erased && alarm?.Events.Any(erased.IsErased) == true;
+            if (alarm is null ? question.Scope.Allows(change!) : alarm.Revision == 1 && question.Scope.Allows(alarm) && !isErased)
             {
                 if (sink.Begin(alarm is null ? "change" : "alarm", new(entry.Position, 1)) is not { } json) return false;
                 if (alarm is null) json.WriteRawValue(change!.ToJson());
@@ -66,8 +67,10 @@ internal sealed class FeedItems(FeedQuestion question, CancellationToken cancel)
             cancel.ThrowIfCancellationRequested();
             var view = stored with { Cutoff = cutoff };
             if (count++ < skipped || _where?.Holds(view) == false) continue;
+            var id = new EventId(batch.Stream.Edge, batch.Stream.Incarnation, batch.Seq, count - 1);
+            if (entry.Erased?.IsErased(id) == true) continue;
             if (sink.Begin("event", new(position, count)) is not { } json) return false;
-            EventJson.Write(json, view, new(batch.Stream.Edge, batch.Stream.Incarnation, batch.Seq, count - 1));
+            EventJson.Write(json, view, id);
             sink.End();
             place = new(position, count);
         }

@@ -19,6 +19,7 @@ internal sealed class FeedLog
     private const byte MemoryKind = 2;
     private const byte HoleKind = 3; // Where the file before ends, if this one follows a hole. Only before a chained record.
     private const byte ClearedKind = 4; // The files before this one are void, and it was not retention that deleted them.
+    private const byte PurgedKind = 5; // The position of the next entry, because a purge has left no file with entries.
 
     /// <summary>Most bytes of alarms and decisions in memory: 32 MiB.</summary>
     public const long RecentBytesMax = 32 * 1024 * 1024;
@@ -49,6 +50,8 @@ internal sealed class FeedLog
             {
                 if (kind == HoleKind) end = BinaryPrimitives.ReadUInt64LittleEndian(body);
                 if (kind == ClearedKind) BeginAgain(file);
+                if (kind == PurgedKind)
+                    (Index, _firstFile) = (Index with { Next = BinaryPrimitives.ReadUInt64LittleEndian(body) }, 0);
                 if (kind != FeedIndex.EntriesKind) continue;
                 if (end is not null) EndFile(end.Value);
                 Begin(file, FeedRecord.FirstOf(body));
@@ -124,6 +127,32 @@ internal sealed class FeedLog
         _recentBytes = 0;
         _replay = null;
         _mustRoll = true;
+    }
+
+    /// <summary>Makes the next entry begin a new file, and returns the index of the current one.</summary>
+    public long CloseFile()
+    {
+        _mustRoll = true;
+        _replay = null;
+        return _log.NewestFile;
+    }
+
+    /// <summary>Deletes the files up to one that <see cref="CloseFile"/> returned when the feed had this head.</summary>
+    public void DropThrough(long file, ulong head)
+    {
+        if (_log.NewestFile == file)
+        {
+            var next = new byte[sizeof(ulong)];
+            BinaryPrimitives.WriteUInt64LittleEndian(next, head + 1);
+            _log.Roll(log => log.Append(MemoryKind, _memory()));
+            _log.Append(PurgedKind, next);
+            Index = Index with { Next = head + 1 };
+        }
+
+        _log.DropBefore(file + 1);
+        _firstFile = 0; // Nothing before the remaining entries may be fetched again.
+        Index = Index with { Files = Index.Files.RemoveAll(one => one.File <= file) };
+        ForgetRecent(Index.Recent.Count(record => record.First < Low));
     }
 
     /// <summary>Writes what has changed in the memory about gateways.</summary>

@@ -128,6 +128,18 @@ public sealed class OutputProtocol : IProtocol
         _feed.Log.Note();
     }
 
+    /// <summary>Returns an output or a broker that has not acknowledged a position; null if all have.</summary>
+    internal string? FindBehind(ulong position)
+    {
+        if (Sessions.FirstOrDefault(session => session.Position < position) is { } behind)
+            return $"the output {behind.Definition.Name}";
+        if (_feed.Topics?.Table.Version is null or 0) return null;
+        // A gateway without a link may have subscribers that wait for their messages.
+        var gateways = _kernel.Parts.Domain.Members.Where(node => node.Role == NodeRole.Gateway);
+        var waiting = gateways.FirstOrDefault(node => !_up.Contains(node.Index) || BrokerOf(node.Index)?.Position < position);
+        return waiting is null ? null : $"the broker on {waiting.Id}";
+    }
+
     /// <summary>Has the events for outputs selected while a batch is unpacked anyway, and frees what the gateways have.</summary>
     private void RequestSelections()
     {

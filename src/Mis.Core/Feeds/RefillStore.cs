@@ -101,6 +101,13 @@ internal sealed class RefillStore
         return true;
     }
 
+    /// <summary>Deletes everything.</summary>
+    public void Clear()
+    {
+        if (_files.Count > 0) _log.Roll();
+        while (_files.Count > 0 && DropBelow(ulong.MaxValue)) _cached = null;
+    }
+
     /// <summary>Deletes the oldest file if it holds only positions below this one.</summary>
     public bool DropBelow(ulong position)
     {

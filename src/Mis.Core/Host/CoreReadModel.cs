@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Ledger;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Feeds;
 using Massif.Reb.Kernel;
@@ -51,6 +52,9 @@ public sealed class CoreReadModel(
 
     /// <summary>Gets or sets what returns the machines that help this replica to correlate.</summary>
     public Func<ImmutableArray<MemberReport>> Members { get; set; } = static () => [];
+
+    /// <summary>Gets or sets the function that returns the erased events, which the journal can still have.</summary>
+    public Func<CancellationToken, ValueTask<Redactions>> ReadRedactions { get; set; } = static _ => new(Redactions.Empty);
 
     /// <summary>Gets the function that describes the core's features. It is called in a turn of the host.</summary>
     public required Func<CoreFeatures> Features { get; init; }
@@ -156,10 +160,13 @@ public sealed class CoreReadModel(
     /// <summary>Returns a reader of one tenant's entries, or with null of those of all tenants.</summary>
     internal IFeedReader Open(OutputContent content, bool readsFetched, ushort? tenant) => new Reader(this, content, readsFetched, tenant);
 
-    /// <summary>Returns a delivered batch if it belongs to a tenant.</summary>
+    /// <summary>
+    /// Returns a delivered batch if it belongs to a tenant. Only the archive has what remains of a redacted one.
+    /// </summary>
     internal async Task<DeliveredBatch?> FindBatchAsync(
         ushort tenant, string edge, ulong incarnation, ulong seq, CancellationToken cancel) =>
-        await AskAsync(host => host.LocateBatch(edge, incarnation, seq), cancel) is var (stream, stored)
+        !(await ReadRedactions(cancel)).Touches(new(edge, incarnation, seq, 0))
+        && await AskAsync(host => host.LocateBatch(edge, incarnation, seq), cancel) is var (stream, stored)
         && stored.Read() is { } batch && BatchHeader.TryRead(batch.Header.Span, out var header)
         && _epoch.Domain.TenantOf(header) == tenant
             ? new(stream, seq, new(
@@ -229,7 +236,9 @@ public sealed class CoreReadModel(
                     part = await reader.ReadAsync(position, cancel);
                 }
 
-                if (reader == Current) return part; // Otherwise two replicas had a share in it.
+                if (reader != Current) continue; // Two replicas had a share in it.
+                if (!readsFetched || await model.ReadRedactions(cancel) is not { Last: not null } erased) return part;
+                return part with { Entries = [.. part.Entries.Select(entry => entry with { Erased = erased })] };
             }
         }
 

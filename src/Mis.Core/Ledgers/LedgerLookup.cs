@@ -42,7 +42,7 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
         var checkpoint = await ledger.SignAsync(size, cancel);
         var candidates = Candidates(id, checkpoint.Head.Size, cancel);
         var (entry, data) = EventId.TryParse(id, out var wanted)
-            ? await ProveEventAsync(wanted, form, candidates, cancel)
+            ? await ProveEventAsync(wanted, form, candidates, checkpoint.Head.Size, cancel)
             : await ProveAlarmAsync(id, candidates, cancel);
         var path = await _reader.Tree.PathAsync(Merkle.InclusionRanges(entry.Index, checkpoint.Head.Size), cancel);
         return new Proof(data, entry.Index, path, checkpoint).WithChecksum();
@@ -69,8 +69,15 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
     }
 
     private async Task<(LedgerEntry, ProofData)> ProveEventAsync(
-        EventId id, string? form, IEnumerable<long> candidates, CancellationToken cancel)
+        EventId id, string? form, IEnumerable<long> candidates, long size, CancellationToken cancel)
     {
+        var redactions = await ledger.Redactions.ReadAsync(cancel);
+        if (redactions.FindErasure(id) is { } erased)
+        {
+            var isReadable = erased.Tenant == scope.Tenant.Number && scope.AllowsChannel(erased.Channel);
+            throw new LedgerGapException(isReadable ? Redaction.IsErased : Absent);
+        }
+
         var (entry, item) = await FindEventAsync(id, candidates, cancel) ?? throw new LedgerGapException(Absent);
         if (entry.Leaf.Channel is { } channel)
         {
@@ -88,6 +95,12 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
         if (content is null && stored is null && id.Index < batch.Channels.Sum(one => one.Events) && !scope.IsRestricted)
             throw new LedgerGapException("the event has no entry of its own, and is no longer in the journal or the archive");
         if (content is null || !scope.AllowsChannel(content.Channel)) throw new LedgerGapException(Absent);
+        if (redactions.At(batch.Position).LastOrDefault(one => one.Channel == content.Channel) is { } redaction)
+        {
+            (entry, item) = await RedactedProof.FindAsync(_reader, redaction, size, cancel);
+            (batch, lines) = (redaction.Batch!, entry.Body!.Value.Data);
+        }
+
         if (!batch.Matches(content)) throw new LedgerGapException("the stored batch is not the one that was sealed");
         var hashes = Seal.HashesOf(lines.Span);
         var path = Merkle.InclusionRanges(item, hashes.Length)

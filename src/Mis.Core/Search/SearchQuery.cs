@@ -36,6 +36,8 @@ internal static class SearchQuery
             Sample = request.Sample,
             NewestFirst = request.Order == "newest",
             MayEstimate = request.Accuracy == "bounded",
+            OmitsContent = request.Purpose is not null,
+            IsSelfContained = request.Purpose is null,
         };
         question = ReadWhere(request, ReadResult(request, question, dialect, ref error), dialect, ref error);
         if (request.Slice is not (null or SearchApi.WholeSlice)) question = ReadSlice(request, question, slicesAll, ref error);
@@ -66,6 +68,8 @@ internal static class SearchQuery
         if (request.SplitBy is not null && result != SearchResult.Times) error = "split_by requires result=times";
         if (request.SortBy is not null && (result != SearchResult.Events || question.From is not null))
             error = "sort_by requires result=events, and cannot be combined with from";
+        if (request.Purpose is not null && (result != SearchResult.Events || request.SortBy is not null))
+            error = "purpose requires result=events, and cannot be combined with sort_by";
         if (result == SearchResult.Rows && string.IsNullOrEmpty(request.Sql)) error = "sql must be a SELECT";
         if (result == SearchResult.Table != request.Stages is not null) error = "stages and result=table require each other";
         var step = result == SearchResult.Times ? request.Step ?? 0 : 0;

@@ -37,12 +37,14 @@ public sealed class Journal
     private bool _mayTrim = true;
     private long _ticket;
     private long _synced;
+    private long _snapshotTicket; // Of the sync that completes the newest snapshot.
     private long _unsyncedBytes;
     private long _turnBytes;
     private long _bytesSinceSnapshot;
     private bool _wantsSnapshot;
     private long _movedUpTo; // Files up to here have nothing that must stay, as of the last snapshot, ...
     private long _oldestKept; // ... but for what could not move, from this one on.
+    private long _purged; // The last file that a purge deletes; 0 if none has begun.
 
     /// <summary>Opens the journal of an epoch.</summary>
     internal Journal(IDisk disk, long limitBytes, int stopAtFreePercent, Counters counters, uint epoch = 1, int pageInterval = 0,
@@ -124,6 +126,11 @@ public sealed class Journal
 
     /// <summary>Gets whether the journal or the archive has less free space than the operator allows.</summary>
     public bool IsFull => IsShortOfSpace || WaitsForArchive;
+
+    /// <summary>
+    /// Gets whether nothing needs the files that <see cref="BeginPurge"/> has marked. A restart reads two snapshots.
+    /// </summary>
+    public bool CanPurge => NewestFile >= _purged + 2 && _oldestKept > _purged && HasSynced(_snapshotTicket);
 
     private bool IsShortOfSpace => _disk.FreeBytes < _disk.TotalBytes / 100 * _stopAtFreePercent;
 
@@ -213,7 +220,27 @@ public sealed class Journal
         address.FileIndex > _movedUpTo && address.FileIndex >= OldestFile && !Damage.Any(damage => damage.FileIndex == address.FileIndex);
 
     /// <summary>Asks for a snapshot at the end of this turn: state has changed that no record tells.</summary>
-    internal void RequestSnapshot() => _wantsSnapshot = true;
+    public void RequestSnapshot() => _wantsSnapshot = true;
+
+    /// <summary>Marks all current files for deletion. The next snapshots copy what is still needed from them.</summary>
+    public void BeginPurge() => (_purged, _wantsSnapshot) = (NewestFile, true);
+
+    /// <summary>Asks for a sync at the end of this turn, and returns its ticket.</summary>
+    public long RequestSync()
+    {
+        CountAppended(1);
+        return _ticket + 1;
+    }
+
+    /// <summary>Returns whether the sync with a ticket is complete.</summary>
+    public bool HasSynced(long ticket) => ticket <= _synced;
+
+    /// <summary>Deletes the marked files, once <see cref="CanPurge"/> has been true.</summary>
+    internal void Purge(IReadOnlyList<IProtocol> protocols)
+    {
+        for (var file = OldestFile; file <= _purged && _log.DropOldest(); file = OldestFile)
+            foreach (var protocol in protocols) protocol.OnDropped(file);
+    }
 
     /// <summary>Passes all records to the protocols and the applications.</summary>
     internal void Restore(IReadOnlyList<IProtocol> protocols, Applications applications)
@@ -274,6 +301,8 @@ public sealed class Journal
         _movedUpTo = FileThatMayGoSoon();
         // A trim frees all files above the limit at once. Other snapshots must not: each would copy the same records again.
         while (isTrim && _movedUpTo < _log.NewestFile && _log.BytesFrom(new(_movedUpTo + 1, 0)) > _limitBytes) _movedUpTo++;
+        _movedUpTo = Math.Max(_movedUpTo, _purged);
+        _snapshotTicket = _ticket + 1;
         _closed.Enqueue((_log.NewestFile, _ticket + 1));
         var shared = _snapshots[NewestFile % 2] ??= Share((byte)KernelRecord.ApplicationState, (byte)KernelRecord.SharedState);
         var writer = new SnapshotWriter(this, _movedUpTo, shared);

@@ -138,6 +138,9 @@ public sealed class ReplicaKernel : IKernel
         _outbox.EndTurn(Journal.EndTurn());
     }
 
+    /// <summary>Deletes the files of the journal that <see cref="Journal.BeginPurge"/> has marked.</summary>
+    public void Purge() => Journal.Purge(_protocols);
+
     /// <summary>Adds the memory that others can make the kernel and its protocols use.</summary>
     public void AddTo(MemoryBound bound)
     {

@@ -100,6 +100,13 @@ public sealed class AgreedIncidents : IOrderedApplication
         return alarm.In(incident, known.Related, known.Links);
     }
 
+    /// <inheritdoc cref="IncidentGrouper.ForgetEntities"/>
+    internal void ForgetEntities(AlarmId alarm) => _grouper.ForgetEntities(alarm);
+
+    /// <inheritdoc cref="IncidentGrouper.EraseLinks"/>
+    internal IReadOnlySet<(string Name, string Address)> EraseLinks(IReadOnlyList<ErasedPeriod> periods) =>
+        _grouper.EraseLinks(periods);
+
     internal bool CanWiden(AlarmId alarm) => _grouper.CanWiden(alarm);
 
     internal void Widen(AlarmId alarm, RaisingEvent next, long time)

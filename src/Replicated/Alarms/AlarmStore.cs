@@ -128,6 +128,32 @@ public sealed class AlarmStore
         Keep(alarm.Latest with { Ordinal = ++Last, Bytes = moved.ToBytes() }, KindOf(moved), replaces);
     }
 
+    /// <summary>Returns the IDs of the alarms, oldest first.</summary>
+    internal List<AlarmId> ListIds() => [.. _alarms.Select(one => one.Id).Distinct()];
+
+    /// <summary>Returns each stored revision of an alarm as it was last listed, oldest first.</summary>
+    internal List<Alarm> ReadRevisions(AlarmId id) =>
+        [.. _byId[id].Revisions.GroupBy(one => one.Value.Revision).Select(same => same.Last().Value.Read())];
+
+    /// <summary>
+    /// Replaces the revisions of an alarm with smaller ones. They get new ordinals, so that clients drop the old ones.
+    /// </summary>
+    internal void Replace(IReadOnlyList<Alarm> revisions)
+    {
+        var alarm = _byId[revisions[0].Id];
+        RankingOf(alarm).Remove(alarm);
+        while (alarm.Revisions.Count > 0) Drop(alarm, 0);
+        foreach (var one in revisions)
+        {
+            var stored = new StoredAlarm(++Last, one.Id, one.Revision, one.Stream.Edge, one.Events.Length, one.ToBytes());
+            alarm.Revisions.Add(_alarms.AddLast(stored));
+            alarm.Bytes += BytesOf(stored);
+            Bytes += BytesOf(stored);
+        }
+
+        RankingOf(alarm).Add(alarm);
+    }
+
     /// <summary>Adds its incident to each revision, for a migration. That counts toward no limit, so it evicts nothing.</summary>
     internal void SetIncidents(Func<AlarmId, AlarmId?> incidentOf)
     {

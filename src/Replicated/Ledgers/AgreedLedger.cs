@@ -133,7 +133,7 @@ public sealed class AgreedLedger(DomainDescription domain, Func<ulong> position,
     internal void Erase(IEnumerable<long> indexes) => Append(LeafKind.Erase, [.. indexes.Select(index => Invariant($"{index}"))], []);
 
     /// <summary>Appends the leaf for some redactions of one erasure.</summary>
-    internal void Redact(long erasure, int tenant, IEnumerable<Redaction> redactions)
+    internal void Redact(long erasure, DomainTenant tenant, IEnumerable<Redaction> redactions)
     {
         var body = Encoding.ASCII.GetBytes(string.Concat(redactions.Select(one => one.Line)));
         Add(LeafKind.Redact, RedactLeaf.FieldsOf(erasure, _state.LastRedaction, tenant, body), body);

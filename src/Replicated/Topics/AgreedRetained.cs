@@ -56,6 +56,12 @@ public sealed class AgreedRetained(Counters counters) : StoredState("retained", 
         return limit is null;
     }
 
+    /// <summary>Removes the messages that are erased events.</summary>
+    internal void Erase(Func<RetainedOrigin, bool> isErased)
+    {
+        foreach (var one in Messages.From("").Where(one => isErased(one.Origin)).ToList()) Messages.Put(one.Name, null);
+    }
+
     private string? LimitReachedBy(RetainedMessage? next, TopicTable table)
     {
         if (next is null) return null;

@@ -17,6 +17,7 @@ internal static class Examples
         ("fleet", """{"set":{"target":"group/web","replaces":0,"text":"pipeline: []"}}""" + "\n"),
         ("fleet", new Contracts.FleetEdit(Invite: new(new('a', 64), "edge1", "web", 2, DateTimeOffset.MaxValue)).ToString()),
         ("fleet", """{"retire":["web-1"]}""" + "\n"),
+        ("erasure", """{"reason":"x","batches":["1 default 0 0"]}""" + "\n"),
         ("holds", """{"add":{"name":"case-17","since":"2020-01-01T00:00:00Z","channel":"events","for":"1y"}}""" + "\n"),
         ("rule_parts", new Contracts.RuleFilePart("rules:\n  - id: one\n").Compress()),
         ("tables", new Contracts.TableEdit("owners", "", new(new('a', 32), 0, [1], More: true)).ToText() + "\n"),

@@ -67,6 +67,14 @@ public sealed class PastEpochs : IProtocol
         return new(next, [new(_kernel.Journal, broadcast.Payloads, transfer.Checkpoints), .. _epochs]);
     }
 
+    /// <summary>Deletes these journals.</summary>
+    public void DropAll()
+    {
+        while (_epochs.Count > 0)
+            if (!_epochs[^1].DropOldest()) _epochs.RemoveAt(_epochs.Count - 1);
+        _bytes.Value = _kernel.Journal.PastBytes = 0;
+    }
+
     /// <summary>Returns the number of bytes in these journals at or after a place.</summary>
     public long BytesFrom(JournalPlace place) => _epochs.Sum(epoch => epoch.BytesFrom(place));
 

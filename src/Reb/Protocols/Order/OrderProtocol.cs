@@ -251,6 +251,9 @@ public sealed partial class OrderProtocol : IProtocol
         Watch(now.Now);
     }
 
+    /// <summary>Drops the checkpoints, except for the first state of the epoch, without which no peer could begin it.</summary>
+    public void WithdrawCheckpoints() => _checkpoints.Withdraw();
+
     /// <summary>Stops applying cuts and offering the wrong state, and fetches a checkpoint (T21).</summary>
     internal void BeginRepair(Instant now)
     {

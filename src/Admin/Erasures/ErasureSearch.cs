@@ -1,0 +1,92 @@
+using System.Text.Json;
+using Massif.Cep;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Events;
+using static System.FormattableString;
+
+namespace Massif.Admin;
+
+/// <summary>An event that a query has found, without its content.</summary>
+/// <param name="Id">Its ID.</param>
+/// <param name="Position">The position of its batch in the feed.</param>
+/// <param name="Channel">Its channel, as an erasure names it.</param>
+/// <param name="Arrival">When its edge received it, in nanoseconds since 1970 UTC.</param>
+internal readonly record struct EventToErase(EventId Id, ulong Position, string Channel, long Arrival);
+
+/// <summary>
+/// Finds all events that a query matches, for their erasure. The audit records of its searches do not have the query.
+/// </summary>
+/// <param name="context">The operator.</param>
+/// <param name="warn">Receives the sentences about parts of the history that no core has.</param>
+internal sealed class ErasureSearch(OperationContext context, Action<string> warn)
+{
+    /// <summary>The error for a query that selects nothing in particular.</summary>
+    public const string Everything =
+        "This query would erase all events. To keep events for a shorter time, see: massif retention";
+
+    private const int MaxEvents = 1_000_000; // Each core has all erased events in memory.
+    private const int PageEvents = 10_000;
+
+    /// <summary>
+    /// Returns the events, oldest first. It fails unless the search has covered everything that the cores have.
+    /// </summary>
+    public async Task<List<EventToErase>> FindAsync(
+        string? where, DateTimeOffset? since, DateTimeOffset? until, CancellationToken cancel)
+    {
+        if (where is null) throw Failure.Invalid(Everything);
+        if (Subsearches.In(where).Count > 0) throw Failure.Invalid("The query of an erasure cannot have a subsearch.");
+        var request = new SearchRequest { Where = where, Since = since, Until = until, Limit = PageEvents, IsForErasure = true };
+        var (events, page) = (new List<EventToErase>(), await SearchAsync(request, cancel));
+        var scope = page.Scope;
+        await RequireCompleteAsync(request, page, cancel);
+        while (true)
+        {
+            events.AddRange(page.Json!.Value.GetProperty("events").EnumerateArray().Select(Read));
+            if (events.Count > MaxEvents)
+                throw Failure.NotDone(
+                    Invariant($"More than {MaxEvents:N0} events match. Erase them in parts, with --since and --until."));
+            if (!page.Json.Value.TryGetProperty("next", out var next)) break;
+            page = await SearchAsync(request with { Scope = scope, From = next.GetString() }, cancel);
+            if (page.Scope != scope) await RequireCompleteAsync(request, page, cancel);
+        }
+
+        if (events.Count == 0) return events;
+        var all = await SearchAsync(new() { Kind = SearchKind.Count, Scope = scope }, cancel);
+        return events.Count < all.Read()?.Count ? events : throw Failure.Invalid(Everything);
+    }
+
+    private static EventToErase Read(JsonElement found)
+    {
+        if (!EventId.TryParse(found.GetProperty("event.id").GetString()!, out var id)
+            || !Rfc3339.TryParse(found.GetProperty("event.created").GetString()!, out var arrival)
+            || !found.TryGetProperty(ErasureApi.PositionField, out var position))
+        {
+            throw Failure.NotDone("The cores returned events without their positions. Nothing was erased.");
+        }
+
+        return new(id, position.GetUInt64(), ErasedEvents.NameOf(found.GetProperty("massif.channel").GetString()!), arrival);
+    }
+
+    private async Task<SearchAnswer> SearchAsync(SearchRequest request, CancellationToken cancel)
+    {
+        var answer = await context.Cores.SearchAsync(request, cancel);
+        if (answer.Json is not null) return answer;
+        throw new OperationException(
+            answer.IsInvalid ? FailureKind.Invalid : FailureKind.NotDone,
+            $"The search failed: {answer.Error}. Nothing was erased.");
+    }
+
+    private async Task RequireCompleteAsync(SearchRequest request, SearchAnswer answer, CancellationToken cancel)
+    {
+        const string Refusal = "The search is incomplete, so nothing was erased. See: massif status";
+        if (await context.Cores.GetLagAsync(answer, request.Until, cancel) is { } lag)
+            throw Failure.NotDone(lag.Message, Refusal);
+        foreach (var limit in (await context.Cores.KeptSinceAsync(answer, cancel)).Where(limit => limit.Concerns(request.Since)))
+        {
+            var sentence = limit.Sentence(time => Invariant($"{time:u}"));
+            if (limit.IsIncomplete || limit.IsLost) throw Failure.NotDone(sentence, Refusal);
+            warn(sentence);
+        }
+    }
+}

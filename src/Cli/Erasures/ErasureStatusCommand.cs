@@ -1,0 +1,99 @@
+using System.CommandLine;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Massif.Admin;
+using Massif.Configuration;
+using Massif.Contracts;
+using static System.FormattableString;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif erase status</c>: how far the cores have carried out the recent erasures.</summary>
+internal static class ErasureStatusCommand
+{
+    /// <summary>What no erasure deletes.</summary>
+    public const string OutOfReach = "An erasure cannot reach: outputs, issued proofs and exports, kept evidence, "
+        + "locked objects in the cold store, old backups, the edges' spools, the sources, and what users and rules have written, "
+        + "such as notes, blocks, tables and the audit records of searches.";
+
+    public static Command Create()
+    {
+        var json = new Option<bool>("--json") { Description = "Print one JSON object per erasure." };
+        var command = new Command(
+            "status",
+            "List recent erasures with their stage on each core. verifying: searches may still find the events. hidden: they " +
+            "do not. done: every core has deleted their bytes. refused: nothing was erased.")
+        {
+            json, new TenantOption(),
+        };
+        command.Bind(async (parse, session, cancel) =>
+        {
+            var state = await session.ReadErasuresAsync(cancel);
+            if (parse.GetValue(json)) foreach (var one in state.Erasures) session.Show(ToJson(state, one, session.Client.Faults));
+            else if (state.Erasures.Count > 0) Print(parse, session, state);
+            else session.Show("There are no erasures. To erase events: massif erase QUERY --reason TEXT");
+        });
+        return command.WithExamples("massif erase status", "massif erase status --json | jq .stage");
+    }
+
+    private static void Print(ParseResult parse, DomainSession session, ErasuresResponse state)
+    {
+        var table = new TextTable(["ENTRY", "TIME", "BY", "EVENTS", "STAGE", .. state.Cores.Select(core => core.Core), "REASON"]);
+        foreach (var one in state.Erasures)
+        {
+            table.Row(
+            [
+                Invariant($"{one.Entry}"), Invariant($"{one.Time:u}"), one.By, Invariant($"{one.Events}"),
+                YamlMap.Word(state.StageOf(one, session.Client.Faults)),
+                .. state.Cores.Select(core => YamlMap.Word(state.StageOn(core, one))),
+                one.Reason,
+            ]);
+        }
+
+        table.Print(parse);
+        foreach (var line in state.Erasures.SelectMany(NotesOn).Concat(state.Cores.SelectMany(core => NotesOn(state, core))))
+            session.Show(line);
+        session.Show(OutOfReach);
+    }
+
+    private static IEnumerable<string> NotesOn(ErasureRecord one)
+    {
+        if (one.Pending > 0)
+            yield return Invariant($"Erasure {one.Entry}: events that the cores have yet to verify: {one.Pending}.");
+        if (one.Refused > 0) yield return Invariant($"Erasure {one.Entry}: events refused: {one.Refused}, because {one.Refusal}");
+        if (one.Unsealed > 0)
+            yield return Invariant($"Erasure {one.Entry}: unsealed batches, whose other events have no proof: {one.Unsealed}.");
+    }
+
+    private static IEnumerable<string> NotesOn(ErasuresResponse state, CoreErasure core)
+    {
+        if (state.Erasures.Any(one => state.StageOn(core, one) is ErasureStage.Verifying or ErasureStage.Hidden))
+        {
+            yield return core.Waiting is { } waiting
+                ? $"{core.Core} is waiting: {waiting}."
+                : $"{core.Core} has not finished. If it is down, it continues when it is back.";
+        }
+
+        if (core.LockedUntil is { } until)
+            yield return Invariant($"{core.Core} cannot delete locked objects with erased events before {until:u}.");
+        if (core.QuotingEpoch is { } epoch)
+        {
+            yield return Invariant($"{core.Core} keeps the state with which epoch {epoch} began until the domain changes again. ")
+                + "Its alarms and rule windows can have names from erased events.";
+        }
+    }
+
+    private static string ToJson(ErasuresResponse state, ErasureRecord one, int faults)
+    {
+        var json = JsonSerializer.SerializeToNode(one, ApiJson.Options)!;
+        json["stage"] = YamlMap.Word(state.StageOf(one, faults));
+        json["cores"] = new JsonArray([.. state.Cores.Select(core =>
+        {
+            var own = JsonSerializer.SerializeToNode(core, ApiJson.Options)!;
+            own["stage"] = YamlMap.Word(state.StageOn(core, one));
+            return own;
+        })]);
+        json["out_of_reach"] = OutOfReach;
+        return json.ToJsonString(Output.Relaxed);
+    }
+}

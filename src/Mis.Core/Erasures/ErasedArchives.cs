@@ -1,0 +1,78 @@
+using Massif.Archive;
+using Massif.Archive.Blocks;
+using Massif.Domain;
+using Massif.Ledger;
+
+namespace Massif.Mis.Core.Erasures;
+
+/// <summary>Gives the archive of each tenant its erased events, and has it rewritten without them.</summary>
+/// <param name="domain">The domain in its current epoch.</param>
+/// <param name="archiveOf">Returns a tenant's archive, or null while it is not open. Null for a core without archives.</param>
+/// <remarks>The methods throw <see cref="IOException"/> if an archive is not open, or cannot be read or written.</remarks>
+internal sealed class ErasedArchives(DomainDescription domain, Func<DomainTenant, EventArchive?>? archiveOf)
+{
+    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(1);
+
+    private readonly TaskCompletionSource _hasErased = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile IReadOnlyList<(DomainTenant Tenant, ErasedSet Events)> _sets = [];
+    private Redactions _given = Redactions.Empty;
+
+    /// <summary>Returns what a tenant's archive has at a position.</summary>
+    public IReadOnlyList<PlacedBatch> Read(DomainTenant tenant, ulong position)
+    {
+        if (archiveOf is null) return [];
+        var view = Open(tenant).View;
+        return position <= view.Range.Last
+            ? view.Read(position)
+            : throw new IOException("the archive has not reached the events yet");
+    }
+
+    /// <summary>Hides the events of all redactions. It must be repeated, because an archive can be opened again.</summary>
+    public void Hide(Redactions redactions)
+    {
+        if (archiveOf is null) return;
+        if (redactions != _given)
+        {
+            _given = redactions;
+            _sets =
+            [
+                .. from number in redactions.All.Select(one => one.Tenant).Distinct()
+                   let tenant = domain.TenantAt((ushort)number)
+                   where tenant is { IsRemoved: false }
+                   select (tenant, ErasedSet.Of(redactions.EventsOf(number))),
+            ];
+            _hasErased.TrySetResult();
+        }
+
+        // One archive that is not open must not keep the others from hiding their events.
+        foreach (var (tenant, events) in _sets.OrderBy(one => archiveOf(one.Tenant) is null)) Open(tenant).Erasures.Set(events);
+    }
+
+    /// <summary>Returns where the archives may still have bytes of the hidden events.</summary>
+    public List<ErasureRemain> FindRemains() => [.. _sets.SelectMany(one => Open(one.Tenant).Erasures.FindRemains(one.Events))];
+
+    /// <summary>Rewrites the archives until it is cancelled. It starts a thread only when there are erased events.</summary>
+    public async Task RewriteAsync(CancellationToken cancel)
+    {
+        await _hasErased.Task.WaitAsync(cancel);
+        await LowPriority.RunAsync("archive-erase", () =>
+        {
+            while (!cancel.IsCancellationRequested)
+                if (_sets.Count(one => Step(one.Tenant, cancel)) == 0) cancel.WaitHandle.WaitOne(IdleInterval);
+        });
+    }
+
+    private bool Step(DomainTenant tenant, CancellationToken cancel)
+    {
+        try
+        {
+            return archiveOf!(tenant)?.Erasures.Step(cancel) == true;
+        }
+        catch (ObjectDisposedException)
+        {
+            return false; // The archive was closed meanwhile. The next one continues.
+        }
+    }
+
+    private EventArchive Open(DomainTenant tenant) => archiveOf!(tenant) ?? throw new IOException("the archive is not open");
+}

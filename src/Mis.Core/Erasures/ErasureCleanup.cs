@@ -1,0 +1,71 @@
+using Massif.Archive;
+using Massif.Contracts;
+using Massif.Ledger;
+using Massif.Mis.Core.Ledgers;
+using Massif.Replicated.Erasures;
+
+namespace Massif.Mis.Core.Erasures;
+
+/// <summary>Carries out the redactions on one core: first in the ledger's bodies, then in the journal and the archives.</summary>
+/// <remarks>It stores nothing. After a restart, it continues from the last progress that the core has reported.</remarks>
+/// <param name="ledger">The core's ledger.</param>
+/// <param name="archives">Its archives.</param>
+/// <param name="beginPurge">Begins a <see cref="JournalPurge"/>, and returns the function that advances it.</param>
+/// <param name="reported">That last progress.</param>
+internal sealed class ErasureCleanup(
+    CoreLedger ledger, ErasedArchives archives, Func<Func<CancellationToken, Task<string?>>> beginPurge, CoreErasure reported)
+{
+    private QuoteSweep? _sweep;
+    private Deletion? _deletion;
+
+    /// <summary>Gets how far it is.</summary>
+    public CoreErasure Progress { get; private set; } = reported with { Waiting = null };
+
+    /// <summary>Gets the entries of the ledger that it wants erased.</summary>
+    public IReadOnlyList<long> Entries { get; private set; } = [];
+
+    /// <summary>Does the next steps. Returns what it waits for; null if it has nothing left to do.</summary>
+    /// <param name="redactions">All redactions. The archives hide their events.</param>
+    /// <param name="done">The redaction up to which all cores had finished, perhaps before this one joined.</param>
+    /// <param name="cancel">Cancels the work.</param>
+    /// <exception cref="IOException">The ledger or an archive cannot be read.</exception>
+    public async Task<string?> AdvanceAsync(Redactions redactions, long done, CancellationToken cancel)
+    {
+        Progress = Progress with { Hidden = Math.Max(Progress.Hidden, done), Deleted = Math.Max(Progress.Deleted, done) };
+        if (redactions.Last > Progress.Hidden)
+        {
+            _sweep ??= await QuoteSweep.RunAsync(ledger.ReadChecked(), redactions, Progress.Hidden, cancel);
+            Entries = _sweep.ListRemaining(ledger.Scrubber.Files, ErasurePost.MaxEntries);
+            if (Entries.Count > 0) return "the cores have yet to agree on the ledger's entries that quote the events";
+            Progress = Progress with { Hidden = _sweep.Through, QuotingEpoch = _sweep.Epoch ?? Progress.QuotingEpoch };
+            _sweep = null;
+        }
+
+        if (Progress.Hidden > Progress.Deleted || Progress.QuotingEpoch < ledger.Domain.Epoch) return await DeleteAsync(cancel);
+        if (Progress.LockedUntil < TimeProvider.System.GetUtcNow() && archives.FindRemains() is [])
+            Progress = Progress with { LockedUntil = null };
+        return null;
+    }
+
+    private async Task<string?> DeleteAsync(CancellationToken cancel)
+    {
+        var deletion = _deletion ??= new(Progress.Hidden, beginPurge());
+        if (!deletion.IsPurged && await deletion.AdvancePurge(cancel) is { } reader) return reader;
+        deletion.IsPurged = true;
+        var remains = archives.FindRemains();
+        if (remains.Find(remain => remain.Place != ErasurePlace.Locked) is { } remain) return remain.Reason;
+        Progress = Progress with
+        {
+            Deleted = Math.Max(Progress.Deleted, deletion.Through),
+            LockedUntil = remains.Max(locked => locked.LockedUntil),
+            QuotingEpoch = Progress.QuotingEpoch == ledger.Domain.Epoch ? Progress.QuotingEpoch : null, // Past ones are purged.
+        };
+        _deletion = null;
+        return null;
+    }
+
+    private sealed record Deletion(long Through, Func<CancellationToken, Task<string?>> AdvancePurge)
+    {
+        public bool IsPurged { get; set; }
+    }
+}

@@ -1,0 +1,54 @@
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Hosting.Members;
+using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Erasures;
+using Massif.Replicated.Erasures;
+
+namespace Massif.Mis.Core;
+
+internal sealed class ErasureModule(LedgerModule ledger, SearchModule search) : CoreModule, IHostModule
+{
+    public override IEnumerable<ApiEndpoint> Polls => [ErasureApi.List];
+
+    public void Connect(CoreContext core, CoreHost host, CoreReadModel model, NodeMembers members)
+    {
+        if (!core.Domain.Has(Feature.Erasure)) return;
+        var (own, self) = (ledger.Ledger!, core.Config.Self.Id);
+        var archives = new ErasedArchives(core.Domain, search.Archives is null ? null : search.ArchiveOf);
+        var poster = new Poster(own.Client, core.Domain, Claim.NameOfCore(self), core.Config.Keys.Signature);
+        var service = new ErasureService(self, own, archives, poster, reported => new(own, archives, BeginPurge, reported));
+        var (erasures, log, seen) = (host.State.Get<AgreedErasures>(), host.State.Ledger!, default(ErasureState));
+        Follow();
+        core.AfterTurn.Add(_ => Follow());
+
+        // Until the core has reported a deletion, its journal can have the events.
+        if (log.LastRedaction > Math.Max(erasures.Current.Done, AgreedErasures.ProgressOf(erasures.Current, self).Deleted))
+            own.Redactions.DelayReaders();
+        model.ReadRedactions = own.Redactions.ReadAsync;
+        core.Services.Add(new("erasures", service.RunAsync) { ShowsInHealth = false });
+        core.Services.Add(new("archive-erasures", archives.RewriteAsync) { ShowsInHealth = false });
+
+        void Follow()
+        {
+            if (ReferenceEquals(erasures.Current, seen)) return;
+            seen = erasures.Current;
+            own.Redactions.Expect(log.LastRedaction);
+            service.State = erasures.InEpoch;
+        }
+
+        Func<CancellationToken, Task<string?>> BeginPurge()
+        {
+            var purge = new JournalPurge(host);
+            return cancel => model.AskAnyTimeAsync(current => current == host ? purge.Advance() : "the epoch has ended", cancel);
+        }
+    }
+
+    public override void Map(ApiRouter api) => api.MapJson(ErasureApi.List, async call =>
+    {
+        var tenant = call.Scope.Tenant.Number;
+        var all = await call.Model.QueryAsync(state => state.Get<AgreedErasures>().Describe(tenant), call.Cancel);
+        return call.Scope.IsConfined ? all.WithoutOtherTenants() : all;
+    });
+}

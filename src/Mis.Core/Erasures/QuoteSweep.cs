@@ -1,0 +1,68 @@
+using System.Text.Json;
+using Massif.Events;
+using Massif.Ledger;
+
+namespace Massif.Mis.Core.Erasures;
+
+/// <summary>The entries of the ledger whose bodies quote erased events.</summary>
+/// <param name="Through">The last redaction that it covers.</param>
+/// <param name="Entries">Their indexes, newest first. In that order, a sweep that is repeated finds those that are left.</param>
+/// <param name="Epoch">The last epoch that began between the events and their redaction; null if none did.</param>
+internal sealed record QuoteSweep(long Through, List<long> Entries, uint? Epoch)
+{
+    /// <summary>Finds the entries of erased events, and each alarm's revisions from the first that lists one.</summary>
+    /// <param name="reader">The ledger.</param>
+    /// <param name="redactions">All redactions.</param>
+    /// <param name="after">The redaction up to which that has been done; less than the last.</param>
+    /// <param name="cancel">Cancels the reading.</param>
+    /// <exception cref="LedgerGapException">A tile is not available.</exception>
+    public static async Task<QuoteSweep> RunAsync(
+        LedgerReader reader, Redactions redactions, long after, CancellationToken cancel)
+    {
+        var through = redactions.Last!.Value;
+        var position = redactions.All.Where(one => one.Leaf > after).Min(one => one.Position);
+        var first = await reader.FindFirstAsync(leaf => leaf.Position >= position, cancel);
+        var (entries, alarms, epoch) = (new List<long>(), new HashSet<string>(), default(uint?));
+        await foreach (var (index, leaf, body) in reader.ReadAsync(first, MayQuote, cancel))
+        {
+            if (index > through) break;
+            if (leaf.Kind == LeafKind.Epoch) epoch = (uint)leaf.NumberAt(0);
+            else if (body is { Data: var data } && (leaf.Kind == LeafKind.Event || Quotes(data))) entries.Add(index);
+        }
+
+        entries.Reverse();
+        return new(through, entries, epoch);
+
+        // A redaction without its batch has not been checked against the tenant.
+        bool MayQuote(Leaf leaf) => leaf.Kind is LeafKind.Alarm or LeafKind.Epoch || (leaf.Kind == LeafKind.Event
+            && redactions.At(leaf.Position).Any(one => one.Batch is not null && one.Indexes.Contains((ushort)leaf.NumberAt(1))));
+
+        // Later revisions repeat what the first has taken from its events.
+        bool Quotes(ReadOnlyMemory<byte> alarm)
+        {
+            using var json = JsonDocument.Parse(alarm);
+            var id = json.RootElement.GetProperty("id").GetString()!;
+            var events = json.RootElement.GetProperty("events").EnumerateArray();
+            if (events.Any(one => EventId.TryParse(one.GetString()!, out var listed) && redactions.IsErased(listed)))
+                alarms.Add(id);
+            return alarms.Contains(id);
+        }
+    }
+
+    /// <summary>
+    /// Returns up to so many of the first entries whose bodies a copy still has, and forgets those before them.
+    /// </summary>
+    public List<long> ListRemaining(LedgerFiles files, int count)
+    {
+        while (Entries.Count > 0)
+        {
+            var page = Entries.GetRange(0, Math.Min(count, Entries.Count));
+            var stored = page.Select(index => index / Tile.FullWidth).Distinct()
+                .SelectMany(bundle => files.ReadBodies(bundle, ofSeals: false)).Select(body => body.Index).ToHashSet();
+            if (page.FindAll(stored.Contains) is [_, ..] remaining) return remaining;
+            Entries.RemoveRange(0, page.Count);
+        }
+
+        return [];
+    }
+}

@@ -1,0 +1,153 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Replicated.Framework;
+using Massif.Replicated.Holds;
+using Massif.Replicated.Ledgers;
+using Massif.Replicated.Modules;
+using Massif.Replicated.Posts;
+
+namespace Massif.Replicated.Erasures;
+
+/// <summary>Turns the erasures of all tenants into redactions, and tracks how far the cores have carried those out.</summary>
+/// <remarks>It has only what is in progress, and a short history. The ledger has every redaction, permanently.</remarks>
+public sealed class AgreedErasures : StoredValue<ErasureState>, IPostHandler
+{
+    /// <summary>How many of an erasure's open batches can have votes. It bounds the state and the size of a post.</summary>
+    public const int Window = 256;
+
+    /// <summary>The most erasures with open batches, in all and of one tenant. Each normally takes seconds.</summary>
+    public const int MaxOpen = 16, MaxOpenPerTenant = 2;
+
+    /// <summary>The most erasures that are listed.</summary>
+    public const int MaxListed = 256;
+
+    private const int EntriesPerLeaf = 64; // The leaves of the right edge are in the replicated state, so each must be short.
+
+    private readonly DomainDescription _domain;
+    private readonly AgreedLedger _ledger;
+    private readonly Func<ushort, ModuleSet?> _stateOf;
+
+    /// <param name="domain">The domain in its current epoch.</param>
+    /// <param name="ledger">Gets the redactions.</param>
+    /// <param name="stateOf">Returns the state of a tenant; null if it has been removed.</param>
+    internal AgreedErasures(DomainDescription domain, AgreedLedger ledger, Func<ushort, ModuleSet?> stateOf)
+        : base("erasures", ErasureState.Format, domain, new(0, 0, 0, [], [])) =>
+        (_domain, _ledger, _stateOf) = (domain, ledger, stateOf);
+
+    /// <inheritdoc />
+    public string Topic => ErasurePost.Topic;
+
+    /// <summary>Gets the state without what an earlier epoch has left in it.</summary>
+    public ErasureState InEpoch => Current.Epoch == _domain.Epoch ? Current : WithDone(Current with
+    {
+        Epoch = _domain.Epoch,
+        Erasures = [.. Current.Erasures.Where(one => _stateOf(one.Tenant) is not null).Select(one => one with { Votes = [] })],
+        Reports = [.. Current.Reports.Where(one => IsCore(one.Progress.Core)).Select(one => one with { Entries = [] })],
+    });
+
+    /// <summary>Returns what the readers of a tenant see.</summary>
+    public ErasuresResponse Describe(ushort tenant)
+    {
+        var state = InEpoch;
+        var records = state.Erasures.Where(one => one.Tenant == tenant).Select(one => one.Record);
+        return new([.. records], [.. _domain.Replicas.Select(core => ProgressOf(state, core.Id))], state.Done, state.Version);
+    }
+
+    /// <summary>Returns what a core has last reported.</summary>
+    public static CoreErasure ProgressOf(ErasureState state, string core) =>
+        state?.Reports.FirstOrDefault(one => one.Progress.Core == core)?.Progress ?? new(core);
+
+    /// <inheritdoc />
+    public Rejection? Check(Post post, long time)
+    {
+        ArgumentNullException.ThrowIfNull(post);
+        if (post.IsFromWarden || !IsCore(post.Node.Id))
+            return new(RejectionCodes.Forbidden, "only a core can carry out an erasure");
+        if (ErasurePost.Read(post.Body) is not { } read) return Rejection.Invalid("the post is malformed");
+        if (read.Progress is not { } progress) return null;
+        // Otherwise a core could report later erasures as done before they are decided.
+        var isPossible = progress.Core == post.Node.Id && progress.Hidden <= (_ledger.LastRedaction ?? 0)
+            && progress.Deleted >= 0 && progress.Deleted <= progress.Hidden
+            && read.Entries.All(entry => entry >= 0 && entry < _ledger.LastRedaction);
+        return isPossible ? null : Rejection.Invalid("the post reports what the ledger does not have");
+    }
+
+    /// <inheritdoc />
+    public void Apply(Post post, long time)
+    {
+        ArgumentNullException.ThrowIfNull(post);
+        var read = ErasurePost.Read(post.Body)!;
+        if (read.Progress is { } progress) Report(new(progress, [.. read.Entries.Distinct()]));
+        else Vote(post.Node.Id, read);
+    }
+
+    /// <summary>Returns why a tenant cannot begin an erasure yet; null if it can.</summary>
+    internal Rejection? CheckRoom(ushort tenant, EventErasure request)
+    {
+        var open = InEpoch.Erasures.Where(one => one.Batches.Count > 0).ToList();
+        var own = open.FindAll(one => one.Tenant == tenant);
+        // The digests of two erasures in one batch depend on their order.
+        var positions = own.SelectMany(one => one.Batches).Select(line => ErasedEvents.Parse(line)!.Position).ToHashSet();
+        var isBlocked = open.Count >= MaxOpen || own.Count >= MaxOpenPerTenant
+            || request.Batches.Any(batch => positions.Contains(batch.Position));
+        return isBlocked ? new(RejectionCodes.Conflict, "an earlier erasure must finish first; see: massif erase status") : null;
+    }
+
+    /// <summary>Begins the erasure whose decision has just been appended to the ledger.</summary>
+    internal void Begin(ushort tenant, EventErasure request, PastDecision entry)
+    {
+        var state = InEpoch;
+        var record = new ErasureRecord(_ledger.Size - 1, entry.Time, entry.Signers(), request.Reason, request.Events)
+        {
+            Pending = request.Events,
+        };
+        var erasures = state.Erasures.ToList();
+        if (erasures.Count == MaxListed) erasures.RemoveAt(erasures.FindIndex(one => one.Batches.Count == 0));
+        erasures.Add(new(record, tenant, _ledger.LastRedaction ?? 0, [.. request.Batches.Select(batch => $"{batch}")], []));
+        Current = state with { Version = state.Version + 1, Erasures = erasures };
+    }
+
+    private bool IsCore(string id) => _domain.Replicas.Any(core => core.Id == id);
+
+    private ErasureState WithDone(ErasureState state) =>
+        state with { Done = Math.Max(state.Done, _domain.Replicas.Min(core => ProgressOf(state, core.Id).Deleted)) };
+
+    private void Vote(string core, ErasurePost post)
+    {
+        var state = InEpoch;
+        if (state.Erasures.FirstOrDefault(one => one.Record.Entry == post.Erasure) is not { Batches.Count: > 0 } before) return;
+        var tenant = _stateOf(before.Tenant)!;
+        var round = new RedactionRound(before, _domain.Quorums, tenant.Get<AgreedHolds>());
+        foreach (var vote in post.Votes) round.Count(core, vote);
+        var after = round.Result;
+        if (round.Agreed.Count > 0)
+        {
+            _ledger.Redact(post.Erasure, tenant.Domain.Tenant, round.Agreed.Select(one => one.Redaction));
+            new QuoteEraser(tenant, round.Agreed).Run();
+        }
+
+        // One that repeats an earlier erasure is done only when that is.
+        var redacted = round.Agreed.Count > 0 ? _ledger.LastRedaction!.Value : round.HasRepeated ? before.After : 0;
+        after = after with { Record = after.Record with { Redacted = Math.Max(redacted, after.Record.Redacted) } };
+
+        Current = state with
+        {
+            Version = state.Version + (after.Record == before.Record ? 0 : 1),
+            Erasures = [.. state.Erasures.Select(one => ReferenceEquals(one, before) ? after : one)],
+        };
+    }
+
+    private void Report(ErasureReport report)
+    {
+        var state = InEpoch;
+        var reports = state.Reports.Where(one => one.Progress.Core != report.Progress.Core).Append(report).ToList();
+        var agreed = reports.SelectMany(one => one.Entries).CountBy(entry => entry)
+            .Where(votes => votes.Value >= _domain.Quorums.OneCorrect).Select(votes => votes.Key).ToHashSet();
+        foreach (var entries in agreed.Order().Chunk(EntriesPerLeaf)) _ledger.Erase(entries);
+        Current = WithDone(state with
+        {
+            Version = state.Version + 1,
+            Reports = reports.ConvertAll(one => one with { Entries = [.. one.Entries.Where(entry => !agreed.Contains(entry))] }),
+        });
+    }
+}

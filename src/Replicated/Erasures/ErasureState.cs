@@ -1,0 +1,46 @@
+using Massif.Contracts;
+using Massif.Replicated.Framework;
+
+namespace Massif.Replicated.Erasures;
+
+/// <summary>The replicated state of the erasures of all tenants.</summary>
+/// <param name="Version">Rises with every change that clients can see.</param>
+/// <param name="Epoch">The epoch of the votes and the entries. They do not count in another, whose cores may differ.</param>
+/// <param name="Done">All cores of some epoch have deleted what the redactions up to this entry erase.</param>
+/// <param name="Erasures">The recent erasures, oldest first.</param>
+/// <param name="Reports">The last report of each core.</param>
+public sealed record ErasureState(
+    long Version, uint Epoch, long Done, IReadOnlyList<StoredErasure> Erasures, IReadOnlyList<ErasureReport> Reports)
+{
+    internal static StateFormat Format { get; } = ErasurePost.Declare(new())
+        .With<ErasureState>("version epoch done erasures reports")
+        .With<StoredErasure>("record tenant after batches votes")
+        .With<ErasureRecord>("entry time by reason events pending refused refusal unsealed redacted")
+        .With<StoredVote>("batch core finding digest")
+        .With<ErasureReport>("progress entries");
+}
+
+/// <summary>One erasure.</summary>
+/// <param name="Record">What clients see.</param>
+/// <param name="Tenant">The number of its tenant.</param>
+/// <param name="After">The last redaction before it, or 0. Its batches have no later ones, until its own.</param>
+/// <param name="Batches">The lines of the decision that are neither redacted nor refused yet.</param>
+/// <param name="Votes">The last vote of each core on each of those.</param>
+public sealed record StoredErasure(
+    ErasureRecord Record, ushort Tenant, long After, IReadOnlyList<string> Batches, IReadOnlyList<StoredVote> Votes);
+
+/// <summary>A vote, without its text.</summary>
+/// <param name="Batch">The position and the channel.</param>
+/// <param name="Core">The ID of the core.</param>
+/// <param name="Finding">What it has found.</param>
+/// <param name="Digest">The hash of the whole vote.</param>
+public sealed record StoredVote(string Batch, string Core, BatchFinding Finding, string Digest)
+{
+    /// <summary>Returns the position and the channel in a line of a decision.</summary>
+    public static string KeyOf(string line) => string.Join(' ', (line ?? "").Split(' ').Take(2));
+}
+
+/// <summary>What a core has last reported.</summary>
+/// <param name="Progress">Its progress.</param>
+/// <param name="Entries">The entries that it found to quote erased events, and that fewer than f + 1 cores have named.</param>
+public sealed record ErasureReport(CoreErasure Progress, IReadOnlyList<long> Entries);
