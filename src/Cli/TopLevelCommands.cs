@@ -85,6 +85,7 @@ internal static class TopLevelCommands
             ("release", ReleaseCommand.Create),
             ("backup", BackupCommand.Create),
             ("restore", RestoreCommand.Create),
+            ("retention", RetentionCommand.Create),
             ("archive", ArchiveCommand.Create),
             ("cold", ColdCommand.Create),
         ]),

@@ -10,8 +10,8 @@ public static class ArchiveShortening
     /// <summary>The key of the statement in a description.</summary>
     public const string Key = "archive_shortened";
 
-    // The days of both sections' channels, all keys, and the few other lines.
-    private const int MaxLines = (2 * DomainArchive.MaxChannels) + ColdKeys.MaxOld + 8;
+    // The days of both sections' channels, all keys, all tenants, and the few other lines.
+    private const int MaxLines = (2 * DomainArchive.MaxChannels) + ColdKeys.MaxOld + DomainTenant.MaxCount + 8;
 
     /// <summary>Returns one line for each loss; empty if the cores keep at least as much as before.</summary>
     /// <param name="before">The section of the current description; null if it has none.</param>
@@ -32,10 +32,21 @@ public static class ArchiveShortening
         return lines;
     }
 
+    /// <summary>Returns the same for a description, with a line for each tenant whose own retention is involved.</summary>
+    internal static IReadOnlyList<string> Between(DomainDescription present, DomainArchive? archive, IReadOnlyList<DomainTenant> tenants)
+    {
+        var shortened = from pair in present.Tenants.Zip(tenants)
+                        where !pair.Second.IsRemoved && (pair.First.Archive ?? pair.Second.Archive) is not null
+                        let before = pair.First.Archive ?? present.Archive ?? DomainArchive.Default
+                        where before.ShorterIn(pair.Second.Archive ?? archive ?? DomainArchive.Default).Any()
+                        select $"days of the tenant {pair.Second.Name}";
+        return [.. Between(present.Archive, archive), .. shortened];
+    }
+
     /// <summary>Returns why the next description does not state what it gives up; null if it does.</summary>
     internal static string? Error(DomainDescription present, DomainDescription next)
     {
-        var losses = Between(present.Archive, next.Archive);
+        var losses = Between(present, next.Archive, next.Tenants);
         if (losses.SequenceEqual(next.ArchiveShortened)) return null;
         return losses.Count == 0
             ? $"has {Key}, but shortens nothing"

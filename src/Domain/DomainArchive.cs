@@ -26,6 +26,9 @@ public sealed record DomainArchive(int Days)
     /// <summary>Gets the cold store; null for none.</summary>
     public DomainColdStore? Cold { get; init; }
 
+    /// <summary>Returns the longest retention of any channel.</summary>
+    public int LongestDays() => Channels.Values.Append(Days).Max();
+
     /// <summary>Returns the retention of a channel.</summary>
     public int DaysOf(string channel) => Channels.GetValueOrDefault(channel, Days);
 

@@ -223,8 +223,7 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         return DomainDescription.Parse(next.Text).Domain is { RestartedBy: null } domain
             && domain.Epoch == present.Domain.Epoch + 1
             && domain.FeatureLevel == present.Domain.FeatureLevel
-            && domain.Archive == present.Domain.Archive // The open archive has its settings.
-            && domain.Tenants.Zip(present.Domain.Tenants).All(pair => pair.First.IsRemoved || pair.First.Archive == pair.Second.Archive)
+            && domain.Archive?.Cold == present.Domain.Archive?.Cold // For other days, the keeper reopens the archives.
             && domain.Find(present.Self.Id) is { } self && NextDomain.IsSame(present.Self, self)
             && ReadFiles() == _files;
     }

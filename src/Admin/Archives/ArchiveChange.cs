@@ -18,6 +18,9 @@ internal sealed record ArchivePlan(
 /// <param name="force">Whether up to f cores may be unable to use a new store, and its older objects may be deleted.</param>
 internal sealed class ArchiveChange(DomainSession session, ArchiveEdit edit, bool force)
 {
+    /// <summary>Gets the tenant whose retention changes. Only the default one has a cold store.</summary>
+    public string Tenant { get; init; } = DomainTenant.DefaultName;
+
     private int Faults => session.Domain.Quorums.Faults;
 
     /// <summary>Works out the new section, and what it means for each core.</summary>
@@ -26,6 +29,8 @@ internal sealed class ArchiveChange(DomainSession session, ArchiveEdit edit, boo
         var domain = session.Domain;
         if (!domain.Has(Feature.DomainArchive))
             throw Failure.NotDone(Feature.DomainArchive.UpgradeMessage("Archive settings of the domain require"));
+        if (session.FindOperator()?.Tenant is not null) throw Failure.NotDone("Only the provider can change a retention.");
+        if (Tenant != DomainTenant.DefaultName) return await PlanForTenantAsync(cancel);
         var adoption = domain.Archive is null ? await ArchiveAdoption.ReadAsync(session, cancel) : null;
         var archive = edit.ApplyTo(domain.Archive ?? adoption!.Archive, domain);
         var setsAllDays = edit is { Days: not null, Channel: null } && archive.Channels.Count == 0;
@@ -50,12 +55,36 @@ internal sealed class ArchiveChange(DomainSession session, ArchiveEdit edit, boo
         {
             session.StopIfDryRun();
             await GiveKeysAsync(cancel);
-            return new("The domain already has these settings." + (edit.Secrets().Count > 0 ? " The cores were given the keys." : ""));
+            return new($"The {(Tenant == DomainTenant.DefaultName ? "domain" : "tenant")} already has these settings."
+                + (edit.Secrets().Count > 0 ? " The cores were given the keys." : ""));
         }
 
         ArchiveTrial.RequireUsable(session, plan.Archive, plan.Cores, force);
         var change = new DomainChange(session, yes) { BeforeSigning = GiveKeysAsync, IsQuiet = isQuiet };
-        return await change.RunAsync(DomainEdit.Keep(session.Domain, plan.Archive), [], "", cancel);
+        return await change.RunAsync(NextWith(plan.Archive), [], "", cancel);
+    }
+
+    // A tenant without its own retention starts from the domain's, and no longer follows it afterward.
+    private async Task<ArchivePlan> PlanForTenantAsync(CancellationToken cancel)
+    {
+        var own = TenantChange.Find(session, Tenant).Archive;
+        var archive = edit.ApplyTo(own ?? (session.Domain.Archive ?? DomainArchive.Default) with { Cold = null }, session.Domain);
+        var next = NextWith(archive);
+
+        // The rest of a preview is about the default tenant.
+        var cores = from core in await ArchiveTrial.PreviewAsync(session, next, cancel)
+                    select core.Preview is { Keeps: not null } preview
+                        ? core with { Preview = new() { Keeps = archive, Expired = preview.Expired } }
+                        : core;
+        return new(archive, archive != own, next.ArchiveShortened, [], [.. cores]);
+    }
+
+    private DomainDescription NextWith(DomainArchive archive)
+    {
+        var domain = session.Domain;
+        if (Tenant == DomainTenant.DefaultName) return DomainEdit.Keep(domain, archive);
+        var tenants = domain.Tenants.Select(tenant => tenant.Name == Tenant ? tenant with { Archive = archive } : tenant);
+        return DomainEdit.WithTenants(domain, [.. tenants]);
     }
 
     // Before the signature, so that no description names a key that only this machine has.

@@ -46,13 +46,14 @@ public sealed record RetentionWarning(IReadOnlyList<string> Cores, string Detail
                 "raise limit_gib in core.archive of node.yaml, and restart the core");
         }
 
-        if (retention.Archive is { HeldBytes: { } held } grown && report.Archive?.Cold is null)
+        // With a cold tier, the size limit drops the local copies of held events.
+        var held = (report.Archive?.Cold is null ? retention.Archive?.HeldBytes ?? 0.0 : 0) + (retention.HeldBytesOfTenants ?? 0);
+        if (held > 0)
         {
-            var limit = grown.Bytes > grown.LimitBytes ? ", which exceeds its size limit," : "";
             yield return (
                 Invariant($"legal holds keep {Math.Ceiling(held / Gibibyte * 10) / 10:0.0} GiB that would be deleted. ")
-                    + $"The archive{limit} grows until they are lifted, and a core with a full disk stops",
-                "provide disk space or a cold store, or see: massif hold ls");
+                    + "Archives grow beyond their size limits until the holds are lifted, and a core with a full disk stops",
+                "provide disk space, or see: massif hold ls --tenant all");
         }
 
         var tooSmall = retention.Archive?.Forecasts.Where(forecast => forecast.ExpectedSpanSeconds is not null) ?? [];

@@ -23,6 +23,9 @@ public sealed record RetentionReport
     /// <summary>Gets the retention of the archive. Absent if it is disabled or not open.</summary>
     public ArchiveRetention? Archive { get; init; }
 
+    /// <summary>Gets the size of the files of other tenants that only legal holds keep. Absent if there are none.</summary>
+    public long? HeldBytesOfTenants { get; init; }
+
     /// <summary>Gets the effective retention and store, with only the current key. Absent without an archive, and before 0.4.0.</summary>
     public DomainArchive? Keeps { get; init; }
 

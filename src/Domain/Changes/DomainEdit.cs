@@ -89,7 +89,7 @@ public static class DomainEdit
     public static DomainDescription WithTenants(
         DomainDescription present, IReadOnlyList<DomainTenant> tenants, IReadOnlyList<DomainNode>? nodes = null) => Next(
         present, nodes ?? present.Nodes, present.Quorums.Faults, present.Quorums.Recovering, present.PathFaults, present.Channels,
-        present.Protocol, present.Operators, tenants: tenants);
+        present.Protocol, present.Operators, tenants: tenants, mayShorten: true);
 
     /// <summary>Returns the next description with other operators: those of the provider, and those of all tenants.</summary>
     public static DomainDescription Next(DomainDescription present, IReadOnlyList<DomainOperator> operators)
@@ -195,6 +195,8 @@ public static class DomainEdit
             Releases = releases ?? (policies ?? present).Releases,
             Authorities = authorities ?? (policies ?? present).Authorities,
             Archive = archive ?? (policies ?? present).Archive,
-            ArchiveShortened = mayShorten ? ArchiveShortening.Between(present.Archive, archive ?? (policies ?? present).Archive) : [],
+            ArchiveShortened = mayShorten
+                ? ArchiveShortening.Between(present, archive ?? (policies ?? present).Archive, tenants ?? (policies ?? present).Tenants)
+                : [],
         };
 }

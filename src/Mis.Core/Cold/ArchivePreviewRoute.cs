@@ -12,7 +12,7 @@ namespace Massif.Mis.Core.Cold;
 /// <param name="api">The router.</param>
 /// <param name="config">The core's configuration in this epoch; null for a core without an archive.</param>
 /// <param name="find">Returns the archive, or null while it is not open.</param>
-internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Func<EventArchive?>? find)
+internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Func<DomainTenant, EventArchive?> find)
 {
     private const int TestBytes = 64;
 
@@ -93,10 +93,22 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
         return SignedText.TryParse(description, out var signed) && signed.Kind == DecisionKind.Domain && signed.Verify(domain) is null;
     }
 
+    private IEnumerable<LostPiece> FindExpiredOfTenants(
+        ArchiveSettings present, ArchiveSettings wanted, DomainDescription next, DateTimeOffset now)
+    {
+        foreach (var (tenant, changed) in config!.Domain.Tenants.Zip(next.Tenants).Where(pair => !pair.Second.IsRemoved))
+        {
+            var (before, after) = (present.For(tenant).Kept, wanted.For(changed).Kept);
+            if (!before.ShorterIn(after).Any()) continue;
+            var archive = find(tenant) ?? throw new IOException($"the archive of {tenant.Name} is not open");
+            foreach (var piece in RetentionPreview.OfChange(archive, before.DaysOf, after.DaysOf, now).FindExpired()) yield return piece;
+        }
+    }
+
     private async Task<ArchivePreview> PreviewAsync(DomainDescription next, ReadOnlyMemory<byte> text, CancellationToken cancel)
     {
         if (config?.Options.ArchiveIn(config.Domain) is not { } present) return new();
-        var archive = find?.Invoke() ?? throw new IOException("its archive is not open");
+        var archive = find(DomainTenant.Default) ?? throw new IOException("its archive is not open");
         var wanted = config.Options.ArchiveIn(next)!;
         var now = TimeProvider.System.GetUtcNow();
         var (before, after) = (present.Kept, wanted.Kept);
@@ -105,7 +117,7 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
         {
             Keeps = after,
             HasOwnStore = config.Options.Core!.Archive!.Cold is not null,
-            Expired = Sum(losses.FindExpired()),
+            Expired = Sum(losses.FindExpired().Concat(FindExpiredOfTenants(present, wanted, next, now))),
             SharedChannels = [.. after.Channels.Keys.Where(name => after.DaysOf(name) > after.Days && losses.IsInSharedFiles(name))],
         };
 

@@ -45,7 +45,7 @@ public sealed class CoreLedger : IDisposable
         _coldStore = ColdStores.Open(cold);
         var shelf = new ColdShelf(
             new(_coldStore, cold.ReadKeys) { Domain = $"{config.Domain.Name}/seals", ObjectLock = cold.ObjectLock },
-            archive.Channels.Select(channel => channel.Days).Append(archive.Days).Max(),
+            config.Domain.PresentTenants().Max(tenant => archive.For(tenant).Kept.LongestDays()),
             Path.Combine(config.Options.DataDirectory, "verified-seals"));
         Cold = new(Scrubber, shelf, ColdSealPeers.Of(_client, config.Domain, config.Self.Id), archive.LimitBytes / ColdSeals.LimitShares)
         {

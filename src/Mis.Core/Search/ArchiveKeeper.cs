@@ -182,6 +182,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         var (writer, healing, cold, staysOpen) = (default(ArchiveWriter), default(Task), default(Task), false);
         try
         {
+            if (Open.All.Any(HasOtherDays)) Open.Dispose();
             var opener = new ArchiveOpener(Open, settings, Tenants, time, logger) { Model = model, OptionsOf = OptionsOf, Connect = Connect };
             writer = opener.Open(cancel);
             var (archives, archive) = (writer.Archives, writer.Default.Archive);
@@ -206,6 +207,11 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
             foreach (var own in closed) own.Archive.Dispose();
         }
     }
+
+    // An archive from the previous epoch has the retention with which it was opened.
+    private bool HasOtherDays(TenantArchive own) =>
+        Tenants.Prepend(DomainTenant.Default).FirstOrDefault(tenant => tenant.Number == own.Tenant.Number) is { IsRemoved: false } current
+        && settings.For(current).Kept != own.Settings.Kept;
 
     private long FindBudget() => settings.LimitBytes - Math.Min(SealBytes(), settings.LimitBytes / 2);
 

@@ -44,6 +44,7 @@ internal sealed class RetentionReporter(
             JournalSpanSeconds = SecondsOf(now - oldest),
             DiskShortfallBytes = DiskBudget.Shortfall(_core.StopAtFreePercent, stores),
             Archive = archive is null ? null : Describe(archive, effective!, seals, now),
+            HeldBytesOfTenants = archives.Skip(1).Sum(own => own.Archive.Usage.HeldBytes) is > 0 and var held ? held : null,
             Keeps = _coldStore.Keeps(),
             ColdStore = _coldStore.Report(),
             LedgerBytes = Ledger?.Bytes.Permanent + seals,

@@ -25,7 +25,7 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
     /// <summary>Gets the archives of all tenants; null for a core without any.</summary>
     public TenantArchives? Archives { get; private set; }
 
-    public override IEnumerable<ApiEndpoint> Polls => [ColdApi.Objects, SearchApi.Archive, LossApi.Losses];
+    public override IEnumerable<ApiEndpoint> Polls => [ColdApi.Objects, SearchApi.Archive, LossApi.Losses, RetentionApi.Usage];
 
     /// <summary>Returns the archive of a tenant; null while it is not open, and on a core without one.</summary>
     public EventArchive? ArchiveOf(DomainTenant tenant) => tenant.IsDefault ? Archive?.Invoke() : Archives?.Find(tenant.Number)?.Archive;
@@ -136,9 +136,14 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         new SearchRoutes(api, Archive is null ? null : ArchiveOf) { WriteOffVersion = () => _losses?.WriteOffs.Version ?? 0 }.Map();
         api.Map(LossApi.Losses, call => LossReporter.RespondAsync(_losses, api, call));
         new ColdRoutes(api, Archive, _cold).Map();
-        new ArchivePreviewRoute(api, _config, Archive).Map();
+        api.MapJson(RetentionApi.Usage, call => Task.FromResult(UsageOf(ArchiveOf(call.Scope.Tenant))));
+        new ArchivePreviewRoute(api, _config, ArchiveOf).Map();
         new AdoptionRoutes(api, Archive, _cold, ledger.Ledger).Map();
     }
+
+    private static UsageResponse? UsageOf(EventArchive? archive) => archive is null
+        ? null
+        : new([.. ChannelSize.Of(archive).Select(size => new ChannelUsage(size.Channel, size.Days, size.Bytes, size.ColdBytes))]);
 
     // A new core cuts its first object differently, and the leaving one never signs the open one. If that object stayed open over
     // several replacements, fewer than f + 1 cores would sign it. Only a core that is there at the change knows the position.

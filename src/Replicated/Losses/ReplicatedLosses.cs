@@ -15,7 +15,9 @@ internal static class ReplicatedLosses
     {
         var writeOffs = new AgreedWriteOffs(state.Domain);
         var ledger = state.Get<AgreedLedger>();
-        var longestDays = state.Domain.Archive is { } archive ? archive.Channels.Values.Append(archive.Days).Max() : (int?)null;
+        var longestDays = state.Domain.Archive is { } archive
+            ? state.Domain.PresentTenants().Max(tenant => (tenant.Archive ?? archive).LongestDays())
+            : (int?)null;
         var handler = new WriteOffHandler(writeOffs, () => feed.Position, () => (ulong)ledger.Size, longestDays)
         {
             IsHeld = () => state.WithTenants.Any(tenant => tenant.Get<AgreedHolds>().Current.Holds.Count > 0),

@@ -19,6 +19,17 @@ public sealed class ArchiveShorteningTests : IDisposable
     }
 
     [Fact]
+    public void The_shortening_of_a_tenant_must_be_stated_too()
+    {
+        var present = DomainEdit.WithTenants(_present, [new(1, "acme")]);
+        var shorter = DomainEdit.WithTenants(present, [new(1, "acme") { Archive = new(300) }]);
+        Assert.Equal(["days of the tenant acme"], shorter.ArchiveShortened);
+        Assert.Empty(NextDomain.Failures(present, shorter));
+        Assert.NotEmpty(NextDomain.Failures(present, DomainEdit.Next(present, shorter)));
+        Assert.Empty(DomainEdit.WithTenants(present, [new(1, "acme") { Archive = new(500) }]).ArchiveShortened);
+    }
+
+    [Fact]
     public void The_section_cannot_be_removed_silently() =>
         Assert.Single(ArchiveShortening.Between(_present.Archive, after: null));
 

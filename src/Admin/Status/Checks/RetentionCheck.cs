@@ -51,7 +51,8 @@ internal sealed class RetentionCheck : StateCheck
     {
         if (report.Retention is not { } retention) return null;
         var archive = retention.Archive is { } open
-            ? FormattableString.Invariant($"the archive covers {RetentionWarning.FormatSpan(open.SpanSeconds ?? 0)} of {open.Days} days")
+            ? $"the archive covers {RetentionWarning.FormatSpan(open.SpanSeconds ?? 0)} of "
+                + (retention.Keeps is { } keeps && keeps.HasValidDays() ? keeps : new(open.Days)).DescribeDays()
             : "no archive is open";
         return retention.JournalSpanSeconds is { } span ? $"{archive}; the journal covers {RetentionWarning.FormatSpan(span)}" : archive;
     }

@@ -1,0 +1,94 @@
+using System.CommandLine;
+using Massif.Admin;
+using Massif.Contracts;
+using Massif.Domain;
+using static System.FormattableString;
+
+namespace Massif.Cli;
+
+/// <summary><c>massif retention</c>: how long each tenant and channel is kept, and what that costs.</summary>
+internal static class RetentionCommand
+{
+    private const int SourcesShown = 3;
+
+    public static Command Create() => new Command("retention", "Set how long events are kept, and see what uses the space.")
+    {
+        Set(), List(),
+    }.WithExamples("massif retention set 90", "massif retention ls");
+
+    private static Command Set()
+    {
+        var days = new Argument<int>("DAYS") { Description = "How many days to keep events." };
+        var channel = new Option<string?>("--channel") { Description = "Set it only for this channel's new events.", HelpName = "NAME" };
+        // The change is the provider's, so the session must not enter the tenant, as it would with the usual option.
+        var tenant = new Option<string?>("--tenant") { Description = "Set it for this tenant.", HelpName = "NAME" };
+        var yes = Help.YesOption();
+        var command = new Command(
+            "set",
+            "Change the retention on all cores. A shorter one first shows what it deletes, and needs a confirmation. Legal holds " +
+            "override it. Tenants without their own retention follow that of the tenant default. It requires the role admin, " +
+            "and starts a new epoch. For the cold store, see \"massif archive set\".")
+        {
+            days, channel, tenant, yes, Confirmation.DryRunOption(),
+        };
+        command.Bind(async (parse, session, cancel) =>
+        {
+            if (parse.GetValue(days) is < 1 or > DomainArchive.MaxDays)
+                throw Failure.Invalid(Invariant($"DAYS must be from 1 to {DomainArchive.MaxDays}."));
+            var edit = new ArchiveEdit { Days = parse.GetValue(days), Channel = parse.GetValue(channel) };
+            var change = new ArchiveChange(session, edit, force: false) { Tenant = parse.GetValue(tenant) ?? DomainTenant.DefaultName };
+            var plan = await change.PlanAsync(cancel);
+            foreach (var line in ArchiveSettingLines.Of(plan)) session.Show(line);
+
+            // Under Object Lock, a longer retention cannot be taken back either.
+            var isSafe = plan.Shortened.Count == 0
+                && plan.Cores.All(core => core.Preview is { Expired: null, Keeps.Cold: not { ObjectLock: true } });
+            return await change.ApplyAsync(plan, parse.GetValue(yes) || isSafe, isQuiet: false, cancel);
+        });
+        return command.WithExamples(
+            "massif retention set 90", "massif retention set 365 --channel events", "massif retention set 7 --tenant acme --dry-run");
+    }
+
+    private static Command List()
+    {
+        var json = new Option<bool>("--json") { Description = "Print one JSON object per row." };
+        var since = PastTime.Option("--since", "Count the lines of the sources from this time on. Default: 24h.");
+        var command = new Command(
+            "ls",
+            "List the days, the size on one core, the oldest event, the legal holds and the largest sources of each channel that " +
+            "has its own retention, and of all others together. The newest events count for the others until they are packed.")
+        {
+            json, since, new TenantOption(allowsAll: true),
+        };
+        command.Bind(async (parse, session, cancel) =>
+        {
+            session.Require(Feature.DomainArchive, "The table of retentions requires");
+            var start = parse.GetValue(since) ?? DateTimeOffset.UtcNow.AddDays(-1);
+            var rows = new List<RetentionRow>();
+            foreach (var tenant in session.ChosenTenants(TenantOption.IsAll(parse)))
+                rows.AddRange(await new RetentionTable(session, tenant.Name, start).ReadAsync(cancel));
+            if (parse.GetValue(json)) rows.ForEach(row => session.Show(ApiJson.Write(row)));
+            else Print(parse, rows);
+        });
+        return command.WithExamples("massif retention ls", "massif retention ls --tenant all --since 7d --json");
+    }
+
+    private static void Print(ParseResult parse, List<RetentionRow> rows)
+    {
+        var table = new TextTable("TENANT", "CHANNEL", "DAYS", "SIZE", "COLD", "OLDEST EVENT", "HOLDS", "LARGEST SOURCES");
+        foreach (var row in rows)
+        {
+            var isOnly = rows.Count(other => other.Tenant == row.Tenant) == 1;
+            var sources = row.Sources.Take(SourcesShown).Select(one => Invariant($"{one.Host} {one.Dataset} {one.Percent} %").Trim());
+            table.Row(
+                TenantOption.IsAll(parse) ? row.Tenant : "", row.Channel ?? (isOnly ? "(all)" : "(others)"), Invariant($"{row.Days}"),
+                SizeOf(row.Bytes), row.ColdBytes > 0 ? SizeOf(row.ColdBytes) : "", row.Oldest is null ? "-" : Invariant($"{row.Oldest:u}"),
+                string.Join(' ', row.Holds), string.Join(", ", sources));
+        }
+
+        table.Print(parse);
+    }
+
+    private static string SizeOf(long bytes) =>
+        bytes < 1 << 30 ? MemberDrain.Size(bytes) : Invariant($"{bytes / (double)(1 << 30):0.0} GiB");
+}
