@@ -14,6 +14,16 @@ internal static class Habits
         "enable", "response end", "command policy", "evidence deal", "warden renew", "sources add",
     ];
 
+    // The commands that work within a tenant, with those below them.
+    private static readonly string[] PerTenant =
+    [
+        "alarm", "incident", "tail", "sources", "status", "check", "path", "history", "domain history", "user", "token", "intel", "table",
+        "asset", "scan", "exposure", "process", "dashboard", "report", "ledger status", "ledger prove", "ledger policy",
+    ];
+
+    // One edits the files of a node, and kept records are the provider's.
+    private static readonly string[] NotPerTenant = ["massif sources add", "massif incident keep"];
+
     /// <summary>Adds the missing options to a command and to those below it.</summary>
     public static void AddTo(Command command)
     {
@@ -22,6 +32,7 @@ internal static class Habits
         else if (Find("--reason") is null) Find("--text")!.Aliases.Add("--reason");
 
         var (yes, dryRun, path) = (Find(Confirmation.Yes), Find(Confirmation.DryRun), CommandPage.PathOf(command));
+        if (Find(DomainLocation.OptionName) is not null && Find("--tenant") is null && IsPerTenant(path)) command.Add(new TenantOption());
         if ((yes ?? dryRun) is null && !Verbs.Any(verb => path.EndsWith($" {verb}", StringComparison.Ordinal))) return;
         if (yes is null) command.Add(new Option<bool>(Confirmation.Yes, "-y") { Description = "Proceed at once. It never prompts." });
         if (dryRun is null) command.Add(Confirmation.DryRunOption());
@@ -53,4 +64,7 @@ internal static class Habits
             return ExitCodes.Ok;
         }
     }
+
+    private static bool IsPerTenant(string path) =>
+        !NotPerTenant.Contains(path) && PerTenant.Any(start => $"{path} ".StartsWith($"massif {start} ", StringComparison.Ordinal));
 }

@@ -15,6 +15,7 @@ public static class ChainClient
     public static async Task<IReadOnlyList<ChainPage>> FetchAsync(DomainDescription known, ClientOptions options, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(options);
+        if (known is { CopyFor: not null }) return []; // A signature covers the whole description.
         options = options.In(known) with { Follower = null };
         var cores = options.Replicas.Select(address => new ReplicaConnection(address, options) { AcceptsAnyKey = true }).ToList();
         try
@@ -25,6 +26,18 @@ public static class ChainClient
         {
             cores.ForEach(core => core.Dispose());
         }
+    }
+
+    /// <summary>Returns a later description for a tenant's key, if f + 1 of the known cores return the same; otherwise null.</summary>
+    public static async Task<DomainDescription?> FetchCopyAsync(DomainDescription known, ClientOptions options, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        if (TenantCopy.TenantOf(known, options.Certificate) is null) return null;
+        using var client = new VotingClient(options.In(known) with { Follower = null });
+        var response = await client.QueryAsync(DecisionApi.Copy, Empty.Value, cancel);
+        return response?.Epoch > known.Epoch && DomainDescription.Parse(response.Text).Domain is { } next && next.Epoch > known.Epoch
+            ? next
+            : null;
     }
 
     /// <summary>Returns the pages that follow an epoch, from the authenticated cores of a client that respond.</summary>

@@ -34,6 +34,9 @@ public sealed class DomainFollower(DomainDescription known, X509Certificate2 cer
     /// <summary>Gets the callback that stores new descriptions, oldest first. After an I/O error, the next call repeats them.</summary>
     public Action<IReadOnlyList<ChainStep>>? Remember { get; init; }
 
+    /// <summary>Gets the callback that stores a <see cref="TenantCopy"/>.</summary>
+    public Action<DomainDescription>? RememberCopy { get; init; }
+
     /// <summary>Creates a client for the current cores. The caller disposes of it.</summary>
     public VotingClient Connect() => new(Options);
 
@@ -44,9 +47,11 @@ public sealed class DomainFollower(DomainDescription known, X509Certificate2 cer
         while (true)
         {
             var present = _current;
-            var steps = DescriptionChain.Follow(present, await ChainClient.FetchAsync(present, Options, cancel));
-            if (steps.Count == 0) return _current.Epoch > first.Epoch;
-            Advance(present, steps);
+            var pages = await ChainClient.FetchAsync(present, Options, cancel);
+            if (DescriptionChain.Follow(present, pages) is [_, ..] steps) Advance(present, steps);
+            else if (pages.Count <= present.Quorums.Faults && await ChainClient.FetchCopyAsync(present, Options, cancel) is { } copy)
+                Advance(present, copy);
+            else return _current.Epoch > first.Epoch;
         }
     }
 
@@ -85,6 +90,16 @@ public sealed class DomainFollower(DomainDescription known, X509Certificate2 cer
             if (_current != from) return; // A concurrent call was faster.
             Save(steps);
             (_signed, _current) = (steps[^1].Text, steps[^1].Domain);
+        }
+    }
+
+    private void Advance(DomainDescription from, DomainDescription copy)
+    {
+        lock (_lock)
+        {
+            if (_current != from) return;
+            (_signed, _current) = (null, copy);
+            RememberCopy?.Invoke(copy);
         }
     }
 

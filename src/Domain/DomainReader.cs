@@ -58,6 +58,7 @@ internal static partial class DomainReader
         var operators = Operators(map, level, []);
         var hasTenants = Feature.Tenants.IsAt(level); // Below it the keys are unknown, which is the released text of a receipt.
         var tenants = hasTenants ? TenantSection.Read(map, (item, known) => Operators(item, level, known), operators) : [];
+        var copyFor = hasTenants && map.Has(TenantCopy.Key) ? map.Text(TenantCopy.Key, pattern: Name(), allowed: NameForm) : null;
         var approvals = ApprovalRules.Read(map, level, operators);
         var channels = Channels(map, level);
         var beforeNodes = errors.Count;
@@ -73,7 +74,7 @@ internal static partial class DomainReader
         map.End();
 
         // If one of two values is already wrong, a check of their relation would only report the same mistake again.
-        if (nodesAreFine) CheckRoles(map, nodes);
+        if (nodesAreFine) CheckRoles(map, nodes, needsEdge: copyFor is null);
         if (nodesAreFine) TenantSection.CheckNodes(map, nodes, tenants);
         if (nodesAreFine && numbersAreFine)
         {
@@ -98,6 +99,7 @@ internal static partial class DomainReader
                 ResetsTime = resetsTime,
                 Operators = operators,
                 Tenants = tenants,
+                CopyFor = copyFor,
                 Approvals = approvals,
                 Recovery = recovery,
                 Releases = releases,
@@ -309,9 +311,10 @@ internal static partial class DomainReader
         return constants;
     }
 
-    private static void CheckRoles(YamlMap map, List<DomainNode> nodes)
+    private static void CheckRoles(YamlMap map, List<DomainNode> nodes, bool needsEdge)
     {
-        if (!nodes.Exists(node => node.Role == NodeRole.Edge)) map.Error("nodes", "none has the role edge, so no event could arrive");
+        if (needsEdge && !nodes.Exists(node => node.Role == NodeRole.Edge))
+            map.Error("nodes", "none has the role edge, so no event could arrive");
         var replicas = nodes.Count(node => node.Role == NodeRole.Core);
         if (replicas is 1 or (>= ReplicasMin and <= ReplicaSet.Capacity)) return;
         map.Error(

@@ -86,11 +86,11 @@ public sealed class CoreApi : IAsyncDisposable
     }
 
     /// <summary>Adds the memory that clients can make the server use, apart from that of the features.</summary>
-    internal static void AddMemory(MemoryBound bound, long batchBytes, int cores)
+    internal static void AddMemory(MemoryBound bound, long batchBytes, int cores, int tenants)
     {
         var limits = new CoreApiLimits();
         bound.Add("API connections without a certificate", limits.NewcomersMax, NodeLimits.NewcomerBytes);
-        var connections = limits.ConnectionsMax + (cores * limits.ConnectionsPerClientMax);
+        var connections = limits.ConnectionsMax + (cores * limits.ConnectionsPerClientMax) + (tenants * limits.ReservedConnections);
         bound.Add("API connections of clients", connections, NodeLimits.WebConnectionBytes + ResponseLimiter.SmallBytes);
         bound.Add("API responses being created", limits.AnswersAtOnce + (cores * limits.AnswersPerClientAtOnce),
             (2 * (limits.AnswerBytesMax + (ApiAnswers.JsonOfBatch * batchBytes))) + (ApiAnswers.BatchesHeld * batchBytes));

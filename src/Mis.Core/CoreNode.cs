@@ -80,7 +80,8 @@ public sealed partial class CoreNode : INode, ISynchronousHost<HostInput>
         foreach (var (what, bytes) in Host.State.Memory) _runtime.Memory.Add(what, bytes);
         _workers.AddTo(_runtime.Memory);
         if (builders > 0) _runtime.Memory.Add("segments that workers build", builders, EventArchive.WriteBytesMax);
-        CoreApi.AddMemory(_runtime.Memory, config.Domain.Protocol.BatchBytesMax, config.Domain.Replicas.Count);
+        CoreApi.AddMemory(
+            _runtime.Memory, config.Domain.Protocol.BatchBytesMax, config.Domain.Replicas.Count, config.Domain.Tenants.Count);
 
         Action<Action> StartWorker(string name) => actors.Start<Action>(name, work => work(), hasOwnThread: true).Tell;
     }

@@ -153,7 +153,8 @@ public sealed class DomainDirectory(string path)
                 member.CertificateKey, member.CertificateRole, member.Id, TimeProvider.System.GetUtcNow(),
                 CertificateAuthority.DefaultDays);
             DomainFiles.WriteIdentity(home, certificate, member.ExportKeys());
-            DomainFiles.WriteShared(home, decision.ToString(), authorityPem);
+            var copy = member is NewOperator ? TenantCopy.TextFor(domain, member.Id) : null;
+            DomainFiles.WriteShared(home, copy ?? decision.ToString(), authorityPem);
             if (member.Host is { } host) File.WriteAllText(Path.Combine(home, HostFile), host);
             if (member.Settings is var (name, text))
             {
@@ -194,6 +195,22 @@ public sealed class DomainDirectory(string path)
         if (steps[^1] is not { IsRenewal: true } last || last.Domain.Epoch <= epoch) return;
         var clients = Path.Combine(path, "clients");
         Update(Directory.Exists(clients) ? Directory.EnumerateDirectories(clients) : [], last.Text);
+    }
+
+    /// <summary>Stores a later description in the directory of a tenant's key, if that can be written.</summary>
+    public void FollowCopy(DomainDescription copy)
+    {
+        ArgumentNullException.ThrowIfNull(copy);
+        var file = Path.Combine(path, DescriptionFile);
+        try
+        {
+            using var exclusive = Lock();
+            if (DomainDescription.Load(file).Domain?.Epoch < copy.Epoch) AtomicFile.Write(file, DomainText.Of(copy));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The next command catches up again.
+        }
     }
 
     /// <summary>Puts the prepared change in place, after the cores have taken it. May be repeated after a crash.</summary>
@@ -256,6 +273,13 @@ public sealed class DomainDirectory(string path)
     {
         foreach (var file in homes.Append(path).Select(home => Path.Combine(home, DescriptionFile)).Where(File.Exists))
         {
+            if (new FileInfo(file).Directory is { Parent.Name: "clients", Name: var id } && file != Path.Combine(path, DescriptionFile)
+                && DomainDescription.Parse(decision.Text).Domain is { } domain && TenantCopy.TextFor(domain, id) is { } copy)
+            {
+                AtomicFile.Write(file, copy);
+                continue;
+            }
+
             // A warden or a client may have advanced its own copy.
             if (!SignedText.TryParse(File.ReadAllText(file), out var own) || own.Epoch <= decision.Epoch) Replace(file, decision);
         }

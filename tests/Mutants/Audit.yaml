@@ -107,6 +107,13 @@
       replace: '_claims.First ?? _requests.FirstOrDefault()'
   test: ClaimTests.A_flood_of_claims_delays_neither_a_decision_nor_another_claimant
 
+- name: Tenants share the room for waiting decisions (T13)
+  patches:
+    - file: src/Reb.Protocol/Order/TotalOrder.cs
+      find: '_requests.Count(other => other.Tenant == request.Tenant)'
+      replace: '_requests.Count'
+  test: ClaimTests.A_tenant_that_floods_leaves_room_for_the_decisions_of_others
+
 - name: A claimant has many places (T17)
   patches:
     - file: src/Reb.Protocol/Order/ClaimQueue.cs

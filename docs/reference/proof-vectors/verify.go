@@ -156,6 +156,16 @@ func readJSON(body []byte, ordered string) map[string]any {
 	return map[string]any{"ordered": ordered, "id": all["event.id"], "created": all["event.created"], "original": all["event.original"]}
 }
 
+// withTenant adds the tenant that a word of a leaf or an item names. The default tenant has no such word.
+func withTenant(facts map[string]any, words []string) map[string]any {
+	for _, word := range words {
+		if strings.HasPrefix(word, "@") {
+			facts["tenant"] = word[1:]
+		}
+	}
+	return facts
+}
+
 func verify(proof, policy string) map[string]any {
 	sections := strings.Split(strings.TrimRight(proof, "\n"), "\n\n")
 	require(len(sections) == 3 && strings.HasPrefix(proof, "c2sp.org/tlog-proof@v1\nextra "), "it is not a proof")
@@ -170,9 +180,9 @@ func verify(proof, policy string) map[string]any {
 	if sealed == nil {
 		require(encode(hash(data.Salt, data.Body)) == leaf[len(leaf)-1], "the leaf commits to another body")
 		if leaf[0] == "event" {
-			return readJSON(data.Body, leaf[1])
+			return withTenant(readJSON(data.Body, leaf[1]), leaf)
 		}
-		return map[string]any{"ordered": leaf[1], "kind": leaf[0], "body": string(data.Body)}
+		return withTenant(map[string]any{"ordered": leaf[1], "kind": leaf[0], "body": string(data.Body)}, leaf)
 	}
 
 	require(leaf[0] == "seal" || leaf[0] == "redact", "the leaf is no seal")
@@ -181,14 +191,14 @@ func verify(proof, policy string) map[string]any {
 	id := fmt.Sprintf("%s/%d", item[2], sealed.Event)
 	if !isStated {
 		line, created := readRow(findRow(data, item))
-		return map[string]any{"ordered": item[1], "id": id, "created": created, "original": line}
+		return withTenant(map[string]any{"ordered": item[1], "id": id, "created": created, "original": line}, item)
 	}
 	text := fmt.Sprintf("massif-event/v1\norigin %s\n%s%s\n%s %d\n%s\n",
 		head[0], data.Leaf, sealed.Item, sealed.Channel, sealed.Event, encode(hash(data.Body)))
 	require(satisfies(policy, head[0], text, data.Statement), "the statement lacks signatures")
 	event := readJSON(data.Body, item[1])
 	require(event["id"] == id, "the statement is of another event")
-	return event
+	return withTenant(event, item)
 }
 
 func main() {

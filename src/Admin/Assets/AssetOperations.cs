@@ -14,7 +14,9 @@ internal static class AssetOperations
     public static async Task<Assets> ReadAsync(VotingClient cores, string home, CancellationToken cancel)
     {
         var errors = new ConfigErrors();
-        return await AssetClient.ReadAsync(cores, cancel) ?? AssetFile.LoadIn(home, errors)
+        if (await AssetClient.ReadAsync(cores, cancel) is { } agreed) return agreed;
+        if (cores.Options.Tenant != DomainTenant.DefaultName) return Assets.None; // The file describes the provider's machines.
+        return AssetFile.LoadIn(home, errors)
             ?? throw new AssetsUnavailableException(string.Join(Environment.NewLine, errors.Items));
     }
 

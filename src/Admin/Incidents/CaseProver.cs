@@ -11,6 +11,7 @@ namespace Massif.Admin;
 internal sealed class CaseProver(OperationContext context, IncidentCase subject)
 {
     private const int MaxProofs = 1_000; // Of alarms, and of events.
+    private const string NotFound = "it is erased, or older than the ledger";
 
     private readonly LedgerClient _ledger = new(context.Cores, context.Domain ?? throw context.Unknown("the domain"));
     private readonly List<(Proof Proof, ProvenEntry Entry)> _proofs = [];
@@ -48,29 +49,51 @@ internal sealed class CaseProver(OperationContext context, IncidentCase subject)
         {
             if (leaf.When > entry.Time) break;
             if (leaf is { Kind: LeafKind.Decision, Fields: [DecisionKind.Alarms] }
-                && DecisionOf(await reader.ReadAsync(index, cancel)) is { } decision
-                && AlarmAction.Parse(decision.Text, new()) is { } action
-                && action.Text == entry.Text && action.Alarms.Contains(entry.Alarm))
+                && DecisionOf(await reader.ReadAsync(index, cancel)) is { } decision && IsNote(decision, entry))
             {
                 return index;
             }
         }
 
-        throw new LedgerGapException("it is erased, or older than the ledger");
+        throw new LedgerGapException(NotFound);
+    }
+
+    private static bool IsNote(SignedText decision, CaseEntry entry) =>
+        AlarmAction.Parse(decision.Text, new()) is { } action && action.Text == entry.Text && action.Alarms.Contains(entry.Alarm);
+
+    /// <summary>Returns a function that proves a decision from the tiles and bodies of the ledger.</summary>
+    private async Task<Func<CaseEntry, Task<Proof>>> OpenLedgerAsync(Checkpoint checkpoint, CancellationToken cancel)
+    {
+        var reader = await _ledger.OpenAsync(checkpoint, cancel);
+        var erased = await reader.ReadErasedAsync(subject.File.Entries.Min(entry => entry.Ledger) ?? checkpoint.Head.Size, cancel);
+        return async entry =>
+        {
+            var index = entry.Ledger ?? await FindAsync(reader, entry, cancel);
+            var proof = await LedgerBrowser.ProveAsync(checkpoint, reader, index, entry.Ledger is null ? null : erased, cancel);
+            return await _ledger.EndorseAsync(proof, null, cancel);
+        };
+    }
+
+    private async Task<Proof> ProveForTenantAsync(CaseEntry entry, Checkpoint checkpoint, CancellationToken cancel)
+    {
+        if (entry.Ledger is { } index) return (await _ledger.ProveAsync(Invariant($"{index}"), checkpoint, cancel)).Proof;
+        var request = new LedgerDecisionsRequest(DecisionKind.Alarms, Since: (int)entry.Time.ToUnixTimeSeconds());
+        return await _ledger.FindDecisionAsync(request, decision => IsNote(decision, entry), checkpoint, cancel)
+            ?? throw new LedgerGapException(NotFound);
     }
 
     private async Task ProveAsync(Checkpoint checkpoint, CancellationToken cancel)
     {
-        var (reader, entries) = (await _ledger.OpenAsync(checkpoint, cancel), subject.File.Entries);
         var policy = DomainPolicy.OfCores(context.Domain!, checkpoint.Head.Origin);
-        var erased = await reader.ReadErasedAsync(entries.Min(entry => entry.Ledger) ?? checkpoint.Head.Size, cancel);
-        foreach (var entry in entries)
+        var prove = _ledger.IsOfTenant
+            ? entry => ProveForTenantAsync(entry, checkpoint, cancel)
+            : await OpenLedgerAsync(checkpoint, cancel);
+        foreach (var entry in subject.File.Entries)
         {
             await TryAsync(Invariant($"The decision of {entry.By} at {entry.Time:u}"), async () =>
             {
-                var index = entry.Ledger ?? await FindAsync(reader, entry, cancel);
-                var proof = await LedgerBrowser.ProveAsync(checkpoint, reader, index, entry.Ledger is null ? null : erased, cancel);
-                Add(await _ledger.EndorseAsync(proof, null, cancel), ProofVerifier.Verify(proof, policy));
+                var proof = await prove(entry);
+                Add(proof, ProofVerifier.Verify(proof, policy));
             });
         }
 
@@ -121,6 +144,12 @@ internal sealed class CaseProver(OperationContext context, IncidentCase subject)
         var text = new IncidentEdit(IncidentEdit.Report, subject.File.Incident, [CaseReport.HashOf(page)]).ToString();
         if (await context.SubmitAsync(DecisionKind.Incidents, text, cancel) is [_, ..] errors) throw Failure.NotDone(errors);
         var checkpoint = await _ledger.GetCheckpointAsync(cancel);
+        if (_ledger.IsOfTenant)
+        {
+            return await _ledger.FindDecisionAsync(new(DecisionKind.Incidents, first), one => one.Text == text, checkpoint, cancel)
+                ?? throw context.Unknown("the report's entry in the ledger");
+        }
+
         var reader = await _ledger.OpenAsync(checkpoint, cancel);
         var entry = await reader.ReadAsync(first, leaf => leaf is { Kind: LeafKind.Decision, Fields: [DecisionKind.Incidents] }, cancel)
             .FirstOrDefaultAsync(one => DecisionOf(one)?.Text == text, cancel) ?? throw context.Unknown("the report's entry in the ledger");

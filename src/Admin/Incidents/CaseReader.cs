@@ -3,6 +3,7 @@ using Massif.Cep;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Events;
 using static System.FormattableString;
 
@@ -57,7 +58,9 @@ internal sealed class CaseReader(VotingClient cores)
         try
         {
             if (IsAgreed(incident)) file = await ReadFileAsync(incident.Id, cancel);
-            if (hasEvidence) records = await new EvidenceClient(cores).ListAsync(null, cancel);
+            // Kept records are the provider's.
+            if (hasEvidence && cores.Options.Tenant == DomainTenant.DefaultName)
+                records = await new EvidenceClient(cores).ListAsync(null, cancel);
         }
         catch (Exception error) when (error is OperationException or EvidenceException)
         {

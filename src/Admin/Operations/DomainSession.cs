@@ -17,6 +17,7 @@ internal sealed class DomainSession : OperationContext, IDisposable
     private readonly string _path;
     private ClientOptions _options;
     private DomainDescription _domain;
+    private DomainDescription? _shown;
     private VotingClient? _cores;
     private Key? _key;
     private X509Certificate2? _ownCertificate;
@@ -26,7 +27,9 @@ internal sealed class DomainSession : OperationContext, IDisposable
     public DomainSession(ITerminal terminal, string path, ClientOptions options, DomainDescription domain) =>
         (_terminal, _path, _options, _domain, Directory) = (terminal, path, OptionsFor(domain, options), domain, new(path));
 
-    public override DomainDescription Domain => _domain;
+    /// <summary>Gets the description. For a tenant's key it has no other tenant, even if the directory has the whole one.</summary>
+    public override DomainDescription Domain =>
+        _shown ??= TenantCopy.TenantOf(_domain, _options.Certificate) is { } own ? TenantCopy.Of(_domain, own) : _domain;
 
     /// <summary>Gets a client for the current cores. It stays usable after a change of epoch, until <see cref="Disconnect"/>.</summary>
     public override VotingClient Cores
@@ -66,6 +69,15 @@ internal sealed class DomainSession : OperationContext, IDisposable
     private string KeyFile => KeyCredential.Resolve(
         Path.Combine(_path, "clients", "operator", "key.pem") is var file && File.Exists(file) ? file : Path.Combine(_path, "key.pem"));
 
+    /// <summary>Continues in another tenant. A tenant's key stays in its own.</summary>
+    public void Enter(string tenant)
+    {
+        if (tenant == _options.Tenant) return;
+        if (Domain.CopyFor is { } own) throw Failure.NotDone($"This key belongs to the tenant {own}, and can use no other.");
+        if (Domain.FindTenant(tenant) is null) throw Failure.NotDone($"The domain has no tenant {tenant}.");
+        (_options, _cores) = (_options with { Tenant = tenant }, null);
+    }
+
     /// <summary>Makes a client for the present cores.</summary>
     public VotingClient Connect() => new(_options);
 
@@ -99,18 +111,25 @@ internal sealed class DomainSession : OperationContext, IDisposable
     {
         for (var moved = false; ; moved = true)
         {
-            var pages = await ChainClient.FetchAsync(Domain, _options, cancel);
+            var pages = await ChainClient.FetchAsync(_domain, _options, cancel);
             // The CA may have been replaced since this description.
             if (pages.Count <= Domain.Quorums.Faults && WithOwnCertificate() is { } own)
-                pages = await ChainClient.FetchAsync(Domain, own, cancel);
-            if (DescriptionChain.Follow(Domain, pages) is [_, ..] steps)
+                pages = await ChainClient.FetchAsync(_domain, own, cancel);
+            if (DescriptionChain.Follow(_domain, pages) is [_, ..] steps)
             {
                 Take(steps);
                 continue;
             }
 
+            if (pages.Count <= Domain.Quorums.Faults && await FetchCopyAsync(cancel) is { } copy)
+            {
+                if (!IsReadOnly) Directory.FollowCopy(copy);
+                MoveTo(copy, signedAt: null);
+                continue;
+            }
+
             var errors = pages.Select(page => page.After(Domain.Epoch)).OfType<SignedText>()
-                .Select(next => NextDomain.LevelError(Domain, next)).OfType<string>().ToList();
+                .Select(next => NextDomain.LevelError(_domain, next)).OfType<string>().ToList();
             if (IsUnsupported || errors.Count <= Domain.Quorums.Faults) return moved;
             IsUnsupported = true;
             Say($"The domain has been upgraded: {errors[0]}.");
@@ -203,9 +222,16 @@ internal sealed class DomainSession : OperationContext, IDisposable
         }
 
         _changes.UnionWith(steps.Where(step => !step.IsRenewal).Select(step => step.Text.Digest.ToString()));
-        _domain = steps[^1].Domain;
-        _signedAt = steps[^1].Text.Time;
+        MoveTo(steps[^1].Domain, steps[^1].Text.Time);
+    }
+
+    private async Task<DomainDescription?> FetchCopyAsync(CancellationToken cancel) =>
+        Domain.CopyFor is null ? null : await ChainClient.FetchCopyAsync(_domain, WithOwnCertificate() ?? _options, cancel);
+
+    private void MoveTo(DomainDescription next, DateTimeOffset? signedAt)
+    {
+        (_domain, _shown, _signedAt) = (next, null, signedAt);
         _cores = null;
-        _options = OptionsFor(Domain, (Domain.Has(Feature.OwnCertificates) ? WithOwnCertificate() : null) ?? _options);
+        _options = OptionsFor(next, (next.Has(Feature.OwnCertificates) ? WithOwnCertificate() : null) ?? _options);
     }
 }

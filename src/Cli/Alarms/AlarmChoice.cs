@@ -4,6 +4,7 @@ using System.Globalization;
 using Massif.Cep;
 using Massif.Client;
 using Massif.Configuration;
+using Massif.Domain;
 
 namespace Massif.Cli;
 
@@ -16,7 +17,11 @@ internal static class AlarmChoice
     /// <summary>Makes the argument for one id.</summary>
     public static Argument<string> One()
     {
-        var id = new Argument<string>("ID") { Description = "Alarm ID; a prefix of at least 6 digits is enough." };
+        var id = new IdArgument<string>("ID")
+        {
+            Description = "Alarm ID; a prefix of at least 6 digits is enough.",
+            CustomParser = result => WithoutTenant(result.Tokens[0].Value),
+        };
         id.Validators.Add(Check);
         return id;
     }
@@ -24,10 +29,11 @@ internal static class AlarmChoice
     /// <summary>Makes the argument for several ids.</summary>
     public static Argument<string[]> Several(string name = "ID")
     {
-        var ids = new Argument<string[]>(name)
+        var ids = new IdArgument<string[]>(name)
         {
             Description = "Alarm IDs; a prefix of at least 6 digits is enough.",
             Arity = ArgumentArity.OneOrMore,
+            CustomParser = result => [.. result.Tokens.Select(token => WithoutTenant(token.Value))],
         };
         ids.Validators.Add(Check);
         return ids;
@@ -110,10 +116,15 @@ internal static class AlarmChoice
 
     private static void Check(ArgumentResult result)
     {
-        foreach (var token in result.Tokens.Select(token => token.Value))
+        foreach (var token in result.Tokens.Select(token => WithoutTenant(token.Value)))
         {
             if (token.Length is < DigitsMin or > DigitsMax || !token.All(char.IsAsciiHexDigitLower))
                 result.AddError($"\"{token}\" is not an alarm ID: expected 32 hex digits, or a prefix of at least 6");
         }
     }
+
+    private static string WithoutTenant(string text) =>
+        text.Split('/') is [not DomainTenant.All and var tenant, var id] && DomainNames.IsValid(tenant) ? id : text;
+
+    private sealed class IdArgument<T>(string name) : Argument<T>(name), TenantOption.IQualified;
 }

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Cli;
 
@@ -51,12 +51,12 @@ internal static class AlarmCommand
             "Exit status:\n0: Success.\n1: Fewer than f + 1 replicas responded.")
         {
             domain, timeout, severity, about, all, json, cases,
+            new TenantOption(allowsAll: true),
             new Option<bool>("--with-state") { Description = "With --json, add the field state to each alarm." },
         };
-        TimeRange.AddTo(command, "alarms with events").SetAction((parse, cancel) => ListAsync(
-            parse,
-            new(parse.GetValue(severity), parse.GetValue(about), parse.GetValue(all), parse.GetValue(json), parse.GetValue(cases)),
-            cancel));
+        TimeRange.AddTo(command, "alarms with events").SetAction((parse, cancel) => new AlarmListing(
+            parse, parse.GetValue(severity), parse.GetValue(about), parse.GetValue(all), parse.GetValue(json), parse.GetValue(cases))
+            .RunAsync(cancel));
         return command.WithExamples(
             "massif alarm ls --domain /etc/massif",
             "massif alarm ls --severity high critical --about db-1",
@@ -84,73 +84,6 @@ internal static class AlarmCommand
         return command.WithExamples("massif alarm show $(massif alarm ls --json | jq -r .id | tail -n 1)");
     }
 
-    private static async Task ListAsync(ParseResult parse, Listing listing, CancellationToken cancel)
-    {
-        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
-        var options = client.Options;
-        var asked = client.GetAlarmWorkAsync(null, cancel);
-        var list = await client.GetAlarmsAsync(cancel);
-        var (work, now) = (await asked, TimeProvider.System.GetUtcNow());
-        var output = parse.InvocationConfiguration.Output;
-        var range = TimeRange.Of(parse);
-        var wanted = list.Alarms.Where(alarm => listing.Has(alarm) && range.Has(TimeOf(alarm.First), TimeOf(alarm.Last))).ToList();
-        var shown = wanted.Where(alarm => listing.All || NeedsWork(work.StateOf(alarm.Id, now))).ToList();
-        if (listing.Cases)
-        {
-            foreach (var one in shown.Select(alarm => work.Triage.GetValueOrDefault(alarm.Id)).OfType<AlarmCase>())
-                await output.WriteLineAsync(Output.Json(parse, Encoding.UTF8.GetString(one.ToJson())));
-        }
-        else if (listing.Json)
-        {
-            foreach (var (json, state) in shown.Select(alarm => (alarm.Json, Output.StateOf(work, work.StateOf(alarm.Id, now)))))
-                Output.PrintRaw(parse, parse.GetValue<bool>("--with-state") ? $"{json[..^1]},\"state\":\"{state}\"}}" : json);
-        }
-        else if (shown.Count > 0)
-        {
-            var table = new TextTable("LAST", "SEVERITY", "STATE", "WHO", "RULE", "KEY", "COUNT", "EDGE", "ID");
-            foreach (var alarm in shown)
-            {
-                var count = alarm.Count.ToString(CultureInfo.InvariantCulture);
-                table.Row(
-                    alarm.Last,
-                    new(alarm.Severity, Output.ColourOf(alarm.Severity)),
-                    Output.StateOf(work, work.StateOf(alarm.Id, now)),
-                    work.Triage.GetValueOrDefault(alarm.Id)?.Assignee ?? "",
-                    Output.RuleName(alarm.Rule, alarm.Title) + (alarm.Lists == "" ? "" : $" ({alarm.Lists})"),
-                    Key(alarm),
-                    count,
-                    EdgeOf(alarm),
-                    alarm.Id);
-            }
-
-            table.Print(parse);
-        }
-        else if (list.Answered)
-        {
-            await output.WriteLineAsync(list.Alarms.Count == 0 ? "No alarms." : range.IsLimited ? "No alarms match." : "No open alarms.");
-        }
-
-        Output.Notes(parse, list.Replicas);
-        var error = parse.InvocationConfiguration.Error;
-        var hidden = wanted.Count - shown.Count;
-        if (hidden > 0) await error.WriteLineAsync($"Closed or snoozed alarms that are not listed: {hidden}. List them: --all");
-        if (list.Answered && !work.Answered) await error.WriteLineAsync(options.WhyUnknown("the triage state"));
-        if (list.Unconfirmed.Count > 0)
-        {
-            await error.WriteLineAsync(
-                $"Unconfirmed alarms: {list.Unconfirmed.Count}. Fewer than {options.OneCorrect} replicas report them; they may be false.");
-        }
-
-        if (list.Dropped > 0)
-        {
-            await error.WriteLineAsync(string.Create(
-                CultureInfo.InvariantCulture,
-                $"{list.Dropped:N0} older alarm revisions were evicted. For the eviction order, see: massif alarm ls --help"));
-        }
-
-        if (!list.Answered) throw Failure.NotDone($"{options.TooFew("replicas", true)} responded, so no alarm can be confirmed.");
-    }
-
     private static async Task ShowAsync(ParseResult parse, string id, bool json, CancellationToken cancel)
     {
         using var client = await OperatorAccess.ConnectAsync(parse, cancel);
@@ -160,7 +93,7 @@ internal static class AlarmCommand
         var detail = await client.GetAlarmAsync(id, cancel);
         var (work, rules) = (await asked, await ruled);
         var alarm = detail.Alarm ?? throw Failure.NotDone($"{id}: {detail.Error}");
-        await output.WriteLineAsync(json ? Output.Json(parse, alarm.Json) : Describe(alarm, rules.Of(alarm.Rule)));
+        await output.WriteLineAsync(json ? Output.Json(parse, alarm.Json) : Describe(alarm, rules.Of(alarm.Rule), client.Options.Tenant));
         if (!json && alarm.Process is { } finding) DescribeFinding(output, finding);
         if (!json) DescribeWork(output, work, id);
         if (!work.Answered) await error.WriteLineAsync(client.Options.WhyUnknown("the triage state"));
@@ -173,7 +106,7 @@ internal static class AlarmCommand
         if (alarm.EventsOmitted > 0) await error.WriteLineAsync($"{alarm.EventsOmitted} more events are counted but not listed.");
     }
 
-    private static string Describe(AlarmInfo alarm, RuleFact rule) => string.Create(
+    private static string Describe(AlarmInfo alarm, RuleFact rule, string tenant) => string.Create(
         CultureInfo.InvariantCulture,
         $"""
         {Output.Printable(alarm.Title)}{(rule.Description.Length == 0 ? "" : $"\n{Output.Printable(rule.Description)}")}
@@ -184,8 +117,10 @@ internal static class AlarmCommand
         first     {alarm.First}
         last      {alarm.Last}
         count     {alarm.Count}
-        incident  {(alarm.Process is { IsWithdrawn: true } ? "none" : $"massif incident show {(alarm.Incident ?? alarm.Id)[..8]}")}
+        incident  {(alarm.Process is { IsWithdrawn: true } ? "none" : $"massif incident show {IncidentOf(alarm, tenant)}")}
         """);
+
+    private static string IncidentOf(AlarmInfo alarm, string tenant) => DomainTenant.Qualify(tenant, (alarm.Incident ?? alarm.Id)[..8]);
 
     private static void DescribeFinding(TextWriter output, Cep.ProcessFinding finding)
     {
@@ -194,9 +129,7 @@ internal static class AlarmCommand
         output.WriteLine($"activity  {Output.Printable(finding.Activity)}");
     }
 
-    private static DateTimeOffset TimeOf(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);
-
-    private static string EdgeOf(AlarmInfo alarm) => alarm.Edge.Length > 0 ? alarm.Edge : "-";
+    internal static string EdgeOf(AlarmInfo alarm) => alarm.Edge.Length > 0 ? alarm.Edge : "-";
 
     private static string FactsOf(RuleFact rule) =>
         Finds(rule) + (rule.Author.Length > 0 ? $"\nauthor    {Output.Printable(rule.Author)}" : "");
@@ -231,20 +164,6 @@ internal static class AlarmCommand
         return end is { } time && time > now ? $" until {time.ToString("yyyy-MM-dd HH:mm'Z'", CultureInfo.InvariantCulture)}" : "";
     }
 
-    private static bool NeedsWork(AlarmState state) => state is AlarmState.Open or AlarmState.Acknowledged;
-
-    private static string Key(AlarmInfo alarm) =>
+    internal static string Key(AlarmInfo alarm) =>
         string.Join(' ', alarm.Key.Select(field => $"{field.Key}={Output.Printable(field.Value)}"));
-
-    /// <summary>What to list.</summary>
-    /// <param name="Severities">Their severities; null or none for all.</param>
-    /// <param name="About">What they are about; null for everything.</param>
-    /// <param name="All">Also closed and snoozed alarms.</param>
-    /// <param name="Json">As JSON.</param>
-    /// <param name="Cases">What people did with them.</param>
-    private sealed record Listing(string[]? Severities, AlarmFilter? About, bool All, bool Json, bool Cases)
-    {
-        /// <summary>Returns whether an alarm is wanted in the list, whatever its state is.</summary>
-        public bool Has(AlarmInfo alarm) => AlarmChoice.Fits(Severities, alarm.Severity) && About?.Holds(alarm) != false;
-    }
 }

@@ -172,6 +172,6 @@ internal sealed class AlarmWorkCommands(IWorkChoice choice)
 
     /// <summary>Returns whether the domain knows a person or an operator. While nobody has a role in it, every name may be right.</summary>
     private static async Task<bool> IsKnownAsync(DomainSession session, string name, CancellationToken cancel) =>
-        session.Domain.Operators.Any(known => known.Id == name)
+        session.View!.Operators.Any(known => known.Id == name)
         || await session.Cores.GetPeopleAsync(cancel) is not { People.Count: > 0 } people || people.Find(name) is not null;
 }

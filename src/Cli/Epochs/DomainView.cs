@@ -22,12 +22,13 @@ internal static class DomainView
             CultureInfo.InvariantCulture,
             $"Domain {domain.Name}, epoch {domain.Epoch}: f = {domain.Quorums.Faults}, t = {domain.PathFaults}"));
         output.WriteLine();
-        var nodes = new TextTable("NODE", "ROLE", "SINCE EPOCH", "ADDRESSES", "API", "ORGANIZATION", "HOST", "SITE");
+        var nodes = new TextTable("NODE", "ROLE", "SINCE EPOCH", "ADDRESSES", "API", "ORGANIZATION", "HOST", "SITE", "TENANTS");
         foreach (var node in domain.Members)
         {
             nodes.Row(
                 node.Id, Word(node.Role), node.Since.ToString(CultureInfo.InvariantCulture), string.Join(" ", node.Addresses),
-                node.ApiAddress?.ToString() ?? "", node.Organization ?? "", node.Host ?? "", node.Site ?? "");
+                node.ApiAddress?.ToString() ?? "", node.Organization ?? "", node.Host ?? "", node.Site ?? "",
+                string.Join(' ', TenantsOf(node) ?? []));
         }
 
         nodes.Print(parse);
@@ -44,9 +45,9 @@ internal static class DomainView
 
         channels.Print(parse);
         output.WriteLine();
-        var operators = new TextTable("OPERATOR", "ROLE", "ORGANIZATION", "KEY FINGERPRINT");
+        var operators = new TextTable("OPERATOR", "ROLE", "ORGANIZATION", "TENANT", "KEY FINGERPRINT");
         foreach (var one in domain.AllOperators())
-            operators.Row(one.Id, YamlMap.Word(one.Role), one.Organization ?? "", KeyFingerprint.Of(one));
+            operators.Row(one.Id, YamlMap.Word(one.Role), one.Organization ?? "", one.Tenant ?? "", KeyFingerprint.Of(one));
         operators.Print(parse);
         if (!domain.Approvals.Any) return;
         output.WriteLine();
@@ -77,6 +78,7 @@ internal static class DomainView
             host = node.Host,
             site = node.Site,
             cluster = node.Cluster,
+            tenants = TenantsOf(node),
             key_fingerprint = KeyFingerprint.Of(node),
         }),
         channels = domain.Channels.Select(one => new
@@ -91,11 +93,15 @@ internal static class DomainView
             id = one.Id,
             role = YamlMap.Word(one.Role),
             organization = one.Organization,
+            tenant = one.Tenant,
             key_fingerprint = KeyFingerprint.Of(one),
         }),
         approvals = RulesOf(domain)
             .Select(one => new { kind = one.Kind, admins = one.Rule.Admins, organizations = one.Rule.Organizations }),
     });
+
+    private static IReadOnlyList<string>? TenantsOf(DomainNode node) =>
+        node.Tenant != DomainTenant.DefaultName ? [node.Tenant] : node.Serves.Count > 0 ? node.Serves : null;
 
     private static string Word(NodeRole role) => YamlMap.Word(role);
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.CommandLine;
 using System.Globalization;
 using Massif.Admin;
@@ -41,29 +42,33 @@ internal static class IncidentCommand
             "List open incidents, highest risk first. Closed and snoozed incidents are omitted.\n\n" +
             "Exit status:\n0: Success.\n1: Fewer than f + 1 replicas responded.")
         {
-            domain, timeout, since, until, severity, about, all, json,
+            domain, timeout, since, until, severity, about, all, json, new TenantOption(allowsAll: true),
         };
         command.SetAction(async (parse, cancel) =>
         {
             var (from, to) = (parse.GetValue(since) ?? DateTimeOffset.MinValue, parse.GetValue(until) ?? DateTimeOffset.MaxValue);
             if (from >= to) throw Failure.Invalid("--since must be before --until.");
             using var client = await OperatorAccess.ConnectAsync(parse, cancel);
-            var found = await KnownIncidents.AskAsync(parse, client, cancel, mergesFloods: parse.GetValue(about) is null);
-            var listed = found.Incidents
-                .Where(one => DateTimeOffset.UnixEpoch.AddTicks(one.Incident.Last / 100) >= from)
-                .Where(one => DateTimeOffset.UnixEpoch.AddTicks(one.Incident.First / 100) < to)
-                .Where(one => AlarmChoice.Fits(parse.GetValue(severity), YamlMap.Word(one.Incident.Severity)))
-                .Where(one => parse.GetValue(about)?.Holds(one.Incident) != false)
+            var (tenants, errors) = await KnownIncidents.AskChosenAsync(parse, client, mergesFloods: parse.GetValue(about) is null, cancel);
+            var listed = tenants.SelectMany(known => known.Incidents.Select(info => (Info: info, Known: known)))
+                .Where(one => DateTimeOffset.UnixEpoch.AddTicks(one.Info.Incident.Last / 100) >= from)
+                .Where(one => DateTimeOffset.UnixEpoch.AddTicks(one.Info.Incident.First / 100) < to)
+                .Where(one => AlarmChoice.Fits(parse.GetValue(severity), YamlMap.Word(one.Info.Incident.Severity)))
+                .Where(one => parse.GetValue(about)?.Holds(one.Info.Incident) != false)
+                .OrderByDescending(one => one.Info.Incident.Risk)
                 .ToList();
-            var shown = listed.Where(one => parse.GetValue(all) || one.NeedsWork).ToList();
-            if (parse.GetValue(json)) IncidentView.PrintJson(parse, shown, found);
-            else IncidentView.PrintList(parse, shown, found);
+            var shown = listed.FindAll(one => parse.GetValue(all) || one.Info.NeedsWork);
+            if (parse.GetValue(json)) shown.ForEach(one => IncidentView.PrintJson(parse, [one.Info], one.Known));
+            else if (shown.Count > 0) IncidentView.PrintList(parse, shown);
+            else if (errors.Count == 0) IncidentView.PrintNone(parse, tenants);
             if (listed.Count > shown.Count)
             {
                 await parse.InvocationConfiguration.Error.WriteLineAsync(string.Create(
                     CultureInfo.InvariantCulture,
                     $"Closed or snoozed incidents that are not listed: {listed.Count - shown.Count}. List them: --all"));
             }
+
+            if (errors.Count > 0) throw Failure.NotDone(errors);
         });
         return command.WithExamples(
             "massif incident ls --since 24h --severity high critical",
@@ -107,19 +112,49 @@ internal static class IncidentCommand
 internal sealed record KnownIncidents(
     IReadOnlyList<IncidentInfo> Incidents, Assets Assets, AlarmWork Work, RuleFacts Rules, VotingClient Cores)
 {
-    public static async Task<KnownIncidents> AskAsync(
-        ParseResult parse, VotingClient client, CancellationToken cancel, bool mergesFloods = true)
+    public string Tenant => Cores.Options.Tenant;
+
+    /// <summary>Returns the incidents of the tenants that the command line chooses, and an error for each that cannot be read.</summary>
+    public static async Task<(List<KnownIncidents> Tenants, List<string> Errors)> AskChosenAsync(
+        ParseResult parse, VotingClient client, bool mergesFloods, CancellationToken cancel)
+    {
+        if (!TenantOption.IsAll(parse)) return ([await AskAsync(parse, client, cancel, mergesFloods)], []);
+        var (notes, errors) = (new ConcurrentQueue<string>(), new ConcurrentQueue<string>());
+        var tenants = await client.InAllTenants().ReadEachAsync(TryAskAsync, cancel);
+        foreach (var note in notes.Order(StringComparer.Ordinal)) await parse.InvocationConfiguration.Error.WriteLineAsync(note);
+        return ([.. tenants.OfType<KnownIncidents>()], [.. errors.Order(StringComparer.Ordinal)]);
+
+        async Task<KnownIncidents?> TryAskAsync(VotingClient one)
+        {
+            var tenant = one.Options.Tenant;
+            try
+            {
+                return await ReadAsync(parse, one, mergesFloods, note => notes.Enqueue($"{tenant}: {note}"), cancel);
+            }
+            catch (OperationException failure)
+            {
+                errors.Enqueue($"The incidents of the tenant {tenant} are missing. {failure.Message}");
+                return null;
+            }
+        }
+    }
+
+    public static Task<KnownIncidents> AskAsync(
+        ParseResult parse, VotingClient client, CancellationToken cancel, bool mergesFloods = true) =>
+        ReadAsync(parse, client, mergesFloods, parse.InvocationConfiguration.Error.WriteLine, cancel);
+
+    private static async Task<KnownIncidents> ReadAsync(
+        ParseResult parse, VotingClient client, bool mergesFloods, Action<string> say, CancellationToken cancel)
     {
         var directory = DomainLocation.Of(parse);
         var (worked, ruled) = (client.GetAlarmWorkAsync(null, cancel), KnownRules.AskAsync(client, directory, cancel));
         var list = await client.GetAlarmsAsync(cancel);
         var (work, rules) = (await worked, await ruled);
-        Output.Notes(parse, list.Replicas);
-        var error = parse.InvocationConfiguration.Error;
+        foreach (var note in Output.NotesOf(list.Replicas)) say(note);
         if (!list.Answered)
             throw Failure.NotDone($"{client.Options.TooFew("replicas", true)} responded, so no alarm can be confirmed.");
 
-        if (!work.Answered) await error.WriteLineAsync(client.Options.WhyUnknown("the triage state"));
+        if (!work.Answered) say(client.Options.WhyUnknown("the triage state"));
         var assets = Assets.None;
         try
         {
@@ -127,7 +162,7 @@ internal sealed record KnownIncidents(
         }
         catch (AssetsUnavailableException e)
         {
-            await error.WriteLineAsync(e.Message); // This must not hide incidents.
+            say(e.Message); // This must not hide incidents.
         }
 
         var now = TimeProvider.System.GetUtcNow();
@@ -135,7 +170,7 @@ internal sealed record KnownIncidents(
         var evicted = list is { Dropped: > 0, Alarms: [{ Incident: not null }, ..] }
             ? await new CaseReader(client).ReadEvictedAsync(assets, cancel)
             : [];
-        if (evicted is null) await error.WriteLineAsync(client.Options.WhyUnknown("the cases whose alarms are evicted"));
+        if (evicted is null) say(client.Options.WhyUnknown("the cases whose alarms are evicted"));
         var all = incidents.UnionBy(evicted ?? [], one => one.Incident.Id).OrderByDescending(one => one.Incident.Risk);
         return new([.. all], assets, work, rules, client);
     }

@@ -6,6 +6,7 @@ using Massif.Cep;
 using Massif.Client;
 using Massif.Configuration;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Events;
 
 namespace Massif.Cli;
@@ -15,23 +16,20 @@ internal static partial class IncidentView
 {
     private const long Second = 1_000_000_000;
 
-    /// <summary>Prints a table.</summary>
-    /// <param name="parse">The command line.</param>
-    /// <param name="incidents">What is shown.</param>
-    /// <param name="known">All incidents, with their triage state.</param>
-    public static void PrintList(ParseResult parse, IReadOnlyList<IncidentInfo> incidents, KnownIncidents known)
-    {
-        if (incidents.Count == 0)
-        {
-            parse.InvocationConfiguration.Output.WriteLine(known.Incidents.Count == 0 ? "No incidents." : "No open incidents.");
-            return;
-        }
+    /// <summary>Prints why there is no table.</summary>
+    public static void PrintNone(ParseResult parse, IEnumerable<KnownIncidents> tenants) => parse.InvocationConfiguration.Output
+        .WriteLine(tenants.All(known => known.Incidents.Count == 0) ? "No incidents." : "No open incidents.");
 
-        var table = new TextTable("RISK", "SEVERITY", "STATE", "WHO", "LAST", "ALARMS", "TITLE", "ID");
-        foreach (var (incident, state, assignees) in incidents)
+    /// <summary>Prints a table of incidents, each with what is known of its tenant.</summary>
+    public static void PrintList(ParseResult parse, IEnumerable<(IncidentInfo Info, KnownIncidents Known)> incidents)
+    {
+        var isOfAll = TenantOption.IsAll(parse);
+        var table = new TextTable("TENANT", "RISK", "SEVERITY", "STATE", "WHO", "LAST", "ALARMS", "TITLE", "ID");
+        foreach (var ((incident, state, assignees), known) in incidents)
         {
             var severity = Word(incident.Severity);
             table.Row(
+                isOfAll ? known.Tenant : "",
                 Text(incident.Risk),
                 new(severity, Output.ColourOf(severity)),
                 Output.StateOf(known.Work, state),
@@ -39,7 +37,7 @@ internal static partial class IncidentView
                 Time(incident.Last),
                 Text(incident.Alarms.Count),
                 incident.Title,
-                incident.Id);
+                isOfAll ? DomainTenant.Qualify(known.Tenant, incident.Id) : incident.Id);
         }
 
         table.Print(parse);
@@ -104,7 +102,7 @@ internal static partial class IncidentView
         foreach (var (rule, title, description) in rules)
             output.WriteLine($"  {Output.RuleName(rule, title)}: {Output.Printable(description)}");
         output.WriteLine("next:");
-        foreach (var command in Next(whole.Info)) output.WriteLine($"  {command}");
+        foreach (var command in Next(whole.Info, known.Tenant)) output.WriteLine($"  {command}");
     }
 
     /// <summary>Prints one JSON object per line. A single incident can have its case.</summary>
@@ -116,6 +114,7 @@ internal static partial class IncidentView
             Output.PrintJson(parse, new
             {
                 id = incident.Id,
+                tenant = TenantOption.IsAll(parse) ? known.Tenant : null,
                 title = incident.Title,
                 severity = Word(incident.Severity),
                 risk = incident.Risk,
@@ -172,18 +171,20 @@ internal static partial class IncidentView
         verdict = work.Triage.GetValueOrDefault(alarm.Id)?.Verdict is { } verdict ? YamlMap.Word(verdict) : null,
     };
 
-    private static IEnumerable<string> Next(IncidentInfo info)
+    private static IEnumerable<string> Next(IncidentInfo info, string tenant)
     {
         var incident = info.Incident;
         var worst = incident.Alarms.MaxBy(alarm => (alarm.Severity, alarm.First))!;
-        yield return $"massif alarm show {worst.Id[..8]}  # the events of the worst alarm";
+        var id = DomainTenant.Qualify(tenant, incident.Id[..8]);
+        var option = tenant == DomainTenant.DefaultName ? "" : $" --tenant {tenant}";
+        yield return $"massif alarm show {DomainTenant.Qualify(tenant, worst.Id[..8])}  # the events of the worst alarm";
         // Values come from attackers, and people copy these lines into a shell.
         if (incident.Entities.FirstOrDefault(one => Harmless().IsMatch(one.Value)) is { Value.Length: > 0 } entity)
-            yield return $"massif search '{entity.Field} == \"{entity.Value}\"' --since {Time(incident.First)[..19]}Z";
-        if (info.State == AlarmState.Open) yield return $"massif incident ack {incident.Id[..8]}";
+            yield return $"massif search '{entity.Field} == \"{entity.Value}\"' --since {Time(incident.First)[..19]}Z{option}";
+        if (info.State == AlarmState.Open) yield return $"massif incident ack {id}";
         yield return info.State == AlarmState.Closed
-            ? $"massif incident reopen {incident.Id[..8]}"
-            : $"massif incident close {incident.Id[..8]} --before {AfterLast(incident)} --text \"what you found\"";
+            ? $"massif incident reopen {id}"
+            : $"massif incident close {id} --before {AfterLast(incident)} --text \"what you found\"";
     }
 
     /// <summary>Returns the second after the last event: alarms that come later are not closed unseen.</summary>

@@ -97,19 +97,20 @@ internal static class LedgerCommand
         var holders = await ledger.Ledger.GetHoldersAsync(cancel);
         if (holders.Count == 0) return true;
         var table = new TextTable("HOLDER", "ENDORSED", "LAST REPORT", "CORRUPT FILES", "RESTORED", "INCOMPLETE", "CHANNELS");
-        var (tree, forks) = ((await ledger.Ledger.OpenAsync(newest, cancel)).Tree, new List<string>());
+        var tree = ledger.Ledger.IsOfTenant ? null : (await ledger.Ledger.OpenAsync(newest, cancel)).Tree;
+        var forks = new List<string>();
         foreach (var (holder, report) in holders)
         {
             var head = report?.Head;
             var age = report is null ? "never" : Invariant($"{Math.Max(0, (DateTimeOffset.UtcNow - report.Time).TotalSeconds):0} s ago");
             table.Row(
-                holder.Id, head is not null && head.Origin != tree.Head.Origin ? "other origin" : Text(head?.Size), age,
+                holder.Id, head is not null && head.Origin != newest.Head.Origin ? "other origin" : Text(head?.Size), age,
                 Text(report?.CorruptFiles), Text(report?.RestoredFiles), Text(report?.IncompleteFiles),
                 holder.Channels.Count == 0 ? "all" : string.Join(", ", holder.Channels));
-            var isComparable = head?.Origin == tree.Head.Origin && head.Size <= tree.Head.Size;
+            var isComparable = head?.Origin == newest.Head.Origin && head.Size <= newest.Head.Size;
             if (report?.Fork is { } reason)
                 forks.Add($"FORK: {holder.Id} has rejected a checkpoint: {reason}.");
-            else if (isComparable && await tree.HashAsync(new(0, head!.Size), cancel) != head.Root)
+            else if (isComparable && tree is not null && await tree.HashAsync(new(0, head!.Size), cancel) != head.Root)
                 forks.Add(Invariant($"FORK: {holder.Id} endorses other entries than the first {head.Size} of the cores."));
         }
 

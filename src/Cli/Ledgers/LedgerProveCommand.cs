@@ -87,6 +87,7 @@ internal sealed class LedgerProveCommand
         if (parse.GetValue(_entry) is { } index)
         {
             var checkpoint = await ledger.GetCheckpointAsync(cancel);
+            if (ledger.IsOfTenant) return ((await ledger.ProveAsync(Invariant($"{index}"), checkpoint, cancel)).Proof, 0);
             var ofEntry = await LedgerBrowser.ProveAsync(checkpoint, await ledger.OpenAsync(checkpoint, cancel), index, cancel);
             return (await ledger.EndorseAsync(ofEntry, null, cancel), 0);
         }

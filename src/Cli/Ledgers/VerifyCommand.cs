@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Massif.Client;
 using Massif.Configuration;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Ledger;
 using static System.FormattableString;
@@ -119,9 +120,10 @@ internal static class VerifyCommand
         ParseResult parse, Proof proof, ProvenEntry entry, IReadOnlyList<string> witnesses, EdgeSignature? edge, bool json)
     {
         var (head, content, time) = (proof.Checkpoint.Head, Encoding.UTF8.GetString(entry.Content.Span), Rfc3339.ToString(entry.Time));
+        var hasTenant = entry.Tenant != DomainTenant.DefaultName;
         if (json)
         {
-            Output.PrintJson(parse, new JsonObject
+            var facts = new JsonObject
             {
                 ["kind"] = entry.Kind,
                 ["id"] = entry.Id,
@@ -134,13 +136,16 @@ internal static class VerifyCommand
                 ["redacted"] = entry.Redacted,
                 ["signed_by"] = edge?.ToJson(),
                 ["content"] = content,
-            });
+            };
+            if (hasTenant) facts["tenant"] = entry.Tenant;
+            Output.PrintJson(parse, facts);
             return;
         }
 
         string[] lines =
         [
             $"VALID: {entry.Kind} {entry.Id}".TrimEnd(),
+            .. hasTenant ? [$"tenant       {entry.Tenant}"] : Array.Empty<string>(),
             $"ordered      {time}",
             Invariant($"log          {head.Origin}, entry {proof.Index} of {head.Size}"),
             $"cosigned by  {string.Join(", ", witnesses)}",

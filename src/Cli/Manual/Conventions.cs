@@ -16,6 +16,7 @@ internal static class Conventions
         "combines the units ms, s, m, h, d and w, as in 90s or 1h30m.",
         "A command that deletes or replaces accepts --dry-run, which shows the changes without making them, and --yes, which skips any " +
         "prompt. Commands also answer to their singular or plural, ls to list, and rm to remove and delete.",
+        "--tenant defaults to the tenant of the key, or else to default. An alarm or incident ID can name its tenant, as in acme/1db601c0.",
         "In the descriptions, f is the number of faulty replicas that the domain tolerates.",
     ];
 }

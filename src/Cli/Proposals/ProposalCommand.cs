@@ -32,7 +32,7 @@ internal static class ProposalCommand
         return Bind(command, async (parse, session, file, proposal, cancel) =>
         {
             var (id, key) = session.ReadKey();
-            var isAdmin = session.Domain.Operators.Any(one => one.Id == id && one.Role == OperatorRole.Admin);
+            var isAdmin = session.View!.Operators.Any(one => one.Id == id && one.Role == OperatorRole.Admin);
             if (!isAdmin) throw Failure.NotDone($"You ({id}) are not an administrator.");
             if (proposal.Signers.Contains(id)) throw Failure.NotDone($"You ({id}) have already signed this proposal.");
             await ReviewAsync(session, proposal, cancel);
@@ -84,7 +84,11 @@ internal static class ProposalCommand
         command.Add(file);
         return command
             .Bind((parse, session, cancel) =>
-                run(parse, session, parse.GetValue(file)!, ProposalFile.Read(session, parse.GetValue(file)!), cancel))
+            {
+                var proposal = ProposalFile.Read(session, parse.GetValue(file)!);
+                session.Enter(proposal.Tenant);
+                return run(parse, session, parse.GetValue(file)!, proposal, cancel);
+            })
             .WithExamples($"massif proposal {command.Name} domain-3fa85f64.proposal");
     }
 }

@@ -25,7 +25,7 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
     {
         var (domain, text) = (session.Domain, ProposalChanges.Unpack(proposal.Kind, proposal.Text));
         if (proposal.Kind == DecisionKind.Rules) text = await session.Cores.GetRuleFileAsync(text, cancel) ?? text;
-        var rule = ApprovalSignatures.RuleFor(domain, proposal.Kind, proposal.Signer);
+        var rule = ApprovalSignatures.RuleFor(session.View!, proposal.Kind, proposal.Signer);
         Print("Text:");
         foreach (var line in text.TrimEnd('\n').Split('\n')) Print($"  | {line}");
 
@@ -33,6 +33,7 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
         Print("");
         Print(Invariant($"Proposal:   {proposal.Digest}"));
         Print(Invariant($"Decision:   {ApprovalRules.NameOf(proposal.Kind)}, in domain {domain.Name}, epoch {proposal.Epoch}"));
+        if (proposal.Tenant != DomainTenant.DefaultName) Print($"Tenant:     {proposal.Tenant}");
         Print(Invariant($"Proposed:   {proposal.Time:u} by {proposal.Operator}"));
         Print(Invariant($"Expires:    {proposal.Expires:u}"));
         Print($"Signed by:  {string.Join(", ", proposal.Signers.Select(WithOrganization))}");
@@ -94,7 +95,7 @@ internal sealed class ProposalView(DomainSession session, SignedText proposal)
     }
 
     private string WithOrganization(string id) =>
-        session.Domain.Operators.FirstOrDefault(one => one.Id == id)?.Organization is { } organization ? $"{id} ({organization})" : id;
+        session.View!.Operators.FirstOrDefault(one => one.Id == id)?.Organization is { } organization ? $"{id} ({organization})" : id;
 
     private void Print(string line) => session.Show(line);
 }

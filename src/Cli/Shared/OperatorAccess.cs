@@ -76,9 +76,10 @@ internal static class OperatorAccess
         var isOfLedger = parse.CommandResult.Command.Parents.Any(parent => parent.Name == "ledger");
         if (!isOfLedger && domain.AllOperators().Any(one => one.Id == id && one.Role == OperatorRole.Holder))
             parse.InvocationConfiguration.Error.WriteLine($"WARNING: {id} is a holder, so the cores answer only its ledger requests.");
+        var files = new DomainDirectory(directory);
         options = ClientOptions.For(domain, certificate) with
         {
-            Follower = new(domain, certificate) { Remember = new DomainDirectory(directory).Follow },
+            Follower = new(domain, certificate) { Remember = files.Follow, RememberCopy = files.FollowCopy },
             Tenant = TenantOption.Choose(parse, domain.AllOperators().FirstOrDefault(one => one.Id == id)?.Tenant),
             IsRestricted = domain.AllOperators().Any(one => one.Id == id && one.Channels.Count > 0),
             OnSlow = note =>
@@ -90,11 +91,12 @@ internal static class OperatorAccess
     }
 
     /// <summary>Connects to the cores of <c>--domain</c>, with the limit of <c>--timeout</c> if the command has that option.</summary>
-    /// <remarks>It catches up only with wardens, so that retired keys do not count, and for a tenant that it does not know.</remarks>
+    /// <remarks>It catches up only with wardens, so that retired keys do not count, and for tenants that it may not know.</remarks>
     public static async Task<VotingClient> ConnectAsync(ParseResult parse, CancellationToken cancel)
     {
         if (!TryOpen(DomainLocation.Of(parse), parse, out var options)) throw Failure.Invalid();
-        if (options.Follower?.Current is { } domain && (domain.HasWardens || domain.FindTenant(options.Tenant) is null))
+        if (options.Follower?.Current is { } domain
+            && (domain.HasWardens || domain.FindTenant(options.Tenant) is null || TenantOption.IsAll(parse)))
         {
             using var session = new DomainSession(new CommandTerminal(parse), DomainLocation.Of(parse), options, domain);
             await session.CatchUpAsync(cancel);

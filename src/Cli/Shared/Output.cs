@@ -25,9 +25,13 @@ internal static class Output
     /// <summary>Prints on standard error the replicas that do not agree.</summary>
     public static void Notes(ParseResult parse, IEnumerable<ReplicaStatus> replicas)
     {
-        foreach (var replica in replicas.Where(replica => replica.State != ReplicaState.Agrees))
-            parse.InvocationConfiguration.Error.WriteLine($"{replica.Id}: {Word(replica.State)}: {Printable(replica.Note ?? "")}");
+        foreach (var note in NotesOf(replicas)) parse.InvocationConfiguration.Error.WriteLine(note);
     }
+
+    /// <summary>Returns a line for each replica that does not agree.</summary>
+    public static IEnumerable<string> NotesOf(IEnumerable<ReplicaStatus> replicas) => replicas
+        .Where(replica => replica.State != ReplicaState.Agrees)
+        .Select(replica => $"{replica.Id}: {Word(replica.State)}: {Printable(replica.Note ?? "")}");
 
     /// <summary>Returns the name of a triage state, or "unknown" if the cores did not report it.</summary>
     public static string StateOf(AlarmWork work, AlarmState state) => work.Answered ? YamlMap.Word(state) : "unknown";

@@ -6,8 +6,12 @@ using Massif.Domain;
 namespace Massif.Cli;
 
 /// <summary>The option <c>--tenant</c>, which chooses the tenant in which a command reads and decides.</summary>
+/// <remarks>A command without it concerns the whole domain, so a tenant's key cannot run it.</remarks>
 internal sealed class TenantOption : Option<string?>
 {
+    // These take the tenant from the key or from a file.
+    private static readonly string[] WithoutOption = ["console", "proposal", "tenant", "domain show"];
+
     /// <summary>Creates the option. With <paramref name="allowsAll"/>, the command must handle <see cref="IsAll"/> itself.</summary>
     public TenantOption(bool allowsAll = false)
         : base("--tenant")
@@ -22,6 +26,9 @@ internal sealed class TenantOption : Option<string?>
         });
     }
 
+    /// <summary>An argument whose values can begin with a tenant, as in <c>acme/1db601c0</c>.</summary>
+    public interface IQualified;
+
     /// <summary>Returns whether the command line has <c>--tenant all</c>. The client is then that of the key's own tenant.</summary>
     public static bool IsAll(ParseResult parse) => Requested(parse) == DomainTenant.All;
 
@@ -30,19 +37,35 @@ internal sealed class TenantOption : Option<string?>
     /// <param name="own">The tenant to which the key is confined; null for a key of the provider.</param>
     public static string Choose(ParseResult parse, string? own)
     {
-        var name = IsAll(parse) ? null : Requested(parse);
-        if (own is not null && (name ?? own) != own) throw Failure.NotDone($"This key belongs to the tenant {own}, and can use no other.");
-        return name ?? own ?? DomainTenant.DefaultName;
+        var named = InArguments(parse).Append(IsAll(parse) ? null : Requested(parse)).OfType<string>().Distinct().ToList();
+        if (named.Count > 1) throw Failure.Invalid($"A command acts in one tenant, and this one names {string.Join(" and ", named)}.");
+        var name = named.FirstOrDefault() ?? own ?? DomainTenant.DefaultName;
+        if (own is not null && name != own) throw Failure.NotDone($"This key belongs to the tenant {own}, and can use no other.");
+        if (name != DomainTenant.DefaultName) RequireTenants(parse);
+        return name;
     }
 
-    private static string? Requested(ParseResult parse)
+    private static void RequireTenants(ParseResult parse)
     {
-        for (var result = parse.CommandResult; result is not null; result = result.Parent as CommandResult)
-        {
-            if (result.Command.Options.OfType<TenantOption>().FirstOrDefault() is { } option && parse.GetValue(option) is { } name)
-                return name;
-        }
+        var path = string.Join(' ', CommandsOf(parse).SkipLast(1).Reverse().Select(command => command.Name));
+        var options = CommandsOf(parse).SelectMany((command, depth) => command.Options.Where(option => depth == 0 || option.Recursive));
+        if (options.Any(option => option is TenantOption)) return;
+        if (WithoutOption.Any(start => $"{path} ".StartsWith($"{start} ", StringComparison.Ordinal))) return;
+        throw Failure.NotDone($"massif {path} concerns the whole domain, so it needs a key of the provider, and no tenant.");
+    }
 
-        return null;
+    private static IEnumerable<string> InArguments(ParseResult parse) =>
+        from result in parse.CommandResult.Children.OfType<ArgumentResult>()
+        where result.Argument is IQualified
+        from token in result.Tokens
+        where token.Value.Contains('/', StringComparison.Ordinal)
+        select token.Value.Split('/')[0];
+
+    private static string? Requested(ParseResult parse) => CommandsOf(parse).SelectMany(command => command.Options.OfType<TenantOption>())
+        .Select(parse.GetValue).FirstOrDefault(name => name is not null);
+
+    private static IEnumerable<Command> CommandsOf(ParseResult parse)
+    {
+        for (var result = parse.CommandResult; result is not null; result = result.Parent as CommandResult) yield return result.Command;
     }
 }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Massif.Admin;
 using Massif.Client;
 using Massif.Configuration;
+using Massif.Domain;
 using Spectre.Console;
 
 namespace Massif.Cli;
@@ -51,13 +52,15 @@ internal static class CheckCommand
     {
         using var client = await OperatorAccess.ConnectAsync(parse, cancel);
         var description = client.Options.Follower!.Current;
+        var isOfTenant = client.Options.Tenant != DomainTenant.DefaultName;
+        var own = description.ViewOf(description.FindTenant(client.Options.Tenant)!).SourceEdges;
         var named = new Dictionary<string, HostPort>(StringComparer.Ordinal);
         foreach (var text in edges)
         {
             TryEdge(text, out var id, out var address);
             named[id] = address;
-            if (description.Edges.Any(edge => edge.Id == id)) continue;
-            var known = string.Join(", ", description.Edges.Select(edge => edge.Id));
+            if (own.Any(edge => edge.Id == id)) continue;
+            var known = string.Join(", ", own.Select(edge => edge.Id));
             throw Failure.Invalid($"--edge: there is no edge \"{id}\" (allowed: {known})");
         }
 
@@ -73,7 +76,7 @@ internal static class CheckCommand
             Home = DomainLocation.Of(parse),
             AuthorityFile = Path.Combine(DomainLocation.Of(parse), "ca.pem"),
         };
-        var report = await CheckReport.MakeAsync(CheckList.All, domain, cancel);
+        var report = await CheckReport.MakeAsync(isOfTenant ? CheckList.OfTenant : CheckList.All, domain, cancel);
         if (json) await parse.InvocationConfiguration.Output.WriteLineAsync(report.ToJson());
         else Print(parse, report);
         return report.Ok ? ExitCodes.Ok : ExitCodes.Failed;

@@ -38,11 +38,11 @@ internal static class StatusCommand
         using var client = await OperatorAccess.ConnectAsync(parse, cancel);
         var status = await client.GetFullStatusAsync(cancel);
         if (json) await parse.InvocationConfiguration.Output.WriteLineAsync(status.ToJson());
-        else Print(parse, status);
+        else Print(parse, status, client.Options.Tenant);
         return status.Error is null ? ExitCodes.Ok : ExitCodes.Failed;
     }
 
-    private static void Print(ParseResult parse, DomainStatus status)
+    private static void Print(ParseResult parse, DomainStatus status, string tenant)
     {
         var output = parse.InvocationConfiguration.Output;
         var verdict = !status.Agreed ? "NOT AGREED" : status.Replicas.Count == 1 ? "healthy, but nothing checks a single core" : "agreed";
@@ -56,11 +56,13 @@ internal static class StatusCommand
         foreach (var warning in status.Warnings.Concat(status.Members.SelectMany(member => member.Warnings())))
             output.WriteLine(Output.Printable($"WARNING: {warning}"));
         foreach (var warning in status.RetentionWarnings) output.WriteLine(Output.Printable($"WARNING: {warning}; {warning.Remedy}"));
+        var isOfTenant = tenant != DomainTenant.DefaultName;
+        if (isOfTenant) output.WriteLine($"Tenant {tenant}: the counts, edges and outputs are its own.");
         if (status.FeatureLevel is { } level) output.WriteLine($"Feature level {Number(level)}{LevelHint(level)}");
         foreach (var same in status.Replicas.GroupBy(replica => replica.Report?.Runtime, replica => replica.Id))
             if (same.Key is not null) output.WriteLine(Output.Printable($"Runtime .NET {same.Key}: {string.Join(", ", same)}"));
         output.WriteLine();
-        Replicas(status).Print(parse);
+        Replicas(status, isOfTenant).Print(parse);
         if (status.Streams.Count > 0)
         {
             output.WriteLine();
@@ -100,6 +102,7 @@ internal static class StatusCommand
         output.WriteLine();
         output.WriteLine($"Last complete backup: {status.LastBackup?.ToString() ?? "none is known"}");
         foreach (var line in Errors(status)) output.WriteLine(Output.Printable(line));
+        if (isOfTenant) return;
         if (status.Error is not null || !status.Replicas.All(replica => replica.Report?.JournalBytes < NewJournalBytes)) return;
         foreach (var line in FirstSource.Steps(DomainLocation.Of(parse)).Prepend("")) output.WriteLine(Output.Printable(line));
     }
@@ -111,7 +114,7 @@ internal static class StatusCommand
         _ => "",
     };
 
-    private static TextTable Replicas(DomainStatus status)
+    private static TextTable Replicas(DomainStatus status, bool isOfTenant)
     {
         var table = new TextTable(
             "REPLICA", "STATE", "PID", "START", "EPOCH", "VOTE LOG", "EVENTS IN EPOCH", "ALARMS", "JOURNAL", "LINKS", "NOTE");
@@ -127,7 +130,7 @@ internal static class StatusCommand
                 new(said?.VoteLog ?? "-", Output.ColourOf(said?.VoteLog ?? "")),
                 Number(said?.EventsDelivered),
                 Number(said?.Alarms),
-                said is null ? "-" : Bytes(said.JournalBytes),
+                isOfTenant ? "" : said is null ? "-" : Bytes(said.JournalBytes),
                 said is null ? "-" : $"{said.Peers.Count(peer => peer.Up)}/{said.Peers.Count}",
                 replica.Note ?? "");
         }

@@ -2,6 +2,8 @@ using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
+using Massif.Reb.Protocol;
+using static System.FormattableString;
 
 namespace Massif.Client;
 
@@ -38,6 +40,9 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
 
     /// <summary>Gets a callback for a result that is valid but may be out of date.</summary>
     public Action<string>? OnWarning { get; init; }
+
+    /// <summary>Gets whether the client reads in a tenant, which gets proofs from the cores but no tiles or bodies.</summary>
+    public bool IsOfTenant => client.Options.Tenant != DomainTenant.DefaultName;
 
     /// <summary>Returns the newest checkpoint. It waits for the open block, to cover everything ordered before the call.</summary>
     public async Task<Checkpoint> GetCheckpointAsync(CancellationToken cancel)
@@ -151,7 +156,7 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
             {
                 var proof = (Proof.Parse(Encoding.UTF8.GetString(response.Bytes!)) with { Checkpoint = checkpoint }).WithChecksum();
                 var entry = ProofVerifier.Verify(proof, policy);
-                if (entry.Id == id) proofs.Add((proof, entry));
+                if (NameOf(proof, entry) == id && entry.Tenant == client.Options.Tenant) proofs.Add((proof, entry));
                 else OnFalseData?.Invoke(core, "the proof of something else");
             }
             catch (FormatException invalid)
@@ -176,6 +181,28 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
         if (outages.Count > client.Options.Faults)
             reason = client.Options.Votes.Identical(outages).FirstOrDefault() ?? $"the cores {MovedSeals.CannotRead}";
         throw new LedgerGapException(reason?.Split(": ", 2)[^1] ?? "no core returned a valid proof; see: massif ledger status");
+    }
+
+    /// <summary>Returns the proof of a tenant's first decision that matches, among those that a request selects.</summary>
+    public async Task<Proof?> FindDecisionAsync(
+        LedgerDecisionsRequest request, Func<SignedText, bool> matches, Checkpoint checkpoint, CancellationToken cancel)
+    {
+        var lists = (await AskAllAsync(LedgerApi.Decisions.PathFor(request), cancel))
+            .Select(one => (one.Response.Bytes is { } json ? ApiJson.TryRead<LedgerEntries>(json) : null)?.Indexes);
+        foreach (var index in client.Options.Votes.Items(lists).Where(index => index < checkpoint.Head.Size).Order())
+        {
+            try
+            {
+                var (proof, entry) = await ProveAsync(Invariant($"{index}"), checkpoint, cancel);
+                if (SignedText.TryParse(entry.Content.Span, out var decision) && matches(decision)) return proof;
+            }
+            catch (LedgerGapException)
+            {
+                // This one is erased. The caller reports it if no other matches.
+            }
+        }
+
+        return null;
     }
 
     /// <summary>Replaces the batch in the verified proof of a sealed event with a statement; null unless f + 1 cores sign it.</summary>
@@ -219,8 +246,7 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
             try
             {
                 if (head == proof.Checkpoint.Head) return endorsed.WithChecksum();
-                var path = await (await OpenAsync(signed, cancel)).Tree.PathAsync(Merkle.InclusionRanges(proof.Index, head.Size), cancel);
-                return (endorsed with { Path = path }).WithChecksum();
+                return (endorsed with { Path = await GetPathAsync(proof, signed, cancel) }).WithChecksum();
             }
             catch (LedgerGapException)
             {
@@ -248,6 +274,33 @@ public sealed class LedgerClient(VotingClient client, DomainDescription domain)
         }
 
         return found;
+    }
+
+    // The ID by which the cores find an entry.
+    private static string NameOf(Proof proof, ProvenEntry entry) => entry.Id ?? Invariant($"{proof.Index}");
+
+    /// <summary>Returns the path of a verified proof's leaf in the tree of another checkpoint.</summary>
+    private async Task<IReadOnlyList<Digest>> GetPathAsync(Proof proof, Checkpoint other, CancellationToken cancel)
+    {
+        var head = other.Head;
+        if (!IsOfTenant)
+            return await (await OpenAsync(other, cancel)).Tree.PathAsync(Merkle.InclusionRanges(proof.Index, head.Size), cancel);
+        var id = NameOf(proof, ProofVerifier.Verify(proof, DomainPolicy.OfCores(domain, head.Origin)));
+        var leaf = Merkle.Leaf(Encoding.UTF8.GetBytes(proof.Data.Leaf));
+        foreach (var (core, response) in await AskAllAsync(LedgerApi.Proof.PathFor(new(id, head.Size)), cancel))
+        {
+            try
+            {
+                var path = response.Bytes is { } text ? Proof.Parse(Encoding.UTF8.GetString(text)).Path : null;
+                if (path is not null && Merkle.RootFrom(leaf, proof.Index, head.Size, path) == head.Root) return path;
+            }
+            catch (FormatException invalid)
+            {
+                OnFalseData?.Invoke(core, $"a proof in which {invalid.Message}");
+            }
+        }
+
+        throw new LedgerGapException("no core returned the path of this entry");
     }
 
     private static LedgerGapException NoCheckpoint(List<LedgerReport> reports) => new(reports.TrueForAll(one => one.Origin is null)

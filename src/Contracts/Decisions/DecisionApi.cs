@@ -109,7 +109,23 @@ public static class DecisionApi
             AllowsRestrictedReaders = true,
             Tenancy = Tenancy.Shared,
         };
+
+    /// <summary>Gets <c>GET /v1/tenant/domain</c>.</summary>
+    public static ApiEndpoint<Empty, TenantCopyResponse> Copy { get; } =
+        new("getTenantCopy", "/v1/tenant/domain", "Get the current domain description, as a tenant may know it")
+        {
+            Description = "It is not signed, so accept it only from f + 1 cores whose keys you know. Returns 404 without a tenant.",
+            Errors = [404],
+            VersionOf = response => response.Epoch,
+            AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
+        };
 }
+
+/// <summary>The description for the keys of a tenant.</summary>
+/// <param name="Epoch">Its epoch.</param>
+/// <param name="Text">The text of domain.yaml. It lists no other tenant, unless the domain has wardens.</param>
+public sealed record TenantCopyResponse(uint Epoch, string Text);
 
 /// <summary>Consecutive domain descriptions.</summary>
 /// <param name="Descriptions">Up to 128 signed texts, oldest first; empty if the core has no later description.</param>

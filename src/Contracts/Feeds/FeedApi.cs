@@ -13,6 +13,7 @@ public static class FeedApi
                 + "empty page can have `more: true` if the core reached the scan limit for one request without finding a match.",
             Errors = [400],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/feed/head</c>.</summary>
@@ -34,6 +35,7 @@ public static class FeedApi
             MediaType = "text/event-stream",
             Errors = [400],
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/events/{edge}/{incarnation}/{seq}/{index}</c>.</summary>
@@ -54,6 +56,7 @@ public static class FeedApi
                 + "endian. The response ends at the first batch that this core does not have.",
             MediaType = "application/octet-stream",
             Errors = [400],
+            Tenancy = Tenancy.PerTenant,
         };
 }
 
@@ -104,7 +107,7 @@ public sealed record BatchesRequest(string Edge, ulong Incarnation, ulong After 
 /// </param>
 /// <param name="More">Whether the core has more entries after the page.</param>
 /// <param name="EventsBefore">
-/// Number of events before <c>next</c> since the domain was created. Absent if the core no longer knows it.
+/// Number of events before <c>next</c> since the domain was created. Absent if the core no longer knows it, and for a tenant.
 /// </param>
 public sealed record FeedPage(FeedGap? Gap, IReadOnlyList<FeedItem> Items, string Next, bool More, long? EventsBefore);
 

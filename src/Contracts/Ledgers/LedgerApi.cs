@@ -21,6 +21,7 @@ public static class LedgerApi
             Errors = [404],
             AllowsRestrictedReaders = true,
             AllowsHolders = true,
+            Tenancy = Tenancy.Shared,
         };
 
     /// <summary>Gets <c>GET /v1/ledger/checkpoint</c>.</summary>
@@ -33,6 +34,7 @@ public static class LedgerApi
             Errors = [400, 404],
             AllowsRestrictedReaders = true,
             AllowsHolders = true,
+            Tenancy = Tenancy.Shared,
         };
 
     /// <summary>Gets <c>GET /v1/ledger/tile/{path}</c>.</summary>
@@ -69,11 +71,25 @@ public static class LedgerApi
             Errors = [400, 404],
             AllowsRestrictedReaders = true,
             AllowsHolders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/ledger/entries</c>.</summary>
     public static ApiEndpoint<LedgerEntriesRequest, LedgerEntries> Entries { get; } =
-        new("findLedgerEntries", "/v1/ledger/entries", "Find the ledger entries of an alarm or an event") { Errors = [400, 404] };
+        new("findLedgerEntries", "/v1/ledger/entries", "Find the ledger entries of an alarm or an event")
+        {
+            Errors = [400, 404],
+            Tenancy = Tenancy.PerTenant,
+        };
+
+    /// <summary>Gets <c>GET /v1/ledger/decisions</c>.</summary>
+    public static ApiEndpoint<LedgerDecisionsRequest, LedgerEntries> Decisions { get; } =
+        new("findLedgerDecisions", "/v1/ledger/decisions", "Find the ledger entries of a tenant's decisions")
+        {
+            Description = "For tenants, which cannot read tiles. It examines a limited number of entries from the start on.",
+            Errors = [400, 404],
+            Tenancy = Tenancy.PerTenant,
+        };
 
     /// <summary>Gets <c>GET /v1/ledger/quotas</c>.</summary>
     public static ApiEndpoint<Empty, LedgerQuotaReport> Quotas { get; } =
@@ -87,6 +103,7 @@ public static class LedgerApi
             Errors = [404],
             AllowsRestrictedReaders = true,
             AllowsHolders = true,
+            Tenancy = Tenancy.Shared,
         };
 
     /// <summary>Gets <c>POST /v1/ledger/endorsements</c>.</summary>
@@ -131,7 +148,7 @@ public sealed record TileRequest([MaxLength(64)] string Path);
 public sealed record LedgerBodiesRequest(long First = 0, [AllowedValues("entries", "seals")] string What = "entries");
 
 /// <summary>Selects a proof.</summary>
-/// <param name="Id">The full ID of an alarm or an event.</param>
+/// <param name="Id">The full ID of an alarm or an event. A tenant can also give the index of one of its decisions.</param>
 /// <param name="Size">The size of the checkpoint. The default is the newest.</param>
 /// <param name="Form">What the proof of an event without its own entry contains. The default is the batch.</param>
 public sealed record ProofRequest(
@@ -141,6 +158,13 @@ public sealed record ProofRequest(
 /// <param name="Id">The full ID of an alarm or an event.</param>
 public sealed record LedgerEntriesRequest([MaxLength(160)] string Id);
 
-/// <summary>The entries of an alarm or an event.</summary>
+/// <summary>Selects decisions.</summary>
+/// <param name="Kind">Their kind, such as <c>incidents</c>.</param>
+/// <param name="First">Start at this index.</param>
+/// <param name="Since">Start at this agreed time, in seconds since 1970 UTC.</param>
+public sealed record LedgerDecisionsRequest(
+    [MaxLength(32)] string Kind, long First = 0, [Range(0, int.MaxValue)] int Since = 0);
+
+/// <summary>The entries of an alarm or an event, or of decisions.</summary>
 /// <param name="Indexes">Their indexes, newest first.</param>
 public sealed record LedgerEntries(IReadOnlyList<long> Indexes);

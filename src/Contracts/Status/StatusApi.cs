@@ -10,6 +10,7 @@ public static class StatusApi
         new("getStatus", "/v1/status", "Get the status of this core")
         {
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/features</c>.</summary>
@@ -18,6 +19,7 @@ public static class StatusApi
         {
             Description = "Release 0.1.0 returns 404, which means that the core supports only level 1.",
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/paths</c>.</summary>
@@ -26,6 +28,7 @@ public static class StatusApi
         {
             Description = "There are no reports at feature level 1. Release 0.1.0 returns 404.",
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>GET /v1/streams</c>.</summary>
@@ -33,6 +36,7 @@ public static class StatusApi
         new("getStreams", "/v1/streams", "Get the core's progress in each edge's stream")
         {
             AllowsRestrictedReaders = true,
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

@@ -98,6 +98,7 @@ internal static class TenantSection
     /// <summary>Returns why the tenants of one description may not follow those of another.</summary>
     public static IEnumerable<(string Key, string Message)> Failures(DomainDescription present, DomainDescription next)
     {
+        if (next.CopyFor is not null) yield return (TenantCopy.Key, "this is a tenant's copy, and not the whole description");
         if (next.Tenants.Count < present.Tenants.Count) yield return (Key, "a removed tenant must stay in the list, as removed");
         foreach (var (before, after) in present.Tenants.Zip(next.Tenants))
         {

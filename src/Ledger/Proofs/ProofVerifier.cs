@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Reb.Protocol;
 
@@ -13,6 +14,9 @@ public sealed record ProvenEntry(string Kind, long Time, ReadOnlyMemory<byte> Co
 {
     /// <summary>Gets when other events were erased from its batch; null if none were. Only f + 1 cores vouch for the time before.</summary>
     public DateTimeOffset? Redacted { get; init; }
+
+    /// <summary>Gets the tenant to which it belongs.</summary>
+    public string Tenant { get; init; } = DomainTenant.DefaultName;
 
     /// <summary>Gets the ID of an alarm or an event; null for other kinds.</summary>
     public string? Id => Kind is LeafKind.Alarm or LeafKind.Event ? Subject.Of(Content.Span) : null;
@@ -37,6 +41,7 @@ public static class ProofVerifier
         Require(data.Sealed is not null || leaf.Commitment == digest, "the content is not what the leaf commits to");
         var proven = data.Sealed is { } one ? VerifySealed(new(proof.Index, leaf), one, data) : new(leaf.Kind, leaf.Time, data.Body);
         Require(proof.IsIntact(policy), "its signatures and hashes are valid, but an unsigned part fails the checksum; get a fresh copy");
+        proven = proven with { Tenant = data.Sealed is null ? leaf.Tenant : SealedBatch.Parse(data.Sealed.Item).Tenant };
         return data.Sealed is not null && leaf.Kind == LeafKind.Redact ? proven with { Redacted = leaf.When } : proven;
     }
 

@@ -12,6 +12,9 @@ internal sealed class ApiClient(string name, CoreApiLimits limits)
     /// <summary>What precedes the ID in the name of a core.</summary>
     public const string CoreName = "core/";
 
+    /// <summary>What precedes the name of a tenant in the name of its share.</summary>
+    public const string TenantName = "tenant/";
+
     private const string OperatorName = $"{DomainTrust.OperatorRole}/";
 
     /// <summary>Gets its name for people.</summary>
@@ -30,6 +33,12 @@ internal sealed class ApiClient(string name, CoreApiLimits limits)
 
     /// <summary>Gets whether it is the warden of a node.</summary>
     public bool IsWarden => name.StartsWith($"{DomainTrust.WardenRole}/", StringComparison.Ordinal);
+
+    /// <summary>Gets whether it stands for all keys and users of a tenant.</summary>
+    public bool IsTenant => name.StartsWith(TenantName, StringComparison.Ordinal);
+
+    /// <summary>Gets the client whose limits apply: that of its tenant, or else itself.</summary>
+    public ApiClient Share { get => field ?? this; init; }
 
     /// <summary>Gets or sets how many connections it has.</summary>
     public int Connections { get; set; }

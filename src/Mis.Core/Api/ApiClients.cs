@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Security.Cryptography.X509Certificates;
 using Massif.Domain;
 using Microsoft.AspNetCore.Connections;
@@ -10,7 +11,7 @@ namespace Massif.Mis.Core.Api;
 /// <remarks>
 /// Without a limit for each client, one could hold all connections, live streams and answers, and nobody else would get any. Each core
 /// has a dedicated share outside the common limits, so cores take nothing from operators or from each other. The web server's own limit
-/// is not used, because it would also count connections that have shown no certificate.
+/// is not used, because it would also count connections that have shown no certificate. All keys of a tenant count as one client.
 /// </remarks>
 /// <param name="limits">The limits.</param>
 /// <param name="refused">Counts a refusal by its reason.</param>
@@ -24,8 +25,9 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
 
     private readonly Dictionary<string, ApiClient> _clients = new(StringComparer.Ordinal); // Those that have a connection.
     private readonly HashSet<Session> _sessions = [];
+    private readonly ConcurrentDictionary<string, ApiClient> _tenants = new(StringComparer.Ordinal); // The description bounds them.
+    private readonly SlotPool _connections = new(limits.ConnectionsMax, limits.ReservedConnections);
     private volatile DomainTrust _trust = trust;
-    private int _connections; // Without those of cores.
 
     /// <summary>Gets who is trusted in the current epoch.</summary>
     public DomainTrust Trust => _trust;
@@ -33,7 +35,7 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
     /// <summary>Serves a connection whose certificate was checked, or closes it when there are too many.</summary>
     public async Task ServeAsync(ConnectionContext connection, ConnectionDelegate next)
     {
-        var session = new Session(connection, connection.Features.GetRequiredFeature<ITlsConnectionFeature>().ClientCertificate!);
+        var session = new Session(this, connection, connection.Features.GetRequiredFeature<ITlsConnectionFeature>().ClientCertificate!);
         if (Enter(NameOf(session.Certificate)) is not { } client) return;
         try
         {
@@ -72,6 +74,19 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
     /// <summary>Returns who sent a request.</summary>
     public static ApiClient Of(HttpContext context) => context.Features.GetRequiredFeature<ApiClient>();
 
+    /// <summary>Applies the limits of a tenant to a request, so that its users on the provider's console delay no others.</summary>
+    public static void ChargeTo(HttpContext context, DomainTenant tenant) => context.Features.Set(
+        context.Features.GetRequiredFeature<Session>().Clients.Within(Of(context).Name, tenant.Name));
+
+    private ApiClient Within(string name, string tenant) =>
+        new(name, limits) { Share = _tenants.GetOrAdd(tenant, _ => new(ApiClient.TenantName + tenant, limits)) };
+
+    private ApiClient Create(string name)
+    {
+        var client = new ApiClient(name, limits);
+        return _trust.TenantOf(client.Signer) is { } tenant ? Within(name, tenant) : client;
+    }
+
     private string NameOf(X509Certificate2 certificate)
     {
         // The handshake has checked that it is spiffe://domain/role/id, and that a core has the key that the description pins for its ID.
@@ -87,18 +102,23 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
     {
         lock (_clients)
         {
-            var client = _clients.GetValueOrDefault(name) ?? new(name, limits);
-            if (!client.IsCore && _connections >= limits.ConnectionsMax) refused("too_many");
-            else if (client.Connections >= limits.ConnectionsPerClientMax) refused("client_connections");
-            else
+            var client = _clients.GetValueOrDefault(name) ?? Create(name);
+            if (!_connections.TryTake(client.Share))
             {
-                if (!client.IsCore) _connections++;
-                client.Connections++;
-                _clients[name] = client;
-                return client;
+                refused("too_many");
+                return null;
             }
 
-            return null;
+            if (client.Share.Connections >= limits.ConnectionsPerClientMax)
+            {
+                _connections.Release(client.Share);
+                refused("client_connections");
+                return null;
+            }
+
+            client.Share.Connections++;
+            if (client.Share == client) _clients[name] = client;
+            return client;
         }
     }
 
@@ -106,13 +126,15 @@ internal sealed class ApiClients(CoreApiLimits limits, Action<string> refused, D
     {
         lock (_clients)
         {
-            if (!client.IsCore) _connections--;
-            if (--client.Connections == 0) _clients.Remove(client.Name);
+            _connections.Release(client.Share);
+            if (--client.Share.Connections == 0) _clients.Remove(client.Share.Name);
         }
     }
 
-    private sealed class Session(ConnectionContext connection, X509Certificate2 certificate)
+    private sealed class Session(ApiClients clients, ConnectionContext connection, X509Certificate2 certificate)
     {
+        public ApiClients Clients => clients;
+
         public ConnectionContext Connection => connection;
 
         public X509Certificate2 Certificate => certificate;

@@ -41,7 +41,7 @@ internal sealed class ApiRouter(
     public Task Ready { get; set; } = Task.CompletedTask;
 
     /// <summary>Gets the live streams of all clients.</summary>
-    public UseCount Streams { get; } = new(limits.StreamsMax);
+    public SlotPool Streams { get; } = new(limits.StreamsMax, limits.ReservedStreams);
 
     /// <summary>Gets the searches of all clients, which can outlast an epoch.</summary>
     public SearchScheduler Searches { get; } = new(limits.Searches);
@@ -164,7 +164,8 @@ internal sealed class ApiRouter(
         var scope = await AuthorizeAsync(context, endpoint, timeout.Token);
         await Ready.WaitAsync(timeout.Token); // The audit queue of an ended epoch is saved already.
         if (ApiClients.IsRevoked(context)) return;
-        Audit?.Record(context, endpoint, name => TextOf(context.Request, name), isAllowed: scope is not null);
+        Audit?.Record(context, endpoint, name => TextOf(context.Request, name), scope);
+        if (scope is { IsConfined: true }) ApiClients.ChargeTo(context, scope.Tenant);
         if (scope is not null) await _handlers[endpoint](context, scope, timeout.Token);
     }
 

@@ -35,6 +35,12 @@ public sealed record CoreApiLimits
     /// <summary>Gets the most live streams of one client. Default 4: a quarter.</summary>
     public int StreamsPerClientMax { get; init; } = 4;
 
+    /// <summary>Gets the connections that each tenant has outside <see cref="ConnectionsMax"/>. Default 4.</summary>
+    public int ReservedConnections { get; init; } = 4;
+
+    /// <summary>Gets the live streams that each tenant has outside <see cref="StreamsMax"/>. Default 1.</summary>
+    public int ReservedStreams { get; init; } = 1;
+
     /// <summary>
     /// Gets how many answers may be created at the same time; others wait. Default 4, because each may have <see
     /// cref="AnswerBytesMax"/>.

@@ -34,9 +34,12 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
     /// <param name="context">The request.</param>
     /// <param name="endpoint">Its route.</param>
     /// <param name="textOf">Returns a parameter.</param>
-    /// <param name="isAllowed">Whether it passed the read limits, which includes that the user whom it names exists.</param>
-    public void Record(HttpContext context, ApiEndpoint endpoint, Func<string, string?> textOf, bool isAllowed)
+    /// <param name="scope">What it may read; null if it failed the read limits, or the user whom it names does not exist.</param>
+    public void Record(HttpContext context, ApiEndpoint endpoint, Func<string, string?> textOf, ReadScope? scope)
     {
+        var isAllowed = scope is not null;
+        var tenant = scope is { Tenant.IsDefault: false } ? scope.Tenant.Name : null;
+        var route = tenant is null ? endpoint.Path : $"{endpoint.Path} @{tenant}";
         var isSearch = endpoint == SearchApi.Search || endpoint == SearchApi.Merge;
         // Decisions have entries of their own, and a claim must not cause the next one.
         if (endpoint.Body is not null && !isSearch) return;
@@ -46,26 +49,27 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
         if (isPoll && client.IsWarden && isAllowed) return; // Wardens poll all the time, and see no events.
         // Followers repeat these while they wait. A record for each read of the ledger would also make them read it again.
         var isWaiting = isAllowed && (endpoint == LedgerApi.Bodies
-            || (endpoint == FeedApi.Page && (textOf("limit") == "0" || IsRepeat(client.Name, $"{user} {context.Request.QueryString}"))));
-        if (isPoll || isWaiting) queue.Poll(actor, isAllowed ? endpoint.Path : $"denied {endpoint.Path}");
-        else if (isAllowed && isSearch && textOf("search_id") is not null) RecordSlice(actor, endpoint, textOf, AddRecord);
+            || (endpoint == FeedApi.Page
+                && (textOf("limit") == "0" || IsRepeat(client.Name, $"{tenant} {user} {context.Request.QueryString}"))));
+        if (isPoll || isWaiting) queue.Poll(actor, isAllowed ? route : $"denied {endpoint.Path}");
+        else if (isAllowed && isSearch && textOf("search_id") is not null) RecordSlice(actor, route, textOf, AddRecord);
         else AddRecord();
         if (isWaiting && !isPoll) context.Items[typeof(ReadAudit)] = (Action)AddRecord;
 
-        void AddRecord() => Add(context, endpoint, textOf, actor, user, isAllowed);
+        void AddRecord() => Add(context, endpoint, textOf, actor, (user, tenant), isAllowed);
     }
 
     /// <summary>Records the first slice of a search, and counts the others. None reads beyond the recorded query and positions.</summary>
-    private void RecordSlice(AuditActor actor, ApiEndpoint endpoint, Func<string, string?> textOf, Action record)
+    private void RecordSlice(AuditActor actor, string route, Func<string, string?> textOf, Action record)
     {
         var texts = ApiParameter.Of(SearchApi.Search.RequestType).Where(one => one.Name is not ("slice" or "pass"))
             .Select(one => textOf(one.Name))
-            .Concat([endpoint.Path, actor.Client, actor.User, textOf("slice") is null or SearchApi.WholeSlice ? null : "sliced"])
+            .Concat([route, actor.Client, actor.User, textOf("slice") is null or SearchApi.WholeSlice ? null : "sliced"])
             .Select(text => FormattableString.Invariant($"{text?.Length}:{text}"));
         var key = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(texts))));
         if (_searches.TryGetValue(key, out var recorded) && clock.GetElapsedTime(recorded) < AuditQueue.PollWindow)
         {
-            queue.Poll(actor, endpoint.Path);
+            queue.Poll(actor, route);
             return;
         }
 
@@ -76,8 +80,10 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
     }
 
     private void Add(
-        HttpContext context, ApiEndpoint endpoint, Func<string, string?> textOf, AuditActor actor, string? user, bool isAllowed)
+        HttpContext context, ApiEndpoint endpoint, Func<string, string?> textOf, AuditActor actor,
+        (string? User, string? Tenant) reader, bool isAllowed)
     {
+        var user = reader.User;
         var details = new Dictionary<string, string> { ["route"] = endpoint.Path };
         foreach (var parameter in ApiParameter.Of(endpoint.RequestType))
             if (textOf(parameter.Name) is { } text) details[parameter.Name] = text;
@@ -86,6 +92,8 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
         details.Remove("search_id");
         if (details.Remove("slice", out var slice) && slice != SearchApi.WholeSlice) details["sliced"] = "true";
         if (!isAllowed) details["denied"] = "true";
+        var tenant = isAllowed ? reader.Tenant : (string?)context.Request.Headers[ApiEndpoint.TenantHeader];
+        if (tenant is not null) details["tenant"] = tenant;
         // The client's name can stand for several certificates. This one has the form spiffe://DOMAIN/ROLE/ID.
         var name = DomainTrust.NameOf(context.Connection.ClientCertificate!)!.Split('/', 4)[^1];
         queue.Add(actor, endpoint.Path, new(clock.GetUtcNow(), AuditAction.Read) { Client = name, User = user, Details = details });

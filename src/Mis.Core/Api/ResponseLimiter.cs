@@ -41,7 +41,7 @@ internal sealed class ResponseLimiter(CoreApiLimits limits, Action<string> refus
         HttpContext context, string mediaType, Func<IBufferWriter<byte>, ValueTask> write, CancellationToken cancel)
     {
         // First among those of its own client: however many one asks for, they keep only one another waiting.
-        var client = ApiClients.Of(context);
+        var client = ApiClients.Of(context).Share;
         var own = $"timed out: {client.Name} is at its limit of {limits.AnswersPerClientAtOnce} concurrent requests";
         if (!await IsTurnAsync(context, client.Making, "client_answers", own, cancel)) return;
         var body = new ArrayBufferWriter<byte>();

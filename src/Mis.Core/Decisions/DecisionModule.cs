@@ -13,13 +13,14 @@ internal sealed class DecisionModule : CoreModule
     public override void Map(ApiRouter api)
     {
         var slow = new SlowDecisions(api.Model);
-        api.Map(DecisionApi.Submit, call => SubmitAsync(api, slow, call.Context, call.Cancel));
+        api.Map(DecisionApi.Submit, call => SubmitAsync(api, slow, call.Context, call.Scope, call.Cancel));
         api.MapQuery(DecisionApi.Receipt, (state, request) => state.Decisions.FindReceipt(request.Digest));
         api.MapJson(DecisionApi.History, async call =>
             new([.. (await call.Model.QueryAsync(state => state.History.Decisions, call.Cancel)).Where(call.Scope.Allows)]));
     }
 
-    private static async Task SubmitAsync(ApiRouter api, SlowDecisions slow, HttpContext context, CancellationToken cancel)
+    private static async Task SubmitAsync(
+        ApiRouter api, SlowDecisions slow, HttpContext context, ReadScope scope, CancellationToken cancel)
     {
         if (await RequestBody.TryReadAsync(context, SignedText.BytesMax, cancel) is not { } body)
         {
@@ -28,7 +29,8 @@ internal sealed class DecisionModule : CoreModule
         }
 
         var decision = body.ToArray();
-        if (!await slow.TryPrepareAsync(decision, cancel))
+        var foreign = TenantAccess.CheckSubmission(decision, scope, api.Trust.Description);
+        if (foreign is null && !await slow.TryPrepareAsync(decision, cancel))
         {
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status409Conflict, "the core is compiling rules", RejectionCodes.Busy);
             return;
@@ -36,7 +38,7 @@ internal sealed class DecisionModule : CoreModule
 
         // Not the API client, which stands for all cores.
         var sender = DomainTrust.NameOf(context.Connection.ClientCertificate!)!;
-        if (await api.Model.DecideAsync(decision, sender, cancel) is { } rejection)
+        if ((foreign ?? await api.Model.DecideAsync(decision, sender, cancel)) is { } rejection)
         {
             if (rejection.Code != RejectionCodes.Recorded) api.CountRejection("decision");
             await ApiAnswers.ErrorAsync(context, StatusCodes.Status409Conflict, rejection.Message, rejection.Code);

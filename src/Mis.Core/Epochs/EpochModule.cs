@@ -7,7 +7,8 @@ namespace Massif.Mis.Core;
 
 internal sealed class EpochModule : CoreModule
 {
-    public override IEnumerable<ApiEndpoint> Polls => [DecisionApi.NextDescription, DecisionApi.Chain, RestartApi.Point];
+    public override IEnumerable<ApiEndpoint> Polls =>
+        [DecisionApi.NextDescription, DecisionApi.Chain, DecisionApi.Copy, RestartApi.Point];
 
     public override void Open(CoreContext core)
     {
@@ -20,8 +21,14 @@ internal sealed class EpochModule : CoreModule
         api.MapJson(DecisionApi.NextDescription, call => Task.FromResult(DescriptionAfter(api.Model, call.Request.Epoch)));
         api.MapJson(DecisionApi.Chain, call => Task.FromResult<ChainResponse?>(
             new([.. ChainPage.Read(api.Model.DescriptionAfter, call.Request.Epoch).Select(one => Encoding.UTF8.GetString(one.Span))])));
+        api.MapJson(DecisionApi.Copy, call => Task.FromResult(CopyFor(api.Trust.Description, call.Scope.Tenant.Name)));
         new RestartRoutes(api).Map();
     }
+
+    private static TenantCopyResponse? CopyFor(DomainDescription domain, string name) =>
+        domain.FindTenant(name) is { IsDefault: false } tenant
+            ? new(domain.Epoch, DomainText.Of(TenantCopy.IsUsedIn(domain) ? TenantCopy.Of(domain, tenant) : domain))
+            : null;
 
     // Without the cores' signatures for the end of the epoch: each core may have different ones, and f + 1 responses must be equal.
     private static DescriptionResponse? DescriptionAfter(ICoreReadModel model, uint epoch) => model.DescriptionAfter(epoch) is { } bytes

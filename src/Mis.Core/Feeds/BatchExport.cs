@@ -11,7 +11,7 @@ namespace Massif.Mis.Core;
 /// little-endian. The answer ends at the first batch that this replica does not have, because it is not delivered yet or retention
 /// has deleted it.
 /// </remarks>
-internal sealed class BatchExport(ICoreReadModel model, CoreApiLimits limits)
+internal sealed class BatchExport(CoreApiLimits limits)
 {
     private const int HeadBytes = 16;
 
@@ -22,7 +22,7 @@ internal sealed class BatchExport(ICoreReadModel model, CoreApiLimits limits)
         var cancel = context.RequestAborted;
         context.Response.ContentType = "application/octet-stream";
         var head = new byte[HeadBytes];
-        for (var seq = after + 1; await model.FindBatchAsync(edge, incarnation, seq, cancel) is { } found; seq++)
+        for (var seq = after + 1; await call.Model.FindBatchAsync(edge, incarnation, seq, cancel) is { } found; seq++)
         {
             var batch = found.Batch.WithoutColumns(); // Clients of this route know only LZ4.
             BinaryPrimitives.WriteUInt64LittleEndian(head, seq);

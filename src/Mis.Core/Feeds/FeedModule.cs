@@ -14,16 +14,17 @@ internal sealed class FeedModule(LedgerModule ledger) : CoreModule
         core.Memory.Add("latest alarms and decisions of the feed", 1, FeedLog.RecentBytesMax);
         var limits = new CoreApiLimits();
         var streams = limits.StreamsMax + (core.Domain.Replicas.Count * limits.StreamsPerClientMax);
+        streams += core.Domain.Tenants.Count * limits.ReservedStreams;
         core.Memory.Add("live streams", streams, FeedReader.PartBytesMax + batch + (2 * ApiAnswers.JsonOfBatch * batch));
     }
 
     public override void Map(ApiRouter api)
     {
-        var pages = new FeedPages(api.Model, api.Responses);
-        var streams = new FeedStreams(api.Model, api.Limits, api.Streams, api.CountRejection);
+        var pages = new FeedPages(api.Responses);
+        var streams = new FeedStreams(api.Limits, api.Streams, api.CountRejection);
         api.Map(FeedApi.Page, call => DenySearchByCore(api, call.Context, call.Request.Where) ?? pages.AnswerAsync(call));
         api.Map(FeedApi.Follow, call => DenySearchByCore(api, call.Context, call.Request.Where) ?? streams.AnswerAsync(call));
-        api.Map(FeedApi.Batches, new BatchExport(api.Model, api.Limits).AnswerAsync);
+        api.Map(FeedApi.Batches, new BatchExport(api.Limits).AnswerAsync);
         api.MapJson(FeedApi.Event, async call =>
         {
             var id = new EventId(call.Request.Edge, call.Request.Incarnation, call.Request.Seq, call.Request.Index);

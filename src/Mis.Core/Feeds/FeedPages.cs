@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 namespace Massif.Mis.Core;
 
 /// <summary>Answers <c>GET /v1/feed</c>: one page of the feed from a cursor on, and the cursor that continues behind it.</summary>
-internal sealed class FeedPages(ICoreReadModel model, ResponseLimiter desk)
+internal sealed class FeedPages(ResponseLimiter desk)
 {
     // A page looks at 64,000 positions at most. So a client that wants a rare event gets an answer in time, and asks again.
     private const int PartsMax = 64;
@@ -23,7 +23,7 @@ internal sealed class FeedPages(ICoreReadModel model, ResponseLimiter desk)
         }
 
         // These can wait for other cores, which must not hold up the other responses.
-        var feed = model.OpenFeed(question.Content);
+        var feed = call.Model.OpenFeed(question.Content);
         var (place, mayLack) = await question.FindAsync(feed, call.Cancel);
         await feed.WaitForFetchAsync(place.Position, call.Cancel);
         await desk.AnswerAsync(call.Context, json => WriteAsync(json, question, (feed, place, mayLack), limit, call), call.Cancel);

@@ -11,7 +11,7 @@ namespace Massif.Mis.Core;
 /// Nothing waits in memory for a slow client, and nothing is skipped: the replica reads the next part from its disk when the client has
 /// taken the one before. The id of every message is the cursor behind it. What retention has deleted is a message of kind <c>gap</c>.
 /// </remarks>
-internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, UseCount open, Action<string> refused)
+internal sealed class FeedStreams(CoreApiLimits limits, SlotPool open, Action<string> refused)
 {
     /// <summary>Answers one request, until the client ends it.</summary>
     public async Task AnswerAsync(ApiCall<FollowRequest> call)
@@ -26,7 +26,7 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Us
         if (!await TryEnterAsync(context)) return;
         try
         {
-            await FollowAsync(context, question, context.RequestAborted);
+            await FollowAsync(context, call.Model.OpenFeed(question.Content), question, context.RequestAborted);
         }
         finally
         {
@@ -34,9 +34,8 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Us
         }
     }
 
-    private async Task FollowAsync(HttpContext context, FeedQuestion question, CancellationToken cancel)
+    private async Task FollowAsync(HttpContext context, IFeedReader feed, FeedQuestion question, CancellationToken cancel)
     {
-        var feed = model.OpenFeed(question.Content);
         var items = new FeedItems(question, cancel);
         using var stream = new SseWriter(context.Response, limits.ReadTimeout);
         var (place, mayLack) = await question.FindAsync(feed, cancel);
@@ -89,7 +88,7 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Us
 
     private async Task<bool> TryEnterAsync(HttpContext context)
     {
-        var client = ApiClients.Of(context);
+        var client = ApiClients.Of(context).Share;
         if (!client.Streams.TryTake(1))
         {
             refused("client_streams");
@@ -98,7 +97,7 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Us
             return false;
         }
 
-        if (client.IsCore || open.TryTake(1)) return true;
+        if (open.TryTake(client)) return true;
         client.Streams.Release(1);
         refused("streams_full");
         await ApiAnswers.ErrorAsync(context, StatusCodes.Status503ServiceUnavailable, $"{limits.StreamsMax} live streams are open already");
@@ -107,8 +106,8 @@ internal sealed class FeedStreams(ICoreReadModel model, CoreApiLimits limits, Us
 
     private void Leave(HttpContext context)
     {
-        var client = ApiClients.Of(context);
-        if (!client.IsCore) open.Release(1);
+        var client = ApiClients.Of(context).Share;
+        open.Release(client);
         client.Streams.Release(1);
     }
 }

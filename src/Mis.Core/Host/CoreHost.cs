@@ -260,10 +260,7 @@ public sealed class CoreHost
                 .. _replica.Voters.Health.Warnings,
                 .. _replica.Divergence?.IsSplit == true ? [StateIsSplit] : Array.Empty<string>(),
                 .. Correlation.Clocks.Warnings,
-                .. _domain.Edges.Select(PairWarning).OfType<string>(),
-                // The last report of a machine without a link is out of date.
-                .. linked.Where(edge => _parts.Links.MissingMachine(edge.Index) == 0).SelectMany(_edges.PairWarningsOf),
-                .. linked.SelectMany(_edges.GeoIpWarningsOf),
+                .. WarningsOf(_domain.Edges),
                 .. Pacer?.IsLimiting == true ? [ArchivesLag] : Array.Empty<string>(),
             ],
             EdgeTroubles = [.. EdgeErrors.All.Select(one => new EdgeTroubleReport(one.Edge, one.Reason))],
@@ -299,6 +296,19 @@ public sealed class CoreHost
         }
 
         return null;
+    }
+
+    /// <summary>Returns the warnings about the machines and databases of some edges.</summary>
+    internal IEnumerable<string> WarningsOf(IReadOnlyList<DomainNode> edges)
+    {
+        var linked = edges.Where(edge => _parts.Links.IsUp(edge.Index)).ToList();
+        return
+        [
+            .. edges.Select(PairWarning).OfType<string>(),
+            // The last report of a machine without a link is out of date.
+            .. linked.Where(edge => _parts.Links.MissingMachine(edge.Index) == 0).SelectMany(_edges.PairWarningsOf),
+            .. linked.SelectMany(_edges.GeoIpWarningsOf),
+        ];
     }
 
     private StreamReport StreamOf(StreamTip tip, int points) => new()

@@ -157,6 +157,9 @@ public sealed class CoreReadModel(
         },
         cancel);
 
+    /// <summary>Returns the description of the current epoch as it holds within a tenant.</summary>
+    internal DomainDescription ViewOf(DomainTenant tenant) => _epoch.Domain.ViewOf(tenant);
+
     /// <summary>Returns a reader of one tenant's entries, or with null of those of all tenants.</summary>
     internal IFeedReader Open(OutputContent content, bool readsFetched, ushort? tenant) => new Reader(this, content, readsFetched, tenant);
 
@@ -253,6 +256,7 @@ public sealed class CoreReadModel(
 
         public async Task<long?> CountEventsAsync(ulong position, CancellationToken cancel)
         {
+            if (tenant > 0) return null; // The count includes the events of other tenants.
             await model.AskAsync(static _ => true, cancel);
             return Current.CountEvents(position);
         }

@@ -7,7 +7,7 @@ using Massif.Replicated.Alarms;
 
 namespace Massif.Mis.Core;
 
-/// <summary>The API's view of one tenant. What concerns the whole replica is passed on unfiltered.</summary>
+/// <summary>The API's view of one tenant. Nothing in it describes another.</summary>
 internal sealed class TenantReadModel(CoreReadModel replica, DomainTenant own) : ICoreReadModel
 {
     public ICoreReadModel For(DomainTenant tenant) => replica.For(tenant);
@@ -31,11 +31,18 @@ internal sealed class TenantReadModel(CoreReadModel replica, DomainTenant own) :
 
     public Task<(uint Epoch, ulong Position)> GetFeedRestartAsync(CancellationToken cancel) => replica.GetFeedRestartAsync(cancel);
 
-    public Task<ReplicaReport> GetStatusAsync(CancellationToken cancel) => replica.GetStatusAsync(cancel);
+    public async Task<ReplicaReport> GetStatusAsync(CancellationToken cancel)
+    {
+        var whole = await replica.GetStatusAsync(cancel);
+        var report = await replica.AskAnyTimeAsync(host => TenantStatus.Of(whole, host, own), cancel);
+        return report with { Time = DateTimeOffset.UtcNow };
+    }
 
-    public Task<CoreFeatures> GetFeaturesAsync(CancellationToken cancel) => replica.GetFeaturesAsync(cancel);
+    public async Task<CoreFeatures> GetFeaturesAsync(CancellationToken cancel) =>
+        TenantStatus.Of(await replica.GetFeaturesAsync(cancel), replica.ViewOf(own));
 
-    public Task<PathsResponse> GetPathsAsync(CancellationToken cancel) => replica.GetPathsAsync(cancel);
+    public async Task<PathsResponse> GetPathsAsync(CancellationToken cancel) =>
+        TenantStatus.Of(await replica.GetPathsAsync(cancel), replica.ViewOf(own));
 
     public Task<FleetReports> GetFleetReportsAsync(CancellationToken cancel) => replica.GetFleetReportsAsync(own.Number, cancel);
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using Massif.Cep;
 using Massif.Contracts;
@@ -16,6 +17,9 @@ namespace Massif.Mis.Core;
 /// <remarks>The methods throw <see cref="LedgerGapException"/> with the reason if they find nothing.</remarks>
 internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, ReadScope scope)
 {
+    // Bound one search for decisions. Those that a client looks for are at its start.
+    private const int MaxScannedLeaves = 16_384, MaxDecisions = 256;
+
     private readonly LedgerReader _reader = ledger.Current.Reader;
 
     private string Absent => ledger.Scrubber is { IsChecked: true, Incomplete: 0 }
@@ -30,8 +34,18 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
     public async Task<IReadOnlyList<long>> FindEntriesAsync(string id, CancellationToken cancel)
     {
         var candidates = Candidates(id, _reader.Tree.Head.Size, cancel);
-        if (!EventId.TryParse(id, out var wanted)) return [.. candidates];
+        if (!EventId.TryParse(id, out var wanted)) return await OwnOfAsync(candidates, cancel);
         return await FindEventAsync(wanted, candidates, cancel) is ({ Leaf.Kind: LeafKind.Event } entry, _) ? [entry.Index] : [];
+    }
+
+    /// <summary>Returns the indexes of the tenant's first decisions of a kind after some point, newest first.</summary>
+    public async Task<IReadOnlyList<long>> FindDecisionsAsync(LedgerDecisionsRequest request, CancellationToken cancel)
+    {
+        var since = await _reader.FindSinceAsync(DateTimeOffset.FromUnixTimeSeconds(request.Since), cancel);
+        var first = Math.Min(Math.Max(request.First, since), _reader.Tree.Head.Size);
+        return await _reader.ReadLeavesAsync(first, cancel).Take(MaxScannedLeaves)
+            .Where(one => one.Leaf is { Kind: LeafKind.Decision, Fields: [var kind, ..] } && kind == request.Kind && IsOwn(one.Leaf))
+            .Take(MaxDecisions).Select(one => one.Index).Reverse().ToListAsync(cancel);
     }
 
     /// <summary>Returns the proof for the newest revision of an alarm, or for an event.</summary>
@@ -43,6 +57,7 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
         var candidates = Candidates(id, checkpoint.Head.Size, cancel);
         var (entry, data) = EventId.TryParse(id, out var wanted)
             ? await ProveEventAsync(wanted, form, candidates, checkpoint.Head.Size, cancel)
+            : IndexIn(id) is { } index ? await ProveDecisionAsync(index, checkpoint.Head.Size, cancel)
             : await ProveAlarmAsync(id, candidates, cancel);
         var path = await _reader.Tree.PathAsync(Merkle.InclusionRanges(entry.Index, checkpoint.Head.Size), cancel);
         return new Proof(data, entry.Index, path, checkpoint).WithChecksum();
@@ -50,6 +65,29 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
 
     private static ProofData DataOf(Leaf leaf, Body body) =>
         new(Encoding.ASCII.GetString(leaf.ToBytes()), body.Salted[..Body.SaltLength], body.Data);
+
+    private bool IsOwn(Leaf leaf) => leaf.Tenant == scope.Tenant.Name;
+
+    // The provider reads tiles instead. An alarm's ID can consist of decimal digits too, but is longer than any index.
+    private long? IndexIn(string id) => !scope.Tenant.IsDefault && !AlarmId.TryParse(id, out _)
+        && long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : null;
+
+    // Two tenants can have alarms with the same ID.
+    private async Task<List<long>> OwnOfAsync(IEnumerable<long> candidates, CancellationToken cancel)
+    {
+        if (ledger.Domain.Tenants.Count == 0) return [.. candidates];
+        var own = new List<long>();
+        foreach (var index in candidates)
+            if (IsOwn(await _reader.ReadLeafAsync(index, cancel))) own.Add(index);
+        return own;
+    }
+
+    private async Task<(LedgerEntry, ProofData)> ProveDecisionAsync(long index, long size, CancellationToken cancel) =>
+        index < size && !scope.IsRestricted
+        && await _reader.ReadLeafAsync(index, cancel) is { Kind: LeafKind.Decision or LeafKind.Change } leaf && IsOwn(leaf)
+        && await _reader.ReadAsync(index, cancel) is { Body: { } body } entry
+            ? (entry, DataOf(leaf, body))
+            : throw new LedgerGapException("the ledger has no decision of this tenant at this index; it may have been erased");
 
     private IEnumerable<long> Candidates(string id, long size, CancellationToken cancel) =>
         new SubjectIndex(ledger.Scrubber.Files).Find(id, size, cancel);
@@ -61,7 +99,7 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
         if (!isReadable) throw new LedgerGapException(Absent);
         foreach (var index in candidates)
         {
-            if (await _reader.ReadAsync(index, cancel) is { Leaf.Kind: LeafKind.Alarm, Body: { } body } entry)
+            if (await _reader.ReadAsync(index, cancel) is { Leaf.Kind: LeafKind.Alarm, Body: { } body } entry && IsOwn(entry.Leaf))
                 return (entry, DataOf(entry.Leaf, body));
         }
 
@@ -135,7 +173,7 @@ internal sealed class LedgerLookup(CoreLedger ledger, ICoreReadModel model, Read
             if (entry.Body is not { } body) continue;
             var batches = entry.Leaf.Kind == LeafKind.Seal ? Seal.BatchesOf(body.Data.Span).ToList() : null;
             var item = batches?.FindIndex(batch => batch.Batch == id with { Index = 0 }) ?? 0;
-            if (item < 0) continue;
+            if (item < 0 || (batches?[item].Tenant ?? entry.Leaf.Tenant) != scope.Tenant.Name) continue;
             var position = batches?[item].Position ?? entry.Leaf.Position;
             var first = await _reader.FindFirstAsync(leaf => leaf.Position >= position, cancel);
             await foreach (var (at, leaf) in _reader.ReadLeavesAsync(first, cancel).TakeWhile(one => one.Leaf.Position == position))

@@ -32,7 +32,10 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
         api.MapJson(LedgerApi.Quotas, call => api.Model.QueryAsync(state => state.Find<LedgerQuotas>()?.Report, call.Cancel));
         api.Map(LedgerApi.Endorse, call => EndorseAsync(call.Context, call.Cancel));
         Map(LedgerApi.Entries, async call => JsonSerializer.SerializeToUtf8Bytes(
-            new LedgerEntries(await new LedgerLookup(Ledger, api.Model, call.Scope).FindEntriesAsync(call.Request.Id, call.Cancel)),
+            new LedgerEntries(await new LedgerLookup(Ledger, call.Model, call.Scope).FindEntriesAsync(call.Request.Id, call.Cancel)),
+            ApiJson.Options));
+        Map(LedgerApi.Decisions, async call => JsonSerializer.SerializeToUtf8Bytes(
+            new LedgerEntries(await new LedgerLookup(Ledger, call.Model, call.Scope).FindDecisionsAsync(call.Request, call.Cancel)),
             ApiJson.Options));
     }
 
@@ -55,7 +58,7 @@ internal sealed class LedgerRoutes(ApiRouter api, CoreLedger? ledger)
 
     private async Task<byte[]> ProveAsync(ApiCall<ProofRequest> call)
     {
-        var proof = await new LedgerLookup(Ledger, api.Model, call.Scope).ProveAsync(call.Request, call.Cancel);
+        var proof = await new LedgerLookup(Ledger, call.Model, call.Scope).ProveAsync(call.Request, call.Cancel);
         // The seals name every batch, so these proofs would let a holder read the whole journal.
         return proof.Data.Sealed is not null && Ledger.Holders.Find(ApiClients.Of(call.Context).Operator) is not null
             ? throw new LedgerGapException("a holder can prove only events that have their own entries")

@@ -91,6 +91,9 @@ public sealed class OrderRequest(ImmutableArray<byte> bytes, bool endsEpoch, lon
     /// <summary>Gets what decides <see cref="ExpiresByClocks"/>. That is costly, so it waits until the signature is checked.</summary>
     public Lazy<bool>? ClockRule { get; init; }
 
+    /// <summary>Gets the tenant whose room it takes while it waits for a cut; null for that of the provider.</summary>
+    public string? Tenant { get; init; }
+
     /// <summary>Gets whether the cut that has it is the last of its epoch.</summary>
     public bool EndsEpoch => endsEpoch;
 

@@ -16,6 +16,7 @@ public sealed partial class TotalOrder
     private const int DecisionsPerAnswer = 64;
     private const int BatchesPerTurn = 64; // Handed on to the applications.
     private const int RequestsMax = 4; // That wait for a cut.
+    private const int TenantRequestsMax = 2; // Of each tenant, besides those. One flooding tenant then delays another by two cuts.
     private const int AnswerBytes = 256 * 1024;
     private const int AnswerBytesPerSecond = 16 * 1024 * 1024; // To one replica.
     private const int LeastAnswerBytes = 64 * 1024; // What a question costs that reads little.
@@ -181,8 +182,9 @@ public sealed partial class TotalOrder
     {
         ArgumentNullException.ThrowIfNull(request);
         if (Agreed.HasEnded) return Verdict.Old;
-        if (_requests.Exists(waiting => waiting.Digest == request.Digest)) return Verdict.Duplicate;
-        if (_requests.Count >= RequestsMax) return Verdict.Refused;
+        if (_requests.Exists(other => other.Digest == request.Digest)) return Verdict.Duplicate;
+        var waiting = _requests.Count(other => other.Tenant == request.Tenant);
+        if (waiting >= (request.Tenant is null ? RequestsMax : TenantRequestsMax)) return Verdict.Refused;
         _requests.Add(request);
         return Verdict.Accepted;
     }

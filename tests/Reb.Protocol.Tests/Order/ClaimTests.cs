@@ -52,5 +52,20 @@ public sealed class ClaimTests
         Assert.All(cluster.Replicas, replica => Assert.Equal([1, 200, 2], replica.Requests));
     }
 
-    private static OrderRequest Request(int number) => new([(byte)number], endsEpoch: false);
+    [Fact]
+    public void A_tenant_that_floods_leaves_room_for_the_decisions_of_others()
+    {
+        var cluster = new OrderCluster(4, 1);
+        foreach (var replica in cluster.Replicas)
+        {
+            for (var i = 100; i <= 200; i++) replica.Core.OnRequest(Request(i, "flood"));
+            replica.Core.OnRequest(Request(1, "acme"));
+            replica.Step((core, _) => core.OnRequest(Request(2)));
+        }
+
+        cluster.Run(10_000);
+        Assert.All(cluster.Replicas, replica => Assert.Equal([100, 101, 1, 2], replica.Requests));
+    }
+
+    private static OrderRequest Request(int number, string? tenant = null) => new([(byte)number], endsEpoch: false) { Tenant = tenant };
 }

@@ -38,4 +38,11 @@ internal static class CheckList
         new OrderCheck(), // After EventCheck, whose events it follows.
         new OutputCheck(),
     ];
+
+    /// <summary>Gets those that concern one tenant. The others need what only the provider may know.</summary>
+    public static IReadOnlyList<IDomainCheck> OfTenant { get; } =
+    [
+        .. All.Where(check => check is ReplicaCheck or RuleCheck or ClockCheck or CertificateCheck or BlockingCheck or GeoIpCheck
+            or EventCheck or OrderCheck or OutputCheck),
+    ];
 }

@@ -16,7 +16,9 @@ internal sealed class EventCheck : IDomainCheck
     /// <inheritdoc />
     public async Task<IReadOnlyList<Finding>> RunAsync(CheckedDomain domain, CancellationToken cancel)
     {
-        var places = domain.Description.Edges.Select(edge => (edge.Id, Address: AddressOf(domain, edge.Id))).ToArray();
+        var tenant = domain.Client.Options.Tenant;
+        var places = domain.Description.Edges.Where(edge => edge.MayServe(tenant))
+            .Select(edge => (edge.Id, Address: AddressOf(domain, edge.Id))).ToArray();
         var tests = places.Where(place => place.Address is not null)
             .Select(place => new TestEvent(place.Id, place.Address!.Value)).ToArray();
         var findings = tests.Length == 0 ? [] : await RunAsync(domain, tests, cancel);
@@ -92,7 +94,7 @@ internal sealed class EventCheck : IDomainCheck
         if (domain.Edges.TryGetValue(edge, out var named)) return named;
         var options = domain.Nodes.FirstOrDefault(node => node.Id == edge)?.Options
             ?? NodeOptions.Load(Path.Combine(domain.Home, DomainDirectory.Joined, edge, "node.yaml"), EdgeOptions.Read).Options;
-        if (options?.Edge is null) return null;
+        if (options?.Edge is null || domain.Description.Find(edge)!.Tenant != domain.Client.Options.Tenant) return null;
         var listener = EdgeOptions.Of(options).Inputs.OfType<SyslogTcpOptions>()
             .FirstOrDefault(input => input.Messages.Mode == InputMode.Live);
         if (listener is null) return null;

@@ -40,7 +40,9 @@ internal sealed class OrderCheck : IDomainCheck
     private static bool HasOrdered(CheckedDomain domain, (string Id, ReplicaReport Report) before, DomainStatus now)
     {
         if (now.Replicas.First(replica => replica.Id == before.Id).Report is not { } report) return false;
-        var delivered = domain.Arrived.All(id => report.Streams.Any(stream =>
+        // A tenant is not shown the streams of an edge that it shares.
+        var own = domain.Arrived.Where(id => domain.Description.Find(id.Edge)?.Tenant == domain.Client.Options.Tenant);
+        var delivered = own.All(id => report.Streams.Any(stream =>
             stream.Edge == id.Edge && stream.Incarnation == id.Incarnation && stream.Delivered >= id.Seq));
         return delivered && report.EventsDelivered > before.Report.EventsDelivered;
     }

@@ -20,6 +20,7 @@ internal sealed class OperatorRequests(DomainDescription domain)
         return new([.. bytes], decision.Kind == DecisionKind.Domain, decision.ExpiresAt)
         {
             ClockRule = new(() => NextDomain.ExpiresByClocks(decision)),
+            Tenant = IsOfTenantItself(decision) ? decision.Tenant : null,
         };
     }
 
@@ -36,4 +37,9 @@ internal sealed class OperatorRequests(DomainDescription domain)
         _lastGood = request.Digest;
         return true;
     }
+
+    // What the provider decides in a tenant must not wait for room that this tenant has used up.
+    private bool IsOfTenantItself(SignedText decision) => decision.Tenant != DomainTenant.DefaultName
+        && (domain.Operators.All(known => known.Id != decision.Signer)
+            || DomainTenant.Split(decision.PersonName ?? "").Tenant == decision.Tenant);
 }

@@ -1,0 +1,124 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text;
+using Massif.Admin;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+
+namespace Massif.Cli;
+
+/// <summary>One run of <c>massif alarm ls</c>, in one tenant or in all.</summary>
+/// <param name="parse">The command line.</param>
+/// <param name="severities">The severities to list; null or none for all.</param>
+/// <param name="about">What the alarms are about; null for everything.</param>
+/// <param name="withClosed">Whether closed and snoozed alarms are listed too.</param>
+/// <param name="asJson">Whether to print JSON.</param>
+/// <param name="asCases">Whether to print what users did with the alarms.</param>
+internal sealed class AlarmListing(ParseResult parse, string[]? severities, AlarmFilter? about, bool withClosed, bool asJson, bool asCases)
+{
+    private readonly bool _isOfAll = TenantOption.IsAll(parse);
+    private readonly TimeRange _range = TimeRange.Of(parse);
+
+    /// <summary>Prints the list. Fails afterward if the alarms of a tenant are unknown.</summary>
+    public async Task RunAsync(CancellationToken cancel)
+    {
+        using var client = await OperatorAccess.ConnectAsync(parse, cancel);
+        var tenants = await (_isOfAll ? client.InAllTenants() : [client]).ReadEachAsync(one => ReadAsync(one, cancel), cancel);
+        var now = TimeProvider.System.GetUtcNow();
+        var wanted = tenants
+            .SelectMany(tenant => tenant.List.Alarms.Where(IsWanted).Select(one => new Row(tenant, one, tenant.Work.StateOf(one.Id, now))))
+            .OrderBy(row => row.Alarm.Last, StringComparer.Ordinal).ToList();
+        var shown = wanted.FindAll(row => withClosed || row.State is AlarmState.Open or AlarmState.Acknowledged);
+        if (asCases) shown.ForEach(PrintCase);
+        else if (asJson) shown.ForEach(PrintJson);
+        else if (shown.Count > 0) PrintTable(shown);
+        else if (tenants.All(tenant => tenant.List.Answered)) PrintNone(tenants);
+
+        Output.Notes(parse, tenants.SelectMany(tenant => tenant.List.Replicas).Distinct());
+        var hidden = wanted.Count - shown.Count;
+        if (hidden > 0) Say($"Closed or snoozed alarms that are not listed: {hidden}. List them: --all");
+        foreach (var tenant in tenants)
+            foreach (var note in NotesOf(tenant, client.Options)) Say(_isOfAll ? $"{tenant.Name}: {note}" : note);
+
+        var unread = tenants.Where(tenant => !tenant.List.Answered).Select(tenant => tenant.Name).ToList();
+        if (unread.Count == 0) return;
+        var where = _isOfAll ? $" in these tenants: {string.Join(", ", unread)}" : "";
+        throw Failure.NotDone($"{client.Options.TooFew("replicas", true)} responded, so no alarm can be confirmed{where}.");
+    }
+
+    private static async Task<TenantAlarms> ReadAsync(VotingClient client, CancellationToken cancel)
+    {
+        var work = client.GetAlarmWorkAsync(null, cancel);
+        return new(client.Options.Tenant, await client.GetAlarmsAsync(cancel), await work);
+    }
+
+    private static IEnumerable<string> NotesOf(TenantAlarms tenant, ClientOptions options)
+    {
+        var (_, list, work) = tenant;
+        if (list.Answered && !work.Answered) yield return options.WhyUnknown("the triage state");
+        if (list.Unconfirmed.Count is > 0 and var count)
+            yield return $"Unconfirmed alarms: {count}. Fewer than {options.OneCorrect} replicas report them; they may be false.";
+        if (list.Dropped == 0) yield break;
+        yield return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{list.Dropped:N0} older alarm revisions were evicted. For the eviction order, see: massif alarm ls --help");
+    }
+
+    private static DateTimeOffset TimeOf(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);
+
+    private static string With(string json, string name, string word) => $"{json[..^1]},\"{name}\":\"{word}\"}}";
+
+    private bool IsWanted(AlarmInfo alarm) => AlarmChoice.Fits(severities, alarm.Severity) && about?.Holds(alarm) != false
+        && _range.Has(TimeOf(alarm.First), TimeOf(alarm.Last));
+
+    private string WithTenant(string json, Row row) => _isOfAll ? With(json, "tenant", row.Tenant.Name) : json;
+
+    private void PrintCase(Row row)
+    {
+        if (row.Case is not { } record) return;
+        parse.InvocationConfiguration.Output.WriteLine(Output.Json(parse, WithTenant(Encoding.UTF8.GetString(record.ToJson()), row)));
+    }
+
+    private void PrintJson(Row row)
+    {
+        var json = WithTenant(row.Alarm.Json, row);
+        Output.PrintRaw(parse, parse.GetValue<bool>("--with-state") ? With(json, "state", row.StateName) : json);
+    }
+
+    private void PrintTable(List<Row> rows)
+    {
+        var table = new TextTable("TENANT", "LAST", "SEVERITY", "STATE", "WHO", "RULE", "KEY", "COUNT", "EDGE", "ID");
+        foreach (var row in rows)
+        {
+            var alarm = row.Alarm;
+            table.Row(
+                _isOfAll ? row.Tenant.Name : "",
+                alarm.Last,
+                new(alarm.Severity, Output.ColourOf(alarm.Severity)),
+                row.StateName,
+                row.Case?.Assignee ?? "",
+                Output.RuleName(alarm.Rule, alarm.Title) + (alarm.Lists == "" ? "" : $" ({alarm.Lists})"),
+                AlarmCommand.Key(alarm),
+                alarm.Count.ToString(CultureInfo.InvariantCulture),
+                AlarmCommand.EdgeOf(alarm),
+                _isOfAll ? DomainTenant.Qualify(row.Tenant.Name, alarm.Id) : alarm.Id);
+        }
+
+        table.Print(parse);
+    }
+
+    private void PrintNone(TenantAlarms[] tenants) => parse.InvocationConfiguration.Output.WriteLine(
+        tenants.All(tenant => tenant.List.Alarms.Count == 0) ? "No alarms." : _range.IsLimited ? "No alarms match." : "No open alarms.");
+
+    private void Say(string line) => parse.InvocationConfiguration.Error.WriteLine(line);
+
+    private sealed record TenantAlarms(string Name, AlarmList List, AlarmWork Work);
+
+    private sealed record Row(TenantAlarms Tenant, AlarmInfo Alarm, AlarmState State)
+    {
+        public AlarmCase? Case => Tenant.Work.Triage.GetValueOrDefault(Alarm.Id);
+
+        public string StateName => Output.StateOf(Tenant.Work, State);
+    }
+}
