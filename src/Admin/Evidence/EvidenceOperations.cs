@@ -17,7 +17,9 @@ internal sealed class EvidenceOperations(DomainSession session)
 
     /// <summary>Returns why the user cannot use the store; null if they can.</summary>
     public static string? WhyUnavailable(OperationContext context) =>
-        context.Has(Feature.Evidence) ? context.WhyRestricted("evidence") : EvidenceApi.NeedsUpgrade;
+        !context.Has(Feature.Evidence) ? EvidenceApi.NeedsUpgrade
+        : context.WhyRestricted("evidence")
+            ?? (context.Domain?.Tenant.IsDefault == false ? "Kept records belong to the provider, so a tenant has none." : null);
 
     /// <summary>Makes a decision without proposing it, and waits until it is applied.</summary>
     public static async Task DecideAsync(OperationContext context, string kind, string text, CancellationToken cancel)

@@ -16,7 +16,7 @@ internal sealed record SyslogTarget(string Edge, string Host, int Port, bool IsL
         if (home is not null && new DirectoryInfo(home).Parent is { Name: "clients", Parent: { } root }) home = root.FullName;
         var nodes = home is null ? [] : LocalNodes.In(home);
         var local = LocalNodes.OfThisMachine(domain, nodes, LocalNodes.IsThisMachine);
-        return [.. domain.Edges.SelectMany(Of)];
+        return [.. domain.OwnEdges.SelectMany(Of)];
 
         IEnumerable<SyslogTarget> Of(DomainNode edge)
         {

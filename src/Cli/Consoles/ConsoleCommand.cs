@@ -14,6 +14,7 @@ internal static class ConsoleCommand
     public static Command Create()
     {
         var (domain, listen, team) = (OperatorAccess.DomainOption(), Listen(), Settings(required: false));
+        var tenant = new TenantOption();
         var command = new Command(
             "console",
             "Serve the web console. The console shows the domain's status, alarms, events, and changes. The command prints a sign-in " +
@@ -21,11 +22,12 @@ internal static class ConsoleCommand
             "sessions. With --config, it runs a team console, which has user accounts and roles and can accept connections from other " +
             "machines.")
         {
-            domain, listen, team, Link(),
+            domain, listen, team, tenant, Link(),
         };
         command.Validators.Add(result =>
         {
             if (result.GetResult(team) is null) return;
+            if (result.GetResult(tenant) is not null) result.AddError("With -c, the key of the console decides the tenant.");
             if (result.GetResult(listen) is { Implicit: false } || result.GetResult(domain) is { Implicit: false })
                 result.AddError("With -c, the address comes from the file and the domain from its directory: omit the other options.");
         });

@@ -68,7 +68,7 @@ internal sealed class ConsoleRun
 
     private static SigningKey? KeyOf(DomainSession session, NSec.Cryptography.Key? key) =>
         key is not null && session.Domain.AllOperators().FirstOrDefault(known => known.Key.Equals(key.PublicKey)) is { } owner
-            ? new(session.Domain, owner.Id, key)
+            ? new(session.View!, owner.Id, key)
             : null;
 
     private async Task<int> RunAsync(CancellationToken cancel)
@@ -78,7 +78,8 @@ internal sealed class ConsoleRun
         Report.Errors(errors.Items, _parse); // A mistake there must not keep people from their alarms.
         try
         {
-            if (_session.Domain.HasWardens) await _session.CatchUpAsync(cancel);
+            if (_session.Domain.HasWardens || _session.Domain.FindTenant(_session.Tenant) is null)
+                await _session.CatchUpAsync(cancel);
             _session.WarnIfOverdue();
             int? port = null;
             while (true)
@@ -88,11 +89,11 @@ internal sealed class ConsoleRun
                 {
                     Client = options.Client with { OnSlow = null },
                     Listen = new(options.Listen.Address, port ?? options.Listen.Port),
-                    Domain = _session.Domain,
+                    Domain = _session.View,
                     Audit = _audit,
                     Home = _session.Home,
                     CheckOutputs = (text, found) => OutputEdit.Check("outputs", text, found, _session.Domain.FeatureLevel),
-                    Assets = Path.Combine(_session.Home, AssetFile.Name),
+                    Assets = _session.Tenant == DomainTenant.DefaultName ? Path.Combine(_session.Home, AssetFile.Name) : null,
                     OwnRules = KnownRules.OrOwn(_session.Directory, null),
                     Log = line => Error.WriteLine(Output.Printable(line)),
                 };

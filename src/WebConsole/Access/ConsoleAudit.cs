@@ -17,7 +17,7 @@ internal sealed class ConsoleAudit : BackgroundService
     private readonly AuditQueue _queue;
     private readonly AuditReporter? _reporter;
     private readonly TimeProvider _clock;
-    private readonly string? _file;
+    private readonly string? _file, _tenant;
     private readonly Action<string>? _log;
     private readonly Lock _gate = new();
     private (DateTimeOffset Since, int Count) _signInFailures, _tokenFailures;
@@ -26,6 +26,7 @@ internal sealed class ConsoleAudit : BackgroundService
     public ConsoleAudit(AuditQueue queue, VotingClient client, SigningKey? key, string? directory, TimeProvider clock, Action<string>? log)
     {
         (_queue, _clock, _log) = (queue, clock, log);
+        _tenant = key?.Domain.Tenant is { IsDefault: false } tenant ? tenant.Name : null;
         var owner = key?.Domain.Operators.FirstOrDefault(known => known.Id == key.Id);
         if (key is null || !key.Domain.Has(Feature.Audit) || owner is null || Claim.NameOf(owner) is not { } name) return;
         _reporter = new(queue, client, key.Domain, name, key.Key) { Warn = log };
@@ -95,6 +96,7 @@ internal sealed class ConsoleAudit : BackgroundService
     {
         if (_reporter is null) return;
         var present = details.Where(one => !string.IsNullOrEmpty(one.Value)).ToDictionary(one => one.Name, one => one.Value!);
+        if (_tenant is not null) present["tenant"] = _tenant;
         _queue.Add(actor, action, new(_clock.GetUtcNow(), action) { User = user, Details = present });
     }
 }

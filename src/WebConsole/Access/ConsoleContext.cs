@@ -29,6 +29,9 @@ internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Curre
     /// <inheritdoc cref="CurrentUser.Name"/>
     public string? UserName => user.Name;
 
+    /// <summary>Gets the tenant that the console shows; null for the provider's own.</summary>
+    public string? ShownTenant => client.Options.Tenant == DomainTenant.DefaultName ? null : client.Options.Tenant;
+
     /// <summary>Gets where proposals wait; null in a console that makes none.</summary>
     public ProposalFolder? Proposals { get; init; }
 
@@ -50,6 +53,9 @@ internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Curre
             return failure.Message;
         }
     }
+
+    /// <summary>Returns whether the page at a path is left out, because it concerns the whole domain.</summary>
+    public bool Hides(string path) => ShownTenant is not null && path is "/evidence" or "/ledger" or "/topics";
 
     public override bool MayDecide(string kind) => user.MayDecide(kind);
 

@@ -4,6 +4,7 @@ using Massif.Domain;
 namespace Massif.WebConsole.Access;
 
 /// <summary>The proposals that wait at this console, as the files of <c>massif proposal</c>. Thread-safe.</summary>
+/// <remarks>It ignores those of other tenants, which the provider's directory can have.</remarks>
 internal sealed class ProposalFolder(string path, DomainDescription domain)
 {
     public const int MaxCount = 100, MaxPerProposer = 20;
@@ -22,6 +23,7 @@ internal sealed class ProposalFolder(string path, DomainDescription domain)
     /// <summary>Stores a valid proposal. Copies of one are merged, so that administrators can sign at the same time.</summary>
     public void Add(SignedText proposal)
     {
+        if (proposal.Tenant != domain.Tenant.Name) throw Failure.Invalid("The proposal is for another tenant.");
         if (ProposalSubmission.Error(domain, proposal) is { } error) throw Failure.Invalid($"The proposal is not valid: {error}.");
         if (proposal.ToBytes().Length > SignedText.BytesMax) throw Failure.Invalid("The change is too large for one proposal.");
         lock (_gate)
@@ -49,6 +51,9 @@ internal sealed class ProposalFolder(string path, DomainDescription domain)
     private IEnumerable<(string File, SignedText Proposal)> Load()
     {
         foreach (var file in Files.Where(file => new FileInfo(file).Length <= SignedText.BytesMax))
-            if (SignedText.TryParse(File.ReadAllBytes(file), out var found) && found.Expires is not null) yield return (file, found);
+        {
+            if (!SignedText.TryParse(File.ReadAllBytes(file), out var found)) continue;
+            if (found.Expires is not null && found.Tenant == domain.Tenant.Name) yield return (file, found);
+        }
     }
 }

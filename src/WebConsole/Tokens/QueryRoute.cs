@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Threading.RateLimiting;
 using Massif.Cep.Stages;
 using Massif.Client;
@@ -19,7 +20,7 @@ internal sealed class QueryRoute(VotingClient client, ConsoleAudit audit, TimePr
 
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
-    private readonly TokenCheck _tokens = new(client, audit, clock);
+    private readonly ConcurrentDictionary<string, TokenCheck> _tokens = new(StringComparer.Ordinal); // By the tenants of the domain.
     private readonly ConcurrencyLimiter _all = new(new() { PermitLimit = RunningMax, QueueLimit = WaitingMax });
     private readonly PartitionedRateLimiter<string> _perToken = PartitionedRateLimiter.Create<string, string>(
         name => RateLimitPartition.GetConcurrencyLimiter(name, _ => new() { PermitLimit = RunningPerToken, QueueLimit = WaitingPerToken }));
@@ -47,7 +48,7 @@ internal sealed class QueryRoute(VotingClient client, ConsoleAudit audit, TimePr
     {
         _perToken.Dispose();
         _all.Dispose();
-        _tokens.Dispose();
+        foreach (var check in _tokens.Values) check.Dispose();
     }
 
     private static Task SendAsync(HttpContext context, QueryException failure)
@@ -70,26 +71,39 @@ internal sealed class QueryRoute(VotingClient client, ConsoleAudit audit, TimePr
         }
 
         if (domain?.Has(Feature.Tokens) == false) throw QueryException.Unavailable(Feature.Tokens.UpgradeMessage(TokenApi.Requires));
-        var token = await _tokens.AuthenticateAsync(context, cancel);
+        var tenant = (string?)context.Request.Headers[ApiEndpoint.TenantHeader] ?? client.Options.Tenant;
+        var isOwn = tenant == client.Options.Tenant;
+        // The same as for an unknown token, so that nobody can probe for the names of tenants.
+        if (!isOwn && (client.Options.Tenant != DomainTenant.DefaultName || domain?.FindTenant(tenant) is null))
+            await CheckOf(client.Options.Tenant).AuthenticateAsync(context, acceptsNone: true, cancel);
+        var token = await CheckOf(tenant).AuthenticateAsync(context, acceptsNone: false, cancel);
         ConnectionLimiter.Pass(context);
         var parameters = await QueryParameters.ReadAsync(context.Request, clock.GetUtcNow(), cancel);
-        Record(context, token, parameters);
-        using var own = Require(await _perToken.AcquireAsync(token.Name, 1, cancel));
+        Record(context, token, parameters, isOwn ? null : tenant);
+        // On the provider's console, all tokens of a tenant share the limit of one.
+        using var own = Require(await _perToken.AcquireAsync(isOwn ? token.Name : $"{tenant}/", 1, cancel));
         using var shared = Require(await _all.AcquireAsync(1, cancel));
-        var run = new QueryRun(client, token, parameters).RunAsync(cancel);
+        var run = new QueryRun(CoresFor(tenant, token), token, parameters).RunAsync(cancel);
         await ((Task)run).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await _tokens.AuthenticateAsync(context, cancel); // It may have been revoked meanwhile, which also explains a failure.
+        // It may have been revoked meanwhile, which also explains a failure.
+        await CheckOf(tenant).AuthenticateAsync(context, acceptsNone: false, cancel);
         await context.Response.WriteAsJsonAsync(await run, ApiJson.Options, cancel);
     }
 
-    private void Record(HttpContext context, QueryToken token, QueryParameters parameters)
+    private TokenCheck CheckOf(string tenant) => _tokens.GetOrAdd(tenant, _ => new(client.In(tenant), audit, clock));
+
+    // A key of the provider names the users of a tenant with that tenant.
+    private VotingClient CoresFor(string tenant, QueryToken token) =>
+        client.In(tenant).For(domain?.CopyFor is null ? DomainTenant.Qualify(tenant, token.AsUser()) : token.AsUser());
+
+    private void Record(HttpContext context, QueryToken token, QueryParameters parameters, string? tenant)
     {
         var (query, since, until, _, _) = parameters;
         var pipe = StageSyntax.IndexOfStages(query) is >= 0 and var index ? index : query.Length;
         audit.Record(
             token.AsUser(), AuditAction.Search, ("where", query[..pipe].Trim()), ("stages", query[pipe..]),
             ("since", $"{since?.UtcDateTime:O}"), ("until", $"{until?.UtcDateTime:O}"), ("address", ConsoleAudit.AddressOf(context)),
-            ("clock", parameters.Clock == SearchClock.Event ? SearchApi.EventClock : null));
+            ("clock", parameters.Clock == SearchClock.Event ? SearchApi.EventClock : null), ("tenant", tenant));
     }
 
     private sealed record ErrorBody(string Error, string Code);

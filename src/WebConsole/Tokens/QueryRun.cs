@@ -15,13 +15,12 @@ internal sealed record QueryResult(
     IReadOnlyList<string> Warnings);
 
 /// <summary>Runs one query for a token. Many callers read only the status and the rows, so rows are left out only on request.</summary>
-internal sealed class QueryRun(VotingClient client, QueryToken token, QueryParameters parameters)
+internal sealed class QueryRun(VotingClient cores, QueryToken token, QueryParameters parameters)
 {
     private const long BytesMax = 16 * 1024 * 1024;
 
     private static readonly QueryAdvice Advice = new(Statistics: null);
 
-    private readonly VotingClient _cores = client.For(token.AsUser());
     private readonly List<JsonElement> _rows = [];
     private readonly List<SearchNote> _notes = [];
     private readonly List<string> _warnings = [];
@@ -61,7 +60,7 @@ internal sealed class QueryRun(VotingClient client, QueryToken token, QueryParam
         }
 
         _warnings.AddRange(query.Hints.Select(hint => hint.Message));
-        _warnings.AddRange(await new ResultCheck(_cores.SearchAsync).WarnAsync(query, request, first, cancel));
+        _warnings.AddRange(await new ResultCheck(cores.SearchAsync).WarnAsync(query, request, first, cancel));
         if (_rows.Count == 0) _warnings.AddRange(query.HintsIfEmpty.Where(hint => hint.Corrected is null).Select(hint => hint.Message));
         var keys = _rows.SelectMany(row => row.EnumerateObject()).Select(field => new SearchColumn(field.Name, "value"));
         var columns = (page.Columns ?? []).Concat(keys).DistinctBy(column => column.Name);
@@ -73,7 +72,7 @@ internal sealed class QueryRun(VotingClient client, QueryToken token, QueryParam
 
     private async Task<(SearchAnswer, SearchResponse)> ReadPageAsync(SearchRequest request, CancellationToken cancel)
     {
-        var answer = await _cores.SearchAsync(request, cancel);
+        var answer = await cores.SearchAsync(request, cancel);
         if (answer.Read() is not { } page)
         {
             var error = $"The search failed: {answer.Error ?? "invalid response"}.";
@@ -95,13 +94,13 @@ internal sealed class QueryRun(VotingClient client, QueryToken token, QueryParam
 
     private async Task CheckCoverageAsync(SearchAnswer answer, CancellationToken cancel)
     {
-        var lag = await _cores.GetLagAsync(answer, parameters.Until, cancel);
+        var lag = await cores.GetLagAsync(answer, parameters.Until, cancel);
         if (lag is not null) Report((token.Channels.Count > 0 ? lag with { Events = null } : lag).Message, isError: true);
 
         // Retention is intended, and a single faulty core can cause the other warnings.
-        foreach (var limit in await _cores.KeptSinceAsync(answer, cancel))
+        foreach (var limit in await cores.KeptSinceAsync(answer, cancel))
             if (limit.Concerns(parameters.Since)) Report(limit.Sentence(Format), limit.IsIncomplete || limit.IsLost || limit.IsEvicted);
-        if (await new ArchiveClient(_cores).FindSingleCoreEventsAsync(answer, parameters.Since, cancel) is { } single)
+        if (await new ArchiveClient(cores).FindSingleCoreEventsAsync(answer, parameters.Since, cancel) is { } single)
             Report(single.Sentence(Format), isError: false);
 
         void Report(string gap, bool isError)

@@ -15,8 +15,9 @@ internal sealed class TokenCheck(VotingClient client, ConsoleAudit audit, TimePr
     private long _lookups;
     private bool _isConfirmed;
 
+    /// <summary>Returns the token of a request. With <paramref name="acceptsNone"/>, it fails as it does for an unknown one.</summary>
     /// <exception cref="QueryException">The request has no valid token, or that is unknown.</exception>
-    public async Task<QueryToken> AuthenticateAsync(HttpContext context, CancellationToken cancel)
+    public async Task<QueryToken> AuthenticateAsync(HttpContext context, bool acceptsNone, CancellationToken cancel)
     {
         if (!AuthenticationHeaderValue.TryParse(context.Request.Headers.Authorization, out var header)
             || !header.Scheme.Equals("Bearer", StringComparison.OrdinalIgnoreCase) || header.Parameter is not { } secret)
@@ -25,7 +26,7 @@ internal sealed class TokenCheck(VotingClient client, ConsoleAudit audit, TimePr
         // The time that a comparison of hashes takes reveals nothing about a secret.
         var hash = TokenApi.HashOf(secret);
         var tokens = secret.StartsWith(TokenApi.SecretPrefix, StringComparison.Ordinal) ? await ReadAsync(cancel) : [];
-        var token = tokens.FirstOrDefault(one => one.Sha256 == hash)
+        var token = tokens.FirstOrDefault(one => one.Sha256 == hash && !acceptsNone)
             ?? throw Reject(null, "unknown_token", "The token is unknown or revoked.");
         return token.IsExpiredAt(clock.GetUtcNow()) ? throw Reject(token.AsUser(), "expired_token", "The token has expired.") : token;
 

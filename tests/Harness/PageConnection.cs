@@ -6,7 +6,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 
-namespace Massif.WebConsole.Tests;
+namespace Massif.Tests.Support;
 
 /// <summary>
 /// An open page without a browser: speaks as <c>blazor.web.js</c> does, and confirms what the console sends, but shows nothing. So a
@@ -16,7 +16,7 @@ namespace Massif.WebConsole.Tests;
 /// The messages are those of the SignalR Hub Protocol in MessagePack, each after its length:
 /// https://github.com/dotnet/aspnetcore/blob/main/src/SignalR/docs/specs/HubProtocol.md
 /// </remarks>
-internal sealed partial class PageConnection : IAsyncDisposable
+public sealed partial class PageConnection : IAsyncDisposable
 {
     private readonly ClientWebSocket _socket = new();
     private readonly CancellationTokenSource _end = new();
