@@ -35,7 +35,7 @@ internal sealed class TenantReadModel(CoreReadModel replica, DomainTenant own) :
     {
         var whole = await replica.GetStatusAsync(cancel);
         var report = await replica.AskAnyTimeAsync(host => TenantStatus.Of(whole, host, own), cancel);
-        return report with { Time = DateTimeOffset.UtcNow };
+        return report with { Archive = replica.ArchiveOf(own), Retention = replica.RetentionOf(own), Time = DateTimeOffset.UtcNow };
     }
 
     public async Task<CoreFeatures> GetFeaturesAsync(CancellationToken cancel) =>

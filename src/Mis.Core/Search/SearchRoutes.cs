@@ -151,7 +151,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<DomainTenant, EventArchiv
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted);
         var (cancel, own) = (end.Token, default(ISearchTurn));
-        var (client, user) = (ApiClients.Of(context).Name, (string?)context.Request.Headers[ApiEndpoint.UserHeader]);
+        var (client, user) = (ApiClients.Of(context).Share.Name, (string?)context.Request.Headers[ApiEndpoint.UserHeader]);
 
         // All keys and users of a tenant together get the share of one client. No operator can have this name.
         if (scope.IsConfined) (client, user) = ($"tenant {scope.Tenant.Name}", $"{client} {user}");

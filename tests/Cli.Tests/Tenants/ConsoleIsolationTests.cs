@@ -10,6 +10,7 @@ namespace Massif.Cli.Tests.Tenants;
 
 /// <summary>Opens every page of a tenant's console. New pages are found without a change here.</summary>
 [Collection(MarkedDomain.Collection)]
+[Trait(Tier.Name, Tier.System)]
 public sealed class ConsoleIsolationTests(MarkedDomain domain) : IAsyncLifetime, IDisposable
 {
     private readonly CancellationTokenSource _stop = new();

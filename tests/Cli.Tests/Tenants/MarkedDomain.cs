@@ -110,7 +110,16 @@ public sealed partial class MarkedDomain : IAsyncLifetime
             """));
         var dashboard = $"title: {Mark("dashboard")}\npanels: [{{title: Users, chart: bars, field: user.name}}]\n";
         await RunAsync(tenant, "dashboard", "apply", Write("board.yaml", dashboard), "--name", "board", "--yes");
-        var rule = $"rules: [{{id: own, version: 1, title: {Mark("rule")}, severity: low, where: user.name == nobody, key: [source.ip]}}]";
+        var rule = $"""
+            rules:
+              - id: own
+                version: 1
+                title: {Mark("rule")}
+                severity: low
+                where: user.name == nobody
+                key: [source.ip]
+
+            """;
         await RunAsync(tenant, "rules", "add", Write("rules.yaml", rule), "--yes");
         await RunAsync(tenant, "block", Attacker, "--for", "1d", "--reason", Mark("block"), "--yes");
 

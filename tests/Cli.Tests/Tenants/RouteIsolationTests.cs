@@ -9,6 +9,7 @@ namespace Massif.Cli.Tests.Tenants;
 
 /// <summary>Tries every route and every kind of decision with the keys of acme. New ones are found without a change here.</summary>
 [Collection(MarkedDomain.Collection)]
+[Trait(Tier.Name, Tier.System)]
 public sealed class RouteIsolationTests(MarkedDomain domain)
 {
     [Fact]
@@ -134,7 +135,7 @@ public sealed class RouteIsolationTests(MarkedDomain domain)
         foreach (var parameter in ApiParameter.Of(endpoint.RequestType))
         {
             var choices = values.GetValueOrDefault($"{endpoint.Id}.{parameter.Name}")
-                ?? (parameter.Name == "what" ? [.. parameter.Values] : null)
+                ?? (parameter.Name == "what" ? parameter.Values.ToArray() : null)
                 ?? (parameter.IsRequired ? values.GetValueOrDefault(parameter.Name) : null);
             if (choices is null && !parameter.IsRequired) continue;
             // The provider's routes must deny a tenant before they read any parameter.

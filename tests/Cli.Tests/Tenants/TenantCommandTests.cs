@@ -5,6 +5,7 @@ namespace Massif.Cli.Tests.Tenants;
 
 /// <summary>The daily work of a tenant's operator, and of the provider across tenants.</summary>
 [Collection(MarkedDomain.Collection)]
+[Trait(Tier.Name, Tier.System)]
 public sealed class TenantCommandTests(MarkedDomain domain)
 {
     [Theory]
