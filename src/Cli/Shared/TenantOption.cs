@@ -10,7 +10,7 @@ namespace Massif.Cli;
 internal sealed class TenantOption : Option<string?>
 {
     // These take the tenant from the key or from a file.
-    private static readonly string[] WithoutOption = ["proposal", "tenant", "domain show"];
+    private static readonly string[] WithoutOption = ["proposal", "tenant", "domain show", "output test"];
 
     /// <summary>Creates the option. With <paramref name="allowsAll"/>, the command must handle <see cref="IsAll"/> itself.</summary>
     public TenantOption(bool allowsAll = false)
