@@ -1,6 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
 using Massif.Admin;
+using Massif.Client;
+using Massif.Domain;
 using Massif.Ledger;
 using Massif.Mis.Core.Cold;
 using Massif.Storage;
@@ -15,25 +17,17 @@ internal sealed class SavedErasures(string home)
 
     private readonly string _directory = Path.Combine(home, "erasures");
 
-    /// <summary>Records the redactions of a verified ledger that the directory lacks. A failure is only a warning.</summary>
-    public static async Task TryAddAsync(
-        DomainSession session, LedgerReader reader, Redactions redactions, CancellationToken cancel)
+    /// <summary>Records the redactions of a running domain that the directory lacks. A failure is only a warning.</summary>
+    public static Task TryUpdateAsync(DomainSession session, CancellationToken cancel) => TryAsync(session, async () =>
     {
-        var saved = new SavedErasures(session.Home);
-        try
-        {
-            foreach (var leaf in redactions.All.GroupBy(one => one.Leaf))
-            {
-                var isSaved = File.Exists(saved.PathOf(reader.Tree.Head.Origin, leaf.Key));
-                if (!isSaved) saved.Add(await ErasureNote.ReadAsync(reader, leaf, cancel));
-            }
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            session.Say(
-                $"WARNING: {session.Home} has not recorded all erasures, so a restore may undo some ({failure.Message}).");
-        }
-    }
+        var ledger = new LedgerClient(session.Cores.In(DomainTenant.DefaultName), session.Domain);
+        var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
+        await new SavedErasures(session.Home).AddAsync(reader, await Redactions.ReadAllAsync(reader, cancel), cancel);
+    });
+
+    /// <summary>Does the same for the redactions of a verified ledger.</summary>
+    public static Task TryAddAsync(DomainSession session, LedgerReader reader, Redactions all, CancellationToken cancel) =>
+        TryAsync(session, () => new SavedErasures(session.Home).AddAsync(reader, all, cancel));
 
     /// <summary>Records a verified note.</summary>
     /// <exception cref="IOException">The directory cannot be written.</exception>
@@ -53,6 +47,24 @@ internal sealed class SavedErasures(string home)
            where note.Time.ToUnixTimeSeconds() >= since.ToUnixTimeSeconds()
            select note,
     ];
+
+    private static async Task TryAsync(DomainSession session, Func<Task> record)
+    {
+        try
+        {
+            await record();
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            session.Say($"WARNING: {session.Home} has not recorded all erasures, so a restore may undo some: {failure.Message}");
+        }
+    }
+
+    private async Task AddAsync(LedgerReader reader, Redactions redactions, CancellationToken cancel)
+    {
+        foreach (var leaf in redactions.All.GroupBy(one => one.Leaf))
+            if (!File.Exists(PathOf(reader.Tree.Head.Origin, leaf.Key))) Add(await ErasureNote.ReadAsync(reader, leaf, cancel));
+    }
 
     private string PathOf(string origin, long leaf)
     {

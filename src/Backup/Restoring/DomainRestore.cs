@@ -76,12 +76,13 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
         var plan = newer.PlanFor(backup.Manifest);
         var upload = new RestoreUpload(session, backup, options, plan) { Replacements = newer.Replacements };
         var hasEvents = await upload.RunAsync(cancel);
-        if (hasEvents) PendingRestore.Delete(session);
+        var isErased = await new ErasureReplay(session, backup.Manifest, plan.LastPosition).RunAsync(cancel);
+        if (hasEvents && isErased) PendingRestore.Delete(session);
         foreach (var line in backup.Manifest.Gaps().Concat(newer.DescribeLeftOut(backup.Manifest))) session.Say(line);
 
         // The last events of each channel had not been uploaded. A hole before a later object means that an object is lost.
         var hasLostObjects = plan.Holes([]).Any(hole => hole.After is not null);
-        var isWhole = hasEvents && backup.Manifest.Gaps().Count == 0 && newer.LeftOut == 0 && !hasLostObjects;
+        var isWhole = hasEvents && isErased && backup.Manifest.Gaps().Count == 0 && newer.LeftOut == 0 && !hasLostObjects;
         session.Show(isWhole ? "The domain is restored." : "The domain is running, but the restore is incomplete.");
         session.Show(
             "The ledger has a new origin. Keep the old policy for earlier proofs, and run: massif ledger policy --out FILE");

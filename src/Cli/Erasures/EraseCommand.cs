@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text;
 using Massif.Admin;
+using Massif.Backup;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
@@ -103,7 +104,11 @@ internal static class EraseCommand
         if (EventErasure.Split(reason, batches) is [var first, _, ..]
             && session.NeedsApproval(DecisionKind.Erasure, session.ReadKey().Id))
             session.Say(Invariant($"One proposal covers only {first.Events} of them. Once it is applied, run this again."));
-        return await session.EraseAsync(reason, batches, cancel);
+        var made = await session.EraseAsync(reason, batches, cancel);
+
+        // A tenant's key can neither read the whole ledger nor restore the domain.
+        if (session.FindOperator() is { Tenant: null }) await SavedErasures.TryUpdateAsync(session, cancel);
+        return made;
     }
 
     private static int Print(ParseResult parse, DomainSession session, List<ErasureRecord> made, bool isJson)
