@@ -33,7 +33,11 @@ public sealed class ErasedBackupTests
         Assert.Equal(2 * others.Length, (await ExportAsync(rig.Backup)).Length);
 
         await RestoreAsync(rig, rig.Backup, "Erased 20 events again", others);
-        await RestoreAsync(rig, plain, "known only if this domain directory has recorded them", others);
+
+        // This erasure is under another origin than the backup, whose own ledger has the first one.
+        await it.RunAsync("erase", "alice and 0000020", "--reason", "Request 2", "--yes");
+        var output = await RestoreAsync(rig, plain, "Erased 1 event again", others[..^1]);
+        Assert.Contains("known only if this domain directory has recorded them", output, StringComparison.Ordinal);
 
         async Task<string[]> BackUpArchiveAsync()
         {
@@ -78,14 +82,16 @@ public sealed class ErasedBackupTests
         return output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
     }
 
-    private static async Task RestoreAsync(RestoreRig rig, string backup, string expected, string[] others)
+    private static async Task<string> RestoreAsync(RestoreRig rig, string backup, string expected, string[] others)
     {
         await rig.LoseAsync(rig.Nodes);
-        Assert.Contains(expected, await rig.It.RunAsync("domain", "restore", backup, "--yes"), StringComparison.Ordinal);
+        var output = await rig.It.RunAsync("domain", "restore", backup, "--yes");
+        Assert.Contains(expected, output, StringComparison.Ordinal);
         rig.It.ReadDescription();
         await rig.It.ReadyAsync(rig.Nodes);
         Assert.Equal(others, await rig.SearchAsync("visitor"));
         await rig.It.RunAsync("ledger", "prove", RestoreRig.IdOf(others[0]), "--out", $"{backup}.proof");
+        return output;
     }
 
     private static void AddColdTier(LiveDomain domain)
