@@ -11,6 +11,9 @@ internal interface IAgentServer
     /// <summary>Explains why a key is not admitted.</summary>
     AgentResponse Reject(string key);
 
+    /// <summary>Returns the response to a poll for commands if the agent may not get them; null if it may.</summary>
+    ReadOnlyMemory<byte>? WithholdCommands(string key);
+
     /// <summary>Responds to an <see cref="AgentPoll"/>.</summary>
     byte[] Respond(string key, ReadOnlySpan<byte> request, DateTimeOffset now);
 }

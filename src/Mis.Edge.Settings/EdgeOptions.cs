@@ -62,6 +62,10 @@ public sealed record EdgeOptions(
     public IEnumerable<NamedChannel> Channels =>
         Pipeline.Select(step => step.Channel).Concat(Inputs.Select(input => input.Channel)).OfType<NamedChannel>();
 
+    /// <inheritdoc />
+    public IEnumerable<(string Name, YamlMap Entry)> Tenants =>
+        Inputs.Where(input => input.TenantEntry is not null).Select(input => (input.Tenant!, input.TenantEntry!));
+
     /// <summary>Returns the settings that <see cref="Read(YamlMap)"/> has read.</summary>
     public static EdgeOptions Of(NodeOptions node)
     {
@@ -82,7 +86,7 @@ public sealed record EdgeOptions(
         if (parsers is null) parsers = ReadParsers(section);
         else if (section.Has("parsers")) section.Text("parsers");
         var options = new EdgeOptions(
-            ReadInputs(section, kinds),
+            ReadInputs(section, kinds, allowsTenants: true),
             section.Integer("spool_limit_mib", 1, SpoolMebibytesMax, 10 * 1024) * Mebibyte,
             (int)section.Integer("stop_at_free_percent", 0, 50, 5),
             (int)section.Integer("batch_delay_ms", 1, 1_000, 5),
@@ -112,7 +116,7 @@ public sealed record EdgeOptions(
     }
 
     /// <summary>Reads the lists of inputs in a section.</summary>
-    internal static List<InputOptions> ReadInputs(YamlMap section, IReadOnlyList<InputKind> kinds)
+    internal static List<InputOptions> ReadInputs(YamlMap section, IReadOnlyList<InputKind> kinds, bool allowsTenants = false)
     {
         var inputs = new List<InputOptions>();
         var sections = kinds.GroupBy(kind => kind.Section).ToArray();
@@ -120,9 +124,11 @@ public sealed record EdgeOptions(
             section.Error(section, "has no input", string.Join(", ", sections.Select(one => one.Key)));
         foreach (var one in sections)
         {
-            foreach (var entry in section.Maps(one.Key, section.Has(one.Key) ? 1 : 0, one.First().Most))
+            var most = one.First().Most;
+            if (allowsTenants && most > 1) most += CountTenantInputs(section, one.Key);
+            foreach (var entry in section.Maps(one.Key, section.Has(one.Key) ? 1 : 0, most))
             {
-                var input = ReadInput(entry, [.. one]);
+                var input = ReadInput(entry, [.. one], allowsTenants);
                 if (input.Name.Length > 0 && inputs.Any(other => other.Name == input.Name))
                     section.Error(one.Key, $"duplicate input name \"{input.Name}\"");
                 inputs.Add(input);
@@ -132,7 +138,29 @@ public sealed record EdgeOptions(
         return inputs;
     }
 
-    private static InputOptions ReadInput(YamlMap entry, InputKind[] kinds)
+    /// <summary>A shared edge needs a listener for each tenant, so these do not count toward the limit of their kind.</summary>
+    private static int CountTenantInputs(YamlMap section, string key)
+    {
+        var entries = (section.Entries.GetValueOrDefault(key) as YamlList)?.Items.OfType<YamlMap>() ?? [];
+        return Math.Min(entries.Count(entry => entry.Entries.ContainsKey("tenant")), 2 * DomainTenant.MaxCount);
+    }
+
+    private static InputOptions ReadTenant(YamlMap entry, InputOptions input)
+    {
+        var refusal = input switch
+        {
+            RelpOptions { IsForEnrolled: true } => "is not supported: the token of each agent decides (massif agent invite --tenant)",
+            RelpOptions { RelaysCommands: true } => "cannot be combined with commands, which are those of the edge's owner",
+            GatewaysOptions => "is not supported: topics belong to the provider",
+            CollectionOptions => "is not supported: only the edge's owner can request a collection",
+            _ => null,
+        };
+        var name = entry.Name("tenant");
+        if (refusal is not null) entry.Error("tenant", refusal);
+        return refusal is null && name.Length > 0 ? input with { Tenant = name, TenantEntry = entry } : input;
+    }
+
+    private static InputOptions ReadInput(YamlMap entry, InputKind[] kinds, bool allowsTenants)
     {
         var name = entry.Name("name");
         var kind = kinds[0];
@@ -148,6 +176,7 @@ public sealed record EdgeOptions(
         var options = kind.Read(name, entry);
         if (options is not CollectionOptions && entry.Flag("once", false)) options = options with { IsOnce = true };
         if (kind.CanBeOnDemand && entry.Has("on_demand")) options = options with { OnDemand = entry.Name("on_demand") };
+        if (allowsTenants && entry.Has("tenant")) options = ReadTenant(entry, options);
         entry.End();
         return options;
     }

@@ -18,6 +18,7 @@ using Massif.Mis.Edge.Processing.Parsers;
 using Massif.Mis.Edge.Processing.Pipeline;
 using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Sources;
+using Massif.Mis.Edge.Tenants;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
@@ -82,7 +83,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         parts = parts with { Machine = pair?.Machine };
         _streams = new(options, parts, packers, now);
         if (pair is not null) _pair = new(pair, parts, () => _streams.All.Select(stream => stream.Source), now);
-        _sources = new(options.Inputs, options.Parsers, parts.Counters);
+        _sources = new(options.Inputs, options.Parsers, parts.Counters, parts.Domain[parts.Self].Tenant);
         Modules = new(options, parts, _streams, _sources, enforcement, now);
         Agents = new(parts.Counters) { IsExcused = Modules.Fleet.Inventory.IsExcused };
         _path = new(options, parts, _streams, _sources, Modules.Commands.Host, accessPoints, members);
@@ -93,7 +94,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _path.Read(now);
         _reports.Report(EventActions.Started, "edge started", now);
         foreach (var damage in _streams.All.Select(stream => stream.Source.SpoolDamage).OfType<string>().ToList())
-            _reports.Report(EventActions.Loss, $"the spool is corrupt ({damage}): events not yet delivered to the cores were lost", now);
+            _reports.ReportSpoolLoss($"the spool is corrupt ({damage}): events not yet delivered to the cores were lost", now);
         if (Modules.Commands.Host.Damage is { } damaged)
             _reports.Report(EventActions.Loss, $"the stored commands are corrupt ({damaged}): the cores will resend them", now);
         EndTurn(now);
@@ -145,6 +146,9 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <summary>Gets why the members cannot be given the parsers; null if they can.</summary>
     public string? MemberWarning => _path.Routed?.Warning;
 
+    /// <summary>Gets why the inputs of some tenants have stopped; null if none have. Thread-safe.</summary>
+    public string? TenantWarning => Tenants.Warning;
+
     /// <summary>Gets the agents that this edge expects to hear from, which may be read between turns.</summary>
     public AgentWatch Agents { get; }
 
@@ -159,10 +163,16 @@ public sealed class EdgeHost : IInputHost, ICentralHost
 
     /// <summary>Gets when <see cref="OnDeadline"/> is due.</summary>
     public Instant? NextDeadline => Instant.Earlier(
-        Instant.Earlier(Instant.Earlier(_lookForRoom, _sources.NextCheck), _path.NextDeadline),
+        Instant.Earlier(
+            Instant.Earlier(_lookForRoom, _sources.NextCheck), Instant.Earlier(_path.NextDeadline, Tenants.Pauses.NextDeadline)),
         Instant.Earlier(
             Instant.Earlier(_streams.NextDeadline, Modules.NextDeadline),
             Instant.Earlier(_pair?.NextDeadline, Instant.Earlier(Agents.NextCheck, _reports.Status.NextCheck))));
+
+    internal EdgeTenants Tenants => _path.Tenants;
+
+    /// <summary>Returns whether the senders of a tenant must wait, although the host <see cref="Accepts"/> input.</summary>
+    public bool IsPaused(string tenant) => Tenants.Of(tenant) is { PausedUntil: not null } or { Refusal: not null };
 
     /// <summary>Adds the memory that senders and the bus can make the edge use.</summary>
     public void AddTo(MemoryBound bound)
@@ -216,7 +226,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _path.PassLocal();
         _path.Release(now);
         if (_sources.NextCheck <= now.Now) _reports.ReportSources(now);
-        if (Agents.NextCheck <= now.Now) _reports.ReportSilentAgents(Agents, now);
+        if (Agents.NextCheck <= now.Now) _reports.ReportSilentAgents(Agents, Modules.Fleet.Link.View?.Roster, now);
         foreach (var stream in _streams.All)
         {
             stream.CloseIfDue(_path.Trusted.Nanoseconds, now);
@@ -232,7 +242,9 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _path.EndTurn(now);
         _durability.AskDeferred(now);
         _path.Release(now);
-        _durability.PassPositions();
+        _durability.PassPositions(now.Now);
+        Tenants.Pauses.ResumeDue(now.Now);
+        _reports.ReportQuotas(now);
         Modules.EndTurn(_reports, now);
         Modules.Quiet.Promise(_path, now);
         _path.Accepts = true;
@@ -246,6 +258,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
             while (stream.Source.TakePathEvent() is { } news) _reports.Report(news, now);
         }
 
+        _durability.PassServed(now.Now);
         _streams.UpdatePause(now);
         AcceptsUrgent = Accepts || (_streams.HasUrgentEvents && UrgentSource is { IsFull: false } && Source.HasReserve);
         foreach (var source in Copies) source.EndTurn(now);
@@ -265,6 +278,7 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         parts = parts with { Machine = Source.Machine };
         _streams.ChangeDomain(parts, now);
         _path.Parts = parts;
+        Tenants.ChangeDomain(parts);
         Modules.ChangeDomain(parts, now.Now);
         _pair?.ChangeDomain(parts);
     }
@@ -309,6 +323,8 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     /// <inheritdoc />
     public bool TryTakeDropped(out long connection) => _connections.TryTakeDropped(out connection);
 
+    bool IInputHost.TryTakePause(out TenantPause change) => Tenants.Pauses.TryTakeChange(out change);
+
     /// <summary>
     /// Returns the number of an <see cref="EdgeInputKind.Durable"/> whose answer is yes: a sync of the spool covers every event that was
     /// made before it. Call it at the end of each turn.
@@ -323,7 +339,12 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         _durability.AskDeferred(now);
         _path.Release(now, KeptEvents.All);
         _reports.Report(EventActions.Stopped, "edge stopped", now);
-        foreach (var stream in _streams.All) stream.Close(_path.Trusted.Nanoseconds, now);
+        foreach (var stream in _streams.All)
+        {
+            stream.Served?.CloseAll(_path.Trusted.Nanoseconds, now);
+            stream.Close(_path.Trusted.Nanoseconds, now);
+        }
+
         _streams.Bulk.PublishClosed();
         EndTurn(now);
     }
@@ -361,11 +382,12 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     private void Open(in EdgeInput input)
     {
         var state = _path.Inputs[input.InputNumber];
-        var context = state.ContextOf(input.Peer, input.Subject) with { Years = state.Options.Messages.NewYears() };
+        var (tenant, subject) = TenantGates.SenderOf(state.Options, input.Subject);
+        var context = state.ContextOf(input.Peer, subject) with { Years = state.Options.Messages.NewYears() };
         var framing = state.Options.NewFraming();
         if (state.Options is RelpOptions { IsForEnrolled: true })
-            ((RelpFraming)framing).EnrolledAs = input.Subject![EnrolledInput.SubjectPrefix.Length..];
-        _connections.Open(new(input.Connection, state, framing, context));
+            ((RelpFraming)framing).EnrolledAs = subject![EnrolledInput.SubjectPrefix.Length..];
+        _connections.Open(new(input.Connection, state, framing, context) { Tenant = tenant });
     }
 
     private void ReportDamage(SenderConnection connection, in ClockReading now)
@@ -379,8 +401,12 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     {
         var session = _path.Parts.Domain.Has(Feature.Outages) ? _connections.FramingOf(chunk.Connection) as RelpFraming : null;
         var heartbeats = session?.Heartbeats;
+        var tenant = session is null ? null : Tenants.Of(_connections.TenantOf(chunk.Connection));
         _connections.Take(chunk.Connection, chunk.Bytes.Span, now);
-        if (session?.AgentName is not { } agent || !Modules.Fleet.RecordContact(agent, session, now)) return;
+        if (session?.AgentName is not { } agent) return;
+        // The fleet is the owner's, and its names are unique. A plain agent of a served tenant is no part of it.
+        if (session.EnrolledAs is null && tenant is { IsOwner: false }) agent = AgentWatch.KeyOf(tenant.Name, agent);
+        else if (!Modules.Fleet.RecordContact(agent, session, now)) return;
         Agents.OnHeard(agent, now.Now);
         if (session.Heartbeats != heartbeats) _pair?.OnAgent(agent, isDown: false);
     }

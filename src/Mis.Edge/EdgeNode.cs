@@ -95,7 +95,7 @@ public sealed partial class EdgeNode : INode
             Config = () => _runtime.Config,
             Sign = record => SignedRecord.Sign(record, config.Domain.Name, config.Options.Id, config.Keys.Signature),
         };
-        _agents = new(_host.Modules.Fleet.Link, _host.Modules.Fleet.Inventory, config);
+        _agents = new(_host.Modules.Fleet.Link, _host.Modules.Fleet.Inventory, config, () => _runtime.Config.Domain);
         _runtime.Memory.Add("inventory of agents", AgentInventory.MemoryBytes);
         _inputs.Commands.Agents = _agents.Server;
         _inputs.Commands.Collected = _commands.Post;
@@ -232,6 +232,7 @@ public sealed partial class EdgeNode : INode
             var config = _runtime.Config.ContinueUnchanged(next)
                 ?? _runtime.Config.ContinueWith(next, section => EdgeOptions.Read(section, InputKinds.All, _parsers.Current));
             using var before = _keys;
+            var stopped = _host.TenantWarning;
             await _runtime.ChangeDomainAsync(config, links =>
             {
                 _keys = new(config.Domain, config.Index, config.Keys.Agreement);
@@ -239,6 +240,7 @@ public sealed partial class EdgeNode : INode
             });
             NodeEpoch.Log(_logger, config.Domain.Epoch, next.Operator);
             foreach (var (name, _) in NamedChannel.Unknown(EdgeOptions.Of(config.Options), config.Domain)) LogUnknownChannel(_logger, name);
+            if (_host.TenantWarning is { } warning && warning != stopped) LogTenantsStopped(_logger, warning);
             Volatile.Write(ref _changes, 0);
         }
         catch (Exception failure)
@@ -253,6 +255,9 @@ public sealed partial class EdgeNode : INode
         Message = "channel {Channel} was removed from the domain; events keep the name, but remove it from node.yaml before restarting")]
     private static partial void LogUnknownChannel(ILogger logger, string channel);
 
+    [LoggerMessage(Level = LogLevel.Error, EventName = "tenant_stopped", Message = "{Reason}")]
+    private static partial void LogTenantsStopped(ILogger logger, string reason);
+
     private IEnumerable<Metric> Metrics() =>
     [
         .. _inputs.Metrics(), .. _sources.Metrics(), .. _members.Metrics(), .. _geoIp.Metrics(), .. _pair?.Metrics() ?? [],
@@ -266,7 +271,7 @@ public sealed partial class EdgeNode : INode
         string?[] all =
         [
             holding, _host.PairWarning, commands.BlockingError, _parsers.Warning, _members.Warning, _host.MemberWarning,
-            commands.ClockWarning, _geoIp.Error, _inputs.Warning(),
+            commands.ClockWarning, _geoIp.Error, _inputs.Warning(), _host.TenantWarning,
         ];
         var warnings = string.Join("; ", all.OfType<string>());
         return warnings.Length > 0 ? warnings : null;

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Massif.Domain;
 using Massif.Get.Sources;
 using Massif.Hosting;
 using Massif.Mis.Edge.Inputs;
@@ -31,6 +32,7 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
 
     private readonly StateFile _file = new(Path.Combine(directory, "sources"), "state.json");
     private readonly StateFile _agentsFile = new(Path.Combine(directory, "sources"), "agents.json");
+    private readonly StateFile _servedFile = new(Path.Combine(directory, "sources"), "tenants.json");
     private readonly SemaphoreSlim _one = new(1); // An answer can have megabytes.
     private readonly IReadOnlyList<StepOptions> _steps = EdgeOptions.Of(runtime.Config.Options).Pipeline;
     private string[] _savedAgents = [];
@@ -69,6 +71,7 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
         _watch = host.Sources;
         RestoreAgents(host);
         RestoreSampleKey();
+        RestoreServed(host);
         try
         {
             if (_file.Read() is not { } bytes) return;
@@ -95,6 +98,24 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
         catch (Exception failure) when (failure is IOException or JsonException)
         {
             LogAgentsNotKept(logger, _agentsFile.Path, failure.Message);
+        }
+    }
+
+    private void RestoreServed(EdgeHost host)
+    {
+        try
+        {
+            if (_servedFile.Read() is not { } bytes) return;
+            var (config, now) = (runtime.Config, runtime.Clock.Read().Now);
+            foreach (var (tenant, saved) in JsonSerializer.Deserialize<Dictionary<string, SavedSources?>>(bytes, Json) ?? [])
+            {
+                if (saved is not null && config.Domain.WhyNotServed(config.Self, tenant) is null)
+                    host.Sources.Restore(host.Tenants.Of(tenant).Sources, saved, now);
+            }
+        }
+        catch (Exception wrong) when (wrong is IOException or JsonException)
+        {
+            LogUnreadable(logger, _servedFile.Path, wrong.Message);
         }
     }
 
@@ -159,12 +180,18 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
         {
             var saved = await AskAsync(host => host.Sources.Save(runtime.Clock.Read().Now), cancel);
             _file.Write(JsonSerializer.SerializeToUtf8Bytes(saved, Json));
+            var served = await AskAsync(SaveServed, cancel);
+            if (served.Count > 0) _servedFile.Write(JsonSerializer.SerializeToUtf8Bytes(served, Json));
+            else if (File.Exists(_servedFile.Path)) File.Delete(_servedFile.Path);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             LogUnwritable(logger, _file.Path, failure.Message);
         }
     }
+
+    private Dictionary<string, SavedSources> SaveServed(EdgeHost host) => host.Tenants.Served.Where(tenant => tenant.Refusal is null)
+        .ToDictionary(tenant => tenant.Name, tenant => tenant.Sources.List.Save(runtime.Clock.Read().Now.Nanoseconds));
 
     private async Task<T> AskAsync<T>(Func<EdgeHost, T> question, CancellationToken cancel)
     {

@@ -72,7 +72,10 @@ public static class MetricHelp
         new("Spool",
         [
             new("massif_spool_bytes", Edge, ["stream"], "Size of the spool on disk."),
-            new("massif_edge_holding_back", Edge, [], "1 while the edge holds back bulk events because the archives of the cores lag."),
+            new("massif_edge_holding_back", Edge, [], "1 while lagging archives or a rate quota make the edge hold back bulk events."),
+            new("massif_tenant_over_quota_total", Edge | Core, ["tenant"], "Pauses or batches of a tenant that was at its rate quota."),
+            new("massif_tenant_deferred_batches_total", Core, ["tenant"], "Batches far above a rate quota, which their edge must repeat."),
+            new("massif_tenant_dropped_events_total", Edge, ["tenant"], "Events dropped because the edge may not serve their tenant."),
             new("massif_edge_bulk_pauses_total", Edge, [], "Pauses of bulk work in favor of urgent events."),
             new("massif_batches_published_total", Edge, [], "Batches closed and written to the spool."),
             new("massif_batches_published_bytes_total", Edge, [], "Compressed payload of the published batches, without headers."),

@@ -75,7 +75,7 @@ public sealed class InputLossesTests : IDisposable
 
         public long AcceptedDatagrams(int input) => Datagrams;
 
-        public Task LossesDurable() => IsFull ? new TaskCompletionSource().Task : Task.CompletedTask;
+        public Task LossesDurable(int input) => IsFull ? new TaskCompletionSource().Task : Task.CompletedTask;
     }
 
     private sealed class LosingInput(long lost) : IInput

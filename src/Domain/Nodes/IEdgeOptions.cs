@@ -11,6 +11,9 @@ public interface IEdgeOptions
 
     /// <summary>Gets the channels into which the edge puts events, each with the part of the file that names it.</summary>
     IEnumerable<NamedChannel> Channels { get; }
+
+    /// <summary>Gets the tenants of the inputs, each with the part of the file that names it.</summary>
+    IEnumerable<(string Name, YamlMap Entry)> Tenants => [];
 }
 
 /// <summary>Reads the section <c>edge</c> of a <c>node.yaml</c>. Mistakes are recorded in the map, and reading continues.</summary>

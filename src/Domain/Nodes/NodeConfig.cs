@@ -64,6 +64,7 @@ public sealed class NodeConfig : IDisposable
         var self = domain?.Find(options.Id);
         if (domain is not null && options.Id.Length > 0) CheckSelf(domain, self, options, map, roleIsKnown);
         if (domain is not null && !isRunning) CheckChannels(domain, options); // A running edge must not lose events for it.
+        if (self is not null && !isRunning) CheckTenants(domain!, self, options);
         if (self is not null && !isRunning) Uplink.Check(options.Uplinks, domain!, self, map);
         if (domain?.Has(Feature.Topics) is false && !isRunning) RejectBroker(options, map);
         CheckFiles(options, map);
@@ -183,6 +184,12 @@ public sealed class NodeConfig : IDisposable
 
         foreach (var (name, entry) in NamedChannel.Unknown(edge, domain).Where(used => !used.NeedsLedger))
             entry.Error("channel", $"\"{name}\" is not a channel of the domain; add it with: massif domain add channel {name}", known);
+    }
+
+    private static void CheckTenants(DomainDescription domain, DomainNode self, NodeOptions options)
+    {
+        foreach (var (name, entry) in options.Edge?.Tenants ?? [])
+            if (domain.WhyNotServed(self, name) is { } reason) entry.Error("tenant", reason);
     }
 
     private static void RejectBroker(NodeOptions options, YamlMap map)

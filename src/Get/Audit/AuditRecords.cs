@@ -10,7 +10,8 @@ namespace Massif.Get.Audit;
 /// one gets the process. The parent's program comes from the last program that this process started. Pure: a function of the events so
 /// far. Memory is limited; a record that comes too late stays as it is.
 /// </remarks>
-public sealed class AuditRecords
+/// <param name="parts">Divides its limits, so that several can share the memory of one.</param>
+public sealed class AuditRecords(int parts = 1)
 {
     /// <summary>Most system calls whose other records can still come.</summary>
     public const int CallsMax = 1_024;
@@ -22,8 +23,8 @@ public sealed class AuditRecords
     private const int AttributeBytesMax = 256; // Also for the name of the host.
     private const int KeyBytesMax = 2 * ((2 * AttributeBytesMax) + 256); // Host, address and id in UTF-16, and the objects around them.
 
-    private readonly RecentValues<ProcessFacts> _calls = new(CallsMax);
-    private readonly RecentValues<byte[]> _programs = new(ProcessesMax);
+    private readonly RecentValues<ProcessFacts> _calls = new(CallsMax / parts);
+    private readonly RecentValues<byte[]> _programs = new(ProcessesMax / parts);
 
     /// <summary>Gets the most memory for what is remembered, in bytes: 113 MiB, if all texts are as long as possible.</summary>
     public static long MemoryBytes => (CallsMax * (ProcessFacts.BytesMax + KeyBytesMax)) + (ProcessesMax * (TextBytesMax + KeyBytesMax));

@@ -261,6 +261,7 @@ public sealed class CoreHost
                 .. _replica.Divergence?.IsSplit == true ? [StateIsSplit] : Array.Empty<string>(),
                 .. Correlation.Clocks.Warnings,
                 .. WarningsOf(_domain.Edges),
+                .. _replica.Rates?.Warnings(Now).Select(warning => warning.Text) ?? [],
                 .. Pacer?.IsLimiting == true ? [ArchivesLag] : Array.Empty<string>(),
             ],
             EdgeTroubles = [.. EdgeErrors.All.Select(one => new EdgeTroubleReport(one.Edge, one.Reason))],
@@ -349,5 +350,7 @@ public sealed class CoreHost
         && !counter.Name.StartsWith("massif_events_late_total", StringComparison.Ordinal) // The result of any outage; nothing is lost.
         && !counter.Name.StartsWith("massif_decisions_rejected_total", StringComparison.Ordinal) // Correct clients repeat theirs.
         && !counter.Name.StartsWith("massif_posts_rejected_total", StringComparison.Ordinal) // Correct senders race each other.
+        && !counter.Name.StartsWith("massif_tenant_over_quota_total", StringComparison.Ordinal) // The status has a warning.
+        && !counter.Name.StartsWith("massif_tenant_deferred_batches_total", StringComparison.Ordinal) // So it has for this.
         && !Sending.Any(name => counter.Name.StartsWith(name, StringComparison.Ordinal));
 }

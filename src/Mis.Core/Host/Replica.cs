@@ -68,6 +68,7 @@ public sealed class Replica
         else RenewalProtocol.ResetGauges(parts.Counters);
         if (parts.Domain.Has(Feature.AdaptivePaths)) Paths = Kernel.Add(new PathProtocol(Kernel));
         if (parts.Domain.Has(Feature.Registers)) Kernel.Add(new RegisterProtocol(Kernel, Start));
+        if (TenantRates.IsUsedIn(parts.Domain)) Rates = Kernel.Add(new TenantRates(Kernel, Broadcast));
         Time = Kernel.Add(new TimeWatch(parts.Domain, Order, state.Find<TimeAlarm>()));
         Kernel.Add(deliveries);
         foreach (var application in state.Applications) Kernel.Add(application);
@@ -118,6 +119,9 @@ public sealed class Replica
 
     /// <summary>Gets what compares agreed time with the clock.</summary>
     internal TimeWatch Time { get; }
+
+    /// <summary>Gets the rate quotas; null if no tenant has one.</summary>
+    internal TenantRates? Rates { get; }
 
     /// <summary>Gets the protocol of the fleet; null below feature level 3.</summary>
     internal FleetProtocol? Fleet { get; }

@@ -77,6 +77,9 @@ public readonly record struct EdgeInput(
     /// <summary>Gets whether a <see cref="EdgeInputKind.Durable"/> waits until the pipeline releases what it keeps.</summary>
     public bool CanWait { get; init; }
 
+    /// <summary>Gets the input whose losses and datagrams a question with <see cref="NoInput"/> is about.</summary>
+    public int LossInput { get; init; }
+
     /// <summary>Gets whether a <see cref="EdgeInputKind.Published"/> may have reached an edge before.</summary>
     public bool IsResent { get; init; }
 

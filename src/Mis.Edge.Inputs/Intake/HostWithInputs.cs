@@ -68,6 +68,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
     {
         var context = new InputContext(0, _gate, TimeProvider.System) { Logger = logger, Commands = Commands, StateDirectory = directory };
         (_shared, _inputs) = ((context, holdsTurn), [new(options, _gate, context with { Sign = Sign, Config = Config }, holdsTurn)]);
+        _gate.Tenants.Inputs = options;
         _inputs[0].Open();
         return _inputs[0].Services(HoldReason is null ? null : _resumed.Task);
     }
@@ -140,6 +141,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
             if (input.Kind == EdgeInputKind.Closed) _gate.Forget(input.Connection);
             else if (host.Overflowed && input.Kind is EdgeInputKind.Chunk or EdgeInputKind.Message) _gate.Pause(input);
             if (input.LentBuffer is { } buffer) _gate.Took(input.Kind, buffer);
+            ApplyPauses();
             return;
         }
 
@@ -150,6 +152,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         }
 
         _gate.Took(input.InputNumber, datagrams);
+        ApplyPauses();
     }
 
     /// <inheritdoc />
@@ -165,6 +168,7 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         while (host.TryTakeDropped(out var connection))
             foreach (var inputs in _inputs) inputs.Close(connection);
         while (host.TryTakeDurable(out var question)) _gate.Answer(question);
+        ApplyPauses();
         _gate.Set(host.Accepts, host.AcceptsUrgent);
         room.Take(host.Accepts, now.Now);
         AfterTurn?.Invoke();
@@ -187,5 +191,10 @@ internal sealed class HostWithInputs(IInputHost host, HostHandle<EdgeInput> hand
         _gate.End();
         _inputs.FirstOrDefault()?.Dispose();
         _shutdown.Dispose();
+    }
+
+    private void ApplyPauses()
+    {
+        while (host.TryTakePause(out var change)) _gate.Tenants.Apply(change);
     }
 }

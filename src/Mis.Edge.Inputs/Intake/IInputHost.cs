@@ -45,6 +45,13 @@ internal interface IInputHost
     /// <summary>Returns a connection that the node must close, because its incomplete frame used too much memory.</summary>
     bool TryTakeDropped(out long connection);
 
+    /// <summary>Returns a tenant whose senders must wait from now on, or may continue.</summary>
+    bool TryTakePause(out TenantPause change)
+    {
+        change = default;
+        return false;
+    }
+
     /// <summary>
     /// Returns the number of an <see cref="EdgeInputKind.Durable"/> whose answer is yes. Call it at the end of each turn.
     /// </summary>

@@ -70,6 +70,8 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
 
     public Task Accepting => _open.Task;
 
+    public TenantGates Tenants { get; } = new();
+
     public Task CallAsync(Action action, CancellationToken cancel) => new Call(action).SendAsync(_messages, cancel);
 
     /// <summary>Completes when the host has processed the data that is queued now.</summary>
@@ -95,7 +97,11 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     public void Pause(in EdgeInput data) => _paused[data.Kind == EdgeInputKind.Chunk ? data.Connection : ~data.InputNumber] = true;
 
     /// <summary>Called when the host has processed the end of a connection.</summary>
-    public void Forget(long connectionId) => _paused.TryRemove(connectionId, out _);
+    public void Forget(long connectionId)
+    {
+        _paused.TryRemove(connectionId, out _);
+        Tenants.Forget(connectionId);
+    }
 
     /// <summary>
     /// Opens the gate permanently, because the node stops. Data that was already read goes into the spool even above its limit.
@@ -110,6 +116,8 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
             _open.TrySetResult();
             _openForUrgent.TrySetResult();
         }
+
+        Tenants.Release();
     }
 
     /// <summary>Like <see cref="Release"/>, for the messages of one input that is stopping.</summary>
@@ -124,14 +132,25 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     public bool ReadsToTheEnd { get; private set; } = true;
 
     /// <inheritdoc />
-    public ValueTask Opened(int input, long connectionId, IPEndPoint peer, string? subject = null) =>
-        PostAsync(new(EdgeInputKind.Opened, default, input, connectionId, Peer: peer, Subject: subject));
+    public ValueTask Opened(int input, long connectionId, IPEndPoint peer, string? subject = null)
+    {
+        Tenants.OnOpened(input, connectionId, subject);
+        return PostAsync(new(EdgeInputKind.Opened, default, input, connectionId, Peer: peer, Subject: subject));
+    }
 
     /// <inheritdoc />
     public async ValueTask Enter(long connectionId)
     {
         await OpenFor(connectionId);
         await _readers[InboxOf(connectionId)].WaitAsync();
+        // The pause is checked last, so that a tenant's many waiting connections do not all pass when it ends.
+        while (Tenants.OfConnection(connectionId) is { IsCompleted: false } pause)
+        {
+            Leave(connectionId);
+            await pause;
+            await OpenFor(connectionId);
+            await _readers[InboxOf(connectionId)].WaitAsync();
+        }
     }
 
     /// <inheritdoc />
@@ -178,7 +197,7 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     /// <inheritdoc />
     public int Datagrams(int input, ReadOnlySpan<Datagram> datagrams)
     {
-        if (!OpenFor(~input).IsCompleted) return 0;
+        if (!OpenFor(~input).IsCompleted || !Tenants.OfInput(input).IsCompleted) return 0;
         var taken = _datagramMemory.Reserve(input, datagrams);
         if (taken == 0) return 0;
         var batch = datagrams[..taken].ToArray();
@@ -195,6 +214,7 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     /// <inheritdoc />
     public async ValueTask Message(int input, ReadOnlyMemory<byte> bytes, IPEndPoint? peer, MessageFacts? known = null)
     {
+        if (Tenants.OfInput(input) is { IsCompleted: false } pause) await Task.WhenAny(pause, Stopping(input).Task);
         if (OpenFor(~input) is { IsCompleted: false } open) await Task.WhenAny(open, Stopping(input).Task);
         await PostInTurnAsync(new(EdgeInputKind.Message, default, input, 0, bytes, peer, Known: known));
     }
@@ -231,7 +251,7 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     public long AcceptedDatagrams(int input) => _accepted.GetValueOrDefault(input);
 
     /// <inheritdoc />
-    public Task LossesDurable() => AskAsync(new(EdgeInputKind.Durable, InputNumber: EdgeInput.NoInput));
+    public Task LossesDurable(int input) => AskAsync(new(EdgeInputKind.Durable, InputNumber: EdgeInput.NoInput) { LossInput = input });
 
     private static TaskCompletionSource Opened()
     {

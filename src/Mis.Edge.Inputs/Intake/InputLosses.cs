@@ -15,8 +15,8 @@ internal interface ILossSink
     /// <summary>Returns how many datagrams of an input were accepted since the start.</summary>
     long AcceptedDatagrams(int input);
 
-    /// <summary>Completes when all losses and datagrams until now are durable. It is cancelled if the host ends before.</summary>
-    Task LossesDurable();
+    /// <summary>Completes when all losses and datagrams of an input so far are durable. It is cancelled if the host ends before.</summary>
+    Task LossesDurable(int input);
 }
 
 /// <summary>Reports the losses of one input as events (guarantee G8), if need be after the next start.</summary>
@@ -104,7 +104,7 @@ internal sealed partial class InputLosses(int number, string name, ILossSink sin
     private void Ask()
     {
         var posted = Posted; // Before the question, which covers only what came before it.
-        if (posted != _durable) _asked = (sink.LossesDurable(), posted);
+        if (posted != _durable) _asked = (sink.LossesDurable(number), posted);
     }
 
     private void TakeAnswer()

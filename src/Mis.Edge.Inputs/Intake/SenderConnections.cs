@@ -16,6 +16,9 @@ internal sealed class SenderConnection(long number, InputState input, IMessageFr
 
     public ReceiveContext Context => context;
 
+    /// <summary>Gets the tenant of its events; null for the owner of the edge.</summary>
+    public string? Tenant { get; init; }
+
     /// <summary>Gets what an agent knows of its messages; null at an edge.</summary>
     public MessageFacts? Facts { get; init; }
 
@@ -56,6 +59,9 @@ internal sealed class SenderConnections(long bytesMax, Counters counters, Messag
 
     /// <summary>Returns the input of an open connection; null if there is no such connection.</summary>
     public InputState? InputOf(long number) => _byNumber.GetValueOrDefault(number)?.Input;
+
+    /// <summary>Returns the tenant of an open connection; null for the owner of the edge, or if there is no such connection.</summary>
+    public string? TenantOf(long number) => _byNumber.GetValueOrDefault(number)?.Tenant;
 
     /// <summary>Returns the framing of an open connection; null if there is no such connection.</summary>
     public IMessageFraming? FramingOf(long number) => _byNumber.GetValueOrDefault(number)?.Framing;

@@ -43,7 +43,8 @@ internal sealed class EnrolledInput(RelpOptions options, InputContext context) :
     protected override Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>> RelayFor(Stream stream)
     {
         var (key, commands) = (KeyOf((SslStream)stream), base.RelayFor(stream)!);
-        return poll => poll.Span.StartsWith("{"u8) ? _agents.Respond(key, poll.Span, DateTimeOffset.UtcNow) : commands(poll);
+        return poll => poll.Span.StartsWith("{"u8) ? _agents.Respond(key, poll.Span, DateTimeOffset.UtcNow)
+            : _agents.WithholdCommands(key) ?? commands(poll);
     }
 
     private static string KeyOf(SslStream tls) => MemberAddress.KeyOf((X509Certificate2)tls.RemoteCertificate!).ToString();
@@ -51,7 +52,8 @@ internal sealed class EnrolledInput(RelpOptions options, InputContext context) :
     private async Task<StartedConnection> AdmitAsync(SslStream tls, CancellationToken cancel)
     {
         var key = KeyOf(tls);
-        if (_agents.Find(key) is { } agent) return new(tls, SubjectPrefix + agent.Name, key);
+        if (_agents.Find(key) is { } agent)
+            return new(tls, DomainTenant.Qualify(agent.Tenant ?? DomainTenant.DefaultName, SubjectPrefix + agent.Name), key);
         await using (tls) await ServeGuestAsync(tls, key, cancel);
         throw new RefusedConnectionException(_agents.Find(key) is null ? CloseReason.NotEnrolled : CloseReason.ByPeer, "");
     }

@@ -35,11 +35,13 @@ public sealed class EdgeProbes
     /// <param name="pipeline">The steps of the pipeline.</param>
     /// <param name="edge">The name of the edge.</param>
     /// <param name="counters">Gets the counters of the probes.</param>
-    public EdgeProbes(IReadOnlyList<ProbeOfFile> probes, IReadOnlyList<StepOptions> pipeline, string edge, Counters counters)
+    /// <param name="parts">Divides their limits, so that several can share the <see cref="MemoryBytes"/> of one.</param>
+    public EdgeProbes(
+        IReadOnlyList<ProbeOfFile> probes, IReadOnlyList<StepOptions> pipeline, string edge, Counters counters, int parts = 1)
     {
         ArgumentNullException.ThrowIfNull(probes);
         ArgumentNullException.ThrowIfNull(counters);
-        _probes = [.. probes.Select(one => new RunningProbe(one.Probe, counters))];
+        _probes = [.. probes.Select(one => new RunningProbe(one.Probe, counters, parts))];
         _alert = new(edge);
         _show = Show;
         SetPipeline(pipeline);
@@ -164,22 +166,27 @@ public sealed class EdgeProbes
     }
 
     /// <summary>A probe with its states and counters.</summary>
-    private sealed class RunningProbe(Probe probe, Counters counters)
+    private sealed class RunningProbe(Probe probe, Counters counters, int parts)
     {
         private readonly Counters.Counter _alerts = counters.Of($"massif_probe_alerts_total{{probe=\"{probe.Name}\"}}");
         private readonly Counters.Counter _suppressed = counters.Of($"massif_probe_suppressed_alerts_total{{probe=\"{probe.Name}\"}}");
         private readonly Counters.Counter _forgotten = counters.Of($"massif_probe_forgotten_keys_total{{probe=\"{probe.Name}\"}}");
+        private (long Suppressed, long Forgotten) _counted;
 
         public PossibleEvents Events { get; } = new(probe);
 
-        public ProbeTable Live { get; } = new(probe, LiveBytesMax);
+        public ProbeTable Live { get; } = new(probe, LiveBytesMax / parts);
 
-        public ProbeTable Replayed { get; } = new(probe, ReplayedBytesMax);
+        public ProbeTable Replayed { get; } = new(probe, ReplayedBytesMax / parts);
 
+        /// <summary>Adds what is new, because the tenants of an edge share the counters.</summary>
         public void UpdateCounters()
         {
-            _suppressed.Value = Live.Suppressed + Replayed.Suppressed;
-            _forgotten.Value = Live.Forgotten + Replayed.Forgotten;
+            var totals = (Suppressed: Live.Suppressed + Replayed.Suppressed, Forgotten: Live.Forgotten + Replayed.Forgotten);
+            if (totals == _counted) return;
+            _suppressed.Add(totals.Suppressed - _counted.Suppressed);
+            _forgotten.Add(totals.Forgotten - _counted.Forgotten);
+            _counted = totals;
         }
 
         public bool TryRead(out ProbeAlert alert)

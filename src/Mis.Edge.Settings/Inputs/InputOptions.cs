@@ -16,6 +16,12 @@ public abstract record InputOptions(string Name)
     /// <summary>Gets whether only one machine of a paired edge runs it, because both would read the same.</summary>
     public bool IsOnce { get; init; }
 
+    /// <summary>Gets the tenant of its events; null for the owner of the edge.</summary>
+    public string? Tenant { get; init; }
+
+    /// <summary>Gets the entry that names <see cref="Tenant"/>, for errors that only the domain description can show.</summary>
+    internal YamlMap? TenantEntry { get; init; }
+
     /// <summary>Gets the detail that must be switched on for it to run; null if it always runs.</summary>
     public string? OnDemand { get; init; }
 

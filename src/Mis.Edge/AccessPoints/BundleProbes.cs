@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Massif.Mis.Edge.Processing.Probes;
 using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge.AccessPoints;
@@ -11,11 +10,8 @@ namespace Massif.Mis.Edge.AccessPoints;
 /// </remarks>
 public sealed class BundleProbes
 {
-    private readonly EdgeProbes _probes;
     private readonly ConcurrentQueue<MessageBundle> _waiting = []; // The number of bundles limits it.
     private readonly Lock _running = new();
-
-    internal BundleProbes(EdgeProbes probes) => _probes = probes;
 
     /// <summary>Runs the probes on the oldest bundle, and returns it; null if none waits.</summary>
     public MessageBundle? RunNext()
@@ -26,8 +22,10 @@ public sealed class BundleProbes
             for (var number = 0; number < bundle.Count; number++)
             {
                 var one = bundle.EventOf(number)!;
-                _probes.Take(one, one.View, bundle.ReceiptOf(bundle[number]).Now.Now);
-                while (_probes.TryTake(out var alert)) bundle.Alerts.Enqueue((number, alert));
+                ref readonly var receipt = ref bundle.ReceiptOf(bundle[number]);
+                var probes = receipt.Tenant.Probes!;
+                probes.Take(one, one.View, receipt.Now.Now);
+                while (probes.TryTake(out var alert)) bundle.Alerts.Enqueue((number, alert));
             }
 
             bundle.OnProbed();

@@ -3,6 +3,7 @@ using Massif.Events;
 using Massif.Get.Audit;
 using Massif.Get.Parsers;
 using Massif.Get.Recognition;
+using Massif.Mis.Edge.Tenants;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 
@@ -13,6 +14,9 @@ internal struct Receipt
 {
     /// <summary>The number of their input.</summary>
     public int Input;
+
+    /// <summary>Their tenant, which the input or the agent's enrollment has decided.</summary>
+    public TenantPath Tenant;
 
     /// <summary>What the edge knows of them.</summary>
     public ReceiveContext Context;

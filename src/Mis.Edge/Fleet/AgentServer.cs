@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using Massif.Contracts;
 using Massif.Domain;
+using Massif.Mis.Edge.Enforcement;
 using Massif.Mis.Edge.Inputs;
 
 namespace Massif.Mis.Edge.Fleet;
@@ -28,12 +29,20 @@ internal sealed class AgentServer(FleetLink link, AgentInventory inventory, stri
     /// <summary>Gets the description with which the edge started. After a restore, no chain has it.</summary>
     public DomainDescription? Installed { get; init; }
 
-    public EnrolledAgent? Find(string key) => Current?.Agents[key].FirstOrDefault();
+    /// <summary>Gets the function that returns why the edge may not serve a tenant, or null if it may.</summary>
+    public Func<string, string?> WhyNotServed { get; init; } = _ => null;
+
+    public EnrolledAgent? Find(string key) => TenantRefusalOf(key) is null ? Current?.Agents[key].FirstOrDefault() : null;
+
+    // The commands of a shared edge are the provider's, and can name the machines of other tenants.
+    public ReadOnlyMemory<byte>? WithholdCommands(string key) =>
+        Find(key) is { Tenant: null } ? default(ReadOnlyMemory<byte>?) : CommandPoll.Unchanged.ToArray();
 
     /// <summary>Lets the requests that are still open be sent to the cores again.</summary>
     public void AllowRepeats() => _forwarded.Clear();
 
     public AgentResponse Reject(string key) => link.View is not { } view ? new(Stale, IsPending: true)
+        : TenantRefusalOf(key) is { } refusal ? new($"{edge} does not accept this agent's events: {refusal}", IsPending: true)
         : view.Roster.Retired.Any(one => one.Key == key)
             ? new("this agent was retired. Its queue is kept; to send it, join with a new token", IsRetired: true)
             : new($"this agent is not enrolled at {edge}; see: massif agent invite");
@@ -44,7 +53,7 @@ internal sealed class AgentServer(FleetLink link, AgentInventory inventory, stri
         if (Current is not { View: var view } served) return Reject(key).ToBytes();
         var (agent, manifest) = (served.Agents[key].FirstOrDefault(), view.Certificate.Manifest);
         if (poll.Join is { } join) return Join(view, key, agent, poll, join, now).ToBytes();
-        if (agent is null) return Reject(key).ToBytes();
+        if (agent is null || TenantRefusalOf(key) is not null) return Reject(key).ToBytes();
         if (poll.Status is { } status) inventory.Record(status with { Name = agent.Name }, isEnrolled: true, now.ToUnixTimeSeconds());
         if (Describe(poll, manifest) is { } description) return description.ToBytes();
         var entry = AgentPoll.EntryOf(manifest, agent.Group);
@@ -52,6 +61,9 @@ internal sealed class AgentServer(FleetLink link, AgentInventory inventory, stri
         return served.Responses.GetOrAdd(
             agent.Group, _ => new AgentResponse(Certificate: view.Certificate, Text: view.Texts.GetValueOrDefault(entry.Sha256)).ToBytes());
     }
+
+    private string? TenantRefusalOf(string key) =>
+        Current?.Agents[key].FirstOrDefault()?.Tenant is { } tenant ? WhyNotServed(tenant) : null;
 
     private AgentResponse Join(FleetView view, string key, EnrolledAgent? agent, AgentPoll poll, Enrollment join, DateTimeOffset now)
     {

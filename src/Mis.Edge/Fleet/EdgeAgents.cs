@@ -15,10 +15,14 @@ internal sealed class EdgeAgents
     private readonly NodeConfig _first;
     private readonly string _file;
 
-    public EdgeAgents(FleetLink link, AgentInventory inventory, NodeConfig config)
+    public EdgeAgents(FleetLink link, AgentInventory inventory, NodeConfig config, Func<DomainDescription> current)
     {
         (_link, _inventory, _first, _file) = (link, inventory, config, Path.Combine(config.Options.DataDirectory, "inventory.json"));
-        Server = new(link, inventory, config.Options.Id, DescriptionOf) { Installed = config.Domain };
+        Server = new(link, inventory, config.Options.Id, DescriptionOf)
+        {
+            Installed = config.Domain,
+            WhyNotServed = tenant => current().WhyNotServed(current()[config.Index], tenant),
+        };
         link.IsActive = true;
         foreach (var one in (File.Exists(_file) ? ApiJson.TryRead<AgentContact[]>(File.ReadAllBytes(_file)) : null) ?? [])
             inventory.Record(one.Status, one.IsEnrolled, one.Time);

@@ -27,12 +27,13 @@ internal sealed class QuietModule : EdgeModule
     internal override Instant? NextDeadline => _promises.Due;
 
     /// <summary>Sends a promise if one is due and the edge is idle. It has the current time, so it restricts no later event.</summary>
+    /// <remarks>A shared edge promises up to its oldest waiting event, so that one busy tenant does not stall the others.</remarks>
     public void Promise(EventPath path, in ClockReading now)
     {
         if (!(_promises.Due <= now.Now)) return;
         var source = _streams.Bulk.Source;
         if (path.IsIdle) path.Read(now); // A step of the clock becomes an event, which ends the idleness.
-        long? promised = path.IsIdle ? path.Trusted.Nanoseconds : null;
+        long? promised = path.IsIdle ? _streams.OldestServedTime ?? path.Trusted.Nanoseconds : null;
         if (promised is { } time) Send(new PromiseBody(source.Incarnation.Number, source.NextSeq - 1, time, source.Machine is not null));
         _promises.OnDue(promised, now.Now);
     }

@@ -25,7 +25,7 @@ internal sealed class ClosedBatches(SourceHost source, IBatchPackers? packers, C
     private readonly PackJob _own = new();
     private readonly BatchPacker _packer = new();
     private readonly PackJob?[] _jobs = new PackJob?[JobsMax];
-    private readonly Queue<(PackJob Job, ClockReading ClosedAt)> _waiting = [];
+    private readonly Queue<(PackJob Job, ClockReading ClosedAt, ushort Tenant)> _waiting = [];
     private readonly Counters.Counter _published = counters.Of("massif_batches_published_bytes_total");
 
     /// <summary>Gets the number of batches that are closed, but not in the spool yet.</summary>
@@ -39,7 +39,8 @@ internal sealed class ClosedBatches(SourceHost source, IBatchPackers? packers, C
     /// <param name="batch">The batch.</param>
     /// <param name="wasHeld">Whether the stream is quiet (see <see cref="BatchPacker.Pack"/>).</param>
     /// <param name="closedAt">The times for its header.</param>
-    public void Add(BatchBuilder batch, bool wasHeld, in ClockReading closedAt)
+    /// <param name="tenant">The tenant for its header.</param>
+    public void Add(BatchBuilder batch, bool wasHeld, in ClockReading closedAt, ushort tenant = 0)
     {
         PublishReady(closedAt.Now);
         if (Count == WaitingMax) AwaitAndPublishOldest();
@@ -47,14 +48,14 @@ internal sealed class ClosedBatches(SourceHost source, IBatchPackers? packers, C
         {
             job.Fill(batch, source.FeatureLevel, wasHeld);
             job.OnOffered();
-            _waiting.Enqueue((job, closedAt));
+            _waiting.Enqueue((job, closedAt, tenant));
             packers.Offer(job);
             return;
         }
 
         PublishAll();
         _own.Fill(batch, source.FeatureLevel, wasHeld);
-        Publish(_own, closedAt);
+        Publish(_own, closedAt, tenant);
     }
 
     /// <summary>Publishes the oldest batches, as far as they are compressed or overdue.</summary>
@@ -84,15 +85,15 @@ internal sealed class ClosedBatches(SourceHost source, IBatchPackers? packers, C
 
     private void PublishOldest()
     {
-        var (job, closedAt) = _waiting.Dequeue();
+        var (job, closedAt, tenant) = _waiting.Dequeue();
         job.OnPublished();
-        Publish(job, closedAt);
+        Publish(job, closedAt, tenant);
     }
 
-    private void Publish(PackJob job, in ClockReading closedAt)
+    private void Publish(PackJob job, in ClockReading closedAt, ushort tenant)
     {
         var packed = job.Result is { } result ? result : job.Pack(_packer);
-        source.Publish(packed, job.Length, closedAt);
+        source.Publish(packed, job.Length, closedAt, tenant);
         _published.Add(packed.Length);
     }
 }

@@ -21,6 +21,7 @@ public sealed class AgentWatch
 
     private const int CheckMs = 5_000;
     private const int StandbyChecks = 3; // The other machine of a pair reports first, unless it has stopped too.
+    private const char TenantEnd = '\n'; // The name of an agent is printable, so none can claim a tenant with it.
 
     private readonly Dictionary<string, long> _lastHeard = new(StringComparer.Ordinal); // The value of _checks at that time.
     private readonly Counters.Counter _watched;
@@ -40,6 +41,13 @@ public sealed class AgentWatch
 
     /// <summary>Gets the test for agents whose silence is not reported.</summary>
     public Predicate<string> IsExcused { get; init; } = _ => false;
+
+    /// <summary>Returns the name under which a plain agent is watched, at an input of a served tenant or else of the owner.</summary>
+    public static string KeyOf(string? tenant, string agent) => tenant is null ? agent : $"{tenant}{TenantEnd}{agent}";
+
+    /// <summary>Reverses <see cref="KeyOf"/>.</summary>
+    public static (string? Tenant, string Agent) Split(string key) =>
+        key?.Split(TenantEnd, 2) is [var tenant, var agent] ? (tenant, agent) : (null, key ?? "");
 
     /// <summary>Returns the names of the watched agents, sorted.</summary>
     public string[] Save() => [.. _lastHeard.Keys.Order(StringComparer.Ordinal)];

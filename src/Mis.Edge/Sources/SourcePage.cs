@@ -39,9 +39,10 @@ public sealed record SourcePage(IReadOnlyList<SourceEntry> Sources, IReadOnlyLis
     {
         ArgumentNullException.ThrowIfNull(watch);
         var (entries, sampled) = (new List<SourceEntry>(), 0);
-        foreach (var source in watch.All.OrderByDescending(source => source.LastSeen))
+        var all = watch.Tenants.SelectMany(tenant => tenant.List.All, (tenant, source) => (tenant.Tenant, Source: source));
+        foreach (var (tenant, source) in all.OrderByDescending(one => one.Source.LastSeen))
         {
-            var entry = SourceEntry.Of(source, now.Nanoseconds);
+            var entry = SourceEntry.Of(source, now.Nanoseconds) with { Tenant = tenant };
             if (entry.Unparsed > 0)
             {
                 // Samples are taken before the pipeline, so any of them may be a line that was dropped.
@@ -97,6 +98,10 @@ public sealed record SourceEntry(
     bool IsSilent,
     double? SilentAfterSeconds)
 {
+    /// <summary>Gets its tenant at a shared edge; null for the owner of the edge.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Tenant { get; init; }
+
     /// <summary>Gets the number of lines that no parser understood since the edge started.</summary>
     public long Unparsed { get; init; }
 

@@ -16,6 +16,9 @@ internal sealed record SourceReport(EventWord Action, string Message)
 
     private static readonly EventWord SourceUnparsed = EventWord.Of("source_unparsed");
 
+    /// <summary>Gets the tenant to which it goes; null for the owner of the edge.</summary>
+    public string? Tenant { get; init; }
+
     private UnparsedJump? Jump { get; init; }
 
     private SourceChange? Change { get; init; }

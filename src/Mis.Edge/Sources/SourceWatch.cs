@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Parsers;
 using Massif.Get.Sources;
@@ -21,20 +22,22 @@ public sealed class SourceWatch : IParserHost
 
     private const int PauseMilliseconds = 10_000;
 
-    private readonly SourceList _list;
+    private readonly IReadOnlyList<InputOptions> _localInputs;
+    private readonly List<TenantSources> _tenants = []; // The owner is first.
+    private readonly string _owner;
     private readonly Counters.Counter _known;
     private readonly Counters.Counter _silent;
     private readonly Counters.Counter _replaced;
     private Counters.Counter[] _unparsed = []; // By the number of the input.
-    private readonly UnparsedJumps _jumps = new();
     private volatile MetricSample[] _shares = [];
     private Instant? _full; // Since when the edge accepts nothing.
 
-    internal SourceWatch(IReadOnlyList<InputOptions> inputs, ParserSet parsers, Counters counters)
+    internal SourceWatch(
+        IReadOnlyList<InputOptions> inputs, ParserSet parsers, Counters counters, string owner = DomainTenant.DefaultName)
     {
-        Parsers = parsers;
+        (_localInputs, _owner, Parsers) = (inputs, owner, parsers);
         Failures = new(parser => counters.Of($"massif_parser_failures_total{{parser=\"{parser}\"}}").Add());
-        _list = new([]);
+        _tenants.Add(Own);
         _known = counters.Of("massif_sources");
         _silent = counters.Of("massif_sources_silent");
         _replaced = counters.Of("massif_sources_replaced_total");
@@ -44,12 +47,17 @@ public sealed class SourceWatch : IParserHost
     internal void SetInputs(IReadOnlyList<InputOptions> inputs, IReadOnlyList<InputOptions> active, Counters counters)
     {
         foreach (var (number, input) in inputs.Index())
-            _list.SetInput(number, input.Name, input.Messages.Mode == InputMode.Live && !input.IsOccasional && active.Contains(input));
+            Own.List.SetInput(number, input.Name, IsLive(input) && (input.Tenant ?? _owner) == _owner && active.Contains(input));
         _unparsed = [.. inputs.Select(input => counters.Of($"massif_listener_unparsed_events_total{{listener=\"{input.Name}\"}}"))];
     }
 
-    /// <summary>Gets the sources.</summary>
-    public IEnumerable<Source> All => _list.All;
+    /// <summary>Gets the sources of the edge's owner.</summary>
+    public IEnumerable<Source> All => Own.List.All;
+
+    internal TenantSources Own { get; } = new(null, new([]), null);
+
+    /// <summary>Gets the sources of the owner, and of each served tenant.</summary>
+    internal IReadOnlyList<TenantSources> Tenants => _tenants;
 
     /// <summary>Gets the parsers that read the lines.</summary>
     public ParserSet Parsers { get; private set; }
@@ -64,13 +72,25 @@ public sealed class SourceWatch : IParserHost
     internal Instant? NextCheck { get; private set; }
 
     /// <summary>Returns what the next run of the edge has to know.</summary>
-    public SavedSources Save(Instant now) => _list.Save(now.Nanoseconds);
+    public SavedSources Save(Instant now) => Own.List.Save(now.Nanoseconds);
 
     /// <summary>Continues where the last run ended.</summary>
-    public void Restore(SavedSources saved, Instant now)
+    public void Restore(SavedSources saved, Instant now) => Restore(Own, saved, now);
+
+    internal void Restore(TenantSources tenant, SavedSources saved, Instant now)
     {
-        _list.Restore(saved, now.Nanoseconds);
+        tenant.List.Restore(saved, now.Nanoseconds);
         NextCheck = now.PlusMilliseconds(PauseMilliseconds);
+    }
+
+    /// <summary>Adds a tenant, which gets one of so many parts of the limit. It sends to its own inputs and those for agents.</summary>
+    internal TenantSources Serve(string tenant, int parts)
+    {
+        var inputs = _localInputs.Index()
+            .Where(one => one.Item.Tenant == tenant || one.Item is RelpOptions { IsForEnrolled: true }).ToList();
+        var list = new SourceList(inputs.Select(one => (one.Item.Name, IsLive(one.Item))), SourceList.SourcesMax / parts);
+        _tenants.Add(new(tenant, list, [.. inputs.Select(one => one.Index)]));
+        return _tenants[^1];
     }
 
     /// <summary>Reads the next messages with other parsers. Sources whose parser has changed are recognised again.</summary>
@@ -78,7 +98,7 @@ public sealed class SourceWatch : IParserHost
     {
         Parsers = change.Parsers;
         foreach (var parser in change.Names) Failures.Forget(parser);
-        _list.ForgetDatasets(change.Datasets);
+        foreach (var tenant in _tenants) tenant.List.ForgetDatasets(change.Datasets);
     }
 
     /// <summary>Fills the draft from one message. If a parser has an error, the message is read without it.</summary>
@@ -86,17 +106,17 @@ public sealed class SourceWatch : IParserHost
         Parsers.Translator.TranslateDespiteFailures(message, context, draft, flags);
 
     /// <summary>Adds an event to its source, and returns the source.</summary>
-    internal Source Take(EncodedEvent one, in EventView view, int input, in ReceiveContext context, Instant now)
+    internal Source Take(TenantSources tenant, EncodedEvent one, in EventView view, int input, in ReceiveContext context, Instant now)
     {
         NextCheck ??= now.PlusMilliseconds(PauseMilliseconds);
         var key = new SourceKey(
-            input,
+            tenant.NumberOf(input),
             context.PeerAddress.GetValueOrDefault(),
             context.Known is { } known ? known.Origin.Span : default,
             view.Stored(EventField.Host),
             view.Stored(EventField.App));
         var isUnparsed = one.ParserName is null && one.Dataset == Datasets.Generic;
-        var source = _list.Add(key, isUnparsed ? null : one.Dataset, now.Nanoseconds, context.Trusted.Nanoseconds);
+        var source = tenant.List.Add(key, isUnparsed ? null : one.Dataset, now.Nanoseconds, context.Trusted.Nanoseconds);
         if (!isUnparsed) return source;
         _unparsed[input].Add();
         source.OfferSample(view.Raw, now.Nanoseconds);
@@ -109,7 +129,7 @@ public sealed class SourceWatch : IParserHost
         if (!accepts) _full ??= now;
         else if (_full is { } since)
         {
-            _list.Skip(now.Nanoseconds - since.Nanoseconds);
+            foreach (var tenant in _tenants) tenant.List.Skip(now.Nanoseconds - since.Nanoseconds);
             _full = null;
         }
     }
@@ -119,20 +139,19 @@ public sealed class SourceWatch : IParserHost
     {
         NextCheck = now.PlusMilliseconds(PauseMilliseconds);
         if (_full is not null) return [];
-        var changes = _list.Check(now.Nanoseconds, trusted);
-        (_known.Value, _silent.Value, _replaced.Value) = (_list.Count, _list.Silent, _list.Replaced);
+        var reports = _tenants.SelectMany(tenant => tenant.Check(now, trusted)).ToList();
+        _known.Value = _tenants.Sum(tenant => tenant.List.Count);
+        _silent.Value = _tenants.Sum(tenant => tenant.List.Silent);
+        _replaced.Value = _tenants.Sum(tenant => tenant.List.Replaced);
         _shares =
         [
             .. All.Where(source => source.Unparsed.Total > 0).OrderByDescending(source => source.Unparsed.Total).Take(SeriesMax)
                 .Select(SeriesOf).DistinctBy(series => string.Join('\0', series.Labels)), // Invalid UTF-8 can make two names equal.
         ];
-        return
-        [
-            .. changes.Select(SourceReport.Of),
-            .. _jumps.Take(All, now.Nanoseconds).Select(SourceReport.Of),
-            .. Failures.TakeReports(now.Nanoseconds).Select(SourceReport.Of),
-        ];
+        return [.. reports, .. Failures.TakeReports(now.Nanoseconds).Select(SourceReport.Of)];
     }
+
+    private static bool IsLive(InputOptions input) => input.Messages.Mode == InputMode.Live && !input.IsOccasional;
 
     private static MetricSample SeriesOf(Source source)
     {

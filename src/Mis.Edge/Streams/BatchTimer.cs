@@ -18,6 +18,10 @@ internal sealed class BatchTimer(int delayMilliseconds, int busyDelayMillisecond
 
     private Instant? _earliest, _busyUntil;
 
+    public int DelayMilliseconds => delayMilliseconds;
+
+    public int BusyDelayMilliseconds => busyDelayMilliseconds;
+
     /// <summary>Gets when the open batch is closed; null while it is empty.</summary>
     public Instant? Due => _earliest is not null && _busyUntil > _earliest ? _busyUntil : _earliest;
 

@@ -1,16 +1,19 @@
 using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Pairs;
 using Massif.Mis.Edge.Processing.Pipeline;
+using Massif.Mis.Edge.Settings;
+using Massif.Mis.Edge.Tenants;
 using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
 
 namespace Massif.Mis.Edge;
 
 /// <summary>The inputs' requests to be told when their messages are in the synced spool, so that they can acknowledge them.</summary>
 internal sealed class DurabilityRequests(EventPath path, EdgeStreams streams, SenderConnections connections, PairHost? pair)
 {
-    private readonly Queue<(ulong Bulk, long? Part, ulong Urgent, long Question)> _questions = []; // The batches never go down.
-    private readonly List<(PipelineMark Mark, long Question)> _positions = []; // They wait for the pipeline; one for each input.
-    private readonly Queue<(long Bundle, EdgeInput Question)> _deferred = []; // They came after messages that members are parsing.
+    private readonly Queue<(ulong Bulk, long? Part, ulong Urgent, long Question)> _questions = []; // Answered in this order.
+    private readonly List<(PipelineMark Mark, TenantPath Tenant, long Question)> _positions = []; // For the pipeline; one per input.
+    private readonly Queue<(long Bundle, TenantPath Tenant, EdgeInput Question)> _deferred = []; // Behind messages at members.
 
     public bool TryTakeDurable(out long question)
     {
@@ -25,48 +28,87 @@ internal sealed class DurabilityRequests(EventPath path, EdgeStreams streams, Se
     /// <summary>A question covers the messages before it, so it waits until these have become events.</summary>
     public void AskOrDefer(in EdgeInput question, in ClockReading now)
     {
-        if (path.Routed is null || (path.Routed.IsEmpty && _deferred.Count == 0)) Ask(question, now);
-        else _deferred.Enqueue((path.Routed.Await(), question));
+        var tenant = path.Tenants.Of(TenantOf(question));
+        if (path.Routed is null || (path.Routed.IsEmpty && _deferred.Count == 0)) Ask(question, tenant, now);
+        else _deferred.Enqueue((path.Routed.Await(), tenant, question));
     }
 
     public void AskDeferred(in ClockReading now)
     {
-        while (_deferred.TryPeek(out var oldest) && path.Routed!.HasPassed(oldest.Bundle)) Ask(_deferred.Dequeue().Question, now);
+        while (_deferred.TryPeek(out var oldest) && path.Routed!.HasPassed(oldest.Bundle))
+            Ask(_deferred.Dequeue().Question, oldest.Tenant, now);
     }
 
-    private void Ask(in EdgeInput question, in ClockReading now)
+    private void Ask(in EdgeInput question, TenantPath tenant, in ClockReading now)
     {
         if (question.CanWait)
         {
             path.Inputs[question.InputNumber].IsAwaited = false; // Its first position did not wait.
-            _positions.Add((new(question.InputNumber), question.Count));
-            PassPositions();
+            _positions.Add((new(question.InputNumber), tenant, question.Count));
+            PassPositions(now.Now);
             return;
         }
 
-        if (question.InputNumber != EdgeInput.NoInput) ReleaseFor(question, now);
-        streams.Bulk.OnAwaited();
-        AnswerAfterSync(question.Count);
+        var isOfSender = question.InputNumber != EdgeInput.NoInput;
+        if (isOfSender) ReleaseFor(question, tenant, now);
+        if (tenant.IsOwner) streams.Bulk.OnAwaited();
+        Answer(new(tenant, question.Count, isOfSender), now.Now);
     }
 
+    /// <summary>Answers a question about the owner's events.</summary>
     public void AnswerAfterSync(long question, long? part = null) =>
-        _questions.Enqueue((streams.Bulk.LastBatch, part, streams.Urgent?.LastBatch ?? 0, question));
+        _questions.Enqueue((streams.Bulk.ReserveLastBatch(), part, streams.Urgent?.ReserveLastBatch() ?? 0, question));
 
-    public void PassPositions()
+    public void PassPositions(Instant now)
     {
         for (var i = _positions.Count - 1; i >= 0; i--)
         {
-            if (path.Pipeline?.HasPassed(_positions[i].Mark) == false) continue;
-            AnswerAfterSync(_positions[i].Question);
+            var (mark, tenant, question) = _positions[i];
+            if (tenant.Pipeline?.HasPassed(mark) == false) continue;
+            Answer(new(tenant, question, IsAwaited: false), now);
             _positions.RemoveAt(i);
         }
     }
 
-    private void ReleaseFor(in EdgeInput question, in ClockReading now)
+    /// <summary>Goes on with the questions of served tenants whose batches were closed.</summary>
+    public void PassServed(Instant now)
+    {
+        while (streams.Bulk.Served?.TryTakeCovered(out var question) == true) AwaitUrgent(question, now);
+        while (streams.Urgent?.Served?.TryTakeCovered(out var question) == true) AwaitSync(question);
+    }
+
+    private string? TenantOf(in EdgeInput question)
+    {
+        if (question.Connection != 0) return connections.TenantOf(question.Connection);
+        return path.Inputs[question.InputNumber == EdgeInput.NoInput ? question.LossInput : question.InputNumber].Options.Tenant;
+    }
+
+    /// <summary>A served tenant's batch has no number until it is closed, so its questions wait for that in each stream.</summary>
+    private void Answer(in ServedQuestion question, Instant now)
+    {
+        if (question.Tenant.IsOwner) AnswerAfterSync(question.Number);
+        else if (streams.Bulk.Served?.TryDefer(question, now) != true) AwaitUrgent(question, now);
+    }
+
+    private void AwaitUrgent(in ServedQuestion question, Instant now)
+    {
+        if (streams.Urgent?.Served?.TryDefer(question, now) != true) AwaitSync(question);
+    }
+
+    private void AwaitSync(in ServedQuestion question)
+    {
+        if (question.Tenant.Refusal is not null) return; // Its events are dropped, so its senders must keep them.
+        _questions.Enqueue((streams.Bulk.LastClosedBatch, null, streams.Urgent?.LastClosedBatch ?? 0, question.Number));
+    }
+
+    private void ReleaseFor(in EdgeInput question, TenantPath tenant, in ClockReading now)
     {
         // What is acknowledged must not be only in memory. Before an input has asked, the pipeline does not know that a sender waits.
         var asker = question.Connection == 0 ? path.Inputs[question.InputNumber] : connections.InputOf(question.Connection);
-        path.Release(now, asker is { IsAwaited: true } ? KeptEvents.Awaited : KeptEvents.All);
-        if (asker is not null) asker.IsAwaited = true;
+        path.Release(tenant, now, asker is { IsAwaited: true } ? KeptEvents.Awaited : KeptEvents.All);
+        if (asker is null) return;
+        // A listener for agents has several tenants, whose pipelines have kept events for which nobody seemed to wait.
+        if (!asker.IsAwaited && asker.Options is RelpOptions { IsForEnrolled: true }) path.Release(now, KeptEvents.All);
+        asker.IsAwaited = true;
     }
 }

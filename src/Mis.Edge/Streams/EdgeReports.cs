@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Events;
 using Massif.Get.Sources;
 using Massif.Mis.Edge.Inputs;
@@ -41,11 +42,28 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
         }
     }
 
-    public void Report(EventWord action, string message, in ClockReading now, long? lost = null)
+    public void Report(EventWord action, string message, in ClockReading now, long? lost = null, string? tenant = null)
     {
         var draft = path.BeginInternal(action, message, now);
         if (lost is { } count) draft.AddAttribute("lost"u8, count);
-        path.AddInternal(now);
+        path.AddInternal(now, tenant);
+    }
+
+    /// <summary>Reports a loss of batches to all tenants. Only the owner gets the details, which count the batches of all.</summary>
+    public void ReportSpoolLoss(string message, in ClockReading now)
+    {
+        Report(EventActions.Loss, message, now);
+        foreach (var tenant in path.Tenants.Served.Where(tenant => tenant.Refusal is null))
+            Report(EventActions.Loss, "events that this shared edge had accepted may be lost", now, tenant: tenant.Name);
+    }
+
+    public void ReportQuotas(in ClockReading now)
+    {
+        while (path.Tenants.Pauses.TakeReport() is { } tenant)
+        {
+            var message = "the tenant exceeds its rate quota, so its senders wait and its datagrams are dropped";
+            Report(EventActions.Refused, message, now, tenant: tenant.Name);
+        }
     }
 
     public void Report(PathEvent news, in ClockReading now)
@@ -62,7 +80,8 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
     {
         var state = path.Inputs[input.InputNumber];
         state.Lost.Add(input.Count);
-        Report(EventActions.Loss, $"listener {state.Options.Name} lost {input.Count} messages before they could be read", now, input.Count);
+        var message = $"listener {state.Options.Name} lost {input.Count} messages before they could be read";
+        Report(EventActions.Loss, message, now, input.Count, state.Options.Tenant);
     }
 
     public void ReportGap(in EdgeInput gap, in ClockReading now)
@@ -70,7 +89,7 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
         var draft = path.BeginInternal(EventActions.Loss, path.Inputs[gap.InputNumber].TakeGap(gap), now);
         foreach (var label in gap.Known!.Labels) draft.AddAttribute(label.Name.Span, label.Value.Span);
         path.Pipeline?.Anonymise(draft);
-        path.AddInternal(now);
+        path.AddInternal(now, path.Inputs[gap.InputNumber].Options.Tenant);
     }
 
     /// <summary>Returns who a source is, as anonymous as in its events.</summary>
@@ -97,8 +116,7 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
     public void ReportLost(SourceHost source, LostBatches lost, in ClockReading now)
     {
         source.Lost = null;
-        Report(
-            EventActions.Loss,
+        ReportSpoolLoss(
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"the domain was recovered from an earlier state, which is missing {lost.Last + 1 - lost.First} batches of this edge: " +
@@ -113,7 +131,7 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
             $"another machine ran with a copy of this spool: resending {source.Repeated} batches that the cores have not received " +
             $"from this machine. Batches already deleted from the spool may be lost");
         source.Repeated = 0;
-        Report(EventActions.Loss, news, now);
+        ReportSpoolLoss(news, now);
     }
 
     public void ReportSources(in ClockReading now)
@@ -124,20 +142,29 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
             var draft = path.BeginInternal(report.Action, report.Message, trusted);
             report.AddTo(draft);
             path.Pipeline?.Anonymise(draft);
-            path.AddInternal(now);
+            path.AddInternal(now, report.Tenant);
         }
     }
 
     /// <summary>The cores raise an alarm for each of these events.</summary>
-    public void ReportSilentAgents(AgentWatch agents, in ClockReading now)
+    public void ReportSilentAgents(AgentWatch agents, FleetRoster? roster, in ClockReading now)
     {
-        foreach (var agent in agents.Check(now.Now, isReading: path.Accepts))
+        foreach (var key in agents.Check(now.Now, isReading: path.Accepts))
         {
-            pair?.OnAgent(agent, isDown: true);
+            var (named, agent) = AgentWatch.Split(key);
+            named ??= roster?.Find(agent)?.Tenant;
+            if (named is not null && path.Parts.Domain.WhyNotServed(path.Parts.Domain[path.Parts.Self], named) is not null) continue;
+            if (path.Tenants.Of(named).PausedUntil is not null)
+            {
+                agents.OnHeard(key, now.Now); // Its heartbeats may be among the bytes that the edge does not read.
+                continue;
+            }
+
+            pair?.OnAgent(key, isDown: true);
             var draft = path.BeginInternal(EventActions.AgentDown, $"no heartbeat from the agent on {agent} for a minute", now);
             draft.SetText(EventField.Host, Encoding.UTF8.GetBytes(agent));
             path.Pipeline?.Anonymise(draft);
-            path.AddInternal(now);
+            path.AddInternal(now, named);
         }
     }
 }

@@ -17,6 +17,7 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     private readonly BatchBuilder _batch = new();
     private readonly ClosedBatches _closed = new(source, packers, counters);
     private bool _isPrompt, _isPublishing;
+    private bool _isNumbered; // Whether a question relies on the number of the open batch.
     private long _closedEvents;
     private ulong _lastLargeBatch;
     private int _held; // Events of the open batch that the timer takes for sent.
@@ -25,14 +26,21 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     public SourceHost Source { get; } = source;
 
     /// <summary>Gets when <see cref="CloseIfDue"/> or the source has something to do.</summary>
-    public Instant? NextDeadline =>
-        Instant.Earlier(Instant.Earlier(Source.NextDeadline, _closed.NextDeadline), timer.Due ?? (_held > 0 ? hold.Until : null));
+    public Instant? NextDeadline => Instant.Earlier(
+        Instant.Earlier(Source.NextDeadline, _closed.NextDeadline),
+        Instant.Earlier(timer.Due ?? (_held > 0 ? hold.Until : null), Served?.NextDeadline));
 
-    /// <summary>Gets the number of the batch with the last event.</summary>
-    public ulong LastBatch => Source.LastBatch + (ulong)_closed.Count + (_batch.Count > 0 ? 1UL : 0);
+    /// <summary>Gets the open batches of other tenants than the owner; null until one of them has an event.</summary>
+    public ServedBatches? Served { get; private set; }
+
+    /// <summary>Gets the number of the last closed batch.</summary>
+    public ulong LastClosedBatch => Source.LastBatch + (ulong)_closed.Count;
+
+    /// <summary>Gets the number of the batch with the owner's last event, or of a later one.</summary>
+    public ulong LastBatch => LastClosedBatch + (_batch.Count > 0 ? 1UL : 0);
 
     /// <summary>Gets how many events were added since the start.</summary>
-    public long Events => _closedEvents + _batch.Count;
+    public long Events => _closedEvents + _batch.Count + (Served?.Events ?? 0);
 
     /// <summary>Gets the number of the oldest batch that is open or not released; null if there is none.</summary>
     public ulong? OldestPending => Source.LastReleasedBatch < LastBatch ? Source.LastReleasedBatch + 1 : null;
@@ -85,6 +93,20 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
         if (_isPublishing) Parts!.Add(view);
     }
 
+    /// <summary>Adds an event of another tenant than the owner.</summary>
+    public void AddServed(ushort tenant, in EventView view, long trusted, in ClockReading now)
+    {
+        Served ??= new(timer, hold, PublishServed) { IsUrgent = Source.Incarnation.Stream.Class == StreamClass.Urgent };
+        Served.Add(tenant, view, trusted, now);
+    }
+
+    /// <summary>Returns <see cref="LastBatch"/>, and ensures that no batch of another tenant takes this number.</summary>
+    public ulong ReserveLastBatch()
+    {
+        _isNumbered = _batch.Count > 0;
+        return LastBatch;
+    }
+
     /// <inheritdoc cref="BatchTimer.OnAwaited" />
     public void OnAwaited()
     {
@@ -112,6 +134,7 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     public void CloseIfDue(long trusted, in ClockReading now)
     {
         _closed.PublishReady(now.Now);
+        Served?.CloseDue(trusted, now);
         // Its publishers do not wait for this batch, and it would only queue behind those that the cores are working on.
         if (_isPrompt && WritesParts && Source.NextSeq > Source.Released + 1) timer.Prolong(now.Now);
         var isEarly = _isPrompt && _closed.Count == 0 && Source.LastDurableBatch == Source.LastBatch
@@ -138,17 +161,29 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     /// <summary>Closes the open batch, if it has an event. It is published at once, or when a worker has compressed it.</summary>
     public void Close(long trusted, in ClockReading now)
     {
-        _isPrompt = false;
+        (_isPrompt, _isNumbered) = (false, false);
         if (_held == 0 || _batch.Count > _held) timer.OnClosed(_batch.Count - _held, now.Now);
         if (_batch.Count == 0) return;
         var wasHeld = _held > 0 && hold.IsUnhurried;
         _held = 0;
         hold.OnClosed(trusted, now.Now);
-        _closed.Add(_batch, wasHeld, now with { WallNanoseconds = trusted });
+        Publish(_batch, tenant: 0, wasHeld, now with { WallNanoseconds = trusted });
         _closedEvents += _batch.Count;
-        if (_batch.Bytes >= LargeBatchBytes) _lastLargeBatch = Source.LastBatch + (ulong)_closed.Count;
         _batch.Reset();
         Parts?.OnClosed();
+    }
+
+    private void PublishServed(BatchBuilder batch, ushort tenant, long trusted, in ClockReading now)
+    {
+        // This also keeps the parts in the spool with their batch, because each of them has a question.
+        if (_isNumbered) Close(trusted, now);
+        Publish(batch, tenant, wasHeld: false, now with { WallNanoseconds = trusted });
+    }
+
+    private void Publish(BatchBuilder batch, ushort tenant, bool wasHeld, in ClockReading closedAt)
+    {
+        _closed.Add(batch, wasHeld, closedAt, tenant);
+        if (batch.Bytes >= LargeBatchBytes) _lastLargeBatch = LastClosedBatch;
     }
 
     private void MakeRoom(long trusted, in ClockReading now)

@@ -53,6 +53,9 @@ internal sealed class EdgeStreams
     /// <summary>Gets whether a promise can account for all events: it names the closed bulk batches, but no others (H7).</summary>
     public bool AreIdle => Bulk.LastBatch == Bulk.Source.LastBatch && Urgent?.OldestPending is null && Bulk.Source.OwnsIncarnation;
 
+    /// <summary>Gets the trusted time of the oldest event in the open batches of served tenants; null if there is none.</summary>
+    public long? OldestServedTime => All.Min(stream => stream.Served?.OldestTime);
+
     /// <summary>Gets when a stream has something to do.</summary>
     public Instant? NextDeadline => Instant.Earlier(Instant.Earlier(Bulk.NextDeadline, Urgent?.NextDeadline), PausedUntil);
 

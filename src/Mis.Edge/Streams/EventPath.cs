@@ -12,9 +12,9 @@ using Massif.Mis.Edge.Inputs;
 using Massif.Mis.Edge.Inputs.Relp;
 using Massif.Mis.Edge.Members;
 using Massif.Mis.Edge.Processing.Pipeline;
-using Massif.Mis.Edge.Processing.Probes;
 using Massif.Mis.Edge.Settings;
 using Massif.Mis.Edge.Sources;
+using Massif.Mis.Edge.Tenants;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
 using Massif.Reb.Source;
@@ -33,18 +33,17 @@ internal sealed class EventPath
     private readonly EdgeStreams _streams;
     private readonly SourceWatch _sources;
     private readonly CommandHost _commands;
-    private readonly EdgeProbes? _probes; // Null if there are none.
+    private readonly TenantPath _owner;
     private readonly TrustedClock _clock;
     private readonly InternalEvents _internal;
     private readonly PublishedEvents _published;
     private readonly EventDraft _draft = new();
     private readonly EncodedEvent _event = new(); // The event of the draft.
-    private readonly AuditRecords _audit = new();
+    private readonly EncodedEvent _served = new(); // The draft of a served tenant, after the pipeline.
     private readonly WaitingMessages? _waiting; // Null without access points.
     private readonly RoutedMessages? _routed; // Null if the edge cannot have members. At most one of the two has messages.
     private readonly Counters.Counter _events, _internalEvents, _parsedAhead;
     private InputState[] _inputs;
-    private EventPipeline? _pipeline; // Null if it has no steps.
     private TrustedTime _trusted;
     private ClockReading _now; // The latest reading.
 
@@ -64,15 +63,14 @@ internal sealed class EventPath
         Parts = parts;
         _clock = new(streams.Bulk.Source.LastWallNanoseconds); // The edge's own events go there, so the last one before a stop too.
         _inputs = InputState.Of(options.Inputs, [], parts.Counters);
-        if (options.Pipeline.Count > 0) _pipeline = new(options.Pipeline, parts.Counters) { IsDetailOn = _commands.Demands.IsOn };
-        var name = parts.Domain[parts.Self].Id;
-        if (options.Probes.Count > 0) _probes = new(options.Probes, options.Pipeline, name, parts.Counters);
-        _internal = new(name);
-        _published = new(_streams, _sources, _probes, AddAlerts);
+        Tenants = new(options, parts, sources, _commands.Demands.IsOn);
+        _owner = Tenants.Owner;
+        _internal = new(parts.Domain[parts.Self].Id);
+        _published = new(_streams, _sources, _owner.Probes, (in trusted, time, in now) => AddAlerts(_owner, trusted, time, now));
         _events = parts.Counters.Of("massif_events_received_total");
         _internalEvents = parts.Counters.Of("massif_internal_events_total");
         _parsedAhead = parts.Counters.Of("massif_access_point_events_total");
-        var bundleProbes = _probes is null ? null : new BundleProbes(_probes);
+        var bundleProbes = _owner.Probes is null ? null : new BundleProbes();
         if (accessPoints is not null) _waiting = new(accessPoints, PassBundle, bundleProbes, sources.Failures);
         if (members is not null) _routed = new(members, options.Parsers, parts.Counters, PassBundle);
     }
@@ -87,7 +85,10 @@ internal sealed class EventPath
 
     public IReadOnlyList<InputState> Inputs => _inputs;
 
-    public EventPipeline? Pipeline => _pipeline;
+    public EdgeTenants Tenants { get; }
+
+    /// <summary>Gets the owner's pipeline. Those of all tenants have the same steps.</summary>
+    public EventPipeline? Pipeline => _owner.Pipeline;
 
     public RoutedMessages? Routed => _routed;
 
@@ -100,16 +101,14 @@ internal sealed class EventPath
     // The pipeline and the probes wait for the messages that members are parsing.
     // A worker has the probes only until the turn ends.
     public Instant? NextDeadline => _routed?.NextDeadline
-        ?? Instant.Earlier(_pipeline?.NextRelease, _waiting is { IsProbing: true } ? null : _probes?.NextDeadline);
+        ?? (_waiting is { IsProbing: true } ? Pipeline?.NextRelease : Instant.Earlier(_owner.NextDeadline, Tenants.NextServedDeadline));
 
     public void Configure(IReadOnlyList<InputOptions> inputs, IReadOnlyList<StepOptions> central, in ClockReading now)
     {
         Read(now);
         Release(now, KeptEvents.All);
         _inputs = InputState.Of(inputs, _inputs, Parts.Counters);
-        if (_options.Pipeline.Count == 0) _pipeline = central.Count == 0 ? null : new([], Parts.Counters);
-        _pipeline?.SetCentral(central, Parts.Counters);
-        _probes?.SetPipeline(_options.Pipeline.Concat(central));
+        Tenants.SetCentralSteps(central);
     }
 
     public void AddTo(MemoryBound bound)
@@ -118,11 +117,10 @@ internal sealed class EventPath
         if (_routed is { HasMembers: true }) bound.Add("messages sent to members", RoutedMessages.MemoryBytes);
         bound.Add("sources", SourceWatch.MemoryBytes);
         bound.Add("watched agents", AgentWatch.MemoryBytes);
-        bound.Add("audit records", AuditRecords.MemoryBytes);
         var threads = _waiting is null ? 1 : 1 + AccessPointActors.Most; // The host reads lines too.
         if (_options.Parsers.PluginBytes(threads) is > 0 and var bytes) bound.Add("OSSIM plugin expressions", bytes);
-        if (_pipeline is not null) bound.Add("pipeline windows", _pipeline.MemoryBytes);
-        if (_probes is not null) bound.Add("probe state", _probes.MemoryBytes);
+        Tenants.AddTo(bound);
+        if (Tenants.IsShared) bound.Add("open batches of served tenants", 2, ServedBatches.MaxOpenBytes + BatchBuilder.MemoryBytes);
     }
 
     /// <summary>Begins an event of the edge itself, after all waiting messages, and returns its draft.</summary>
@@ -135,11 +133,11 @@ internal sealed class EventPath
         return _draft;
     }
 
-    /// <summary>Adds the event that was begun to the stream of its channel.</summary>
-    public void AddInternal(in ClockReading now)
+    /// <summary>Adds the event that was begun to the stream of its channel, for a served tenant or else the owner.</summary>
+    public void AddInternal(in ClockReading now, string? tenant = null)
     {
         _internalEvents.Add();
-        Add(now);
+        Add(Tenants.Of(tenant), now);
     }
 
     /// <summary>Adds the event that was begun to the stream in which the cores see it first.</summary>
@@ -161,7 +159,7 @@ internal sealed class EventPath
 
     public void ReadMessages(SenderConnection connection, in ClockReading now)
     {
-        var receipt = ReceiptOf(connection.Input, connection.Context, now);
+        var receipt = ReceiptOf(connection.Input, Tenants.Of(connection.Tenant), connection.Context, now);
         for (var isSame = false; connection.Framing.TryRead(out var frame);)
         {
             var isOfAgent = frame.IsOfAgent && TryTakeOfAgent(frame, receipt);
@@ -179,7 +177,8 @@ internal sealed class EventPath
             return;
         }
 
-        var receipt = ReceiptOf(state, state.ContextOfMessage(input.Peer) with { Known = input.Known, Years = input.Known?.Years }, now);
+        var sender = state.ContextOfMessage(input.Peer) with { Known = input.Known, Years = input.Known?.Years };
+        var receipt = ReceiptOf(state, Tenants.Of(state.Options.Tenant), sender, now);
         var text = state.Limit(input, out var isCut);
         Take(text, isCut ? EventFlags.Truncated : EventFlags.None, isCut, receipt, isSameReceipt: false);
     }
@@ -188,31 +187,32 @@ internal sealed class EventPath
     {
         PassWaiting();
         var input = _inputs[bundle.InputNumber];
-        _events.Add(_published.Add(bundle, input, ReceiptOf(input, input.ContextOfMessage(null), now).Context, now));
+        _events.Add(_published.Add(bundle, input, ReceiptOf(input, _owner, input.ContextOfMessage(null), now).Context, now));
     }
 
     /// <summary>No step drops or changes a signed record. A step can move it, but only to another ledger channel.</summary>
     private void PassRecord(InputState input, ReadOnlySpan<byte> record, MessageFacts known, in ClockReading now)
     {
         _internal.FillRecord(_draft, record, known, Read(now));
-        _pipeline?.ChooseChannel(_draft, now.Now);
+        Pipeline?.ChooseChannel(_draft, now.Now);
         if (!Parts.Domain.Channels.Any(one => one.Ledger && EventChannel.Encode(one.Name).Span.SequenceEqual(_draft.Channel.Span)))
             _draft.Channel = known.RecordChannel;
         input.Count(isCut: false);
         _events.Add();
-        Add(now);
+        Add(Tenants.Of(input.Options.Tenant), now);
     }
 
-    private Receipt ReceiptOf(InputState input, in ReceiveContext sender, in ClockReading now) => new()
+    private Receipt ReceiptOf(InputState input, TenantPath tenant, in ReceiveContext sender, in ClockReading now) => new()
     {
         Input = input.Number,
+        Tenant = tenant,
         Now = now,
         Context = sender with
         {
             Trusted = ReadClock(now),
             ReceivedWallNanoseconds = now.WallNanoseconds,
             Failures = _sources.Failures,
-            Audit = _audit,
+            Audit = tenant.Audit,
         },
     };
 
@@ -277,9 +277,9 @@ internal sealed class EventPath
             AddEvent(one, one.View, message.IsCut, receipt, trusted.Nanoseconds, receipt.Now);
             while (bundle.Alerts.TryPeek(out var next) && next.After == number)
             {
-                _probes!.Fill(_draft, bundle.Alerts.Dequeue().Alert, trusted);
+                receipt.Tenant.Probes!.Fill(_draft, bundle.Alerts.Dequeue().Alert, trusted);
                 _internalEvents.Add();
-                Add(trusted.Nanoseconds, receipt.Now);
+                Add(receipt.Tenant, trusted.Nanoseconds, receipt.Now);
             }
         }
     }
@@ -295,7 +295,7 @@ internal sealed class EventPath
     private EncodedEvent Complete(EncodedEvent parsed, in Receipt receipt, bool adjustsTime)
     {
         parsed.CopyTo(_draft);
-        _audit.Complete(_draft, receipt.Context.PeerAddress);
+        receipt.Tenant.Audit.Complete(_draft, receipt.Context.PeerAddress);
         ForbiddenFields.Enforce(_draft, receipt.Context);
         if (adjustsTime) EventTranslator.AdjustTime(_draft, receipt.Context);
         _draft.Time ??= receipt.DefaultTime;
@@ -312,9 +312,9 @@ internal sealed class EventPath
     private void PassEvent(EncodedEvent one, bool isCut, in Receipt receipt, long batchTime, in ClockReading now)
     {
         var view = one.View;
-        _probes?.Take(one, view, receipt.Now.Now);
+        receipt.Tenant.Probes?.Take(one, view, receipt.Now.Now);
         AddEvent(one, view, isCut, receipt, batchTime, now);
-        AddAlerts(receipt.Context.Trusted, batchTime, now);
+        AddAlerts(receipt.Tenant, receipt.Context.Trusted, batchTime, now);
     }
 
     /// <summary>Adds an event that the probes have seen. It needs a draft only if there are steps, which can change it.</summary>
@@ -325,28 +325,32 @@ internal sealed class EventPath
         var input = _inputs[receipt.Input];
         input.Count(isCut);
         _events.Add();
-        var source = _sources.Take(one, view, input.Number, receipt.Context, arrived);
-        if (_pipeline is null && _commands.Settings.Pipeline is null)
+        var tenant = receipt.Tenant;
+        var source = _sources.Take(tenant.Sources, one, view, input.Number, receipt.Context, arrived);
+        var commanded = tenant.IsOwner ? _commands.Settings.Pipeline : null; // The owner's commands affect only its own events.
+        if (!tenant.IsOwner) Tenants.Touch(tenant);
+        if (tenant.Pipeline is null && commanded is null)
         {
-            _streams.Bulk.Add(view, batchTime, now);
+            if (tenant.IsOwner) _streams.Bulk.Add(view, batchTime, now);
+            else if (Tenants.Pauses.Charge(tenant, now.Now)) _streams.Bulk.AddServed(tenant.Number, view, batchTime, now);
         }
         else
         {
             if (one != _event) one.CopyTo(_draft);
             var arrival = new Arrival(arrived, input.IsAwaited) { Source = source, Input = input.Number, IsReport = receipt.IsReport };
-            var result = _commands.Settings.Pipeline?.Take(_draft, arrival) ?? default;
-            if (result.GoesOn && _pipeline is not null) result = _pipeline.Take(_draft, arrival);
-            if (result.GoesOn) Add(batchTime, now);
+            var result = commanded?.Take(_draft, arrival) ?? default;
+            if (result.GoesOn && tenant.Pipeline is not null) result = tenant.Pipeline.Take(_draft, arrival);
+            if (result.GoesOn) Add(tenant, batchTime, now);
             else if (result.Result == StepResult.Dropped) source.Dropped++;
         }
     }
 
-    private void AddAlerts(in TrustedTime trusted, long batchTime, in ClockReading now)
+    private void AddAlerts(TenantPath tenant, in TrustedTime trusted, long batchTime, in ClockReading now)
     {
-        while (_probes?.TryRead(_draft, trusted) == true)
+        while (tenant.Probes?.TryRead(_draft, trusted) == true)
         {
             _internalEvents.Add();
-            Add(batchTime, now);
+            Add(tenant, batchTime, now);
         }
     }
 
@@ -365,11 +369,11 @@ internal sealed class EventPath
             }
 
             // The steps see only the fields of an alert, so they cannot tell what they would hide of its lines.
-            if (AgentReport.TryFill(text, known, connection.Context, withLines: _pipeline?.Hides != true, _draft))
+            if (AgentReport.TryFill(text, known, connection.Context, withLines: Pipeline?.Hides != true, _draft))
             {
                 _draft.Flags |= frame.Flags;
                 if (_draft.Dataset != Datasets.Massif) ForbiddenFields.Enforce(_draft, connection.Context);
-                PassReport(_inputs[connection.Input], isCut, connection.Now);
+                PassReport(_inputs[connection.Input], connection.Tenant, isCut, connection.Now);
                 return true;
             }
         }
@@ -382,50 +386,69 @@ internal sealed class EventPath
     }
 
     /// <summary>No step drops a report, as with those of the edge. It is no source, because it has no rhythm.</summary>
-    private void PassReport(InputState input, bool isCut, in ClockReading now)
+    private void PassReport(InputState input, TenantPath tenant, bool isCut, in ClockReading now)
     {
         input.Count(isCut);
         _events.Add();
-        if (_draft.Dataset != Datasets.Massif) _pipeline?.ChooseChannel(_draft, now.Now); // A loss stays with those of the edge.
-        _pipeline?.Anonymise(_draft);
-        Add(now);
+        if (_draft.Dataset != Datasets.Massif) Pipeline?.ChooseChannel(_draft, now.Now); // A loss stays with those of the edge.
+        Pipeline?.Anonymise(_draft);
+        Add(tenant, now);
     }
 
     /// <summary>Adds the events that the pipeline has kept until now, and the alerts of probes whose time has passed.</summary>
     public void Release(in ClockReading now, KeptEvents which = KeptEvents.Due)
     {
+        Release(_owner, now, which);
+        if (which == KeptEvents.Due && !(Tenants.NextServedDeadline <= now.Now)) return;
+        foreach (var tenant in Tenants.Served) Release(tenant, now, which);
+        Tenants.ResetDeadline();
+    }
+
+    /// <summary>Does the same for one tenant.</summary>
+    public void Release(TenantPath tenant, in ClockReading now, KeptEvents which)
+    {
+        if (!tenant.IsOwner) Tenants.Touch(tenant); // A later step can keep what an earlier one releases.
         // For probes and pipeline, time stops at the oldest message that they have not seen.
         var oldest = _routed?.Oldest;
         var until = oldest?.Arrived ?? now.Now;
-        if (_probes?.NextDeadline <= until)
+        if (tenant.Probes is { } probes && probes.NextDeadline <= until)
         {
             var alerted = oldest?.Trusted ?? Read(now);
-            _probes.Advance(until);
-            AddAlerts(alerted, _trusted.Nanoseconds, now);
+            probes.Advance(until);
+            AddAlerts(tenant, alerted, _trusted.Nanoseconds, now);
         }
 
-        if (_pipeline?.NextRelease is not { } next || (next > until && which == KeptEvents.Due)) return;
+        if (tenant.Pipeline is not { NextRelease: { } next } pipeline || (next > until && which == KeptEvents.Due)) return;
         var trusted = oldest?.Trusted ?? Read(now);
-        while (_pipeline.TryRelease(_draft, until, which))
+        while (pipeline.TryRelease(_draft, until, which))
         {
             // They were made now; their first and last time are those of the messages.
             (_draft.TimeObserved, _draft.Quality, _draft.ErrorMicros) = (trusted.Nanoseconds, trusted.Quality, trusted.ErrorMicros);
-            Add(_trusted.Nanoseconds, now);
+            Add(tenant, _trusted.Nanoseconds, now);
         }
     }
 
     /// <summary>Adds an event that is not that of a waiting message, and so must not overtake one.</summary>
-    private void Add(in ClockReading now)
+    private void Add(TenantPath tenant, in ClockReading now)
     {
         Invariant.Holds(_waiting?.IsEmpty != false && _routed?.IsEmpty != false);
-        Add(_trusted.Nanoseconds, now);
+        Add(tenant, _trusted.Nanoseconds, now);
     }
 
-    private void Add(long batchTime, in ClockReading now)
+    private void Add(TenantPath tenant, long batchTime, in ClockReading now)
     {
         var stream = _streams.Of(_draft.Channel);
         Overflowed |= !Accepts && stream == _streams.Bulk;
-        stream.Add(_draft, batchTime, now);
+        if (tenant.IsOwner)
+        {
+            if (stream != _streams.Bulk) Tenants.Pauses.Charge(tenant, now.Now); // The cores pace only the bulk stream by credit.
+            stream.Add(_draft, batchTime, now);
+        }
+        else if (Tenants.Pauses.Charge(tenant, now.Now))
+        {
+            _served.Set(_draft);
+            stream.AddServed(tenant.Number, _served.View, batchTime, now);
+        }
     }
 
     /// <summary>Returns the time for an event of the edge itself. The waiting messages are earlier, so they are passed on first.</summary>

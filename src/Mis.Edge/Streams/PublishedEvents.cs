@@ -35,7 +35,7 @@ internal sealed class PublishedEvents(EdgeStreams streams, SourceWatch sources, 
             _event.Set(_draft);
             var view = _event.View;
             input.Count(isCut: false);
-            sources.Take(_event, view, input.Number, context, now.Now);
+            sources.Take(sources.Own, _event, view, input.Number, context, now.Now);
             probes?.Take(_event, view, now.Now);
             if (message.Payload.Length > EventDraft.RawBytesMax) stream.Close(trusted.Nanoseconds, now); // Its parts must share a batch.
             stream.Add(view, trusted.Nanoseconds, now);

@@ -16,9 +16,10 @@ internal sealed class InitialBuilder(SourceParts parts)
         return message;
     }
 
-    public byte[] Build(StreamIncarnation incarnation, ulong seq, ReadOnlySpan<byte> payload, int unpackedLength, in ClockReading now)
+    public byte[] Build(
+        StreamIncarnation incarnation, ulong seq, ReadOnlySpan<byte> payload, int unpackedLength, in ClockReading now, ushort tenant)
     {
-        var header = HeaderOf(incarnation, seq, payload, unpackedLength, now, parts.BootId);
+        var header = HeaderOf(incarnation, seq, payload, unpackedLength, now, parts.BootId) with { Tenant = tenant };
         return InitialMessage.Build(header, parts.Domain.Replicas.Count, payload, MacFor);
     }
 

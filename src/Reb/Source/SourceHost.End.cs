@@ -64,7 +64,7 @@ public sealed partial class SourceHost
         foreach (var batch in batches)
         {
             var message = InitialBuilder.Read(batch.Span);
-            Publish(message.Payload, message.Header.UnpackedLength, now);
+            Publish(message.Payload, message.Header.UnpackedLength, now, message.Header.Tenant);
         }
 
         OnLinkChange(now);

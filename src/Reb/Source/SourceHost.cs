@@ -190,12 +190,13 @@ public sealed partial class SourceHost
     /// <param name="payload">The bytes on which the replicas agree.</param>
     /// <param name="unpackedLength">The length of the unpacked batch in bytes; equal to that of the payload if it is not packed.</param>
     /// <param name="now">The time.</param>
-    public ulong Publish(ReadOnlySpan<byte> payload, int unpackedLength, in ClockReading now)
+    /// <param name="tenant">The <see cref="BatchHeader.Tenant"/>.</param>
+    public ulong Publish(ReadOnlySpan<byte> payload, int unpackedLength, in ClockReading now, ushort tenant = 0)
     {
         Invariant.Holds(payload.Length <= unpackedLength && unpackedLength <= _domain.Protocol.BatchBytesMax);
         var seq = NextSeq;
         Hold(payload.Length, now);
-        _spool.Append(seq, _initials.Build(Incarnation, seq, payload, unpackedLength, now), now.WallNanoseconds);
+        _spool.Append(seq, _initials.Build(Incarnation, seq, payload, unpackedLength, now, tenant), now.WallNanoseconds);
         _batches.Add();
         return seq;
     }

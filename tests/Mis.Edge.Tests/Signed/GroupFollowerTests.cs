@@ -77,15 +77,18 @@ public sealed class GroupFollowerTests : IDisposable
         return ApiJson.TryRead<AgentEnrollment>(Encoding.UTF8.GetBytes(ApiJson.Write(AgentEnrollment.Of("web-1", token))))!;
     }
 
+    [Fact]
+    public void It_rejects_what_the_cores_signed_for_another_tenant() => Assert.False(Accepts(Start(), Sign(1, tenant: "rival")));
+
     private GroupFollower Start() => new(_enrollment, _stored, certificate => _stored = certificate.Manifest);
 
     private bool Accepts(GroupFollower agent, FleetCertificate offer, string text = "web") =>
         agent.Take(offer, text, _it.Domain.Current) is null;
 
-    private FleetCertificate Sign(long version, string signers = "core1 core2")
+    private FleetCertificate Sign(long version, string signers = "core1 core2", string? tenant = null)
     {
         ManifestEntry[] entries = [new("group/db", 1, FleetManifest.HashOf("db")), new("group/web", version, FleetManifest.HashOf("web"))];
-        var manifest = new FleetManifest(_it.Domain.Current.Epoch, version, entries, []);
+        var manifest = new FleetManifest(_it.Domain.Current.Epoch, version, entries, []) { Tenant = tenant };
         return new(manifest, [.. signers.Split(' ').Select(id => new ManifestSignature(id, _it.SignerOf(id).Sign(manifest.Statement())))]);
     }
 }

@@ -162,7 +162,7 @@ public sealed class SourceWatchTests
         _watch.Translate(Encoding.UTF8.GetBytes(line), context, _draft, EventFlags.None);
         var encoded = new EncodedEvent();
         encoded.Set(_draft);
-        _watch.Take(encoded, encoded.View, 0, context, new Instant(_now * Second));
+        _watch.Take(_watch.Own, encoded, encoded.View, 0, context, new Instant(_now * Second));
     }
 
     private sealed class BrokenParser : IMessageParser

@@ -174,7 +174,7 @@ public sealed class UnparsedLinesTests
         Send(200, Unknown);
         var context = Context();
         var before = GC.GetAllocatedBytesForCurrentThread();
-        for (var i = 0; i < 10_000; i++) _watch.Take(_event, _event.View, 0, context, new(i * Second / 100));
+        for (var i = 0; i < 10_000; i++) _watch.Take(_watch.Own, _event, _event.View, 0, context, new(i * Second / 100));
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 9_999); // Less than a byte per line.
     }
 
@@ -199,7 +199,7 @@ public sealed class UnparsedLinesTests
     {
         _watch.Translate(Encoding.UTF8.GetBytes(Line(text, host)), Context(), _draft, EventFlags.None);
         _event.Set(_draft);
-        for (var i = 1; i < count; i++) _watch.Take(_event, _event.View, 0, Context(), Now);
-        return _watch.Take(_event, _event.View, 0, Context(), Now);
+        for (var i = 1; i < count; i++) _watch.Take(_watch.Own, _event, _event.View, 0, Context(), Now);
+        return _watch.Take(_watch.Own, _event, _event.View, 0, Context(), Now);
     }
 }

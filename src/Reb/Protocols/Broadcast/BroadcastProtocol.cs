@@ -28,6 +28,7 @@ public sealed partial class BroadcastProtocol : IProtocol
     private readonly Counters.Counter _unserved;
     private readonly Counters.Counter _busy;
     private ITransferEffects? _transfer;
+    private IBatchQuota? _quota;
     private bool _runs;
 
     /// <summary>Creates the protocol for one replica. It runs while the start is settled (R13).</summary>
@@ -86,6 +87,12 @@ public sealed partial class BroadcastProtocol : IProtocol
     /// <summary>Sends every STATUS to the sources at the end of this turn, because their credit has grown (R15).</summary>
     public void AnnounceCredit() => Core.TellSources(this);
 
+    /// <summary>Like <see cref="AnnounceCredit()"/>, for one source.</summary>
+    public void AnnounceCredit(NodeIndex edge, Instant now) => Core.OnSourceConnected(edge.Value, now, this);
+
+    /// <summary>Applies a quota to new batches, and to the credit of their sources.</summary>
+    public void Limit(IBatchQuota quota) => _packer.Quota = _quota = quota;
+
     /// <summary>Reads a delivered batch; false if it was never here or retention has deleted it.</summary>
     public bool TryRead(StreamIncarnation incarnation, ulong seq, out EncodedBatch batch) => _payloads.TryRead(incarnation, seq, out batch);
 
@@ -105,10 +112,13 @@ public sealed partial class BroadcastProtocol : IProtocol
         if (envelope.Content == EnvelopeContent.DeliveredQuestion) return Answer(envelope, now.Now);
         if (!_intake.TryTake(envelope, frame, out var taken)) return false;
         if (taken is not { } initial) return true;
+        if (_quota?.Defers(initial.Header, now.Now) == true) return true;
         // A batch that is too long when unpacked gets no vote, so that no reader has to unpack it.
-        _onInitial.Count(initial.Header.UnpackedLength > _domain.Protocol.BatchBytesMax
+        var verdict = initial.Header.UnpackedLength > _domain.Protocol.BatchBytesMax
             ? Verdict.TooLarge
-            : Core.OnInitial(initial.Header.Instance, initial.Digest, initial.Batch, initial.Authentic, now.Now, this));
+            : Core.OnInitial(initial.Header.Instance, initial.Digest, initial.Batch, initial.Authentic, now.Now, this);
+        _onInitial.Count(verdict);
+        if (verdict == Verdict.Accepted) _quota?.Charge(initial.Header, initial.Batch.Payload, now.Now);
         return true;
     }
 

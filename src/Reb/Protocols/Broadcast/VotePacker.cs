@@ -36,6 +36,9 @@ internal sealed class VotePacker
     /// <summary>Gets or sets the function that returns the current credit of an edge (R15).</summary>
     public Func<long> Credit { get; set; } = static () => ArchiveCredit.Unlimited;
 
+    /// <summary>Gets or sets what lowers the credit of some edges; null if nothing does.</summary>
+    public IBatchQuota? Quota { get; set; }
+
     public void AddVote(ReplicaSet to, in Vote vote)
     {
         foreach (var peer in to) _votes[peer.Index].Add(vote);
@@ -86,9 +89,10 @@ internal sealed class VotePacker
         var statuses = CollectionsMarshal.AsSpan(_edgeStatuses[edge.Value]);
         if (statuses.IsEmpty) return;
         var path = _turnsOf[edge.Value]++;
+        var credit = Math.Min(Credit(), Quota?.CreditOf(edge) ?? ArchiveCredit.Unlimited);
         for (; !statuses.IsEmpty; statuses = statuses[Math.Min(statuses.Length, StatusFrame.MaxStatuses)..])
         {
-            var body = StatusFrame.BuildForSource(statuses[..Math.Min(statuses.Length, StatusFrame.MaxStatuses)], CanAgree, Credit());
+            var body = StatusFrame.BuildForSource(statuses[..Math.Min(statuses.Length, StatusFrame.MaxStatuses)], CanAgree, credit);
             _kernel.SendToEdge(edge, EnvelopeContent.Status, body, path++);
         }
 

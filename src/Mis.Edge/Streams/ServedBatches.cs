@@ -1,0 +1,192 @@
+using Massif.Cep;
+using Massif.Events;
+using Massif.Mis.Edge.Quiet;
+using Massif.Mis.Edge.Tenants;
+using Massif.Reb.Kernel;
+using Massif.Reb.Protocol;
+
+namespace Massif.Mis.Edge;
+
+/// <summary>An input's request to be told when the events of its tenant are durable.</summary>
+/// <param name="Tenant">The tenant.</param>
+/// <param name="Number">The number of the request.</param>
+/// <param name="IsAwaited">Whether a sender waits for the response.</param>
+internal readonly record struct ServedQuestion(TenantPath Tenant, long Number, bool IsAwaited);
+
+/// <summary>The open batches of the tenants that one stream of a shared edge serves, besides its owner.</summary>
+/// <remarks>
+/// Each batch costs every node a fixed amount, so all tenants share a budget for those that are not full, and the oldest goes first.
+/// With many busy tenants a batch therefore waits, and grows. A quiet tenant's batch overtakes them if a rule or a sender waits for it.
+/// </remarks>
+/// <param name="timer">The delays of the stream.</param>
+/// <param name="hold">Knows the cores' outline of the rules.</param>
+/// <param name="publish">Takes a closed batch, which it must copy.</param>
+internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatches.Publisher publish)
+{
+    /// <summary>The budget: as many batches as an edge without tenants closes at the default delay.</summary>
+    public const int BatchesPerSecond = 200;
+
+    /// <summary>Above this memory of all open batches, the oldest is closed without regard to the budget.</summary>
+    public const int MaxOpenBytes = 64 * 1024 * 1024;
+
+    private const int BurstMilliseconds = 100;
+    private const int BusyMilliseconds = 1_000; // For so long after a large batch, its tenant does not count as quiet.
+
+    private readonly Dictionary<ushort, OpenBatch> _byTenant = [];
+    private readonly LinkedList<OpenBatch> _open = []; // Oldest first.
+    private readonly LinkedList<OpenBatch> _prompt = []; // Those of them that overtake.
+    private readonly Queue<ServedQuestion> _covered = [];
+    private readonly Stack<byte[]> _freePages = [];
+    private readonly RateQuota _budget = new(BatchesPerSecond, BurstMilliseconds);
+    private readonly BatchBuilder _builder = new();
+    private OpenBatch? _last; // Events of one tenant often follow each other.
+    private bool _wasPrompt;
+    private int _openBytes;
+
+    /// <summary>Takes a closed batch.</summary>
+    public delegate void Publisher(BatchBuilder batch, ushort tenant, long trusted, in ClockReading now);
+
+    /// <summary>Gets whether its events are urgent, and so are prompt whatever the rules are.</summary>
+    public bool IsUrgent { get; init; }
+
+    /// <summary>Gets how many events were added since the start.</summary>
+    public long Events { get; private set; }
+
+    /// <summary>Gets the trusted time of the oldest event that waits; null if none does.</summary>
+    public long? OldestTime => _open.First?.Value.FirstTime;
+
+    /// <summary>Gets when <see cref="CloseDue"/> has something to do.</summary>
+    public Instant? NextDeadline =>
+        Instant.Earlier(OldestDue, PromptDue) is not { } due ? null : due > _budget.PaidUntil ? due : _budget.PaidUntil;
+
+    private Instant? PromptDue => _prompt.First?.Value.PromptSince.PlusMilliseconds(timer.DelayMilliseconds);
+
+    private Instant? OldestDue => _open.First?.Value is { } oldest
+        ? oldest.Since.PlusMilliseconds(Math.Max(timer.DelayMilliseconds, oldest.IsAwaited ? 0 : timer.BusyDelayMilliseconds))
+        : null;
+
+    /// <summary>Adds an event to the batch of a tenant.</summary>
+    public void Add(ushort tenant, in EventView view, long trusted, in ClockReading now)
+    {
+        var batch = _last = _last?.Tenant == tenant ? _last : BatchOf(tenant);
+        if (batch.Events.Count == 0) Open(batch, view.TimeObserved, now.Now);
+        _openBytes -= batch.Events.MemoryBytes;
+        batch.Events.Add(view);
+        _openBytes += batch.Events.MemoryBytes;
+        Events++;
+        if (batch.IsQuiet && batch.AsPrompt.List is null && MayBeNeeded(view)) Hurry(batch, now.Now);
+        if (batch.IsFull) Close(batch, trusted, now);
+        while (_openBytes > MaxOpenBytes) Close(_open.First!.Value, trusted, now);
+    }
+
+    /// <summary>Keeps a question until the open batch of its tenant is closed. False if there is no such batch.</summary>
+    public bool TryDefer(in ServedQuestion question, Instant now)
+    {
+        if (_byTenant.GetValueOrDefault(question.Tenant.Number) is not { Events.Count: > 0 } batch) return false;
+        batch.Questions.Add(question);
+        batch.IsAwaited |= question.IsAwaited;
+        if (question.IsAwaited && batch.IsQuiet && batch.AsPrompt.List is null) Hurry(batch, now);
+        return true;
+    }
+
+    /// <summary>Returns a deferred question whose batch was closed.</summary>
+    public bool TryTakeCovered(out ServedQuestion question) => _covered.TryDequeue(out question);
+
+    /// <summary>Closes the batches that are due, as far as the budget allows.</summary>
+    public void CloseDue(long trusted, in ClockReading now)
+    {
+        while (NextDeadline <= now.Now)
+        {
+            // While both kinds wait, they alternate, so that neither can starve the other.
+            _wasPrompt = PromptDue <= now.Now && !(_wasPrompt && OldestDue <= now.Now);
+            Close((_wasPrompt ? _prompt : _open).First!.Value, trusted, now);
+            _budget.Spend(1, now.Now);
+        }
+
+        if (IsUrgent || !(OldestDue <= now.Now)) return;
+        hold.Cores?.Update(now.Now);
+        hold.Cores?.RequestToHold(now.Now); // The response has the outline, which matters only while batches queue.
+    }
+
+    /// <summary>Closes all batches.</summary>
+    public void CloseAll(long trusted, in ClockReading now)
+    {
+        while (_open.First is { Value: var oldest }) Close(oldest, trusted, now);
+    }
+
+    private OpenBatch BatchOf(ushort tenant)
+    {
+        if (!_byTenant.TryGetValue(tenant, out var batch)) _byTenant.Add(tenant, batch = new(tenant, _freePages));
+        return batch;
+    }
+
+    private void Open(OpenBatch batch, long firstTime, Instant now)
+    {
+        (batch.Since, batch.FirstTime, batch.IsAwaited) = (now, firstTime, false);
+        batch.IsQuiet = !(now < batch.BusyUntil);
+        _open.AddLast(batch.AsOpen);
+    }
+
+    // The cores act on an edge's own events without any rule.
+    private bool MayBeNeeded(in EventView view) =>
+        IsUrgent || view.Parser == EventParser.Internal || hold.Cores?.Outline is not { } outline || RuleOutline.MayMatch(outline, view);
+
+    private void Hurry(OpenBatch batch, Instant now)
+    {
+        batch.PromptSince = now;
+        _prompt.AddLast(batch.AsPrompt);
+    }
+
+    private void Close(OpenBatch batch, long trusted, in ClockReading now)
+    {
+        var isExcluded = batch.IsQuiet && batch.AsPrompt.List is null;
+        if (!isExcluded) hold.Cores?.RequestWatermark(trusted);
+        batch.AsPrompt.List?.Remove(batch.AsPrompt);
+        _open.Remove(batch.AsOpen);
+        batch.BusyUntil = batch.Events.Count >= BatchTimer.BusyEvents ? now.Now.PlusMilliseconds(BusyMilliseconds) : null;
+        _openBytes -= batch.Events.MemoryBytes;
+        while (batch.Events.Count > 0)
+        {
+            batch.Events.MoveTo(_builder);
+            Invariant.Holds(_builder.Count > 0); // Every event fits into an empty batch.
+            publish(_builder, batch.Tenant, trusted, now);
+            _builder.Reset();
+        }
+
+        batch.Questions.ForEach(_covered.Enqueue);
+        batch.Questions.Clear();
+    }
+
+    private sealed class OpenBatch
+    {
+        // The headers need room too. If they need more, the last events become a second batch.
+        private const int FullBytes = BatchBuilder.BytesMax / 16 * 15;
+
+        public OpenBatch(ushort tenant, Stack<byte[]> freePages) =>
+            (Tenant, Events, AsOpen, AsPrompt) = (tenant, new(freePages), new(this), new(this));
+
+        public ushort Tenant { get; }
+
+        public EventQueue Events { get; }
+
+        public LinkedListNode<OpenBatch> AsOpen { get; }
+
+        public LinkedListNode<OpenBatch> AsPrompt { get; }
+
+        public List<ServedQuestion> Questions { get; } = [];
+
+        public bool IsFull => Events.Count == BatchBuilder.EventsMax || Events.BatchBytes >= FullBytes;
+
+        public Instant Since { get; set; }
+
+        public Instant PromptSince { get; set; }
+
+        public Instant? BusyUntil { get; set; }
+
+        public long FirstTime { get; set; }
+
+        public bool IsQuiet { get; set; }
+
+        public bool IsAwaited { get; set; }
+    }
+}

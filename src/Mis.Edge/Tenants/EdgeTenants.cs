@@ -1,0 +1,154 @@
+using Massif.Domain;
+using Massif.Get.Audit;
+using Massif.Mis.Edge.Processing.Pipeline;
+using Massif.Mis.Edge.Settings;
+using Massif.Mis.Edge.Sources;
+using Massif.Reb.Protocol;
+using Massif.Reb.Source;
+using Massif.Telemetry;
+
+namespace Massif.Mis.Edge.Tenants;
+
+/// <summary>The owner of an edge, and the other tenants that it serves (docs/internals/tenants.md).</summary>
+internal sealed class EdgeTenants
+{
+    // Served tenants divide the memory that the owner has for sources, probes and audit records, into at most so many parts.
+    private const int MaxParts = 16;
+
+    private readonly EdgeOptions _options;
+    private readonly SourceWatch _sources;
+    private readonly Func<string, bool> _isDetailOn;
+    private readonly Dictionary<string, TenantPath> _byName = [];
+    private readonly List<TenantPath> _served = [], _touched = [];
+    private readonly int _expected;
+    private SourceParts _parts;
+    private IReadOnlyList<StepOptions> _centralSteps = [];
+    private Instant? _earliest; // Not after the deadline of any served tenant that is not touched.
+    private volatile string? _warning;
+
+    /// <summary>Creates the tenants of the inputs. Those of enrolled agents are added when they connect.</summary>
+    public EdgeTenants(EdgeOptions options, SourceParts parts, SourceWatch sources, Func<string, bool> isDetailOn)
+    {
+        (_options, _parts, _sources, _isDetailOn) = (options, parts, sources, isDetailOn);
+        Pauses = new(parts.Counters);
+        Owner = Create(Self.Tenant, number: 0, sources.Own, parts: 1);
+        var named = options.Inputs.Select(input => input.Tenant).OfType<string>().ToList();
+        var hasAgents = options.Inputs.Any(input => input is RelpOptions { IsForEnrolled: true });
+        var possible = parts.Domain.PresentTenants().Select(tenant => tenant.Name).Where(name => hasAgents && Self.MayServe(name));
+        _expected = named.Union(possible).Count(name => name != Owner.Name);
+        foreach (var name in named) Of(name);
+    }
+
+    public TenantPath Owner { get; }
+
+    /// <summary>Gets the tenants other than the owner.</summary>
+    public IReadOnlyList<TenantPath> Served => _served;
+
+    public TenantPauses Pauses { get; }
+
+    /// <summary>Gets which tenants' inputs have stopped, and why; null if none have. Thread-safe.</summary>
+    public string? Warning => _warning;
+
+    /// <summary>Gets whether the edge serves other tenants, or may do so when their agents connect.</summary>
+    public bool IsShared => _expected > 0;
+
+    /// <summary>Gets a time that is not after the next deadline of a served tenant. No worker may be running probes.</summary>
+    public Instant? NextServedDeadline
+    {
+        get
+        {
+            foreach (var tenant in _touched)
+            {
+                _earliest = Instant.Earlier(_earliest, tenant.NextDeadline);
+                tenant.IsTouched = false;
+            }
+
+            _touched.Clear();
+            return _earliest;
+        }
+    }
+
+    private DomainNode Self => _parts.Domain[_parts.Self];
+
+    private int Parts => Math.Clamp(_expected, 1, MaxParts);
+
+    /// <summary>Returns the tenant of an input or an enrolled agent; null stands for the owner.</summary>
+    public TenantPath Of(string? name)
+    {
+        if (name is null) return Owner;
+        if (_byName.TryGetValue(name, out var known)) return known;
+        var number = _parts.Domain.FindTenant(name) is { IsDefault: false } tenant ? tenant.Number : DomainTenant.Nobody;
+        _served.Add(Create(name, number, _sources.Serve(name, Parts), Parts));
+        return _served[^1];
+    }
+
+    /// <summary>Notes that a served tenant has an event, which can bring its deadline forward.</summary>
+    public void Touch(TenantPath tenant)
+    {
+        if (tenant.IsTouched) return;
+        tenant.IsTouched = true;
+        _touched.Add(tenant);
+    }
+
+    /// <summary>Makes <see cref="NextServedDeadline"/> exact again, after the tenants that were due have released their events.</summary>
+    public void ResetDeadline()
+    {
+        _earliest = null;
+        foreach (var tenant in _served) Touch(tenant);
+    }
+
+    /// <summary>Gives all tenants the steps of a central configuration.</summary>
+    public void SetCentralSteps(IReadOnlyList<StepOptions> steps)
+    {
+        _centralSteps = steps;
+        foreach (var tenant in _served.Prepend(Owner)) tenant.SetCentralSteps(_options.Pipeline, steps, _parts.Counters);
+    }
+
+    /// <summary>Applies the rights and quotas of the next epoch.</summary>
+    public void ChangeDomain(SourceParts parts)
+    {
+        _parts = parts;
+        foreach (var tenant in _served.Prepend(Owner)) ApplyDescription(tenant);
+    }
+
+    public void AddTo(MemoryBound bound)
+    {
+        var (pipeline, probes) = (Owner.Pipeline?.MemoryBytes, Owner.Probes?.MemoryBytes);
+        bound.Add("audit records", AuditRecords.MemoryBytes);
+        if (pipeline is not null) bound.Add("pipeline windows", pipeline.Value);
+        if (probes is not null) bound.Add("probe state", probes.Value);
+        var divided = (SourceWatch.MemoryBytes + AuditRecords.MemoryBytes + (probes ?? 0)) / Parts;
+        if (IsShared) bound.Add("sources, probes and pipelines of served tenants", _expected, divided + (pipeline ?? 0));
+    }
+
+    private TenantPath Create(string name, ushort number, TenantSources sources, int parts)
+    {
+        var (steps, counters) = (_options.Pipeline, _parts.Counters);
+        var tenant = _byName[name] = new(name, number)
+        {
+            Sources = sources,
+            Audit = new(parts),
+            Pipeline = steps.Count == 0 ? null : new(steps, counters) { IsDetailOn = _isDetailOn },
+            Probes = _options.Probes.Count == 0 ? null : new(_options.Probes, steps, Self.Id, counters, parts),
+        };
+        if (_centralSteps.Count > 0) tenant.SetCentralSteps(steps, _centralSteps, counters);
+        ApplyDescription(tenant);
+        return tenant;
+    }
+
+    // A refusal lasts until a restart, because an input would otherwise store a position behind the events that were dropped.
+    private void ApplyDescription(TenantPath tenant)
+    {
+        if (tenant.Refusal is not null) return;
+        if (_parts.Domain.WhyNotServed(Self, tenant.Name) is not { } refusal)
+        {
+            Pauses.SetRate(tenant, _parts.Domain.FindTenant(tenant.Name)?.Quotas.Rate);
+            return;
+        }
+
+        tenant.Refusal = refusal;
+        Pauses.Stop(tenant);
+        var stopped = $"the inputs of the tenant {tenant.Name} have stopped, because {refusal}. Correct this and restart the edge";
+        _warning = _warning is null ? stopped : $"{_warning}; {stopped}";
+    }
+}

@@ -1,0 +1,56 @@
+using Massif.Get.Audit;
+using Massif.Mis.Edge.Processing.Pipeline;
+using Massif.Mis.Edge.Processing.Probes;
+using Massif.Mis.Edge.Sources;
+using Massif.Reb.Protocol;
+using Massif.Telemetry;
+
+namespace Massif.Mis.Edge.Tenants;
+
+/// <summary>Everything on the way to a batch that remembers earlier events. An edge has it once for each tenant.</summary>
+/// <param name="name">The name of the tenant.</param>
+/// <param name="number">Its number in the headers of batches, where 0 is the owner of the edge.</param>
+internal sealed class TenantPath(string name, ushort number)
+{
+    public string Name => name;
+
+    public ushort Number => number;
+
+    public bool IsOwner => number == 0;
+
+    public required TenantSources Sources { get; init; }
+
+    public required AuditRecords Audit { get; init; }
+
+    /// <summary>Gets the probes; null if there are none.</summary>
+    public required EdgeProbes? Probes { get; init; }
+
+    /// <summary>Gets the pipeline; null if it has no steps.</summary>
+    public required EventPipeline? Pipeline { get; set; }
+
+    /// <summary>Gets or sets its rate quota at this edge; null if it has none.</summary>
+    public RateQuota? Quota { get; set; }
+
+    /// <summary>Gets or sets when its inputs may read again; null unless it is over its quota.</summary>
+    public Instant? PausedUntil { get; set; }
+
+    /// <summary>Gets or sets when an excess may become an event again.</summary>
+    public Instant? NextQuotaReport { get; set; }
+
+    /// <summary>Gets or sets why the edge may not serve it; null if it may.</summary>
+    public string? Refusal { get; set; }
+
+    /// <summary>Gets or sets whether it has had events since <see cref="EdgeTenants"/> last read its deadline.</summary>
+    public bool IsTouched { get; set; }
+
+    /// <summary>Gets when its pipeline or probes have something to release.</summary>
+    public Instant? NextDeadline => Instant.Earlier(Pipeline?.NextRelease, Probes?.NextDeadline);
+
+    /// <summary>Replaces the steps that follow the local ones. Release their events first.</summary>
+    public void SetCentralSteps(IReadOnlyList<StepOptions> local, IReadOnlyList<StepOptions> central, Counters counters)
+    {
+        if (local.Count == 0) Pipeline = central.Count == 0 ? null : new([], counters);
+        Pipeline?.SetCentral(central, counters);
+        Probes?.SetPipeline(local.Concat(central));
+    }
+}

@@ -1,0 +1,137 @@
+using System.Net;
+using System.Text;
+using Massif.Configuration;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Mis.Edge.Inputs;
+using Massif.Mis.Edge.Settings;
+using Massif.Reb.Kernel;
+using Massif.Reb.Source;
+using Massif.Reb.Wire;
+using Massif.Telemetry;
+using static System.FormattableString;
+
+namespace Massif.Mis.Edge.Tests.Tenants;
+
+/// <summary>The host of an edge that serves the tenants t1, t2 and so on. Input 0 is the owner's, and input N that of tenant N.</summary>
+internal sealed class SharedEdge : IDisposable
+{
+    public static readonly IPEndPoint Peer = new(IPAddress.Loopback, 4000);
+
+    private static readonly NodeIndex Self = TestDomain.Index("edge1");
+
+    private readonly TestDomain _test = new();
+    private readonly HostDisk _disk = new();
+    private readonly PairwiseKeys _keys;
+
+    /// <summary>Starts the edge. The rate is the quota of t1. The last input is for enrolled agents.</summary>
+    public SharedEdge(int tenants = 2, string settings = "", int? rate = null)
+    {
+        var plain = _test.Describe(featureLevel: FeatureLevels.Level4);
+        var all = Enumerable.Range(1, tenants).Select(i => new DomainTenant((ushort)i, Invariant($"t{i}"))).ToList();
+        all[0] = all[0] with { Quotas = new() { Rate = rate } };
+        Domain = DomainEdit.WithTenants(plain, all, Serving(plain, DomainTenant.All));
+        var inputs = all.Select(one => $"  - {{name: {one.Name}, protocol: udp, address: '127.0.0.1:514', tenant: {one.Name}}}\n");
+        var text = $"{settings}\nsyslog:\n  - {{name: own, protocol: udp, address: '127.0.0.1:514'}}\n{string.Concat(inputs)}";
+        var errors = new ConfigErrors();
+        var options = EdgeOptions.Read(YamlDocument.Parse("node.yaml", text + "agents: [{name: a, address: '127.0.0.1:1'}]", errors)!);
+        Assert.Empty(errors.Items);
+        _keys = new(Domain, Self, _test.KeysOf("edge1").Agreement);
+        Host = new(options, Parts, Now);
+        Host.Step(new(EdgeInputKind.Bus, HostInput.OfLinkUp(TestDomain.Index("core1"))), Now);
+        Pass(50);
+    }
+
+    public DomainDescription Domain { get; private set; }
+
+    public EdgeHost Host { get; }
+
+    public FakeLinks Links { get; } = new FakeLinks().With([TestDomain.Index("core1")]);
+
+    public Counters Counters { get; } = new();
+
+    public ClockReading Now { get; private set; } = new(new(1_000_000_000), 1_700_000_000_000_000_000, ClockQuality.Sync, 100);
+
+    /// <summary>Gets or sets whether the disk completes its syncs.</summary>
+    public bool Syncs { get; set; } = true;
+
+    private SourceParts Parts => new(Domain, Self, 0, _keys, Links, _disk, 1 << 30, 5, Guid.Empty, () => 4711, Counters);
+
+    public void Send(int input, string text, string app = "app") => Step(
+        new(EdgeInputKind.Datagram, InputNumber: input, Bytes: Encoding.UTF8.GetBytes($"<13>1 - web-1 {app} 12 - - {text}"), Peer: Peer));
+
+    public void Step(in EdgeInput input) => Host.Step(input, Now);
+
+    public void Ask(int input, long question) => Step(new(EdgeInputKind.Durable, InputNumber: input, Count: question));
+
+    public List<long> Answers()
+    {
+        var answers = new List<long>();
+        while (Host.TryTakeDurable(out var question)) answers.Add(question);
+        return answers;
+    }
+
+    /// <summary>Ends the turn, and lets time pass. As in a node, the host has further turns only at its deadlines and syncs.</summary>
+    public void Pass(int milliseconds)
+    {
+        var end = Now.Now.PlusMilliseconds(milliseconds);
+        for (EndTurn(); Host.NextDeadline is { } deadline && deadline <= end; EndTurn())
+        {
+            Advance(Math.Max(deadline.Nanoseconds - Now.Now.Nanoseconds, 1_000));
+            Host.OnDeadline(Now);
+        }
+
+        Advance(Math.Max(end.Nanoseconds - Now.Now.Nanoseconds, 0));
+    }
+
+    /// <summary>Lets time pass without a turn.</summary>
+    public void Sleep(int milliseconds) => Advance(milliseconds * 1_000_000L);
+
+    /// <summary>Begins an epoch in which the edge serves only one tenant.</summary>
+    public void ServeOnly(string tenant)
+    {
+        Domain = DomainEdit.WithTenants(Domain, Domain.Tenants, Serving(Domain, tenant));
+        Host.ChangeDomain(Parts, Now);
+    }
+
+    /// <summary>Returns the batches in the spool.</summary>
+    public List<(BatchHeader Header, List<string> Messages)> Batches()
+    {
+        var batches = new List<(BatchHeader, List<string>)>();
+        for (ulong seq = 1; seq < Host.Source.NextSeq; seq++)
+        {
+            Assert.True(InitialMessage.TryRead(Host.Source.Share(seq).Span, out var initial));
+            var unpacked = new BatchUnpacker().Unpack(initial.Payload, initial.Header.UnpackedLength);
+            Assert.True(BatchReader.TryOpen(unpacked, out var events, out _));
+            var messages = new List<string>();
+            foreach (var one in events) messages.Add(Encoding.UTF8.GetString(one.Text(EventField.Message)));
+            batches.Add((initial.Header, messages));
+        }
+
+        return batches;
+    }
+
+    public List<string> MessagesOf(int tenant) => [.. Batches().Where(one => one.Header.Tenant == tenant).SelectMany(one => one.Messages)];
+
+    public void Dispose()
+    {
+        _keys.Dispose();
+        _test.Dispose();
+    }
+
+    private static List<DomainNode> Serving(DomainDescription domain, string tenant) =>
+        [.. domain.Nodes.Select(node => node.Index == Self ? node with { Serves = [tenant] } : node)];
+
+    private void Advance(long nanoseconds) =>
+        Now = Now with { Now = new(Now.Now.Nanoseconds + nanoseconds), WallNanoseconds = Now.WallNanoseconds + nanoseconds };
+
+    private void EndTurn()
+    {
+        Host.EndTurn(Now);
+        while (Syncs && _disk.Answer() is { } ticket)
+        {
+            Step(new(EdgeInputKind.Bus, HostInput.OfSynced(ticket)));
+            Host.EndTurn(Now);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+# Defects in the rate quotas of tenants (R18), and in what keeps tenants apart at their edges.
+
+- name: A tenant in debt still gets credit (R18)
+  patches:
+    - file: src/Mis.Core/Host/TenantRates.cs
+      find: 'if (left <= 0) return 0;'
+      replace: 'if (left <= 0) return ArchiveCredit.Initial;'
+  test: TenantEdgeTests.The_cores_pace_a_correct_edge_by_credit_so_that_it_repeats_nothing
+
+- name: The cores trust an edge to obey its credit (R18)
+  patches:
+    - file: src/Reb/Protocols/Broadcast/BroadcastProtocol.cs
+      find: 'now.Now) == true) return true;'
+      replace: 'now.Now) == true && !_runs) return true;'
+  test: TenantEdgeTests.The_cores_defer_a_faulty_edge_above_its_rate_and_no_other_tenant
+
+- name: A shared edge pauses no tenant (R18)
+  patches:
+    - file: src/Mis.Edge/Tenants/TenantPauses.cs
+      find: 'quota.Spend(1, now);'
+      replace: 'quota.Spend(0, now);'
+  test: SharedEdgeTests.A_tenant_above_its_rate_is_paused_and_loses_nothing_while_another_is_not
+
+- name: The batch of a tenant takes the number that the owner's sender waits for
+  patches:
+    - file: src/Mis.Edge/Streams/EdgeStream.cs
+      find: 'if (_isNumbered) Close('
+      replace: 'if (_isNumbered && _isPublishing) Close('
+  test: SharedEdgeTests.The_batch_of_a_tenant_does_not_acknowledge_an_event_of_the_owner
+
+- name: Every edge gets the commands of the provider
+  patches:
+    - file: src/Replicated/ReplicatedState.cs
+      find: 'Of(Domain.OwnerOf(member.Value))!'
+      replace: 'Of(Math.Min(Domain.OwnerOf(member.Value), (ushort)0))!'
+  test: TenantEdgeTests.An_edge_gets_the_commands_and_configurations_of_its_owner_only

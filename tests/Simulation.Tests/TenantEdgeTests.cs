@@ -1,0 +1,140 @@
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Reb.Wire;
+
+namespace Massif.Simulation.Tests;
+
+/// <summary>A tenant and the provider own one edge each, and the tenant's rival owns a faulty one.</summary>
+public sealed class TenantEdgeTests
+{
+    private const int Rate = 20;
+
+    [Fact]
+    public void The_cores_pace_a_correct_edge_by_credit_so_that_it_repeats_nothing() =>
+        Run((world, _) => new PacedEdge(world), ruled: TenantCast.Observed);
+
+    [Fact]
+    public void The_cores_defer_a_faulty_edge_above_its_rate_and_no_other_tenant() =>
+        Run((world, prng) => new DeferredEdge(world, prng), ruled: TenantCast.Rival);
+
+    [Fact]
+    public void An_edge_gets_the_commands_and_configurations_of_its_owner_only() => Run((world, _) => new OwnOrders(world), ruled: null);
+
+    private static void Run(Func<DomainWorld, Prng, Driver> driver, string? ruled)
+    {
+        var scenario = new Scenario("TenantEdges", "", (RunSettings settings, Prng prng) =>
+            Workloads.DrawLines(settings with { Byzantine = 0 }, prng).WithMinutes().WithDriver("edges", driver) with
+            {
+                Arrange = (kit, domain) => Rearrange(TenantCast.Arrange(kit, domain, isThirdShared: false), ruled),
+                CreateSpareEdge = (world, index) => new FloodingEdge(world, index),
+                Faults = FaultKinds.None,
+                More = NodeFaults.None,
+                ByzantineRelay = -1,
+                CorrectEdges = 2,
+                ByzantineEdges = 0,
+                LinesPerEdge = 150,
+                PaddingBytes = 0,
+                FaultyPeriod = 4 * VirtualTime.Second,
+                Constants = new(),
+                JournalLimit = 64 * 1024 * 1024,
+            });
+        Runs.Passing(scenario, replicas: 4, seed: 1);
+    }
+
+    /// <summary>Gives a tenant a quota, and the second edge to the provider.</summary>
+    private static DomainDescription Rearrange(DomainDescription domain, string? tenant) => new(
+        domain.Name, domain.Quorums.Faults, domain.Quorums.Recovering, domain.PathFaults, domain.Epoch, domain.Demo,
+        [.. domain.Nodes.Select(node => node == domain.Edges[1] ? node with { Tenant = DomainTenant.DefaultName } : node)],
+        domain.Channels, domain.Protocol, domain.FeatureLevel)
+    {
+        Operators = domain.Operators,
+        Tenants = [.. domain.Tenants.Select(one => one.Name == tenant ? one with { Quotas = new() { Rate = Rate } } : one)],
+    };
+
+    private static long Count(CoreProcess core, string counter) => core.Host!.Replica.Kernel.Parts.Counters.Of(counter).Value;
+
+    private static int DeliveredOf(DomainWorld world, int edge)
+    {
+        var (stream, events) = (world.Edges[edge].Source!.Incarnation, 0);
+        for (var seq = world.Cores[0].Host!.Deliveries.Applied(stream); seq > 0; seq--)
+        {
+            Assert.True(BatchHeader.TryRead(world.Checker.HeaderOf(stream, seq), out var header));
+            events += new PackedBatch(world.Checker.PayloadOf(stream, seq), header.UnpackedLength).Count;
+        }
+
+        return events;
+    }
+
+    private sealed class PacedEdge(DomainWorld world) : Driver
+    {
+        public override void BeforeHealing()
+        {
+            var core = world.Cores[0];
+            var (paced, free) = (DeliveredOf(world, edge: 0), DeliveredOf(world, edge: 1));
+            Demand.That(paced is > 3 * Rate and < 6 * Rate && free > 9 * Rate, "RateQuota", $"{paced} and {free} events have arrived");
+            Assert.Contains(core.Host!.Status(0, "").Warnings, text => text.Contains("acme has reached its", StringComparison.Ordinal));
+        }
+
+        public override void CheckEnd() =>
+            Assert.All(world.Cores, core => Assert.Equal(0, Count(core, "massif_tenant_deferred_batches_total{tenant=\"acme\"}")));
+    }
+
+    private sealed class DeferredEdge(DomainWorld world, Prng prng) : Driver
+    {
+        private const int Batches = 400, EventsPerBatch = 48, Tolerated = 16_384;
+
+        private readonly FloodingEdge _flood = world.Nodes.OfType<FloodingEdge>().Single();
+
+        public override void Begin()
+        {
+            for (var i = 0; i < Batches; i++) _flood.Add(tenant: 0, prng);
+            world.ScheduleTurn(500 * VirtualTime.Millisecond, this);
+        }
+
+        public override void Next()
+        {
+            _flood.Send();
+            if (!world.HasHealed) world.ScheduleTurn(30 * VirtualTime.Millisecond, this);
+        }
+
+        public override void BeforeHealing()
+        {
+            var core = world.Cores[0];
+            var (flood, other) = ((long)core.Host!.Deliveries.Applied(_flood.Stream) * EventsPerBatch, DeliveredOf(world, edge: 0));
+            Demand.That(flood is > Tolerated - 500 and < Tolerated + 500 && other > 9 * Rate, "RateQuota", $"{flood} and {other} events");
+            Assert.True(Count(core, "massif_tenant_deferred_batches_total{tenant=\"rival\"}") > 0);
+        }
+    }
+
+    private sealed class OwnOrders(DomainWorld world) : Driver
+    {
+        private static readonly (string Tenant, string Address)[] Orders =
+            [(TenantCast.Observed, "192.0.2.1"), (DomainTenant.DefaultName, "192.0.2.2"), (TenantCast.Rival, "192.0.2.3")];
+
+        public override void Begin() => world.ScheduleTurn(VirtualTime.Second, this);
+
+        public override void Next()
+        {
+            foreach (var (tenant, address) in Orders)
+            {
+                var view = world.Domain.ViewOf(world.Domain.FindTenant(tenant)!);
+                var allow = new CommandRequest(CommandVerb.Allow) { Addresses = [AddressRange.Parse(address, out _)!.Value] };
+                var configure = new FleetEdit(new ConfigurationEdit("group/web", 0, address));
+                world.Administration.Submit(world.Kit.SignInRun(view, DecisionKind.Commands, 1, allow.ToString()));
+                world.Administration.Submit(world.Kit.SignInRun(view, DecisionKind.Fleet, 1, configure.ToString()));
+            }
+        }
+
+        public override void OnTurnEnded(LineEdge edge) => edge.Fleet!.IsActive = true;
+
+        public override void BeforeHealing()
+        {
+            foreach (var (edge, (_, address)) in world.Edges.Cast<LineEdge>().Zip(Orders))
+            {
+                Assert.Equal([address], edge.Commands!.Commands.Keys);
+                Assert.Equal([address], edge.Fleet!.View!.Texts.Values);
+            }
+        }
+    }
+}
