@@ -194,7 +194,7 @@
 
 - name: 'E12: unlisted events are not reported'
   patches:
-    - file: src/Cep/Alarms/AlarmMaker.cs
+    - file: src/Cep/Engine/UnlistedReport.cs
       find: 'rule.Definition.Keep is null ||'
       replace: 'rule.Definition.Keep is not null ||'
   scenario: KeptAlarms

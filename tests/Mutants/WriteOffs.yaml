@@ -58,9 +58,9 @@
 
 - name: A write-off ignores the retention of a channel
   patches:
-    - file: src/Replicated/Losses/ReplicatedLosses.cs
-      find: 'Append(archive.Days).Max()'
-      replace: 'Append(archive.Days).Min()'
+    - file: src/Domain/DomainArchive.cs
+      find: 'Append(Days).Max()'
+      replace: 'Append(Days).Min()'
   test: WriteOffTests.A_write_off_expires_after_twice_the_longest_retention
 
 - name: Level 3 accepts write-offs

@@ -51,18 +51,6 @@ internal static class AlarmMaker
         };
     }
 
-    /// <summary>Reports events that an alarm does not list, if its rule keeps them. A counted alarm has lost such IDs.</summary>
-    public static void ReportUnlisted(
-        AlarmId alarm, Rule rule, ReadOnlySpan<Occurrence> items, StreamTable streams, ICorrelationOutput output)
-    {
-        if (rule.Definition.Keep is null || rule.CountsAlarms) return;
-        foreach (ref readonly var item in items)
-        {
-            var stream = streams[item.Stream].Stream;
-            output.OnUnlisted(alarm, new(stream.Edge, stream.Incarnation, item.Seq, item.Index));
-        }
-    }
-
     private static ImmutableArray<string> NamesOf(
         ReadOnlySpan<Occurrence> items,
         StreamTable streams,

@@ -460,7 +460,7 @@ public sealed class CorrelationEngine
     private void Add(OpenAlarm alarm, in Occurrence item, Amount count, ICorrelationOutput output)
     {
         if (alarm.Events.Count == OpenAlarm.EventsMax)
-            AlarmMaker.ReportUnlisted(alarm.Id, alarm.Table.Rule, [item], _state.Streams, output);
+            UnlistedReport.Send(alarm.Id, alarm.Table.Rule, [item], _state.Streams, output);
         _state.Open.Continue(alarm, item, count, LatestTime, _state.Streams);
     }
 
@@ -472,7 +472,7 @@ public sealed class CorrelationEngine
 
     private void Publish(Alarm alarm, Rule rule, ReadOnlySpan<Occurrence> window, ICorrelationOutput output)
     {
-        AlarmMaker.ReportUnlisted(alarm.Id, rule, window[Math.Min(window.Length, _limits.EventsPerAlarm)..], _state.Streams, output);
+        UnlistedReport.Send(alarm.Id, rule, window[Math.Min(window.Length, _limits.EventsPerAlarm)..], _state.Streams, output);
         output.OnAlarm(alarm);
         _alarms++;
         if (!_rules.Counting.Contains(alarm.RuleId) || output.IsSuppressed(alarm)) return;

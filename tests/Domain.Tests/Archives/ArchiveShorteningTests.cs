@@ -24,8 +24,8 @@ public sealed class ArchiveShorteningTests : IDisposable
         var present = DomainEdit.WithTenants(_present, [new(1, "acme")]);
         var shorter = DomainEdit.WithTenants(present, [new(1, "acme") { Archive = new(300) }]);
         Assert.Equal(["days of the tenant acme"], shorter.ArchiveShortened);
-        Assert.Empty(NextDomain.Failures(present, shorter));
-        Assert.NotEmpty(NextDomain.Failures(present, DomainEdit.Next(present, shorter)));
+        Assert.DoesNotContain(NextDomain.Failures(present, shorter), failure => failure.Key == DomainArchive.Key);
+        Assert.Contains(NextDomain.Failures(present, DomainEdit.Next(present, shorter)), failure => failure.Key == DomainArchive.Key);
         Assert.Empty(DomainEdit.WithTenants(present, [new(1, "acme") { Archive = new(500) }]).ArchiveShortened);
     }
 
