@@ -239,7 +239,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} is holding back events"
-          description: "The archives of several cores lag. Bulk events wait in the spool and reach the rules late."
+          description: "Archives lag, or its tenant exceeds its rate. Bulk events wait in the spool and reach the rules late."
           runbook: docs/operate/runbook.md#massifedgeholdingback
 
       - alert: MassifArchiveGap

@@ -149,7 +149,8 @@ public sealed record EdgeOptions(
     {
         var refusal = input switch
         {
-            RelpOptions { IsForEnrolled: true } => "is not supported: the token of each agent decides (massif agent invite --tenant)",
+            RelpOptions { IsForEnrolled: true } =>
+                "is not supported: the token of each agent decides (massif agent invite --tenant)",
             RelpOptions { RelaysCommands: true } => "cannot be combined with commands, which are those of the edge's owner",
             GatewaysOptions => "is not supported: topics belong to the provider",
             CollectionOptions => "is not supported: only the edge's owner can request a collection",

@@ -190,7 +190,8 @@ internal sealed partial class EdgeSources(NodeRuntime<EdgeInput> runtime, string
         }
     }
 
-    private Dictionary<string, SavedSources> SaveServed(EdgeHost host) => host.Tenants.Served.Where(tenant => tenant.Refusal is null)
+    private Dictionary<string, SavedSources> SaveServed(EdgeHost host) =>
+        host.Tenants.Served.Where(tenant => tenant.Refusal is null)
         .ToDictionary(tenant => tenant.Name, tenant => tenant.Sources.List.Save(runtime.Clock.Read().Now.Nanoseconds));
 
     private async Task<T> AskAsync<T>(Func<EdgeHost, T> question, CancellationToken cancel)

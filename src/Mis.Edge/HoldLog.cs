@@ -7,8 +7,8 @@ namespace Massif.Mis.Edge;
 internal sealed partial class HoldLog(ILogger logger)
 {
     /// <summary>The explanation for the log and the health endpoints.</summary>
-    public const string Reason = "holding back bulk events in the spool, because too many cores have a lagging archive or are unreachable, "
-        + "or because the edge's tenant exceeds its rate quota. Run massif status for details";
+    public const string Reason = "holding back bulk events in the spool, because too many cores have a lagging archive "
+        + "or are unreachable, or because the edge's tenant exceeds its rate quota. Run massif status for details";
 
     private bool _isHolding;
 

@@ -19,7 +19,8 @@ public sealed class TenantEdgeTests
         Run((world, prng) => new DeferredEdge(world, prng), ruled: TenantCast.Rival);
 
     [Fact]
-    public void An_edge_gets_the_commands_and_configurations_of_its_owner_only() => Run((world, _) => new OwnOrders(world), ruled: null);
+    public void An_edge_gets_the_commands_and_configurations_of_its_owner_only() =>
+        Run((world, _) => new OwnOrders(world), ruled: null);
 
     private static void Run(Func<DomainWorld, Prng, Driver> driver, string? ruled)
     {
@@ -72,12 +73,15 @@ public sealed class TenantEdgeTests
         {
             var core = world.Cores[0];
             var (paced, free) = (DeliveredOf(world, edge: 0), DeliveredOf(world, edge: 1));
-            Demand.That(paced is > 3 * Rate and < 6 * Rate && free > 9 * Rate, "RateQuota", $"{paced} and {free} events have arrived");
-            Assert.Contains(core.Host!.Status(0, "").Warnings, text => text.Contains("acme has reached its", StringComparison.Ordinal));
+            Demand.That(paced is > 3 * Rate and < 6 * Rate && free > 9 * Rate,
+                "RateQuota", $"{paced} and {free} events have arrived");
+            Assert.Contains(core.Host!.Status(0, "").Warnings,
+                text => text.Contains("acme has reached its", StringComparison.Ordinal));
         }
 
         public override void CheckEnd() =>
-            Assert.All(world.Cores, core => Assert.Equal(0, Count(core, "massif_tenant_deferred_batches_total{tenant=\"acme\"}")));
+            Assert.All(world.Cores,
+                core => Assert.Equal(0, Count(core, "massif_tenant_deferred_batches_total{tenant=\"acme\"}")));
     }
 
     private sealed class DeferredEdge(DomainWorld world, Prng prng) : Driver
@@ -101,8 +105,10 @@ public sealed class TenantEdgeTests
         public override void BeforeHealing()
         {
             var core = world.Cores[0];
-            var (flood, other) = ((long)core.Host!.Deliveries.Applied(_flood.Stream) * EventsPerBatch, DeliveredOf(world, edge: 0));
-            Demand.That(flood is > Tolerated - 500 and < Tolerated + 500 && other > 9 * Rate, "RateQuota", $"{flood} and {other} events");
+            var (flood, other) = ((long)core.Host!.Deliveries.Applied(_flood.Stream) * EventsPerBatch,
+                DeliveredOf(world, edge: 0));
+            Demand.That(flood is > Tolerated - 500 and < Tolerated + 500 && other > 9 * Rate,
+                "RateQuota", $"{flood} and {other} events");
             Assert.True(Count(core, "massif_tenant_deferred_batches_total{tenant=\"rival\"}") > 0);
         }
     }

@@ -8,7 +8,8 @@ namespace Massif.Admin;
 
 /// <summary>The settings of a token. The edge defaults to the only one, and the address to port 2515 of its host.</summary>
 internal sealed record InviteRequest(
-    string? Edge = null, string Group = "default", int Uses = 1, string Expires = "1d", string? Address = null, string[]? Paths = null)
+    string? Edge = null, string Group = "default", int Uses = 1, string Expires = "1d", string? Address = null,
+    string[]? Paths = null)
 {
     /// <summary>Gets the tenant of the agents' events, if the provider invites them to a shared edge.</summary>
     public string? Tenant { get; init; }
@@ -28,8 +29,9 @@ internal static class AgentInvitations
         var domain = context.Domain ?? throw context.Unknown("the domain description");
         var edge = ChooseEdge(context.View!, request.Edge);
         var paths = string.Concat(CheckPaths(request.Paths ?? []).Select(path => $" --allow-path '{path}'"));
+        var (pin, epoch) = await FindPinAsync(context, domain, cancel);
         var token = new AgentToken(
-            RandomNumberGenerator.GetBytes(32), AgentToken.PinOf(domain), domain.Epoch, AgentToken.UnknownVersion,
+            RandomNumberGenerator.GetBytes(32), pin, epoch, AgentToken.UnknownVersion,
             TokenOperations.ParseExpiry(request.Expires, DateTimeOffset.UtcNow), edge.Id, request.Group, AddressOf(context, edge, request));
         var edit = new FleetEdit(Invite: token.ToInvitation(request.Uses) with { Tenant = request.Tenant });
         if (edit.Check() is { } error) throw Failure.Invalid($"Invalid token: {error}.");
@@ -49,7 +51,9 @@ internal static class AgentInvitations
         return new(token, $"sudo massif agent join {token.Encode()} --install{paths}", proposal);
     }
 
-    /// <summary>Returns the edge for a tenant's agents: the named one, or its only own edge, or else the only shared one.</summary>
+    /// <summary>
+    /// Returns the edge for a tenant's agents: the named one, or its only own edge, or else the only shared one.
+    /// </summary>
     public static DomainNode ChooseEdge(DomainDescription view, string? id)
     {
         if (view.SourceEdges.Count == 0) throw Failure.Invalid($"No edge serves the tenant {view.Tenant.Name}.");
@@ -64,6 +68,16 @@ internal static class AgentInvitations
         Array.Find(paths, path => !path.StartsWith('/') || path.Any(one => one is '\'' or '*' or '?' || char.IsControl(one))) is { } bad
             ? throw Failure.Invalid($"\"{bad}\" must be an absolute path without quotes or wildcards.")
             : paths;
+
+    /// <summary>An agent gets the whole description from its edge. A tenant's key has only a part, so it asks the cores.</summary>
+    private static async Task<(string Pin, uint Epoch)> FindPinAsync(
+        OperationContext context, DomainDescription domain, CancellationToken cancel)
+    {
+        if (domain.CopyFor is null) return (AgentToken.PinOf(domain), domain.Epoch);
+        return await context.Cores.QueryAsync(DecisionApi.Copy, Empty.Value, cancel) is { Pin: { } pin } copy
+            ? (pin, copy.Epoch)
+            : throw context.Unknown("the domain description");
+    }
 
     /// <summary>Returns a version that has an applied invitation, or else the earliest version that can have it.</summary>
     private static async Task<long> FindVersionAsync(OperationContext context, AgentInvitation invitation, CancellationToken cancel)

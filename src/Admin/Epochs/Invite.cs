@@ -224,7 +224,8 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
         node = node! with { PublicKey = tls, EndToEndKeys = keys, Organization = options.Organization ?? old?.Organization };
         // An invitation carries no keys of a warden.
         node = node with { Host = old?.Host, Site = old?.Site, Cluster = old?.Cluster, Warden = null };
-        node = TenantChange.Assign(session, old is null ? node : node with { Tenant = old.Tenant, Serves = old.Serves }, options.Tenants);
+        node = TenantChange.Assign(session, old is null ? node : node with { Tenant = old.Tenant, Serves = old.Serves },
+            options.Tenants);
         return (DomainEdit.Next(domain, DomainEdit.Add(domain, options.Placement.Place(node))), settings);
     }
 }

@@ -27,7 +27,8 @@ internal static class EdgeCommandGroup
             OnDemandCommands.CreateCollect(),
             PolicyCommand.Create(),
         };
-        foreach (var child in command.Subcommands.Where(one => !one.Options.OfType<TenantOption>().Any())) child.Add(new TenantOption());
+        foreach (var child in command.Subcommands.Where(one => !one.Options.OfType<TenantOption>().Any()))
+            child.Add(new TenantOption());
         return command.WithExamples(
             "massif command deny 198.51.100.7 --for 1h --reason \"brute force\"",
             "massif command ls",

@@ -21,7 +21,8 @@ internal static class AgentListCommands
             var gaps = fleet.Gaps.FindAll(gap => only is null || agents.Exists(one => one.Edge == gap.Edge));
             var table = new TextTable("NAME", "EDGE", "GROUP", "ENROLLED", "VERSION", "LAST CONTACT", "BACKLOG", "CONFIGURATION");
             agents.ForEach(one => table.Row(
-                one.Name, EdgeText(one.Edge, one.Tenant), one.Group ?? "-", one.EnrolledText(), one.Version ?? "unknown", one.ContactText(),
+                one.Name, EdgeText(one.Edge, one.Tenant), one.Group ?? "-", one.EnrolledText(),
+                one.Version ?? "unknown", one.ContactText(),
                 one.Backlog is { } backlog ? Invariant($"{backlog}") : "unknown", one.ConfigurationText()));
             if (parse.GetValue(json)) Output.PrintEach(parse, agents);
             else if (agents.Count > 0) table.Print(parse);
@@ -56,7 +57,8 @@ internal static class AgentListCommands
         return new Command("tokens", "List the enrollment tokens, without their secrets.") { json }.Bind(async (parse, session, cancel) =>
         {
             var tokens = (await FleetOperations.ReadAsync(session, cancel)).Roster.Invitations.Select(one =>
-                new Token(one.Id(), one.Edge, one.Group, one.Uses, one.Expires, one.Expires <= DateTimeOffset.UtcNow, one.Tenant)).ToList();
+                new Token(one.Id(), one.Edge, one.Group, one.Uses, one.Expires,
+                    one.Expires <= DateTimeOffset.UtcNow, one.Tenant)).ToList();
             var table = new TextTable("ID", "EDGE", "GROUP", "USES LEFT", "EXPIRES");
             tokens.ForEach(one => table.Row(
                 one.Id, EdgeText(one.Edge, one.Tenant), one.Group, Invariant($"{one.Uses}"),
@@ -81,5 +83,6 @@ internal static class AgentListCommands
 
     private static string EdgeText(string edge, string? tenant) => tenant is null ? edge : $"{edge} (for {tenant})";
 
-    private sealed record Token(string Id, string Edge, string Group, int Uses, DateTimeOffset Expires, bool Expired, string? Tenant);
+    private sealed record Token(string Id, string Edge, string Group, int Uses, DateTimeOffset Expires,
+        bool Expired, string? Tenant);
 }

@@ -125,7 +125,8 @@ public static class DecisionApi
 /// <summary>The description for the keys of a tenant.</summary>
 /// <param name="Epoch">Its epoch.</param>
 /// <param name="Text">The text of domain.yaml. It lists no other tenant, unless the domain has wardens.</param>
-public sealed record TenantCopyResponse(uint Epoch, string Text);
+/// <param name="Pin">The digest of the whole description, with which a token lets an agent verify it.</param>
+public sealed record TenantCopyResponse(uint Epoch, string Text, string? Pin = null);
 
 /// <summary>Consecutive domain descriptions.</summary>
 /// <param name="Descriptions">Up to 128 signed texts, oldest first; empty if the core has no later description.</param>

@@ -49,7 +49,8 @@ public sealed record FleetEdit(
         { Set: { } set } =>
             Change.Of(set.Text.Length > 0 ? "fleet.set" : "fleet.removed", ("target", set.Target), ("revision", set.Replaces + 1)),
         { Invite: { } one } => Change.Of(
-            "fleet.invited", ("id", one.Id()), ("edge", one.Edge), ("group", one.Group), ("uses", one.Uses), ("tenant", one.Tenant)),
+            "fleet.invited", ("id", one.Id()), ("edge", one.Edge), ("group", one.Group),
+            ("uses", one.Uses), ("tenant", one.Tenant)),
         { Retire: { } names } => Change.Of("fleet.retired", ("count", names.Count), ("first", names[0])),
         _ => Change.Of("fleet.revoked", ("id", Revoke)),
     };

@@ -1,6 +1,8 @@
 namespace Massif.Domain;
 
-/// <summary>Decides which edges and other nodes a tenant may use or learn of. Each method takes the view of that tenant.</summary>
+/// <summary>
+/// Decides which edges and other nodes a tenant may use or learn of. Each method takes the view of that tenant.
+/// </summary>
 public static class TenantEdges
 {
     /// <summary>Returns the view of the tenant that owns a node.</summary>
@@ -14,9 +16,7 @@ public static class TenantEdges
     public static IEnumerable<DomainNode> KnownMembers(this DomainDescription view)
     {
         ArgumentNullException.ThrowIfNull(view);
-        if (view.Tenant.IsDefault) return view.Members;
-        return view.Members.Where(node =>
-            node.MayServe(view.Tenant.Name) || (node.Tenant == DomainTenant.DefaultName && node.Role != NodeRole.Edge));
+        return view.Tenant.IsDefault ? view.Members : view.Members.Where(node => TenantCopy.Has(node, view.Tenant));
     }
 
     /// <summary>Returns why the tenant cannot command or configure an edge; null if it can.</summary>
@@ -36,7 +36,8 @@ public static class TenantEdges
     {
         ArgumentNullException.ThrowIfNull(edge);
         if (edge.Tenant == tenant) return null;
-        if (edge.Tenant != DomainTenant.DefaultName) return $"{edge.Id} belongs to the tenant {edge.Tenant}, and can serve no other";
+        if (edge.Tenant != DomainTenant.DefaultName)
+            return $"{edge.Id} belongs to the tenant {edge.Tenant}, and can serve no other";
         if (domain.FindTenant(tenant) is null) return $"the domain has no tenant {tenant}";
         return edge.MayServe(tenant) ? null : $"the domain does not list {tenant} under \"serves\" of {edge.Id}";
     }

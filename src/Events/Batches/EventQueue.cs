@@ -3,7 +3,9 @@ using System.Runtime.InteropServices;
 
 namespace Massif.Events;
 
-/// <summary>Events that wait for a <see cref="BatchBuilder"/>. Unlike a builder, it uses only as much memory as they need.</summary>
+/// <summary>
+/// Events that wait for a <see cref="BatchBuilder"/>. Unlike a builder, it uses only as much memory as they need.
+/// </summary>
 /// <param name="freePages">The unused pages, which all queues of one thread share.</param>
 public sealed class EventQueue(Stack<byte[]> freePages)
 {

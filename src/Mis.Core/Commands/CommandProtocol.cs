@@ -11,8 +11,8 @@ namespace Massif.Mis.Core.Commands;
 
 /// <summary>A replica's part in sending commands to edges: it signs each new state, and sends what an edge lacks (K2).</summary>
 /// <remarks>
-/// It has no journal records: what it sends follows from the <see cref="CommandBook"/> of the edge's owner. Each attempt takes another
-/// path, until the edge says that it has the state.
+/// It has no journal records: what it sends follows from the <see cref="CommandBook"/> of the edge's owner. Each attempt takes
+/// another path, until the edge says that it has the state.
 /// </remarks>
 public sealed class CommandProtocol : IProtocol
 {

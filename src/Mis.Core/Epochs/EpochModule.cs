@@ -27,7 +27,10 @@ internal sealed class EpochModule : CoreModule
 
     private static TenantCopyResponse? CopyFor(DomainDescription domain, string name) =>
         domain.FindTenant(name) is { IsDefault: false } tenant
-            ? new(domain.Epoch, DomainText.Of(TenantCopy.IsUsedIn(domain) ? TenantCopy.Of(domain, tenant) : domain))
+            ? new(
+                domain.Epoch,
+                DomainText.Of(TenantCopy.IsUsedIn(domain) ? TenantCopy.Of(domain, tenant) : domain),
+                AgentToken.PinOf(domain))
             : null;
 
     // Without the cores' signatures for the end of the epoch: each core may have different ones, and f + 1 responses must be equal.

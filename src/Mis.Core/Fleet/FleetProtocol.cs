@@ -34,7 +34,8 @@ internal sealed class FleetProtocol(IKernel kernel, Func<NodeIndex, FleetState?>
     public void AddTo(MemoryBound bound)
     {
         var owners = Math.Max(1, kernel.Parts.Domain.Edges.DistinctBy(edge => edge.Tenant).Count());
-        bound.Add("signed versions of the fleet", owners * OffersMax, (2L * FleetApi.TotalBytesMax) + (1_200L * FleetApi.AgentsMax));
+        bound.Add("signed versions of the fleet", owners * OffersMax,
+            (2L * FleetApi.TotalBytesMax) + (1_200L * FleetApi.AgentsMax));
         bound.Add("reports of edges on their agents", Machines * kernel.Parts.Domain.Edges.Count, 2L * FleetInventory.PackedMax);
     }
 

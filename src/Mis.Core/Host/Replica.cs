@@ -60,7 +60,8 @@ public sealed class Replica
             Kernel.Add(new QuietProtocol(Kernel, Order.Core, new(state, () => Order.LacksStart)));
         if (PromiseBody.IsUsedIn(parts.Domain)) Kernel.Add(new PromiseProtocol(Kernel, Order.Core, state));
         if (parts.Domain.Has(Feature.Fleet))
-            Fleet = Kernel.Add(new FleetProtocol(Kernel, edge => Order.LacksStart ? null : state.OwnerOf(edge).Get<AgreedFleet>().Current));
+            Fleet = Kernel.Add(
+                new FleetProtocol(Kernel, edge => Order.LacksStart ? null : state.OwnerOf(edge).Get<AgreedFleet>().Current));
         if (state.Outages is { } outages) Kernel.Add(new PresenceProtocol(Kernel, Order, outages.PhaseOf));
         if (state.Find<DivergenceAlarms>() is { } alarms && parts.Domain.Replicas.Count > 1)
             Divergence = Kernel.Add(new DivergenceProtocol(Kernel, Order, alarms.LastAlarmOf) { Withdraw = feed.Withdraw });

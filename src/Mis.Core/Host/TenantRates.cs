@@ -11,12 +11,15 @@ namespace Massif.Mis.Core;
 
 /// <summary>Holds the edges that a tenant owns to its rate quota, all of them together (R18).</summary>
 /// <remarks>
-/// A correct edge gets no credit while its tenant is in debt, so its excess waits in its spool and is sent once. A faulty edge runs
-/// deeper into debt, until its batches get no vote. A shared edge is only observed, because its stream is one queue for all tenants.
+/// A correct edge gets no credit while its tenant is in debt, so its excess waits in its spool and is sent once. A faulty edge
+/// runs deeper into debt, until its batches get no vote. A shared edge is only observed, because its stream is one queue for all
+/// tenants.
 /// </remarks>
 internal sealed class TenantRates : IProtocol, IBatchQuota
 {
-    /// <summary>The debt that correct edges can reach besides a second's worth, because credit counts bytes and whole batches.</summary>
+    /// <summary>
+    /// The debt that correct edges can reach besides a second's worth, because credit counts bytes and whole batches.
+    /// </summary>
     public const int ToleratedEvents = 8 * BatchBuilder.EventsMax;
 
     private const int SavingMilliseconds = 50; // Credit returns so much after the debt has ended, which limits the announcements.
@@ -41,7 +44,8 @@ internal sealed class TenantRates : IProtocol, IBatchQuota
     public Instant? NextDeadline { get; private set; }
 
     /// <summary>Returns whether a domain needs it.</summary>
-    public static bool IsUsedIn(DomainDescription domain) => domain.PresentTenants().Any(tenant => tenant.Quotas.Rate is not null);
+    public static bool IsUsedIn(DomainDescription domain) =>
+        domain.PresentTenants().Any(tenant => tenant.Quotas.Rate is not null);
 
     /// <summary>Returns a warning for each tenant that has recently used up its quota.</summary>
     public IEnumerable<(DomainTenant Tenant, string Text)> Warnings(Instant now) =>
@@ -119,7 +123,8 @@ internal sealed class TenantRates : IProtocol, IBatchQuota
 
         public RateQuota Shared { get; } = new(tenant.Quotas.Rate!.Value);
 
-        public Counters.Counter Deferred { get; } = counters.Of($"massif_tenant_deferred_batches_total{{tenant=\"{tenant.Name}\"}}");
+        public Counters.Counter Deferred { get; } =
+            counters.Of($"massif_tenant_deferred_batches_total{{tenant=\"{tenant.Name}\"}}");
 
         /// <summary>Gets or sets the packed size of an event, as of the last large batch.</summary>
         public int EventBytes { get; set; } = 16;

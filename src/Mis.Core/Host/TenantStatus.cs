@@ -17,6 +17,8 @@ internal static class TenantStatus
         var view = state.Domain;
         // The sequence numbers of a shared edge count the batches of all its tenants.
         var own = view.OwnEdges.Select(edge => edge.Id).ToHashSet();
+        var quotas = host.Replica.Rates?.Warnings(host.Now).Where(one => one.Tenant.Number == tenant.Number)
+            .Select(one => one.Text) ?? [];
         return new()
         {
             NodeId = whole.NodeId,
@@ -37,7 +39,7 @@ internal static class TenantStatus
             OrderTrouble = whole.OrderTrouble is null ? null : $"correlation is stalled; {AskProvider}",
             AgreementTrouble = whole.AgreementTrouble is null ? null : $"new events cannot be agreed on; {AskProvider}",
             StreamTroubles = [.. whole.StreamTroubles.Where(error => view.SourceEdges.Any(edge => IsAbout(error, edge)))],
-            Warnings = [.. state.Correlation.Clocks.Warnings, .. host.WarningsOf(view.OwnEdges)],
+            Warnings = [.. state.Correlation.Clocks.Warnings, .. host.WarningsOf(view.OwnEdges), .. quotas],
             EdgeTroubles = [.. state.EdgeErrors.All.Select(one => new EdgeTroubleReport(one.Edge, one.Reason))],
             EdgeMembers = [.. whole.EdgeMembers.Where(member => own.Contains(member.Edge))],
             Streams = [.. whole.Streams.Where(stream => own.Contains(stream.Edge))],

@@ -251,7 +251,8 @@ internal sealed class InputGate : IInputSink, ILossSink, IBundleSink
     public long AcceptedDatagrams(int input) => _accepted.GetValueOrDefault(input);
 
     /// <inheritdoc />
-    public Task LossesDurable(int input) => AskAsync(new(EdgeInputKind.Durable, InputNumber: EdgeInput.NoInput) { LossInput = input });
+    public Task LossesDurable(int input) =>
+        AskAsync(new(EdgeInputKind.Durable, InputNumber: EdgeInput.NoInput) { LossInput = input });
 
     private static TaskCompletionSource Opened()
     {

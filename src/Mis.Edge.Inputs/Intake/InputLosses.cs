@@ -15,7 +15,9 @@ internal interface ILossSink
     /// <summary>Returns how many datagrams of an input were accepted since the start.</summary>
     long AcceptedDatagrams(int input);
 
-    /// <summary>Completes when all losses and datagrams of an input so far are durable. It is cancelled if the host ends before.</summary>
+    /// <summary>
+    /// Completes when all losses and datagrams of an input so far are durable. It is cancelled if the host ends before.
+    /// </summary>
     Task LossesDurable(int input);
 }
 

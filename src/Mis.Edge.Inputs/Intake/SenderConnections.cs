@@ -60,7 +60,9 @@ internal sealed class SenderConnections(long bytesMax, Counters counters, Messag
     /// <summary>Returns the input of an open connection; null if there is no such connection.</summary>
     public InputState? InputOf(long number) => _byNumber.GetValueOrDefault(number)?.Input;
 
-    /// <summary>Returns the tenant of an open connection; null for the owner of the edge, or if there is no such connection.</summary>
+    /// <summary>
+    /// Returns the tenant of an open connection; null for the owner of the edge, or if there is no such connection.
+    /// </summary>
     public string? TenantOf(long number) => _byNumber.GetValueOrDefault(number)?.Tenant;
 
     /// <summary>Returns the framing of an open connection; null if there is no such connection.</summary>

@@ -19,7 +19,9 @@ internal sealed class TenantGates
     /// <summary>Gets or sets the local inputs. Those that are added later belong to the owner of the edge.</summary>
     public IReadOnlyList<InputOptions> Inputs { get; set; } = [];
 
-    /// <summary>Returns the tenant and the subject of a new connection. Only the input or the agent's enrollment decides.</summary>
+    /// <summary>
+    /// Returns the tenant and the subject of a new connection. Only the input or the agent's enrollment decides.
+    /// </summary>
     public static (string? Tenant, string? Subject) SenderOf(InputOptions? input, string? subject)
     {
         if (input is not RelpOptions { IsForEnrolled: true }) return (input?.Tenant, subject);

@@ -25,7 +25,8 @@ public sealed class CommandModule : EdgeModule
     {
         _sources = sources;
         _machine = source.Machine ?? 0;
-        var own = new CommandParts(parts.Domain.ViewOfOwner(parts.Self), parts.Self, parts.Disk, parts.Counters, parts.NextNonce())
+        var own = new CommandParts(parts.Domain.ViewOfOwner(parts.Self), parts.Self, parts.Disk,
+            parts.Counters, parts.NextNonce())
         {
             RequestSync = source.RequestSync,
             Ask = question => source.SendToReplicas(EnvelopeContent.CommandQuestion, question.ToBytes()),
@@ -59,7 +60,8 @@ public sealed class CommandModule : EdgeModule
 
     internal override void Register(EnvelopeHandlers handlers) => handlers.Add(EnvelopeContent.Commands, Host.OnMessage);
 
-    internal override void ChangeDomain(SourceParts parts, Instant now) => Host.ChangeDomain(parts.Domain.ViewOfOwner(parts.Self), now);
+    internal override void ChangeDomain(SourceParts parts, Instant now) =>
+        Host.ChangeDomain(parts.Domain.ViewOfOwner(parts.Self), now);
 
     internal override void OnLinkUp(Instant now) => Host.OnLinkChange(now);
 

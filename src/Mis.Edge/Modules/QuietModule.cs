@@ -27,7 +27,9 @@ internal sealed class QuietModule : EdgeModule
     internal override Instant? NextDeadline => _promises.Due;
 
     /// <summary>Sends a promise if one is due and the edge is idle. It has the current time, so it restricts no later event.</summary>
-    /// <remarks>A shared edge promises up to its oldest waiting event, so that one busy tenant does not stall the others.</remarks>
+    /// <remarks>
+    /// A shared edge promises up to its oldest waiting event, so that one busy tenant does not stall the others.
+    /// </remarks>
     public void Promise(EventPath path, in ClockReading now)
     {
         if (!(_promises.Due <= now.Now)) return;

@@ -42,7 +42,9 @@ public sealed class AgentWatch
     /// <summary>Gets the test for agents whose silence is not reported.</summary>
     public Predicate<string> IsExcused { get; init; } = _ => false;
 
-    /// <summary>Returns the name under which a plain agent is watched, at an input of a served tenant or else of the owner.</summary>
+    /// <summary>
+    /// Returns the name under which a plain agent is watched, at an input of a served tenant or else of the owner.
+    /// </summary>
     public static string KeyOf(string? tenant, string agent) => tenant is null ? agent : $"{tenant}{TenantEnd}{agent}";
 
     /// <summary>Reverses <see cref="KeyOf"/>.</summary>

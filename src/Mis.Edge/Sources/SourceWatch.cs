@@ -83,7 +83,9 @@ public sealed class SourceWatch : IParserHost
         NextCheck = now.PlusMilliseconds(PauseMilliseconds);
     }
 
-    /// <summary>Adds a tenant, which gets one of so many parts of the limit. It sends to its own inputs and those for agents.</summary>
+    /// <summary>
+    /// Adds a tenant, which gets one of so many parts of the limit. It sends to its own inputs and those for agents.
+    /// </summary>
     internal TenantSources Serve(string tenant, int parts)
     {
         var inputs = _localInputs.Index()
@@ -106,7 +108,8 @@ public sealed class SourceWatch : IParserHost
         Parsers.Translator.TranslateDespiteFailures(message, context, draft, flags);
 
     /// <summary>Adds an event to its source, and returns the source.</summary>
-    internal Source Take(TenantSources tenant, EncodedEvent one, in EventView view, int input, in ReceiveContext context, Instant now)
+    internal Source Take(TenantSources tenant, EncodedEvent one, in EventView view, int input,
+        in ReceiveContext context, Instant now)
     {
         NextCheck ??= now.PlusMilliseconds(PauseMilliseconds);
         var key = new SourceKey(

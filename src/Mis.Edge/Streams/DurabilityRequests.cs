@@ -83,7 +83,9 @@ internal sealed class DurabilityRequests(EventPath path, EdgeStreams streams, Se
         return path.Inputs[question.InputNumber == EdgeInput.NoInput ? question.LossInput : question.InputNumber].Options.Tenant;
     }
 
-    /// <summary>A served tenant's batch has no number until it is closed, so its questions wait for that in each stream.</summary>
+    /// <summary>
+    /// A served tenant's batch has no number until it is closed, so its questions wait for that in each stream.
+    /// </summary>
     private void Answer(in ServedQuestion question, Instant now)
     {
         if (question.Tenant.IsOwner) AnswerAfterSync(question.Number);

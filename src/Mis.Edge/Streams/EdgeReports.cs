@@ -49,7 +49,9 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
         path.AddInternal(now, tenant);
     }
 
-    /// <summary>Reports a loss of batches to all tenants. Only the owner gets the details, which count the batches of all.</summary>
+    /// <summary>
+    /// Reports a loss of batches to all tenants. Only the owner gets the details, which count the batches of all.
+    /// </summary>
     public void ReportSpoolLoss(string message, in ClockReading now)
     {
         Report(EventActions.Loss, message, now);
@@ -153,7 +155,8 @@ internal sealed class EdgeReports(EventPath path, EdgeStreams streams, SourceWat
         {
             var (named, agent) = AgentWatch.Split(key);
             named ??= roster?.Find(agent)?.Tenant;
-            if (named is not null && path.Parts.Domain.WhyNotServed(path.Parts.Domain[path.Parts.Self], named) is not null) continue;
+            if (named is not null && path.Parts.Domain.WhyNotServed(path.Parts.Domain[path.Parts.Self], named) is not null)
+                continue;
             if (path.Tenants.Of(named).PausedUntil is not null)
             {
                 agents.OnHeard(key, now.Now); // Its heartbeats may be among the bytes that the edge does not read.

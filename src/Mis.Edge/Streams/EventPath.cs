@@ -101,7 +101,9 @@ internal sealed class EventPath
     // The pipeline and the probes wait for the messages that members are parsing.
     // A worker has the probes only until the turn ends.
     public Instant? NextDeadline => _routed?.NextDeadline
-        ?? (_waiting is { IsProbing: true } ? Pipeline?.NextRelease : Instant.Earlier(_owner.NextDeadline, Tenants.NextServedDeadline));
+        ?? (_waiting is { IsProbing: true }
+            ? Pipeline?.NextRelease
+            : Instant.Earlier(_owner.NextDeadline, Tenants.NextServedDeadline));
 
     public void Configure(IReadOnlyList<InputOptions> inputs, IReadOnlyList<StepOptions> central, in ClockReading now)
     {
@@ -120,7 +122,8 @@ internal sealed class EventPath
         var threads = _waiting is null ? 1 : 1 + AccessPointActors.Most; // The host reads lines too.
         if (_options.Parsers.PluginBytes(threads) is > 0 and var bytes) bound.Add("OSSIM plugin expressions", bytes);
         Tenants.AddTo(bound);
-        if (Tenants.IsShared) bound.Add("open batches of served tenants", 2, ServedBatches.MaxOpenBytes + BatchBuilder.MemoryBytes);
+        if (Tenants.IsShared)
+            bound.Add("open batches of served tenants", 2, ServedBatches.MaxOpenBytes + BatchBuilder.MemoryBytes);
     }
 
     /// <summary>Begins an event of the edge itself, after all waiting messages, and returns its draft.</summary>

@@ -15,8 +15,9 @@ internal readonly record struct ServedQuestion(TenantPath Tenant, long Number, b
 
 /// <summary>The open batches of the tenants that one stream of a shared edge serves, besides its owner.</summary>
 /// <remarks>
-/// Each batch costs every node a fixed amount, so all tenants share a budget for those that are not full, and the oldest goes first.
-/// With many busy tenants a batch therefore waits, and grows. A quiet tenant's batch overtakes them if a rule or a sender waits for it.
+/// Each batch costs every node a fixed amount, so all tenants share a budget for those that are not full, and the oldest goes
+/// first. With many busy tenants a batch therefore waits, and grows. A quiet tenant's batch overtakes them if a rule or a sender
+/// waits for it.
 /// </remarks>
 /// <param name="timer">The delays of the stream.</param>
 /// <param name="hold">Knows the cores' outline of the rules.</param>
@@ -129,7 +130,8 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
 
     // The cores act on an edge's own events without any rule.
     private bool MayBeNeeded(in EventView view) =>
-        IsUrgent || view.Parser == EventParser.Internal || hold.Cores?.Outline is not { } outline || RuleOutline.MayMatch(outline, view);
+        IsUrgent || view.Parser == EventParser.Internal || hold.Cores?.Outline is not { } outline
+            || RuleOutline.MayMatch(outline, view);
 
     private void Hurry(OpenBatch batch, Instant now)
     {

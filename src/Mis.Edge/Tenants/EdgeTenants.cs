@@ -34,7 +34,8 @@ internal sealed class EdgeTenants
         Owner = Create(Self.Tenant, number: 0, sources.Own, parts: 1);
         var named = options.Inputs.Select(input => input.Tenant).OfType<string>().ToList();
         var hasAgents = options.Inputs.Any(input => input is RelpOptions { IsForEnrolled: true });
-        var possible = parts.Domain.PresentTenants().Select(tenant => tenant.Name).Where(name => hasAgents && Self.MayServe(name));
+        var possible = parts.Domain.PresentTenants().Select(tenant => tenant.Name)
+            .Where(name => hasAgents && Self.MayServe(name));
         _expected = named.Union(possible).Count(name => name != Owner.Name);
         foreach (var name in named) Of(name);
     }
@@ -90,7 +91,9 @@ internal sealed class EdgeTenants
         _touched.Add(tenant);
     }
 
-    /// <summary>Makes <see cref="NextServedDeadline"/> exact again, after the tenants that were due have released their events.</summary>
+    /// <summary>
+    /// Makes <see cref="NextServedDeadline"/> exact again, after the tenants that were due have released their events.
+    /// </summary>
     public void ResetDeadline()
     {
         _earliest = null;
@@ -148,7 +151,8 @@ internal sealed class EdgeTenants
 
         tenant.Refusal = refusal;
         Pauses.Stop(tenant);
-        var stopped = $"the inputs of the tenant {tenant.Name} have stopped, because {refusal}. Correct this and restart the edge";
+        var stopped =
+            $"the inputs of the tenant {tenant.Name} have stopped, because {refusal}. Correct this and restart the edge";
         _warning = _warning is null ? stopped : $"{_warning}; {stopped}";
     }
 }

@@ -7,8 +7,8 @@ namespace Massif.Mis.Edge.Tenants;
 
 /// <summary>Pauses the inputs of a tenant that exceeds its rate quota, or that the edge may not serve any more.</summary>
 /// <remarks>
-/// A stream is one queue for all tenants, so an excess must stay out of the spool. Events that were read are never dropped for it: they
-/// become a debt, and the pause lasts until that is paid.
+/// A stream is one queue for all tenants, so an excess must stay out of the spool. Events that were read are never dropped for
+/// it: they become a debt, and the pause lasts until that is paid.
 /// </remarks>
 internal sealed class TenantPauses(Counters counters)
 {
@@ -45,7 +45,8 @@ internal sealed class TenantPauses(Counters counters)
         foreach (var tenant in _paused)
         {
             // What was on its way at the start of the pause has added to the debt.
-            tenant.PausedUntil = tenant.Quota?.PaidUntil > now ? tenant.Quota!.PaidUntil.PlusMilliseconds(SavingMilliseconds) : null;
+            tenant.PausedUntil = tenant.Quota?.PaidUntil > now
+                ? tenant.Quota!.PaidUntil.PlusMilliseconds(SavingMilliseconds) : null;
             NextDeadline = Instant.Earlier(NextDeadline, tenant.PausedUntil);
             if (tenant.PausedUntil is not null || tenant.Refusal is not null) continue;
             tenant.Sources.Listen(true, now);
@@ -81,7 +82,8 @@ internal sealed class TenantPauses(Counters counters)
     public TenantPath? TakeReport() => _toReport.TryDequeue(out var tenant) ? tenant : null;
 
     // An owner with a quota is the only tenant of its edge.
-    private void Announce(TenantPath tenant, bool isPaused) => _changes[tenant.IsOwner ? DomainTenant.All : tenant.Name] = isPaused;
+    private void Announce(TenantPath tenant, bool isPaused) =>
+        _changes[tenant.IsOwner ? DomainTenant.All : tenant.Name] = isPaused;
 
     private void Pause(TenantPath tenant, RateQuota quota, Instant now)
     {

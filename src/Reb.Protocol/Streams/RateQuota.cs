@@ -1,7 +1,9 @@
 namespace Massif.Reb.Protocol;
 
 /// <summary>A token bucket that can go into debt, for costs that are known only after they were accepted.</summary>
-/// <remarks>It stores the time until which the spending is paid, so it is exact at any rate and however often it is asked.</remarks>
+/// <remarks>
+/// It stores the time until which the spending is paid, so it is exact at any rate and however often it is asked.
+/// </remarks>
 /// <param name="perSecond">The long-term rate.</param>
 /// <param name="burstMilliseconds">How much unused time can be saved up.</param>
 public sealed class RateQuota(int perSecond, int burstMilliseconds = 1_000)

@@ -17,7 +17,8 @@ internal sealed class InitialBuilder(SourceParts parts)
     }
 
     public byte[] Build(
-        StreamIncarnation incarnation, ulong seq, ReadOnlySpan<byte> payload, int unpackedLength, in ClockReading now, ushort tenant)
+        StreamIncarnation incarnation, ulong seq, ReadOnlySpan<byte> payload, int unpackedLength, in ClockReading now,
+        ushort tenant)
     {
         var header = HeaderOf(incarnation, seq, payload, unpackedLength, now, parts.BootId) with { Tenant = tenant };
         return InitialMessage.Build(header, parts.Domain.Replicas.Count, payload, MacFor);

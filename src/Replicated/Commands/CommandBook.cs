@@ -64,7 +64,9 @@ public sealed class CommandBook : StoredState, IOrderedApplication
         Automatic = new(domain, _table, _steps, _checks, history);
     }
 
-    /// <summary>Tells local observers about each newer state of an edge. The default tenant's book does so for all tenants.</summary>
+    /// <summary>
+    /// Tells local observers about each newer state of an edge. The default tenant's book does so for all tenants.
+    /// </summary>
     public event Action<NewEdgeState>? Changed;
 
     /// <summary>Tells local observers that the state was replaced as a whole.</summary>
@@ -142,7 +144,9 @@ public sealed class CommandBook : StoredState, IOrderedApplication
     /// <summary>Takes an edge's ID, an agent's request, its position among those of the batch, and agreed time.</summary>
     internal Action<string, string, int, DateTimeOffset>? OnEnrollment { get; set; }
 
-    /// <summary>Passes on the news of another tenant's book. Observers could not follow that book, which a restore can replace.</summary>
+    /// <summary>
+    /// Passes on the news of another tenant's book. Observers could not follow that book, which a restore can replace.
+    /// </summary>
     internal void Relay(CommandBook other) => other.Changed += state => Changed?.Invoke(state);
 
     internal string? Validate(CommandRequest request, SignedText decision) => _checks.Validate(request, decision);

@@ -36,7 +36,8 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
     }
 
     /// <summary>Returns why an order reaches no edge.</summary>
-    public Change NoEdgeCause() => Change.Of(domain is { Tenants.Count: > 0, OwnEdges.Count: 0 } ? "cause.no_own_edge" : "cause.no_edge");
+    public Change NoEdgeCause() =>
+        Change.Of(domain is { Tenants.Count: > 0, OwnEdges.Count: 0 } ? "cause.no_own_edge" : "cause.no_edge");
 
     public Change? RestrictionCause(CommandVerb verb, string target) => Restrictions.CauseOf(verb, target, domain, table.Policy);
 
@@ -73,8 +74,10 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
         if (request.IsOnDemand && !domain.Has(Feature.OnDemand))
             return Feature.OnDemand.UpgradeMessage($"{YamlMap.Word(request.Verb)} requires");
         if (request.IsOnDemand && request.Length > OnDemand.LengthMax) return "a detail or collection can be requested for at most a day";
-        if (request.Edges.Select(domain.WhyNotOwnEdge).FirstOrDefault(reason => reason is not null) is { } foreign) return foreign;
-        if (domain.OwnEdges.Count == 0) return domain.Tenants.Count == 0 ? "the domain has no edge" : ChangeWording.Of(NoEdgeCause());
+        if (request.Edges.Select(domain.WhyNotOwnEdge).FirstOrDefault(reason => reason is not null) is { } foreign)
+            return foreign;
+        if (domain.OwnEdges.Count == 0)
+            return domain.Tenants.Count == 0 ? "the domain has no edge" : ChangeWording.Of(NoEdgeCause());
         if (table.OpenCount + Math.Max(1, request.Targets.Count()) > CommandBook.OpenMax)
             return string.Create(
                 CultureInfo.InvariantCulture, $"{table.OpenCount} commands are active; the limit is {CommandBook.OpenMax}");

@@ -39,7 +39,8 @@ public sealed class TenantCommandTests
     public void A_tenant_commands_and_configures_only_its_own_edges(string tenant, string edge, string reason)
     {
         Assert.Equal(reason, Order(tenant, DecisionKind.Commands, Deny("192.0.2.7", edge)));
-        Assert.Equal(reason, Order(tenant, DecisionKind.Fleet, new FleetEdit(new ConfigurationEdit($"edge/{edge}", 0, "a")).ToString()));
+        Assert.Equal(reason, Order(tenant, DecisionKind.Fleet,
+            new FleetEdit(new ConfigurationEdit($"edge/{edge}", 0, "a")).ToString()));
         Assert.Equal(reason, Order(tenant, DecisionKind.Fleet, Invitation(edge, tenant: null)));
     }
 
@@ -67,10 +68,13 @@ public sealed class TenantCommandTests
     [Fact]
     public void The_token_of_a_shared_edge_gives_its_agent_a_tenant_that_the_edge_serves()
     {
-        Assert.Contains("not list rival", Order("default", DecisionKind.Fleet, Invitation("edge1", "rival")), StringComparison.Ordinal);
-        Assert.Contains("can serve no other", Order("acme", DecisionKind.Fleet, Invitation("acme1", "guest")), StringComparison.Ordinal);
+        Assert.Contains("not list rival", Order("default", DecisionKind.Fleet, Invitation("edge1", "rival")),
+            StringComparison.Ordinal);
+        Assert.Contains("can serve no other", Order("acme", DecisionKind.Fleet, Invitation("acme1", "guest")),
+            StringComparison.Ordinal);
         Assert.Null(Order("default", DecisionKind.Fleet, Invitation("edge1", "guest")));
-        Report(Shared, tenant: 0, Enrollment.ReportState, Enrollment.Sign(new byte[32], "web-1", FleetManifest.HashOf("key")).ToString());
+        Report(Shared, tenant: 0, Enrollment.ReportState,
+            Enrollment.Sign(new byte[32], "web-1", FleetManifest.HashOf("key")).ToString());
         Assert.Equal("guest", Assert.Single(_state.Get<AgreedFleet>().Current.Roster.Agents).Tenant);
     }
 
@@ -83,11 +87,13 @@ public sealed class TenantCommandTests
     }
 
     private static string Deny(string address, params string[] edges) =>
-        new CommandRequest(CommandVerb.Deny) { Addresses = [AddressRange.Parse(address, out _)!.Value], Edges = edges }.ToString();
+        new CommandRequest(CommandVerb.Deny) { Addresses = [AddressRange.Parse(address, out _)!.Value], Edges = edges }
+            .ToString();
 
     private static string Invitation(string edge, string? tenant)
     {
-        var token = new AgentInvitation(Enrollment.InvitationOf(new byte[32]), edge, "web", 1, DateTimeOffset.UnixEpoch.AddYears(1));
+        var token = new AgentInvitation(Enrollment.InvitationOf(new byte[32]), edge, "web", 1,
+            DateTimeOffset.UnixEpoch.AddYears(1));
         return new FleetEdit(Invite: token with { Tenant = tenant }).ToString();
     }
 
@@ -111,7 +117,8 @@ public sealed class TenantCommandTests
         new CommandReport("0", state, detail, default).AddTo(draft);
         Assert.True(batch.TryAdd(draft));
         var (payload, instance) = (batch.Build(), new InstanceId(_domain.Epoch, new(edge, StreamClass.Bulk), 7, 1));
-        var header = new BatchHeader(instance, 0, payload.Length, payload.Length, Digest.Of(payload), 0, 0, Guid.Empty) { Tenant = tenant };
+        var header = new BatchHeader(instance, 0, payload.Length, payload.Length, Digest.Of(payload), 0, 0,
+            Guid.Empty) { Tenant = tenant };
         var book = _state.Of(header)!.Commands;
         book.BeginCut(++_second * 1_000_000_000);
         book.Apply(header, payload);

@@ -13,7 +13,9 @@ using static System.FormattableString;
 
 namespace Massif.Mis.Edge.Tests.Tenants;
 
-/// <summary>The host of an edge that serves the tenants t1, t2 and so on. Input 0 is the owner's, and input N that of tenant N.</summary>
+/// <summary>
+/// The host of an edge that serves the tenants t1, t2 and so on. Input 0 is the owner's, and input N that of tenant N.
+/// </summary>
 internal sealed class SharedEdge : IDisposable
 {
     public static readonly IPEndPoint Peer = new(IPAddress.Loopback, 4000);
@@ -31,10 +33,12 @@ internal sealed class SharedEdge : IDisposable
         var all = Enumerable.Range(1, tenants).Select(i => new DomainTenant((ushort)i, Invariant($"t{i}"))).ToList();
         all[0] = all[0] with { Quotas = new() { Rate = rate } };
         Domain = DomainEdit.WithTenants(plain, all, Serving(plain, DomainTenant.All));
-        var inputs = all.Select(one => $"  - {{name: {one.Name}, protocol: udp, address: '127.0.0.1:514', tenant: {one.Name}}}\n");
+        var inputs = all.Select(one =>
+            $"  - {{name: {one.Name}, protocol: udp, address: '127.0.0.1:514', tenant: {one.Name}}}\n");
         var text = $"{settings}\nsyslog:\n  - {{name: own, protocol: udp, address: '127.0.0.1:514'}}\n{string.Concat(inputs)}";
         var errors = new ConfigErrors();
-        var options = EdgeOptions.Read(YamlDocument.Parse("node.yaml", text + "agents: [{name: a, address: '127.0.0.1:1'}]", errors)!);
+        var options = EdgeOptions.Read(
+            YamlDocument.Parse("node.yaml", text + "agents: [{name: a, address: '127.0.0.1:1'}]", errors)!);
         Assert.Empty(errors.Items);
         _keys = new(Domain, Self, _test.KeysOf("edge1").Agreement);
         Host = new(options, Parts, Now);
@@ -58,7 +62,8 @@ internal sealed class SharedEdge : IDisposable
     private SourceParts Parts => new(Domain, Self, 0, _keys, Links, _disk, 1 << 30, 5, Guid.Empty, () => 4711, Counters);
 
     public void Send(int input, string text, string app = "app") => Step(
-        new(EdgeInputKind.Datagram, InputNumber: input, Bytes: Encoding.UTF8.GetBytes($"<13>1 - web-1 {app} 12 - - {text}"), Peer: Peer));
+        new(EdgeInputKind.Datagram, InputNumber: input,
+            Bytes: Encoding.UTF8.GetBytes($"<13>1 - web-1 {app} 12 - - {text}"), Peer: Peer));
 
     public void Step(in EdgeInput input) => Host.Step(input, Now);
 
@@ -71,7 +76,9 @@ internal sealed class SharedEdge : IDisposable
         return answers;
     }
 
-    /// <summary>Ends the turn, and lets time pass. As in a node, the host has further turns only at its deadlines and syncs.</summary>
+    /// <summary>
+    /// Ends the turn, and lets time pass. As in a node, the host has further turns only at its deadlines and syncs.
+    /// </summary>
     public void Pass(int milliseconds)
     {
         var end = Now.Now.PlusMilliseconds(milliseconds);
@@ -111,7 +118,8 @@ internal sealed class SharedEdge : IDisposable
         return batches;
     }
 
-    public List<string> MessagesOf(int tenant) => [.. Batches().Where(one => one.Header.Tenant == tenant).SelectMany(one => one.Messages)];
+    public List<string> MessagesOf(int tenant) =>
+        [.. Batches().Where(one => one.Header.Tenant == tenant).SelectMany(one => one.Messages)];
 
     public void Dispose()
     {

@@ -22,7 +22,8 @@ public sealed class SharedEdgeTests
         edge.Host.Flush(edge.Now);
         Assert.Equal(["edge started", "tenant=t2 line 0", "tenant=t2 line 3", "edge stopped"], edge.MessagesOf(0));
         Assert.Equal(
-            ["tenant=t2 line 1", "tenant=t2 line 4", "listener t1 lost 17 messages before they could be read"], edge.MessagesOf(1));
+            ["tenant=t2 line 1", "tenant=t2 line 4", "listener t1 lost 17 messages before they could be read"],
+            edge.MessagesOf(1));
         Assert.Equal(["tenant=t2 line 2", "tenant=t2 line 5"], edge.MessagesOf(2));
     }
 
@@ -34,7 +35,8 @@ public sealed class SharedEdgeTests
         {
             var frames = new ArrayBufferWriter<byte>();
             RelpCommand.WriteOpen(frames);
-            RelpCommand.WriteSyslog(frames, RelpCommand.OpenTransaction + 1, Encoding.UTF8.GetBytes($"<13>1 - h a - - - of {connection}"));
+            RelpCommand.WriteSyslog(frames, RelpCommand.OpenTransaction + 1,
+                Encoding.UTF8.GetBytes($"<13>1 - h a - - - of {connection}"));
             edge.Step(new(EdgeInputKind.Opened, InputNumber: 3, Connection: connection, Peer: SharedEdge.Peer, Subject: subject));
             edge.Step(new(EdgeInputKind.Chunk, Connection: connection, Bytes: frames.WrittenMemory));
         }
@@ -144,14 +146,16 @@ public sealed class SharedEdgeTests
         var batches = edge.Batches();
         Assert.All(Enumerable.Range(1, Busy), tenant =>
             Assert.Equal(Rounds * Events, batches.Where(one => one.Header.Tenant == tenant).Sum(one => one.Messages.Count)));
-        Assert.Equal(batches.Select(one => one.Header.WallNanoseconds).Order(), batches.Select(one => one.Header.WallNanoseconds));
+        Assert.Equal(batches.Select(one => one.Header.WallNanoseconds).Order(),
+            batches.Select(one => one.Header.WallNanoseconds));
     }
 
     [Fact]
     public void Events_of_any_size_keep_their_order_through_full_batches()
     {
         using var edge = new SharedEdge();
-        var lines = Enumerable.Range(0, 5_000).Select(i => $"{i} {new string('x', i % 97 == 0 ? 12 * i : 1 + (i % 50))}x").ToList();
+        var lines = Enumerable.Range(0, 5_000)
+            .Select(i => $"{i} {new string('x', i % 97 == 0 ? 12 * i : 1 + (i % 50))}x").ToList();
         lines.ForEach(line => edge.Send(1, line));
         edge.Pass(100);
         Assert.Equal(lines, edge.MessagesOf(1));
@@ -198,7 +202,8 @@ public sealed class SharedEdgeTests
         var sentAgain = new HashSet<ushort>();
         foreach (var (_, frame) in edge.Links.Sent)
         {
-            if (!Envelope.TryOpen(frame.Span, out var envelope) || !InitialMessage.TryRead(envelope.Body, out var initial)) continue;
+            if (!Envelope.TryOpen(frame.Span, out var envelope) || !InitialMessage.TryRead(envelope.Body, out var initial))
+                continue;
             if (initial.Header.Instance.Epoch == edge.Domain.Epoch) sentAgain.Add(initial.Header.Tenant);
         }
 
@@ -209,7 +214,8 @@ public sealed class SharedEdgeTests
     public async Task A_paused_tenant_waits_at_the_gate_and_holds_up_no_other()
     {
         var gate = new InputGate(new());
-        gate.Tenants.Inputs = [.. "12".Select(digit => new SyslogTcpOptions($"in{digit}", SharedEdge.Peer) { Tenant = $"t{digit}" })];
+        gate.Tenants.Inputs =
+            [.. "12".Select(digit => new SyslogTcpOptions($"in{digit}", SharedEdge.Peer) { Tenant = $"t{digit}" })];
         gate.Tenants.Apply(new("t1", IsPaused: true));
         for (var i = 0; i < 6; i++) gate.Tenants.OnOpened(input: i < 5 ? 0 : 1, connection: 16 * i, subject: null); // One inbox.
         var waiting = Enumerable.Range(0, 5).Select(i => gate.Enter(16 * i).AsTask()).ToList();

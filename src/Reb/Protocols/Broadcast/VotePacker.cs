@@ -92,7 +92,8 @@ internal sealed class VotePacker
         var credit = Math.Min(Credit(), Quota?.CreditOf(edge) ?? ArchiveCredit.Unlimited);
         for (; !statuses.IsEmpty; statuses = statuses[Math.Min(statuses.Length, StatusFrame.MaxStatuses)..])
         {
-            var body = StatusFrame.BuildForSource(statuses[..Math.Min(statuses.Length, StatusFrame.MaxStatuses)], CanAgree, credit);
+            var body = StatusFrame.BuildForSource(statuses[..Math.Min(statuses.Length, StatusFrame.MaxStatuses)],
+                CanAgree, credit);
             _kernel.SendToEdge(edge, EnvelopeContent.Status, body, path++);
         }
 
