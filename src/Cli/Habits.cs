@@ -18,7 +18,8 @@ internal static class Habits
     private static readonly string[] PerTenant =
     [
         "alarm", "incident", "tail", "sources", "status", "check", "path", "history", "domain history", "user", "token", "intel", "table",
-        "asset", "scan", "exposure", "process", "dashboard", "report", "rules", "ledger status", "ledger prove", "ledger policy",
+        "asset", "scan", "exposure", "process", "dashboard", "report", "rules", "ledger status", "ledger prove",
+        "ledger policy",
     ];
 
     // One edits the files of a node, and kept records are the provider's.

@@ -56,7 +56,8 @@ internal static class SourceListCommand
         if (table.Rows > 0) return ExitCodes.Ok;
         Action<string> print = json ? terminal.Say : terminal.Show;
         print(range.IsLimited || warnings.HasGaps ? "No source has events in the searched period." : "No source has sent events yet.");
-        foreach (var line in range.IsLimited ? [] : FirstSource.Steps(DomainLocation.Of(parse))) print(line);
+        var isOfProvider = client.Options.Tenant == DomainTenant.DefaultName; // The steps name the provider's edge.
+        foreach (var line in range.IsLimited || !isOfProvider ? [] : FirstSource.Steps(DomainLocation.Of(parse))) print(line);
         return ExitCodes.Ok;
     }
 }

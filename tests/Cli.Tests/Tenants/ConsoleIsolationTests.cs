@@ -3,6 +3,7 @@ using System.Net;
 using System.Reflection;
 using System.Text;
 using Massif.Contracts;
+using Massif.Provisioning;
 using Massif.WebConsole;
 using Microsoft.AspNetCore.Components;
 
@@ -56,7 +57,8 @@ public sealed class ConsoleIsolationTests(MarkedDomain domain) : IAsyncLifetime,
         }
 
         var forbidden = domain.Foreign.Append("This page failed to load");
-        Assert.Empty(from page in shown from word in forbidden where page.Value.Contains(word, StringComparison.Ordinal) select (page.Key, word));
+        Assert.Empty(
+            from page in shown from word in forbidden where page.Value.Contains(word, StringComparison.Ordinal) select (page.Key, word));
     }
 
     [Fact]
@@ -80,6 +82,29 @@ public sealed class ConsoleIsolationTests(MarkedDomain domain) : IAsyncLifetime,
         }
     }
 
+    [Theory]
+    [InlineData("acme-console", "acme-mark-user", "hoster-mark-user", "globex-mark-user", "globex/globex-mark-user")]
+    [InlineData("main-console", "hoster-mark-user", "acme-mark-user", "acme/acme-mark-user")]
+    public async Task Only_the_users_of_its_own_tenant_get_into_a_team_console(string console, string own, params string[] others)
+    {
+        var file = Path.Combine(domain.HomeOf(console), "console.yaml");
+        using (var ports = new FreePorts())
+            await File.WriteAllTextAsync(file, NewOperator.ConsoleText(console, "massif", new($"{OwnAddress.Value}", ports.Next())));
+        _console = ConsoleRun.ForTeamAsync(ParseQuietly(), file, _stop.Token);
+        var last = (Code: 0, Output: "", Error: "");
+        await Wait.UntilAsync(async () => (last = await LinkAsync(own)).Code == 0, () => last.Error);
+        foreach (var other in others) Assert.Equal(1, (await LinkAsync(other)).Code);
+
+        Task<(int Code, string Output, string Error)> LinkAsync(string user) => InProcess.RunAsync("console", "link", user, "-c", file);
+    }
+
+    private static System.CommandLine.ParseResult ParseQuietly()
+    {
+        var parse = CommandLine.Create().Parse("console");
+        parse.InvocationConfiguration.Output = TextWriter.Null;
+        return parse;
+    }
+
     /// <summary>Returns the addresses of a page that select the data of a tenant.</summary>
     private static string[] PathsOf(string template, MarkedTenant tenant) => template switch
     {
@@ -99,9 +124,7 @@ public sealed class ConsoleIsolationTests(MarkedDomain domain) : IAsyncLifetime,
     private async Task<HttpClient> StartAsync(string id)
     {
         var started = new TaskCompletionSource<Uri>();
-        var parse = CommandLine.Create().Parse("console");
-        parse.InvocationConfiguration.Output = TextWriter.Null;
-        _console = ConsoleRun.EmbeddedAsync(parse, domain.HomeOf(id), OwnAddress.AnyPort, started.SetResult, _stop.Token);
+        _console = ConsoleRun.EmbeddedAsync(ParseQuietly(), domain.HomeOf(id), OwnAddress.AnyPort, started.SetResult, _stop.Token);
         var address = await Wait.ForAsync(started.Task);
         var browser = new HttpClient(new SocketsHttpHandler { UseProxy = false, CookieContainer = _cookies }) { BaseAddress = address };
         await browser.GetStringAsync(address);

@@ -27,7 +27,7 @@ internal sealed record MarkedTenant(string Name, string Word, string Edge, strin
 /// <summary>Four real cores with two tenants and the default one, which use the same addresses and are full of marked data.</summary>
 public sealed partial class MarkedDomain : IAsyncLifetime
 {
-    public const string Collection = "marked domain", Attacker = "198.51.100.7";
+    public const string Collection = "marked domain", Attacker = "198.51.100.7", Holder = "notary";
 
     internal LiveDomain Live { get; } = new(options => options with { Relays = 0, PathFaults = 0 });
 
@@ -53,6 +53,8 @@ public sealed partial class MarkedDomain : IAsyncLifetime
         }
 
         await Live.ChangeAsync("domain", "add", "console", "acme-console", "--tenant", Acme.Name);
+        await Live.ChangeAsync("domain", "add", "console", "main-console");
+        await Live.ChangeAsync("domain", "add", "operator", Holder, "--role", "holder");
         await Live.StartHereAsync([Acme.Edge, Globex.Edge]);
         await Live.ReadyAsync(Acme.Edge, Globex.Edge);
         await Task.WhenAll(All.Select(FillAsync));
@@ -98,7 +100,8 @@ public sealed partial class MarkedDomain : IAsyncLifetime
         tenant.Token = (await RunAsync(tenant, "token", "create", Mark("token"))).Split('\n')[0];
         await RunAsync(tenant, "intel", "add", Mark("list"), Write("list.txt", "203.0.113.9\n"));
         await RunAsync(tenant, "table", "set", Mark("table"), Write("table.csv", $"k,v\n1,{Mark("row")}\n"), "--key", "k", "--yes");
-        await RunAsync(tenant, "asset", "apply", Write("a.yaml", $"assets: [{{name: {Mark("asset")}, worth: 3, hosts: [web-1]}}]"), "--yes");
+        var assets = $"assets: [{{name: {Mark("asset")}, worth: 3, hosts: [web-1]}}]";
+        await RunAsync(tenant, "asset", "apply", Write("assets.yaml", assets), "--yes");
         await RunAsync(tenant, "scan", "import", "--from", "internet", Write("scan.xml", $"""
             <?xml version="1.0"?>
             <nmaprun scanner="nmap" start="{DateTimeOffset.UtcNow.ToUnixTimeSeconds() - 60}">

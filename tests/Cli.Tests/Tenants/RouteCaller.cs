@@ -1,12 +1,13 @@
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using System.Text.RegularExpressions;
 using Massif.Contracts;
 
 namespace Massif.Cli.Tests.Tenants;
 
 /// <summary>Calls the routes of the first core with one key.</summary>
-internal sealed class RouteCaller : IDisposable
+internal sealed partial class RouteCaller : IDisposable
 {
     private readonly X509Certificate2 _certificate;
     private readonly HttpClient _http;
@@ -33,11 +34,27 @@ internal sealed class RouteCaller : IDisposable
         return last;
     }
 
+    /// <summary>Returns a text with all that it has in base64 or compressed, as proofs, scans and rules are.</summary>
+    public static string Decoded(string text) => text + string.Concat(Encoded().Matches(text).Select(match =>
+    {
+        var bytes = new byte[match.Length];
+        return PackedText.IsPacked(match.Value) ? PackedText.Unpack($"{match.Value}\n", out _)
+            : Convert.TryFromBase64String(match.Value, bytes, out var length) ? Decoded(Encoding.Latin1.GetString(bytes, 0, length))
+            : "";
+    }));
+
+    /// <summary>Opens a live stream, which stays open until the response is disposed of.</summary>
+    public Task<HttpResponseMessage> FollowAsync() =>
+        _http.GetAsync(new Uri(FeedApi.Follow.Path, UriKind.Relative), HttpCompletionOption.ResponseHeadersRead);
+
     public void Dispose()
     {
         _http.Dispose();
         _certificate.Dispose();
     }
+
+    [GeneratedRegex("(packed: )?[A-Za-z0-9+/]{24,}={0,2}")]
+    private static partial Regex Encoded();
 
     // The stream begins with a message that has only its cursor, and repeats one after each second without items.
     private static async Task<string> ReadUntilIdleAsync(HttpContent content)

@@ -44,7 +44,8 @@ public sealed class RouteIsolationTests(MarkedDomain domain)
             var (status, text) = await key.CallAsync(path, tenant, name, endpoint.Body is null ? null : []);
             var mustBeDenied = endpoint.Tenancy == Tenancy.Provider || intruders.Contains(request.caller);
             if (mustBeDenied && status != HttpStatusCode.Forbidden) failures.Enqueue($"{path} ({tenant}, {name}) returns {status}");
-            if (domain.Foreign.FirstOrDefault(word => WithoutEchoes(text, path, status).Contains(word, StringComparison.Ordinal)) is { } word)
+            var shown = status == HttpStatusCode.OK ? RouteCaller.Decoded(text) : WithoutEchoes(text, path);
+            if (domain.Foreign.FirstOrDefault(word => shown.Contains(word, StringComparison.Ordinal)) is { } word)
                 failures.Enqueue($"{path} ({tenant}, {name}) reveals {word}: {text[..Math.Min(text.Length, 200)]}");
         });
         Assert.True(failures.IsEmpty, string.Join('\n', failures.Take(20)));
@@ -61,7 +62,6 @@ public sealed class RouteIsolationTests(MarkedDomain domain)
             Assert.Equal("""{"indexes":[]}""", (await acme.CallAsync($"/v1/ledger/entries?id={id}")).Text);
         }
 
-        // A proof is in base64, so a search for words would not find a leak.
         var size = JsonElement.Parse((await acme.CallAsync("/v1/ledger")).Text).GetProperty("size").GetInt32();
         var owners = new HashSet<string>();
         for (var index = 0; index < size; index++)
@@ -87,7 +87,8 @@ public sealed class RouteIsolationTests(MarkedDomain domain)
             {
                 foreach (var signer in new[] { acme.Admin, $"acme-console/{acme.Mark("user")}" })
                 {
-                    var (view, key) = (description.ViewOf(description.FindTenant(target.Name)!), keys.In($"clients/{signer.Split('/')[0]}"));
+                    var view = description.ViewOf(description.FindTenant(target.Name)!);
+                    var key = keys.In($"clients/{signer.Split('/')[0]}");
                     var decision = SignedText.SignPrecise(view, kind.Name, signer, key, DateTimeOffset.UtcNow, "text").ToBytes();
                     // The provider's key passes it on, so that the check of the signer is reached too.
                     foreach (var sender in new[] { own, provider })
@@ -119,6 +120,27 @@ public sealed class RouteIsolationTests(MarkedDomain domain)
             Tenant = guess.Tenant,
         }.ToBytes())));
         Assert.Single(responses.Distinct());
+    }
+
+    [Fact]
+    public async Task All_keys_of_a_tenant_share_the_live_streams_of_one_client()
+    {
+        using RouteCaller admin = new(domain, domain.Acme.Admin), console = new(domain, "acme-console");
+        using var other = new RouteCaller(domain, domain.Globex.Admin);
+        var streams = new List<HttpResponseMessage>();
+        foreach (var key in new[] { admin, admin, admin, console, console }) streams.Add(await key.FollowAsync());
+        var refused = streams.First(stream => !stream.IsSuccessStatusCode);
+        Assert.Contains("reached by tenant/acme", await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.OK, (await other.CallAsync(FeedApi.Follow.Path)).Status);
+        streams.ForEach(stream => stream.Dispose());
+    }
+
+    [Fact]
+    public async Task Naming_the_user_of_a_tenant_gives_a_holder_no_access()
+    {
+        using var holder = new RouteCaller(domain, MarkedDomain.Holder);
+        var (status, _) = await holder.CallAsync($"/v1/ledger/proof?id={domain.Acme.Alarm}", user: $"acme/{domain.Acme.Mark("user")}");
+        Assert.Equal(HttpStatusCode.Forbidden, status);
     }
 
     private static async Task<IReadOnlyList<ApiEndpoint>> ListEndpointsAsync()
@@ -153,9 +175,8 @@ public sealed class RouteIsolationTests(MarkedDomain domain)
     }
 
     // An error may repeat what the request says.
-    private static string WithoutEchoes(string text, string path, HttpStatusCode status) => status == HttpStatusCode.OK
-        ? text
-        : path.Split('/', '=', '&').Where(part => part.Length > 3).Aggregate(text, (rest, part) => rest.Replace(part, "", StringComparison.Ordinal));
+    private static string WithoutEchoes(string text, string path) => path.Split('/', '=', '&').Select(Uri.UnescapeDataString)
+        .Where(part => part.Length > 3).Aggregate(text, (rest, part) => rest.Replace(part, "", StringComparison.Ordinal));
 
     private async Task CheckOwnerAsync(MarkedTenant tenant, List<(ApiEndpoint Endpoint, string Path)> paths)
     {
@@ -165,7 +186,7 @@ public sealed class RouteIsolationTests(MarkedDomain domain)
         {
             var (status, text) = await owner.CallAsync(path);
             Assert.True(status is not (HttpStatusCode.BadRequest or HttpStatusCode.InternalServerError), $"{path}: {status} {text}");
-            seen += text;
+            seen += RouteCaller.Decoded(text);
         }
 
         Assert.All(MarkedTenant.Kinds, kind => Assert.True(seen.Contains(tenant.Mark(kind), StringComparison.Ordinal), tenant.Mark(kind)));
@@ -200,7 +221,7 @@ public sealed class RouteIsolationTests(MarkedDomain domain)
             ["value"] = ["203.0.113.9"],
             ["version"] = [$"{scans.Version}"],
             ["digest"] = [(await client.GetHistoryAsync(default))!.Last(one => one.Proof is not null).Proof!.Digest],
-            ["hash"] = [new string('0', 64)],
+            ["hash"] = [.. RulePartList.HashesIn((await client.GetRulesAsync(default))!).DefaultIfEmpty(new('0', 64))],
             ["number"] = ["1"],
             ["epoch"] = ["1", $"{domain.Live.Description.Epoch - 1}"],
             ["kind"] = [DecisionKind.Alarms],

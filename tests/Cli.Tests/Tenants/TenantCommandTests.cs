@@ -77,7 +77,7 @@ public sealed class TenantCommandTests(MarkedDomain domain)
         await domain.RunAsync(acme, "ledger", "policy", "--out", policy);
         string[][] commands =
         [
-            ["ledger", "prove", acme.Event], ["ledger", "prove", acme.Event, "--form", "batch"], ["ledger", "prove", acme.Alarm],
+            ["ledger", "prove", acme.Event, "--form", "statement"], ["ledger", "prove", acme.Event, "--form", "batch"], ["ledger", "prove", acme.Alarm],
             ["incident", "report", acme.Alarm],
         ];
         foreach (var command in commands)
@@ -93,8 +93,7 @@ public sealed class TenantCommandTests(MarkedDomain domain)
     [Fact]
     public async Task A_key_that_has_missed_epochs_catches_up_without_learning_of_other_tenants()
     {
-        var (current, home) = (domain.Live.Description, Directory.CreateDirectory(domain.Live.At("away")).FullName);
-        foreach (var file in Directory.GetFiles(domain.HomeOf(domain.Acme.Admin))) File.Copy(file, Path.Combine(home, Path.GetFileName(file)));
+        var (current, home) = (domain.Live.Description, CopyHomeOf(domain.Acme.Admin));
         var description = Path.Combine(home, "domain.yaml");
         var text = await File.ReadAllTextAsync(description);
         AssertOwn(text);
@@ -105,6 +104,27 @@ public sealed class TenantCommandTests(MarkedDomain domain)
         Assert.True(output.Contains($"epoch {current.Epoch}:", StringComparison.Ordinal), output + error);
         Assert.Equal(text, await File.ReadAllTextAsync(description));
         Assert.Contains(NextDomain.Failures(current, DomainDescription.Parse(text).Domain!), error => error.Key == TenantCopy.Key);
+    }
+
+    [Theory]
+    [InlineData("alarm")]
+    [InlineData("incident")]
+    public async Task The_queue_fails_if_one_tenant_cannot_be_read(string noun)
+    {
+        var (current, home) = (domain.Live.Description, CopyHomeOf(domain.Provider.Admin));
+        var withUnknown = DomainText.Of(DomainEdit.WithTenants(current, [.. current.Tenants, new(3, "initech")]));
+        await File.WriteAllTextAsync(Path.Combine(home, "domain.yaml"), withUnknown);
+        var (code, output, error) = await InProcess.RunAsync([noun, "ls", "--tenant", "all", "--domain", home, .. InProcess.Patient]);
+        Assert.Equal(1, code);
+        Assert.Contains(domain.Acme.Alarm, output, StringComparison.Ordinal);
+        Assert.Contains("initech", error.TrimEnd().Split('\n')[^1], StringComparison.Ordinal);
+    }
+
+    private string CopyHomeOf(string id)
+    {
+        var home = Directory.CreateDirectory(domain.Live.At($"copy-{Guid.NewGuid():N}")).FullName;
+        foreach (var file in Directory.GetFiles(domain.HomeOf(id))) File.Copy(file, Path.Combine(home, Path.GetFileName(file)));
+        return home;
     }
 
     private void AssertOwn(string text) =>

@@ -27,6 +27,9 @@ internal sealed class EventCheck : IDomainCheck
             .. findings,
             .. places.Where(place => place.Address is null).Select(place => Finding.NotDone(
                 $"through {place.Id}: its address is not known here", $"specify its syslog port: --edge {place.Id}=HOST:PORT")),
+            .. tenant == DomainTenant.DefaultName && places.Length < domain.Description.Edges.Count
+                ? [Finding.NotDone("through the edges of tenants", "massif check --tenant NAME")]
+                : Array.Empty<Finding>(),
         ];
     }
 
