@@ -56,9 +56,11 @@ public sealed class ConsoleIsolationTests(MarkedDomain domain) : IAsyncLifetime,
                 () => Task.FromResult(shown[path].Contains(text, StringComparison.Ordinal)), () => $"{path} does not show {text}.");
         }
 
-        var forbidden = domain.Foreign.Append("This page failed to load");
         Assert.Empty(
-            from page in shown from word in forbidden where page.Value.Contains(word, StringComparison.Ordinal) select (page.Key, word));
+            from page in shown
+            from word in domain.ForeignAt(page.Key).Append("This page failed to load")
+            where page.Value.Contains(word, StringComparison.Ordinal)
+            select (page.Key, word));
     }
 
     [Fact]

@@ -62,6 +62,9 @@ public sealed partial class MarkedDomain : IAsyncLifetime
 
     public async Task DisposeAsync() => await Live.DisposeAsync();
 
+    /// <summary>Returns <see cref="Foreign"/> for a path. The examples of the built-in rules name an edge1 too.</summary>
+    internal string[] ForeignAt(string path) => path.Contains("rules", StringComparison.Ordinal) ? [Globex.Word, Provider.Word] : Foreign;
+
     internal string HomeOf(string id) => Path.Combine(Live.Home, "clients", id);
 
     /// <summary>Runs a command with the key of a tenant's administrator.</summary>

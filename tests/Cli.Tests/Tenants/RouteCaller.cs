@@ -2,6 +2,7 @@ using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.RegularExpressions;
+using Massif.Configuration;
 using Massif.Contracts;
 
 namespace Massif.Cli.Tests.Tenants;

@@ -45,7 +45,7 @@ public sealed class RouteIsolationTests(MarkedDomain domain)
             var mustBeDenied = endpoint.Tenancy == Tenancy.Provider || intruders.Contains(request.caller);
             if (mustBeDenied && status != HttpStatusCode.Forbidden) failures.Enqueue($"{path} ({tenant}, {name}) returns {status}");
             var shown = status == HttpStatusCode.OK ? RouteCaller.Decoded(text) : WithoutEchoes(text, path);
-            if (domain.Foreign.FirstOrDefault(word => shown.Contains(word, StringComparison.Ordinal)) is { } word)
+            if (domain.ForeignAt(path).FirstOrDefault(word => shown.Contains(word, StringComparison.Ordinal)) is { } word)
                 failures.Enqueue($"{path} ({tenant}, {name}) reveals {word}: {text[..Math.Min(text.Length, 200)]}");
         });
         Assert.True(failures.IsEmpty, string.Join('\n', failures.Take(20)));

@@ -49,13 +49,20 @@ internal sealed class OpenApiGenerator
             ["description"] = "Applies the read limits of this console user.",
             ["schema"] = new JsonObject { ["type"] = "string" },
         };
+        var tenant = new JsonObject
+        {
+            ["name"] = ApiEndpoint.TenantHeader,
+            ["in"] = "header",
+            ["description"] = "The tenant. Default: that of the key or user, or else default.",
+            ["schema"] = new JsonObject { ["type"] = "string" },
+        };
         var document = new JsonObject
         {
             ["paths"] = paths,
             ["components"] = new JsonObject
             {
                 ["securitySchemes"] = new JsonObject { ["certificate"] = new JsonObject { ["type"] = "mutualTLS" } },
-                ["parameters"] = new JsonObject { ["User"] = user },
+                ["parameters"] = new JsonObject { ["User"] = user, ["Tenant"] = tenant },
                 ["responses"] = new JsonObject { ["Error"] = error },
                 ["schemas"] = _schemas.All(),
             },
@@ -71,6 +78,8 @@ internal sealed class OpenApiGenerator
         if (endpoint.Description is { } description) operation["description"] = description;
         var user = new JsonObject { ["$ref"] = "#/components/parameters/User" };
         operation["parameters"] = new JsonArray([.. ApiParameter.Of(endpoint.RequestType).Select(one => Of(endpoint, one)), user]);
+        if (endpoint.Tenancy != Tenancy.Provider)
+            operation["parameters"]!.AsArray().Add(new JsonObject { ["$ref"] = "#/components/parameters/Tenant" });
         if (endpoint.Body is { } body)
             operation["requestBody"] = new JsonObject { ["required"] = true, ["description"] = body, ["content"] = Opaque(null) };
         var success = new JsonObject { ["description"] = endpoint.MediaType is null ? "Accepted." : "Success." };
