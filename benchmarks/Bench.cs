@@ -58,6 +58,7 @@ public static class Bench
         (SlicesBenchmark.Name, SlicesBenchmark.RunAsync),
         (HistoryBenchmark.Name, HistoryBenchmark.RunAsync),
         (ProcessorsBenchmark.Name, ProcessorsBenchmark.RunAsync),
+        (TenantsBenchmark.Name, TenantsBenchmark.RunAsync),
     ];
 
     /// <summary>Gets the names of the benchmarks, and <c>scale</c>, which selects all that start with it.</summary>
@@ -114,7 +115,7 @@ public static class Bench
         var group = name.StartsWith(Scale, StringComparison.Ordinal) ? Scale : name;
         return only.Count == 0
             ? group is not (Scale or Soak or AgedBenchmark.Name or GrowthBenchmark.Name or QueriesBenchmark.Name
-                or SlicesBenchmark.Name or HistoryBenchmark.Name or ProcessorsBenchmark.Name)
+                or SlicesBenchmark.Name or HistoryBenchmark.Name or ProcessorsBenchmark.Name or TenantsBenchmark.Name)
             : only.Contains(name) || only.Contains(group);
     }
 }

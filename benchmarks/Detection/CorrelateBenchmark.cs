@@ -13,8 +13,10 @@ namespace Massif.Benchmarks;
 /// <summary>The rules of one replica on one core, without agreement and disk.</summary>
 internal static class CorrelateBenchmark
 {
+    /// <summary>The time of the first event, in nanoseconds since 1970 UTC.</summary>
+    public const long Time = 1_796_000_000_000_000_000;
+
     private const int EventsWanted = 200_000;
-    private const long Time = 1_796_000_000_000_000_000;
 
     /// <summary>Measures one rule with the lines of sshd, then all rules with lines of every kind that has a parser.</summary>
     public static Task<IReadOnlyList<BenchRow>> RunAsync(BenchRun run, CancellationToken cancel)
@@ -45,7 +47,7 @@ internal static class CorrelateBenchmark
         ?? [.. ParserSet.Standard.Files.SelectMany(parser => parser.Examples).Select(one => one.Example.Line)];
 
     /// <summary>Returns batches of lines, a thousand a second, which repeat until there are enough events.</summary>
-    private static List<byte[]> MakeBatches(IReadOnlyList<string> lines, int count)
+    public static List<byte[]> MakeBatches(IReadOnlyList<string> lines, int count)
     {
         var (batches, draft, builder, audit) = (new List<byte[]>(), new EventDraft(), new BatchBuilder(), new AuditRecords());
         for (var i = 0; i < count; i++)

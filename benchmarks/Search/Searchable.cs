@@ -15,7 +15,8 @@ internal static class Searchable
     /// <summary>Sends a load with one connection to each of the listeners, and measures from the first byte.</summary>
     /// <exception cref="BenchException">The domain stalled, or does not have exactly the events that were sent.</exception>
     public static async Task<Measurement> MeasureAsync(
-        BenchDomain domain, PreparedLoad load, IReadOnlyList<IPEndPoint> listeners, CancellationToken cancel)
+        BenchDomain domain, PreparedLoad load, IReadOnlyList<IPEndPoint> listeners, CancellationToken cancel,
+        IReadOnlyList<string>? tenants = null)
     {
         using var connections = Connect(listeners);
         using var client = new OperatorClient(domain);
@@ -24,7 +25,8 @@ internal static class Searchable
         var answer = await Load.UntilAsync(
             stop => load.SendAsync(connections.Sockets, stop), stop => WaitAsync(domain, client, load.Events, stop), cancel);
         var measured = Measurement.Between(before, await UsedAtEndAsync(), load.Events, load.Events / watch.Elapsed.TotalSeconds);
-        await VerifyAsync(client, answer, load.Events, cancel);
+        if (tenants is [_, ..]) await VerifyTenantsAsync(client, tenants, load.Events, cancel);
+        else await VerifyAsync(client, answer, load.Events, cancel);
         return measured;
 
         Task<Usage> UsedAtEndAsync()
@@ -66,6 +68,14 @@ internal static class Searchable
         var own = await SearchAsync(client, new() { Kind = SearchKind.Count, Where = InternalEvents, Scope = all.Scope }, cancel);
         var counted = all.Read()?.Count - own.Read()?.Count;
         if (counted != sent) throw new BenchException($"{sent} events were sent, but a search counts {counted}");
+    }
+
+    private static async Task VerifyTenantsAsync(OperatorClient client, IReadOnlyList<string> tenants, long sent, CancellationToken cancel)
+    {
+        var request = new SearchRequest { Kind = SearchKind.Count, Where = $"not {InternalEvents}", IsUrgent = true };
+        long? counted = 0;
+        foreach (var tenant in tenants) counted += (await client.Voting.In(tenant).SearchAsync(request, cancel)).Read()?.Count;
+        if (counted != sent) throw new BenchException($"{sent} events were sent, but the searches of the tenants count {counted}");
     }
 
     private static async Task WaitForArchiveAsync(BenchDomain domain, string core, long sent, CancellationToken cancel)

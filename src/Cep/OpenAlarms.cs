@@ -3,7 +3,8 @@ using System.Collections.Immutable;
 namespace Massif.Cep;
 
 /// <summary>The alarms whose attacks may still go on.</summary>
-internal sealed class OpenAlarms
+/// <param name="most">The limit of their number.</param>
+internal sealed class OpenAlarms(int most = OpenAlarms.Most)
 {
     /// <summary>Most alarms. Above it <see cref="FirstToGo"/> go: their keys raise new alarms.</summary>
     public const int Most = 50_000;
@@ -19,7 +20,7 @@ internal sealed class OpenAlarms
     public IEnumerable<OpenAlarm> All => _tables.Values.SelectMany(alarms => alarms.Values).OrderBy(alarm => alarm.Id.Value);
 
     /// <summary>Gets whether there is no more room.</summary>
-    public bool IsFull => _count >= Most;
+    public bool IsFull => _count >= most;
 
     /// <summary>Gets the alarm whose next revision is due first; null if nothing has changed.</summary>
     public OpenAlarm? FirstDue => _changed.Min;
@@ -93,8 +94,8 @@ internal sealed class OpenAlarms
         var all = All.ToArray();
         var amounts = all.SelectMany(alarm => alarm.Edges).CountBy(edge => edge).ToDictionary();
         var byEdge = all.GroupBy(alarm => alarm.Edges.MinBy(edge => amounts[edge])!).ToArray();
-        var share = FairShare.Of([.. byEdge.Select(same => (long)same.Count())], Most / 4 * 3);
-        var kept = (int)Math.Min(share, Most);
+        var share = FairShare.Of([.. byEdge.Select(same => (long)same.Count())], most / 4 * 3);
+        var kept = (int)Math.Min(share, most);
         return [.. byEdge.SelectMany(same => same.OrderBy(alarm => alarm.Latest.Time).ThenBy(alarm => alarm.Id.Value).SkipLast(kept))];
     }
 }

@@ -90,8 +90,8 @@ public sealed class RuleSet
             + (edges * (long)limits.StreamsPerEdge * EdgeState.StreamBytes)
             + (Rules.Any(rule => rule.Model is not null) ? 2 * limits.InstanceBytes : 0)
             + (ProcessDefinition.VersionsMax * Rules.Sum(rule => rule.Model?.MemoryBytes ?? 0))
-            + (HaveChains ? OpenAlarms.Most * (1L + OpenAlarm.AlarmsMax) * AlarmEvidence.Bytes : 0)
-            + (OpenAlarms.Most * (OpenAlarm.BytesMax + (long)Rules.Select(rule => rule.KeyBytesMax).DefaultIfEmpty().Max()));
+            + (HaveChains ? limits.OpenAlarms * (1L + OpenAlarm.AlarmsMax) * AlarmEvidence.Bytes : 0)
+            + (limits.OpenAlarms * (OpenAlarm.BytesMax + (long)Rules.Select(rule => rule.KeyBytesMax).DefaultIfEmpty().Max()));
     }
 
     /// <summary>Returns the rule with an ID; null if there is none.</summary>

@@ -112,11 +112,12 @@ public static class DecisionKinds
         {
             FrequentRank = 20,
             IsForAllReaders = true,
-            IsPerTenant = true,
         },
         new(Kind.Holds, Feature.Holds, Administrator, Console: false, Approvals: ["domain"]) { IsPerTenant = true },
         // It also erases the entries of the ledger that quote its events.
         new(Kind.Erasure, Feature.Erasure, Administrator, Console: false, Approvals: ["erasure", "ledger"]) { IsPerTenant = true },
+        // A rule can react without approval, in tenants whose response policies the signer has not seen.
+        new(Kind.SharedRules, Feature.Tenants, Administrator, Console: false, Approvals: ["rules", "contexts", "commands"]),
     ];
 
     /// <summary>Returns the row of a wire name; null if there is no such kind.</summary>

@@ -104,6 +104,7 @@ public sealed class ReplicatedState : ReplicatedParts
         AddShared(() => ReplicatedLosses.Create(this, feed));
         AddShared(() => ReplicatedErasures.Create(this, Of));
         Add(ReplicatedErasures.CreateHandler(this, feed));
+        AddShared(() => ReplicatedTenants.CreateSharedRules(domain, rules));
         AddShared(() => ReplicatedTenants.Create(this, tenant => new(domain.ViewOf(tenant), rules, feed, counters, null, this)));
         Complete(
             authorizer, domain.Has(Feature.Receipts) ? null : new Level1ReplayCheck(Triage, Commands),

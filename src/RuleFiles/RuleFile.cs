@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Massif.Cep;
 using Massif.Configuration;
+using Massif.Contracts;
 using Massif.Domain;
 
 namespace Massif.RuleFiles;
@@ -28,6 +29,16 @@ public static class RuleFile
     /// <summary>Reads the text of a decision that has the rules themselves.</summary>
     public static RuleSet? ParseDecided(string text, ConfigErrors errors, Dialect dialect, PatternCost? limit) =>
         ParseWithin("rules", text, errors, dialect, limit, MaxRulesPerDecision);
+
+    /// <summary>Reads a tenant's own rules, which may count the alarms of shared ones, and may be none.</summary>
+    /// <param name="plain">The file, unpacked.</param>
+    /// <param name="errors">Receives the errors.</param>
+    /// <param name="dialect">What the text means.</param>
+    /// <param name="limit">What the conditions may cost; null for any.</param>
+    public static RuleSet? ParseOfTenant(string plain, ConfigErrors errors, Dialect dialect, PatternCost? limit = null) =>
+        plain == RulesDecision.NoRules
+            ? RuleSet.Empty
+            : ReadWithin(YamlDocument.Parse("rules", plain, errors), errors, isPartial: true, dialect, limit, MaxRulesPerDecision);
 
     private static RuleSet? ParseWithin(
         string file, string text, ConfigErrors errors, Dialect dialect, PatternCost? limit, int maxRules)

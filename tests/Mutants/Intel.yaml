@@ -75,7 +75,7 @@
 - name: A rule names a missing list
   patches:
     - file: src/Replicated/Rules/RulesHandler.cs
-      find: 'request.Rules.Lists.Remove(IndicatorList.Any)'
+      find: 'request.Decided.Lists.Remove(IndicatorList.Any)'
       replace: '[]'
   test: IntelTests.A_rule_names_only_lists_that_exist
 

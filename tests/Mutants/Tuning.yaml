@@ -54,7 +54,7 @@
 - name: A switch outlasts its rule
   patches:
     - file: src/Replicated/Rules/RulesHandler.cs
-      find: 'correlation.Switches.ForgetRemoved(request.Rules);'
+      find: 'correlation.Switches.ForgetRemoved(correlation.Rules);'
       replace: ''
   test: TuningTests.A_switch_outlasts_a_new_version_but_not_a_removal
 

@@ -61,6 +61,9 @@ internal sealed class DomainSession : OperationContext, IDisposable
     /// <summary>Gets or sets the decided rules as this command read them. Its decision fails if they have changed since.</summary>
     public string? RulesRead { get; set; }
 
+    /// <summary>Gets or sets the rules of the tenant as they were read last; null in the default tenant.</summary>
+    public TenantRuleFiles? TenantRules { get; set; }
+
     /// <summary>Gets whether the domain has moved on to a feature level that this program does not support.</summary>
     public bool IsUnsupported { get; private set; }
 

@@ -1,4 +1,5 @@
 using Massif.Client;
+using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using NSec.Cryptography;
@@ -27,6 +28,9 @@ internal abstract class OperationContext
 
     /// <summary>Gets whether operations end with <see cref="DryRunException"/> instead of changing anything.</summary>
     public bool IsDryRun { get; init; }
+
+    /// <summary>Gets whether operations on rules read and change those that the provider shares with all tenants.</summary>
+    public bool UsesSharedRules { get; init; }
 
     /// <summary>Gets the clock by which the guards of a change wait for the cores.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
@@ -80,6 +84,13 @@ internal abstract class OperationContext
     /// <param name="cancel">Ends the waiting.</param>
     public async Task ReplaceRulesAsync(string before, string after, IReadOnlyList<RuleFilePart> parts, CancellationToken cancel)
     {
+        if (UsesSharedRules || TenantRuleFiles.ApplyTo(Cores))
+        {
+            var file = parts.Count > 0 ? string.Concat(parts.Select(part => part.Text)) : PackedText.Unpack(after, out _) ?? after;
+            await SharedRuleOperations.ReplaceAsync(this, before, file, cancel);
+            return;
+        }
+
         var uploads = RuleUploads.Create(before, parts);
         StopIfDryRun();
         foreach (var upload in uploads)

@@ -16,7 +16,7 @@ internal sealed class ProposalChanges(OperationContext context, string kind, str
     /// <summary>Returns the text as its author wrote it.</summary>
     public static string Unpack(string kind, string text) => kind switch
     {
-        DecisionKind.Rules or DecisionKind.Assets when RulesDecision.Parse(text).Rules is var body =>
+        DecisionKind.Rules or DecisionKind.SharedRules or DecisionKind.Assets when RulesDecision.Parse(text).Rules is var body =>
             PackedText.Unpack(body, out _) ?? body,
         DecisionKind.Policy => PolicyDecision.Parse(text, new())?.Text ?? text,
         _ => text,
@@ -29,13 +29,18 @@ internal sealed class ProposalChanges(OperationContext context, string kind, str
         var (client, text) = (context.Cores, Unpack(kind, signed));
         switch (kind)
         {
+            case DecisionKind.SharedRules:
+                var shared = await client.QueryAsync(SharedRuleApi.Get, Empty.Value, cancel) ?? throw context.Unknown("the shared rules");
+                CheckBase(RulesDecision.Parse(signed).Replaces, RulesDecision.HashOf(shared.Text));
+                return DescribeRules(SharedRuleOperations.FileOf(shared) ?? ShippedRules.Text, text);
+            case DecisionKind.Rules when TenantRuleFiles.ApplyTo(client):
+                var files = await TenantRuleFiles.ReadAsync(client, cancel) ?? throw context.Unknown("the rules");
+                CheckBase(RulesDecision.Parse(signed).Replaces, RulesDecision.HashOf(files.Decided));
+                return DescribeRules(files.File, files.With(text));
             case DecisionKind.Rules:
                 var (rules, decided) = await readRules();
                 CheckBase(RulesDecision.Parse(signed).Replaces, RulesDecision.HashOf(decided));
-                if (RulePartList.Is(text)) return await DescribePartsAsync(rules, text, cancel);
-                return (RuleFile.Parse("current rules", rules, errors), RuleFile.Parse("proposal", text, errors)) is ({ } old, { } next)
-                    ? RuleChanges.Between(old, next).ToLines()
-                    : null;
+                return RulePartList.Is(text) ? await DescribePartsAsync(rules, text, cancel) : DescribeRules(rules, text);
             case DecisionKind.Assets:
                 var applied = await AssetClient.ReadTextAsync(client, cancel);
                 CheckBase(RulesDecision.Parse(signed).Replaces ?? "", RulesDecision.HashOf(applied.Text));
@@ -87,6 +92,11 @@ internal sealed class ProposalChanges(OperationContext context, string kind, str
                 throw Failure.NotDone($"There are no decisions of the kind {kind}.");
         }
     }
+
+    private IReadOnlyList<string>? DescribeRules(string current, string proposed) =>
+        (RuleFile.Parse("current rules", current, errors), RuleFile.Parse("proposal", proposed, errors)) is ({ } old, { } next)
+            ? RuleChanges.Between(old, next).ToLines()
+            : null;
 
     /// <summary>The signed text has only hashes, so the lines also show what the new and changed rules say.</summary>
     private async Task<IEnumerable<string>?> DescribePartsAsync(string current, string list, CancellationToken cancel)

@@ -11,7 +11,9 @@ internal static class KnownRules
     /// <summary>Asks the replicas.</summary>
     public static async Task<RuleFacts> AskAsync(VotingClient client, string directory, CancellationToken cancel)
     {
-        var decided = await client.GetRuleFileAsync(cancel);
+        var decided = TenantRuleFiles.ApplyTo(client)
+            ? (await TenantRuleFiles.ReadAsync(client, cancel))?.File
+            : await client.GetRuleFileAsync(cancel);
         return RuleFacts.Read(OrOwn(new(directory), decided));
     }
 

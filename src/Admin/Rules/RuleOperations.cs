@@ -49,6 +49,7 @@ internal static class RuleOperations
             next = RuleFileEdit.WithoutKeys(next, "author", "imported");
         }
 
+        next = session.TenantRules?.With(next) ?? next; // The shared rules stay, whatever a file lacks.
         var plan = RulePlan.Create(present, next, session.Domain, out var errors) ?? throw Failure.NotDone(errors);
         var (before, after, packed, parts) = plan;
         session.Say(string.Create(
@@ -61,12 +62,21 @@ internal static class RuleOperations
         foreach (var warning in RuleWarnings.OfChannels(plan.Edited, channels)) session.Say(warning);
         session.Confirm(yes || plan.Changes.None);
         await session.ReplaceRulesAsync(session.RulesRead!, packed, parts, cancel);
-        session.Say($"All cores use {after.Rules.Length} rules now.");
+        var where = session.UsesSharedRules ? " in every tenant" : session.TenantRules is null ? "" : $" in the tenant {session.Tenant}";
+        session.Say($"All cores use {after.Rules.Length} rules{where} now.");
     }
 
     /// <summary>Like <see cref="ReadAsync"/>, but returns null if the cores disagree.</summary>
     public static async Task<string?> TryReadAsync(DomainSession session, CancellationToken cancel)
     {
+        if (session.UsesSharedRules) return await SharedRuleOperations.TryReadAsync(session, cancel);
+        if (TenantRuleFiles.ApplyTo(session.Cores))
+        {
+            session.TenantRules = await TenantRuleFiles.ReadAsync(session.Cores, cancel);
+            session.RulesRead = session.TenantRules?.Revision;
+            return session.TenantRules?.File;
+        }
+
         if (await session.Cores.GetRulesAsync(cancel) is not { } decided) return null;
         session.RulesRead = decided;
         var signed = decided.Length > 0 ? decided : await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);

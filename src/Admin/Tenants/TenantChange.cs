@@ -21,6 +21,7 @@ internal static class TenantChange
             tenants.Add(configure(new((ushort)(tenants.Count + 1), name)));
         }
 
+        if (session.Domain.Tenants.Count == 0) await SharedRuleOperations.BeginAsync(session, cancel);
         var note = $"Next: massif domain add edge ID --address HOST --tenant {names[0]}";
         return await new DomainChange(session, yes: true).RunAsync(DomainEdit.WithTenants(session.Domain, tenants), [], note, cancel);
     }

@@ -55,6 +55,20 @@ public static class RuleSetCompiler
         public RuleSet? Update(
             IReadOnlyList<RuleDefinition> definitions, Dialect dialect, PatternCost limit, out ImmutableArray<RuleError> errors) =>
             Create(definitions, out errors, isPartial: false, dialect, new(limit), previous: rules);
+
+        /// <summary>Returns these rules with further ones, which replace those with their IDs in place. Null on errors.</summary>
+        /// <param name="added">The further rules, which may count the alarms of these.</param>
+        /// <param name="error">The first error, with the ID of its rule.</param>
+        public RuleSet? Extend(RuleSet added, out string? error)
+        {
+            ArgumentNullException.ThrowIfNull(added);
+            var replaced = rules.Rules.Select(rule => added.Find(rule.Definition.Id) ?? rule);
+            var all = new RuleSet([.. replaced, .. added.Rules.Where(rule => rules.Find(rule.Definition.Id) is null)], rules.Dialect);
+            List<RuleDefinition> definitions = [.. all.Rules.Select(rule => rule.Definition)];
+            var extended = all.Update(definitions, rules.Dialect, PatternCost.OfPartedRules, out var errors);
+            error = errors is [var first, ..] ? $"{definitions[first.Rule].Id}.{first.Property}: {first.Message}" : null;
+            return extended;
+        }
     }
 
     extension(Rule rule)

@@ -41,6 +41,9 @@ public sealed record CorrelationLimits
     /// <summary>Maximum bytes of the cases of all processes together; above it, a quarter is evicted. Default 48 MiB.</summary>
     public long InstanceBytes { get; init; } = 48 * 1024 * 1024;
 
+    /// <summary>Most alarms whose attacks may still go on; above it, a quarter ends. Default 50,000.</summary>
+    public int OpenAlarms { get; init; } = Cep.OpenAlarms.Most;
+
     /// <summary>Most event ids in an alarm; further events are only counted. Default 1,024: an alarm stays below 20 kB.</summary>
     public int EventsPerAlarm { get; init; } = 1_024;
 }

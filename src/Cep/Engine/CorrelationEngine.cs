@@ -113,6 +113,9 @@ public sealed class CorrelationEngine
     /// <summary>Gets the number of events in <see cref="Counters"/>, without visiting the tables.</summary>
     public long Events => _events;
 
+    /// <summary>Gets whether it has ever processed a batch. Unlike the counters, that is part of the state.</summary>
+    public bool HasBatches => _state.Edges.Count > 0;
+
     /// <summary>Gets the statistics of each process, in the order of the rules.</summary>
     public IReadOnlyList<ProcessStatistics> Processes =>
     [

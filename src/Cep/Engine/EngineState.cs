@@ -16,7 +16,8 @@ internal sealed class EngineState
     public EngineState(RuleSet rules, CorrelationLimits limits, StreamTable streams, params ReadOnlySpan<EdgeState> edges)
     {
         (_rules, _limits, Streams, _total) = (rules, limits, streams, new(streams));
-        _pool = new(limits.Occurrences / 4);
+        _pool = new((int)Math.Min(limits.Occurrences / 4, limits.BytesInAll / 1024)); // At most 3% of the bytes.
+        Open = new(limits.OpenAlarms);
         Instances = new(rules, limits, CorrelationEngine.AnswerDelayNanoseconds);
         Live = new KeyTable?[rules.Rules.Length];
         foreach (var edge in edges)
@@ -41,7 +42,7 @@ internal sealed class EngineState
     public ProcessEngine Instances { get; }
 
     /// <summary>Gets the alarms whose attacks may still go on.</summary>
-    public OpenAlarms Open { get; } = new();
+    public OpenAlarms Open { get; }
 
     /// <summary>Gets the tables that exist.</summary>
     public IEnumerable<KeyTable> Tables => Live.Concat(_edges.Values.SelectMany(edge => edge.Replayed)).OfType<KeyTable>();

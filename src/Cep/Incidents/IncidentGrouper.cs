@@ -16,15 +16,23 @@ public sealed class IncidentGrouper
     private const int ReviewedPerCall = 256, FurtherMax = 4;
 
     private readonly Func<DeclaredLinks> _declared;
-    private LinkTable _live = new(), _replayed = new();
-    private RecentSteps _recent = new();
+    private readonly int _maxLinks;
+    private readonly long _maxStepBytes;
+    private LinkTable _live, _replayed;
+    private RecentSteps _recent;
     private long _reviewFrom; // The number of the next alarm to group again; 0 for none.
 
     /// <summary>Creates one without state.</summary>
     /// <param name="declared">Returns the current assets and scans.</param>
-    public IncidentGrouper(Func<DeclaredLinks> declared)
+    /// <param name="maxBytes">Its part of <see cref="MemoryBytes"/>, which scales the limits of alarms and links.</param>
+    public IncidentGrouper(Func<DeclaredLinks> declared, long maxBytes = MemoryBytes)
     {
         _declared = declared;
+        _maxLinks = (int)(LinkTable.LinksMax * maxBytes / MemoryBytes);
+        _maxStepBytes = RecentSteps.BytesMax * maxBytes / MemoryBytes;
+        _live = new(_maxLinks);
+        _replayed = new(_maxLinks);
+        _recent = new(_maxStepBytes);
         Book.Moved = (alarm, incident) =>
         {
             if (_recent.Find(alarm) is { } step) _recent.SetIncident(step, incident);
@@ -178,7 +186,9 @@ public sealed class IncidentGrouper
         var reader = new BinaryFormReader(state.IsEmpty ? new byte[(2 * sizeof(long)) + (4 * sizeof(int))] : state);
         _reviewFrom = reader.ReadInt64();
         Book.Read(ref reader);
-        (_live, _replayed, _recent) = (LinkTable.Read(ref reader), LinkTable.Read(ref reader), new());
+        _live = LinkTable.Read(ref reader, _maxLinks);
+        _replayed = LinkTable.Read(ref reader, _maxLinks);
+        _recent = new(_maxStepBytes);
         foreach (var step in reader.ReadList(AttackStep.Read))
         {
             _recent.Add(step);

@@ -39,7 +39,7 @@ internal sealed class SeenLink(
 }
 
 /// <summary>The links that either live or replayed events have shown.</summary>
-internal sealed class LinkTable
+internal sealed class LinkTable(int maxLinks = LinkTable.LinksMax)
 {
     public const int LinksMax = 16_384;
 
@@ -99,7 +99,7 @@ internal sealed class LinkTable
         var isOwn = seen.Source is LinkSource.Host or LinkSource.Sender;
         var isCrowded = count == (isOwn ? NamesMax : PerAddressMax);
         if (isCrowded && isOwn && idlest!.IsNear(seen.Time, EntityLinks.Handover)) return null;
-        if ((isCrowded || Count == LinksMax) && !MakeRoom(isCrowded ? idlest : null, seen, ref replaced)) return null;
+        if ((isCrowded || Count >= maxLinks) && !MakeRoom(isCrowded ? idlest : null, seen, ref replaced)) return null;
         var reporter = $"{edge} {(byte)seen.Source} {(seen.Source == LinkSource.Sender ? 0 : seen.Sender)}";
         var link = new SeenLink(_next, seen.Address, seen.Source, EventText.Decode(name), EventText.Decode(detail), channel, reporter);
         link.First = link.Last = seen.Time;
@@ -126,9 +126,9 @@ internal sealed class LinkTable
         to.WriteInt64(link.Last);
     });
 
-    public static LinkTable Read(ref BinaryFormReader reader)
+    public static LinkTable Read(ref BinaryFormReader reader, int maxLinks = LinksMax)
     {
-        var table = new LinkTable();
+        var table = new LinkTable(maxLinks);
         var nodes = reader.ReadList((ref from) => table._byUse.AddLast(new SeenLink(
             (long)from.ReadVariable(), new(from.ReadId().Value), (LinkSource)from.ReadByte(),
             from.ReadText(), from.ReadText(), from.ReadText(), from.ReadText())

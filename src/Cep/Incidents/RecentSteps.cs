@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Massif.Cep;
 
 /// <summary>The recent alarms, by entity and by incident. The rule with the most alarms loses its oldest first.</summary>
-internal sealed class RecentSteps
+internal sealed class RecentSteps(long maxBytes = RecentSteps.BytesMax)
 {
     public const int BytesMax = 16 * 1024 * 1024;
 
@@ -86,7 +86,7 @@ internal sealed class RecentSteps
     private int Charge(AttackStep step)
     {
         var evicted = 0;
-        for (_bytes += step.Bytes; _bytes > BytesMax;)
+        for (_bytes += step.Bytes; _bytes > maxBytes;)
         {
             var old = All.Min!.Last + Incidents.Near < step.Alarm.First && !step.IsReplayed ? All.Min : _byRule.Largest.First!.Value;
             if (old.Last + Incidents.Near >= step.Alarm.First) evicted++;

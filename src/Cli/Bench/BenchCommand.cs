@@ -24,7 +24,7 @@ internal static class BenchCommand
         "paths", "coder", "urgent", "forwarding", "broker", "idle", "archive", "intel", "dashboard", "logs-mixed", "logs-json",
         "exposure", "evidence", "backfill", "restore", "ledger", "correlate", "patterns", "processes", "members",
         "members-edge", "scale-edges", "scale-cores", "scale-connections", "scale-keys", "scale-archive", "soak", "aged",
-        "growth", "queries", "slices", "history", "processors", "scale",
+        "growth", "queries", "slices", "history", "processors", "tenants", "scale",
     ];
 
     /// <summary>Gets the values of <c>--peer</c>.</summary>
@@ -39,7 +39,7 @@ internal static class BenchCommand
         var only = new Option<string[]>("--only")
         {
             Description = $"Run only this benchmark: {string.Join(", ", Names)}. Repeatable. scale selects all scale-* " +
-                "benchmarks; they, soak, aged, growth, queries, slices, history and processors run only when selected.",
+                "benchmarks; they, soak, aged, growth, queries, slices, history, processors and tenants run only when selected.",
             HelpName = "NAME",
             AllowMultipleArgumentsPerToken = true,
         };

@@ -21,6 +21,7 @@ internal static class RemoveCommand
             var present = await RuleOperations.ReadAsync(session, cancel);
             var errors = new ConfigErrors();
             var meant = RuleChoice.Select(PartedRules.Parse(present, errors) ?? RuleSet.Empty, parse.GetValue(ids)!).ToHashSet();
+            if (session.TenantRules is { } files) TenantRuleFiles.RequireOwn(meant.Where(id => !files.OwnIds.Contains(id)));
             var next = RuleFileEdit.Replace(present, meant.Contains, "", errors);
             errors.ThrowIfAny(FailureKind.NotDone);
             await RuleOperations.ReplaceAsync(session, present, next!, null, parse.GetValue(yes), cancel);

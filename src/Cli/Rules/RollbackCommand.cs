@@ -48,6 +48,13 @@ internal static class RollbackCommand
         if (present is null || earlier is null) throw Failure.NotDone(RuleOperations.Unknown);
         if (present.Length == 0) throw Failure.NotDone("The rules were never changed, so there is nothing to roll back.");
 
+        if (TenantRuleFiles.ApplyTo(cores))
+        {
+            var current = await RuleOperations.ReadAsync(session, cancel);
+            await RuleOperations.ReplaceAsync(session, current, earlier, advice: null, yes: true, cancel);
+            return;
+        }
+
         var text = earlier.Length > 0 ? earlier : await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel);
         var before = await CompileAsync(cores, present, null, cancel);
         var after = await CompileAsync(cores, text, before, cancel);

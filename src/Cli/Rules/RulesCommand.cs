@@ -29,6 +29,12 @@ internal static class RulesCommand
             RuleHistoryCommand.Create(),
             RollbackCommand.Create(),
         };
+        foreach (var one in command.Subcommands.Concat(command.Subcommands.SelectMany(parent => parent.Subcommands)))
+        {
+            if (one.Name is "ls" or "show" or "diff" or "add" or "sigma" or "ossim" or "rm" or "export" or "apply" or "upgrade")
+                one.Add(new SharedRulesOption());
+        }
+
         return command.WithExamples(
             "massif rules test my-rules.yaml  # run the examples in a rule file",
             "massif rules backtest --input auth.log --rules my-rules.yaml  # run rules against an old log",

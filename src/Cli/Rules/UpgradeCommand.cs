@@ -25,7 +25,9 @@ internal static class UpgradeCommand
         command.Bind(async (parse, session, cancel) =>
         {
             var present = await RuleOperations.ReadAsync(session, cancel);
-            if (!await KnownRules.AreInUseAsync(present, session.Client, cancel))
+            if (session.TenantRules is not null)
+                throw Failure.NotDone("A tenant has the built-in rules from the provider, who runs: massif rules upgrade --shared");
+            if (!session.UsesSharedRules && !await KnownRules.AreInUseAsync(present, session.Client, cancel))
             {
                 throw Failure.NotDone(
                     "Nothing was changed: the cores use rules from their own files, and this directory has no matching copy.",

@@ -132,7 +132,12 @@ internal static class OperatorAccess
         if (!TryOpen(path, parse, out var options)) return null;
         var (domain, _) = DomainDescription.Load(Path.Combine(path, "domain.yaml"));
         var isDryRun = Confirmation.IsSet(parse, Confirmation.DryRun);
-        return new(new CommandTerminal(parse), path, options, domain!) { IsDryRun = isDryRun, IsReadOnly = isDryRun };
+        return new(new CommandTerminal(parse), path, options, domain!)
+        {
+            IsDryRun = isDryRun,
+            IsReadOnly = isDryRun,
+            UsesSharedRules = SharedRulesOption.IsSet(parse),
+        };
     }
 
     private static X509Certificate2 RenewIfUnattended(DomainDescription domain, X509Certificate2 issued, string keyFile)

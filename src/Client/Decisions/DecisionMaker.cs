@@ -100,7 +100,7 @@ public static class DecisionMaker
             if (isFinal) return Submissions.Rejected(rejections, answers);
 
             // Cores are busy while they compile a large rule set. That ends at the latest when the decision expires.
-            if (decision.Kind == DecisionKind.Rules && answers.Count(answer => answer.Code == RejectionCodes.Busy) > domain.Quorums.Faults)
+            if (DecisionKind.HasRules(decision.Kind) && answers.Count(answer => answer.Code == RejectionCodes.Busy) > domain.Quorums.Faults)
                 began = TimeProvider.System.GetTimestamp();
             if (TimeProvider.System.GetElapsedTime(began) > Submissions.Timeout) return Submissions.Unconfirmed(answers);
             wasRejected = rejections.Count > 0;

@@ -8,6 +8,9 @@ namespace Massif.Contracts;
 /// <param name="Replaces">The <see cref="HashOf"/> the rules that the signer read; null to replace any.</param>
 public sealed record RulesDecision(string Rules, string? Replaces)
 {
+    /// <summary>The file of a tenant that has removed all its own rules.</summary>
+    public const string NoRules = "rules: []\n";
+
     private const string Mark = "\n# replaces: ";
 
     /// <summary>Returns the hash of decided rules, as the cores return them.</summary>

@@ -75,6 +75,9 @@ public static class DecisionKind
     /// <summary>Erases events.</summary>
     public const string Erasure = "erasure";
 
+    /// <summary>Replaces the rules that run in every tenant but the default one.</summary>
+    public const string SharedRules = "shared_rules";
+
     /// <summary>Uploads parts of a rule file. They have no effect until a decision of the kind <see cref="Rules"/> names them.</summary>
     public const string RuleParts = "rule_parts";
 
@@ -92,4 +95,7 @@ public static class DecisionKind
 
     /// <summary>An edit of the broker's topics and clients.</summary>
     public const string Topics = "topics";
+
+    /// <summary>Returns whether the text of a kind is a rule file, which can take seconds to compile.</summary>
+    public static bool HasRules(string kind) => kind is Rules or SharedRules;
 }

@@ -15,7 +15,7 @@ internal sealed class SlowDecisions(ICoreReadModel model)
     /// <summary>Returns whether the host can check a decision without delay. If not, the work on it or on another one continues.</summary>
     public async Task<bool> TryPrepareAsync(ReadOnlyMemory<byte> body, CancellationToken cancel)
     {
-        if (!SignedText.TryParse(body.Span, out var decision) || decision.Kind != DecisionKind.Rules) return true;
+        if (!SignedText.TryParse(body.Span, out var decision) || !DecisionKind.HasRules(decision.Kind)) return true;
         if (await FindWorkAsync(decision, cancel) is not { } work) return true;
         Task running;
         bool isOwn;

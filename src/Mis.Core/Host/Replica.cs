@@ -17,6 +17,7 @@ using Massif.Reb.Protocols.Voters;
 using Massif.Reb.Registers;
 using Massif.Reb.Wire;
 using Massif.Replicated;
+using Massif.Replicated.Detection;
 using Massif.Replicated.Fleet;
 using Massif.Replicated.Outages;
 using Massif.Replicated.Time;
@@ -38,6 +39,7 @@ public sealed class Replica
         ArgumentNullException.ThrowIfNull(deliveries);
         ArgumentNullException.ThrowIfNull(state);
         _state = state;
+        if (ended is not null) state.Get<SharedRules>().TakeOver(ended._state.Get<SharedRules>());
         foreach (var tenant in state.AllTenants)
             if (ended?._state.Of(tenant.Domain.Tenant.Number) is { } before) tenant.Correlation.TakeOver(before.Correlation);
         Kernel = new(parts);

@@ -9,6 +9,7 @@ internal sealed class RuleModule : CoreModule
     public override IEnumerable<ApiEndpoint> Polls =>
     [
         DecisionApi.Rules, DecisionApi.EarlierRules, DecisionApi.RuleHistory, DecisionApi.RuleVersion, RulePartApi.Part, TuningApi.Disabled,
+        SharedRuleApi.Get,
     ];
 
     public override void Open(CoreContext core)
@@ -22,6 +23,7 @@ internal sealed class RuleModule : CoreModule
     {
         api.MapQuery(TuningApi.Disabled, (state, _) => state.Correlation.Switches.Current);
         api.MapQuery(DecisionApi.Rules, (state, _) => new(state.Correlation.DecidedRules.Text, state.Correlation.DecidedRules.Version));
+        api.MapQuery(SharedRuleApi.Get, (state, _) => state.Get<SharedRules>().Describe());
         api.MapQuery(DecisionApi.EarlierRules, (state, _) => new(state.EarlierRules.Text, state.Correlation.DecidedRules.Version));
         api.MapQuery(DecisionApi.RuleHistory, (state, _) => new(state.EarlierRules.Versions, state.Correlation.DecidedRules.Version));
         api.MapQuery(RulePartApi.Part, (state, request) => state.Get<AgreedRuleParts>().Find(request.Hash) is { } text ? new(text) : null);

@@ -35,6 +35,15 @@ internal interface IRunSearcher
     Task<ScheduledResult?> SearchAsync(PendingRun run, CancellationToken cancel);
 }
 
+/// <summary>Runs each scheduled search on the events of its tenant.</summary>
+/// <param name="searcherOf">Returns the searcher of a tenant.</param>
+internal sealed class TenantSearchers(Func<string, IRunSearcher> searcherOf) : IRunSearcher
+{
+    public Coverage Check(PendingRun run) => searcherOf(run.Tenant).Check(run);
+
+    public Task<ScheduledResult?> SearchAsync(PendingRun run, CancellationToken cancel) => searcherOf(run.Tenant).SearchAsync(run, cancel);
+}
+
 /// <summary>Runs scheduled searches on the archive. All of them together get the share of one client.</summary>
 /// <param name="find">Returns the archive, or null while it is not open. Null for a core without one.</param>
 /// <param name="listGaps">Returns the gaps that are not written off.</param>

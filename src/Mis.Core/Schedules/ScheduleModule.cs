@@ -7,6 +7,7 @@ using Massif.Domain;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Schedules;
+using Massif.Replicated;
 using Massif.Replicated.Schedules;
 
 namespace Massif.Mis.Core;
@@ -31,19 +32,34 @@ internal sealed class ScheduleModule(LedgerModule ledger, SearchModule search) :
         var self = core.Config.Self.Id;
         var poster = new Poster(ledger.Ledger!.Client, core.Domain, Claim.NameOfCore(self), core.Config.Keys.Signature);
         var runner = new ScheduleRunner(
-            new ArchiveSearcher(search.Archive, () => model.Archive()?.Gaps ?? [], () => _scheduler),
-            (body, cancel) => poster.PostAsync(ScheduleVote.Topic, body, cancel),
+            new TenantSearchers(SearcherOf),
+            (tenant, body, cancel) => poster.PostAsync(DomainTenant.Qualify(tenant, ScheduleVote.Topic), body, cancel),
             TimeProvider.System,
             core.Logger);
         core.Services.Add(new("schedules", runner.RunAsync) { ShowsInHealth = false });
         var seen = 0L;
         core.AfterTurn.Add(state =>
         {
-            var schedules = state.Get<AgreedSchedules>();
-            if (schedules.Changes == seen) return;
-            seen = schedules.Changes;
-            runner.Update(schedules.ListPending(self), schedules.ListOpen());
+            var changes = state.Get<AgreedSchedules>().Changes;
+            if (changes != seen) Update(state);
+            seen = changes;
+            var changed = state.ScratchOfTenants!.ChangedSchedules;
+            foreach (var tenant in changed) Update(state.Of(tenant)!);
+            changed.Clear();
         });
+
+        void Update(ReplicatedState tenant)
+        {
+            var schedules = tenant.Get<AgreedSchedules>();
+            runner.Update(schedules.ListPending(self), schedules.ListOpen(), tenant.Domain.Tenant.Name);
+        }
+
+        IRunSearcher SearcherOf(string name)
+        {
+            var tenant = core.Domain.FindTenant(name)!;
+            return new ArchiveSearcher(
+                search.Archive is null ? null : () => search.ArchiveOf(tenant), () => model.ArchiveOf(tenant)?.Gaps ?? [], () => _scheduler);
+        }
     }
 
     public override void Map(ApiRouter api)

@@ -1,4 +1,5 @@
 using Massif.Cep.Schedules;
+using Massif.Domain;
 using Massif.Replicated.Schedules;
 using Microsoft.Extensions.Logging;
 
@@ -7,14 +8,14 @@ namespace Massif.Mis.Core.Schedules;
 /// <summary>Searches the open runs of the scheduled rules, and posts this core's votes (J2).</summary>
 /// <remarks>
 /// At most two searches are in progress. One lane takes the rules that were quick last time, and the other the slow ones, so that a slow
-/// search delays no quick one for long. Each lane takes the run with the earliest deadline first.
+/// search delays no quick one for long. Each lane serves the tenants in turn, and of a tenant the run with the earliest deadline first.
 /// </remarks>
 /// <param name="searcher">Runs the searches.</param>
-/// <param name="post">Submits a post, and returns when it was applied or has failed.</param>
+/// <param name="post">Submits a post for a tenant, and returns when it was applied or has failed.</param>
 /// <param name="time">The clock.</param>
 /// <param name="logger">The log.</param>
 internal sealed partial class ScheduleRunner(
-    IRunSearcher searcher, Func<string, CancellationToken, Task> post, TimeProvider time, ILogger logger)
+    IRunSearcher searcher, Func<string, string, CancellationToken, Task> post, TimeProvider time, ILogger logger)
 {
     // The votes of this time share a post. A core may post five times a second.
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
@@ -23,26 +24,32 @@ internal sealed partial class ScheduleRunner(
     // Back-fill closes most gaps within this time. It must be less than the spare time of a run.
     private static readonly TimeSpan GapTimeout = TimeSpan.FromSeconds(30);
 
+    // Many more than usually are slow. Above it, some of them have been removed.
+    private const int MaxSlowRules = 16 * Cep.RuleSchedule.MaxRules;
+
     private readonly Lock _gate = new();
-    private readonly SortedDictionary<long, Job> _jobs = [];
+    private readonly Dictionary<string, SortedDictionary<long, Job>> _jobsByTenant = [];
     private readonly HashSet<string> _slowRules = new(StringComparer.Ordinal);
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Takes the runs that lack this core's vote, and the numbers of all open ones. For any thread.</summary>
-    public void Update(IReadOnlyList<PendingRun> pending, IReadOnlySet<long> open)
+    private IEnumerable<Job> Jobs => _jobsByTenant.Values.SelectMany(jobs => jobs.Values);
+
+    /// <summary>Takes a tenant's runs that lack this core's vote, and the numbers of all its open ones. For any thread.</summary>
+    public void Update(IReadOnlyList<PendingRun> pending, IReadOnlySet<long> open, string tenant = DomainTenant.DefaultName)
     {
         using var scope = _gate.EnterScope();
-        foreach (var (number, job) in _jobs.ToList())
+        if (!_jobsByTenant.TryGetValue(tenant, out var jobs)) _jobsByTenant.Add(tenant, jobs = []);
+        foreach (var (number, job) in jobs.ToList())
         {
             job.NeedsVote = false;
             if (open.Contains(number)) continue;
             job.HasEnded.TrySetResult();
-            _jobs.Remove(number);
+            jobs.Remove(number);
         }
 
         foreach (var run in pending)
         {
-            if (!_jobs.TryGetValue(run.Number, out var job)) _jobs.Add(run.Number, job = new(run, time.GetTimestamp()));
+            if (!jobs.TryGetValue(run.Number, out var job)) jobs.Add(run.Number, job = new(run, time.GetTimestamp()));
             job.Run = run;
             job.NeedsVote = true;
         }
@@ -67,18 +74,25 @@ internal sealed partial class ScheduleRunner(
         {
             await WaitForWorkAsync(cancel);
             AbstainFromOverdue();
-            List<ScheduleVote> votes;
-            lock (_gate) votes = [.. _jobs.Values.Select(job => job.ToVote()).OfType<ScheduleVote>()];
-            // A vote that is lost stays pending, and a repeated one has no effect.
-            if (votes.Count > 0) await post(ScheduleVote.ToPost(votes), cancel);
+            List<string> tenants;
+            lock (_gate) tenants = [.. Jobs.Where(job => job.NeedsVote && !job.IsWaiting).Select(job => job.Run.Tenant).Distinct()];
+            foreach (var tenant in tenants) await PostVotesAsync(tenant, cancel);
         }
+    }
+
+    private async Task PostVotesAsync(string tenant, CancellationToken cancel)
+    {
+        List<ScheduleVote> votes;
+        lock (_gate) votes = [.. _jobsByTenant[tenant].Values.Select(job => job.ToVote()).OfType<ScheduleVote>()];
+        // A vote that is lost stays pending, and a repeated one has no effect.
+        if (votes.Count > 0) await post(tenant, ScheduleVote.ToPost(votes), cancel);
     }
 
     /// <summary>States why a run is late before it fails without a cause. Its lane may be occupied, and so cannot.</summary>
     private void AbstainFromOverdue()
     {
         List<Job> overdue;
-        lock (_gate) overdue = [.. _jobs.Values.Where(job => job.IsWaiting && time.GetElapsedTime(job.Began) >= job.Run.WaitLimit)];
+        lock (_gate) overdue = [.. Jobs.Where(job => job.IsWaiting && time.GetElapsedTime(job.Began) >= job.Run.WaitLimit)];
         foreach (var job in overdue)
         {
             var coverage = searcher.Check(job.Run);
@@ -89,10 +103,17 @@ internal sealed partial class ScheduleRunner(
 
     private async Task RunLaneAsync(bool isSlow, CancellationToken cancel)
     {
-        while (true)
+        var lastServed = new Dictionary<string, long>();
+        for (var turn = 1L; ; turn++)
         {
-            if (TakeNext(isSlow) is { } job) await SearchAsync(job, isSlow, cancel);
-            else await WaitForWorkAsync(cancel);
+            if (TakeNext(isSlow, lastServed) is not { } job)
+            {
+                await WaitForWorkAsync(cancel);
+                continue;
+            }
+
+            lastServed[job.Run.Tenant] = turn;
+            await SearchAsync(job, isSlow, cancel);
         }
     }
 
@@ -100,22 +121,23 @@ internal sealed partial class ScheduleRunner(
     private async Task WaitForWorkAsync(CancellationToken cancel)
     {
         Task changed;
-        lock (_gate) changed = _jobs.Values.Any(job => job.NeedsVote) ? Task.CompletedTask : _changed.Task;
+        lock (_gate) changed = Jobs.Any(job => job.NeedsVote) ? Task.CompletedTask : _changed.Task;
         await changed.WaitAsync(cancel);
         await Task.Delay(Interval, time, cancel);
     }
 
-    private Job? TakeNext(bool isSlow)
+    private Job? TakeNext(bool isSlow, Dictionary<string, long> lastServed)
     {
         List<Job> waiting;
         lock (_gate)
         {
-            waiting = [.. _jobs.Values.Where(job => job.IsWaiting && _slowRules.Contains(job.Rule) == isSlow)];
+            waiting = [.. Jobs.Where(job => job.IsWaiting && _slowRules.Contains(job.Rule) == isSlow)];
         }
 
         // Outside of the lock, which the host's thread takes.
         var now = time.GetTimestamp();
-        foreach (var job in waiting.OrderBy(job => job.Run.WaitLimit - time.GetElapsedTime(job.Began, now)))
+        var byTenant = waiting.OrderBy(job => lastServed.GetValueOrDefault(job.Run.Tenant));
+        foreach (var job in byTenant.ThenBy(job => job.Run.WaitLimit - time.GetElapsedTime(job.Began, now)))
         {
             var coverage = searcher.Check(job.Run);
             if (FindAbstention(job, coverage) is { } cause) Complete(job, result: null, cause);
@@ -168,7 +190,7 @@ internal sealed partial class ScheduleRunner(
     private void MarkSlow(Job job, bool isSlow)
     {
         using var scope = _gate.EnterScope();
-        if (_slowRules.Count >= Cep.RuleSchedule.MaxRules) _slowRules.Clear(); // Some of them have been removed.
+        if (_slowRules.Count >= MaxSlowRules) _slowRules.Clear();
         if (isSlow) _slowRules.Add(job.Rule);
         else _slowRules.Remove(job.Rule);
     }
@@ -180,7 +202,7 @@ internal sealed partial class ScheduleRunner(
     {
         public PendingRun Run { get; set; } = run;
 
-        public string Rule => Run.Search.Definition.Id;
+        public string Rule => DomainTenant.Qualify(Run.Tenant, Run.Search.Definition.Id);
 
         public long Began => began;
 

@@ -21,10 +21,10 @@ public sealed class AgreedIncidents : IOrderedApplication
     private (Inventory Of, DeclaredLinks Links)? _declared;
     private long _time, _reviewed;
 
-    internal AgreedIncidents(AlarmStore store, Func<Inventory> inventory, Counters counters)
+    internal AgreedIncidents(AlarmStore store, Func<Inventory> inventory, Counters counters, long maxBytes = IncidentGrouper.MemoryBytes)
     {
         (_store, _inventory) = (store, inventory);
-        _grouper = new(Declared)
+        _grouper = new(Declared, maxBytes)
         {
             Changed = change => Changed?.Invoke(change with { Time = _time }),
             Linked = (alarm, links) => _stale.Add((alarm, links)),

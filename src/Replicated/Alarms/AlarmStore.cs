@@ -251,8 +251,10 @@ public sealed class AlarmStore
     }
 
     /// <summary>Replaces the contents with a snapshot written by <see cref="Snapshot"/>.</summary>
+    /// <param name="snapshot">The bytes.</param>
+    /// <param name="trims">False if the caller drops the excess later, when it is known on which alarms people work.</param>
     /// <exception cref="FormatException">The bytes are not a snapshot of this version; the store is unchanged.</exception>
-    public void Restore(ReadOnlySpan<byte> snapshot)
+    public void Restore(ReadOnlySpan<byte> snapshot, bool trims = true)
     {
         if (snapshot.Length < HeadLength) throw new FormatException("The snapshot of the alarms ends too early.");
         if (snapshot[0] != SnapshotVersion)
@@ -280,12 +282,12 @@ public sealed class AlarmStore
         _alarms.Clear();
         _gone.Clear();
         (_others, _inWork, Last, Alarms, Bytes) = (new(), new(), last, made, 0);
-        foreach (var (stored, kind) in alarms) Keep(stored, kind);
+        foreach (var (stored, kind) in alarms) Keep(stored, kind, trims: trims);
     }
 
     private static AlarmKind KindOf(Alarm alarm) => new(alarm.RuleId, alarm.Severity);
 
-    private void Keep(StoredAlarm newest, AlarmKind kind, bool replacesLatest = false)
+    private void Keep(StoredAlarm newest, AlarmKind kind, bool replacesLatest = false, bool trims = true)
     {
         if (_byId.TryGetValue(newest.Id, out var alarm)) RankingOf(alarm).Remove(alarm);
         else _byId.Add(newest.Id, alarm = new(kind) { IsInWork = IsInWork(newest.Id) });
@@ -294,7 +296,7 @@ public sealed class AlarmStore
         alarm.Bytes += BytesOf(newest);
         Bytes += BytesOf(newest);
         if (alarm.Revisions.Count > AlarmLimits.MaxRevisions) Drop(alarm, SpareRevisionOf(alarm.Revisions));
-        Trim(); // It is in neither ranking yet, so it stays.
+        if (trims) Trim(); // It is in neither ranking yet, so it stays.
         RankingOf(alarm).Add(alarm);
     }
 
@@ -302,7 +304,8 @@ public sealed class AlarmStore
     private static int SpareRevisionOf(List<LinkedListNode<StoredAlarm>> all) =>
         Enumerable.Range(1, all.Count - 2).FirstOrDefault(i => all[i].Value.Revision == all[i - 1].Value.Revision, 1);
 
-    private void Trim()
+    /// <summary>Drops alarms until the rest are within the limits. A restored state can be from a time with higher ones.</summary>
+    internal void Trim()
     {
         while (Count > _capacity && FirstToGo(static amount => amount.Revisions, _capacity) is { } old) Drop(old);
         while (Bytes > _bytesMax && FirstToGo(static amount => amount.Bytes, _bytesMax) is { } old) Drop(old);

@@ -70,7 +70,7 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
         (_dropped, _held) = (counters.Of("massif_alarm_cases_dropped_total"), counters.Of("massif_alarms_excepted_total"));
         _hasCodes = domain?.Has(Feature.CodedHistory) is not false;
         _keepsEnded = domain?.Has(Feature.TimeReset) is not false;
-        Store = new(alarmsKept) { IsInWork = IsInWork };
+        Store = new(alarmsKept, (domain?.Tenant ?? DomainTenant.Default).Scale(AlarmStore.BytesDefault)) { IsInWork = IsInWork };
     }
 
     /// <summary>Gets the alarms. Their cases decide which are dropped first; they are stored with the state of correlation.</summary>

@@ -11,19 +11,21 @@ internal static class ReplicatedAlarms
 
     public static StateModule Create(ModuleSet state)
     {
+        var alarmBytes = state.Domain.Tenant.Scale(AlarmStore.BytesDefault);
         var triage = new AlarmTriage(state.Counters, state.Domain);
         return new(
             null, [triage], [new AlarmsHandler(triage)],
             [
                 new("alarm triage state, with a copy of it", 4L * AlarmTriage.BytesMax), // As JSON and as objects.
-                new("stored alarms, with their copies in snapshots and checkpoints", 3 * (AlarmStore.BytesDefault + AlarmBytes)),
+                new("stored alarms, with their copies in snapshots and checkpoints", 3 * (alarmBytes + AlarmBytes)),
             ]);
     }
 
     public static StateModule CreateIncidents(ModuleSet state, Action<IncidentChange> changed)
     {
-        var incidents = new AgreedIncidents(state.Get<AlarmTriage>().Store, Inventory, state.Counters) { Changed = changed };
-        return new(Feature.Incidents, [incidents], [], [new("incidents and links, with their copies", IncidentGrouper.MemoryBytes)]);
+        var bytes = state.Domain.Tenant.Scale(IncidentGrouper.MemoryBytes);
+        var incidents = new AgreedIncidents(state.Get<AlarmTriage>().Store, Inventory, state.Counters, bytes) { Changed = changed };
+        return new(Feature.Incidents, [incidents], [], [new("incidents and links, with their copies", bytes)]);
 
         AgreedIncidents.Inventory Inventory()
         {

@@ -5,6 +5,7 @@ using System.Text;
 using Massif.Cep;
 using Massif.Cep.Intel;
 using Massif.Cep.Schedules;
+using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Events;
@@ -55,14 +56,14 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <param name="raised">Receives each stored revision of an alarm, with the current rules.</param>
     public Correlation(
         DomainDescription domain, RuleSet rules, Counters counters, AlarmTriage? triage = null, Action<Alarm, RuleSet>? raised = null)
-        : this(domain, rules, counters, triage, raised, scratch: null)
+        : this(domain, rules, counters, triage, raised, scratch: null, shared: null)
     {
     }
 
-    /// <summary>Creates one that uses the buffers and matchers of all tenants, unless <paramref name="scratch"/> is null.</summary>
+    /// <summary>Creates one with what all tenants share, which is null for the default tenant.</summary>
     internal Correlation(
         DomainDescription domain, RuleSet rules, Counters counters, AlarmTriage? triage, Action<Alarm, RuleSet>? raised,
-        TenantScratch? scratch)
+        TenantScratch? scratch, SharedRules? shared)
     {
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(rules);
@@ -73,8 +74,10 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _tuning = new(Switches, _triage, HasFuel, Dialect);
         _costAlarms = new(Store, counters, this);
         _channels = [.. domain.Channels.Select(channel => channel.Name)];
+        Shared = shared;
+        rules = shared?.Rules ?? rules;
         rules = rules.At(Dialect);
-        _engine = new(AtLevel(rules)) { Channels = _channels };
+        _engine = new(AtLevel(rules), EngineLimits.Of(domain.Tenant)) { Channels = _channels };
         Rules = rules;
         _compiled = ("", rules);
         _targets = scratch?.Targets ?? new();
@@ -127,6 +130,15 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <summary>Gets the agreed time of the latest cut, in nanoseconds since 1970 UTC.</summary>
     internal long AgreedTime => _inTime.Agreed;
 
+    /// <summary>Gets the rules to which those of this tenant are added; null in the default tenant.</summary>
+    internal SharedRules? Shared { get; }
+
+    /// <summary>Gets the decided rules alone.</summary>
+    internal RuleSet OwnRules => _rulesText.Length == 0 ? RuleSet.Empty : _compiled.Rules;
+
+    /// <summary>Gets whether this is a tenant that has never had a batch or rules of its own.</summary>
+    internal bool IsUnusedTenant => Shared is not null && _rulesText.Length == 0 && !_engine.HasBatches;
+
     /// <summary>Gets what groups the alarms; null below feature level 3.</summary>
     internal AgreedIncidents? Incidents { get; init; }
 
@@ -173,6 +185,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <inheritdoc />
     public void BeginCut(long time)
     {
+        if (Shared is not null) Store.Trim(); // The epoch may have lowered the tenant's quota.
         _inTime.BeginCut(time);
         LimitTimes();
     }
@@ -241,6 +254,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _compiled = ended._compiled;
         Clocks.TakeOver(ended.Clocks);
     }
+
+    /// <summary>Follows a change of the shared rules.</summary>
+    internal void FollowShared() => Replace(OwnRules, _rulesText, _rulesSigned);
 
     /// <summary>Replaces the rules at this position of the total order. Unchanged rules keep their state.</summary>
     internal void Replace(RuleSet rules, string text, long version)
@@ -334,20 +350,28 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
                     .Select(CompileDecided).FirstOrDefault(rules => rules is not null)
                 ?? throw new FormatException("This version cannot read the rules of the domain."));
         }
+        else if (Shared is not null)
+        {
+            Use(RuleSet.Empty);
+        }
 
         Prepared.Clear(); // The state may already include the batches that were offered.
         _tuning.Reset();
         _inTime.Restore(TakePart(ref state));
         LimitTimes(); // The state may be from the middle of a cut, which does not begin again.
         _engine.Restore(TakePart(ref state));
-        Store.Restore(TakePart(ref state));
+        Store.Restore(TakePart(ref state), trims: Shared is null);
     }
 
     private List<StoredRulePart> DecidedParts() => Parts?.Resolve(RulePartList.HashesIn(_rulesText)) ?? [];
 
-    private RuleSet? CompileDecided(Dialect dialect) => DecidedParts() is [_, ..] parts
-        ? AgreedRuleParts.Compile(parts, new(), _compiled.Rules, dialect)
-        : RuleFile.Parse("rules", _rulesText, new(), dialect);
+    private RuleSet? CompileDecided(Dialect dialect)
+    {
+        if (Shared is not null) return RuleFile.ParseOfTenant(PackedText.Unpack(_rulesText, out _) ?? "", new(), dialect);
+        return DecidedParts() is [_, ..] parts
+            ? AgreedRuleParts.Compile(parts, new(), _compiled.Rules, dialect)
+            : RuleFile.Parse("rules", _rulesText, new(), dialect);
+    }
 
     private Alarm Place(AgreedIncidents incidents, Alarm alarm, RaisingEvent? raising)
     {
@@ -410,8 +434,8 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         rules = rules.At(Dialect);
         _eventsBefore += _engine.Events;
         _forgottenBefore += _engine.ForgottenKeys;
-        _engine = new(AtLevel(rules)) { LatestTime = _engine.LatestTime, Channels = _channels };
-        Rules = rules;
+        Rules = Shared?.With(rules) ?? rules;
+        _engine = new(AtLevel(Rules), EngineLimits.Of(_domain.Tenant)) { LatestTime = _engine.LatestTime, Channels = _channels };
         _compiled = (_rulesText, rules);
         PrepareWithNewRules([_rulesText, .. DecidedParts().Select(part => part.Packed)], Prepared.Setup.Lists);
     }

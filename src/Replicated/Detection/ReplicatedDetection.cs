@@ -4,6 +4,7 @@ using Massif.Replicated.Evidence;
 using Massif.Replicated.Feeds;
 using Massif.Replicated.Modules;
 using Massif.Replicated.Preparation;
+using Massif.Telemetry;
 
 namespace Massif.Replicated.Detection;
 
@@ -12,18 +13,29 @@ internal static class ReplicatedDetection
     public static StateModule Create(ModuleSet state, RuleSet rules, AgreedFeed feed)
     {
         var effects = new AlarmEffects(state, feed);
-        var correlation = new Correlation(state.Domain, rules, state.Counters, state.Get<AlarmTriage>(), effects.Raise, state.Scratch)
+        var shared = state.Domain.Tenant.IsDefault ? null : state.Get<SharedRules>();
+        var triage = state.Get<AlarmTriage>();
+        var correlation = new Correlation(state.Domain, rules, state.Counters, triage, effects.Raise, state.Scratch, shared)
         {
             Incidents = state.Find<AgreedIncidents>(),
             Unlisted = state.Domain.Tenant.IsDefault ? state.Find<UnlistedEvents>() : null,
             Parts = state.Find<AgreedRuleParts>(),
         };
         if (state.Domain.Tenant.IsDefault) feed.Prepared = correlation.Prepared;
+        var waiting = state.Domain.Tenant.Scale(TimeOrder.BytesMax) + state.Domain.Protocol.BatchBytesMax;
         return new(
             null, [correlation], [],
             [
-                new("batches that wait for earlier ones of other edges", TimeOrder.BytesMax + state.Domain.Protocol.BatchBytesMax),
-                new("matches and events of these batches", 4 * PreparedBatches.MaxOwnBytes),
+                new("batches that wait for earlier ones of other edges", waiting),
+                shared is null ? new("matches and events of these batches", 4 * PreparedBatches.MaxOwnBytes) : TablesOf(state, shared.Rules),
             ]);
+    }
+
+    private static MemoryItem TablesOf(ModuleSet tenant, RuleSet rules)
+    {
+        var limits = EngineLimits.Of(tenant.Domain.Tenant);
+        var bytes = rules.StateBytesMax(tenant.Domain.SourceEdges.Count, limits);
+        var stored = limits.BytesInAll + limits.InstanceBytes;
+        return new("tables of rules, with their copies in snapshots and checkpoints", bytes + (2 * stored));
     }
 }

@@ -27,6 +27,7 @@ internal sealed class TimeOrder(DomainDescription domain)
     private readonly IReleasePolicy _policy =
         domain.Has(Feature.Watermarks) ? new WatermarkPolicy(domain) : new Level1ReleasePolicy(DelayNanoseconds);
 
+    private readonly long _maxBytes = domain.Tenant.Scale(BytesMax);
     private readonly SortedSet<Held> _held = new(Held.Order);
     private readonly Dictionary<ushort, long> _bytesOfEdges = [];
 
@@ -75,7 +76,7 @@ internal sealed class TimeOrder(DomainDescription domain)
         if (time <= _frontier) Late++;
         _times[incarnation] = time;
         Hold(new(time, header, payload));
-        while (_bytes > BytesMax) Release(NextToEvict(), handOn);
+        while (_bytes > _maxBytes) Release(NextToEvict(), handOn);
     }
 
     /// <summary>Accepts a promise that the cut has confirmed. Like a batch, it is never later than the cut.</summary>

@@ -10,7 +10,8 @@ namespace Massif.Replicated.Intel;
 
 /// <summary>Edits an indicator list.</summary>
 internal sealed class IntelHandler(
-    AgreedIntel intel, Correlation correlation, Func<RuleDefinition, bool> actsWithoutApproval, Func<string, bool> isTable)
+    AgreedIntel intel, Correlation correlation, Func<RuleDefinition, bool> actsWithoutApproval, Func<string, bool> isTable,
+    DomainTenant tenant)
     : DecisionHandler<IntelHandler.Request>(IntelEdit.DecisionKind, intel.Name)
 {
     protected override Request? Parse(string text, ConfigErrors errors)
@@ -58,7 +59,9 @@ internal sealed class IntelHandler(
         }
 
         if (isTable(edit.Name)) return Rejection.Invalid($"lookup already knows '{edit.Name}', which is a table; choose another name");
-        return Rejection.Invalid(intel.Table.Summary.CheckRoom(edit.Name, after.Bytes));
+        var used = intel.Table.Summary.Lists.Sum(list => (long)list.Bytes);
+        return Rejection.Invalid(intel.Table.Summary.CheckRoom(edit.Name, after.Bytes)
+            ?? tenant.CheckGrowth("the indicator lists", (used, used - (before?.Bytes ?? 0) + after.Bytes), IntelEdit.TotalBytesMax));
     }
 
     protected override IReadOnlyList<Change> Describe(Request request)

@@ -12,8 +12,9 @@ internal static class ReplicatedIntel
     {
         var correlation = state.Get<Correlation>();
         var intel = new AgreedIntel(state.Domain, correlation.ReplaceLists);
+        var tenant = state.Domain.Tenant;
         return new(
-            Feature.Intel, [intel], [new IntelHandler(intel, correlation, state.Get<AgreedPolicy>().ActsWithoutApproval, isTable)],
-            [new("indicator lists, with their index and copies in checkpoints", 4L * IntelEdit.TotalBytesMax)]);
+            Feature.Intel, [intel], [new IntelHandler(intel, correlation, state.Get<AgreedPolicy>().ActsWithoutApproval, isTable, tenant)],
+            [new("indicator lists, with their index and copies in checkpoints", 4 * tenant.Scale(IntelEdit.TotalBytesMax))]);
     }
 }

@@ -22,6 +22,9 @@ internal sealed class TenantScratch(DomainDescription domain, Func<IBatchWorkers
     /// <summary>Gets the unpacker for applications that read the reports of edges.</summary>
     public BatchUnpacker Unpacker { get; } = new();
 
+    /// <summary>Gets the numbers of the tenants whose scheduled runs have changed. The host clears it after each turn.</summary>
+    public HashSet<ushort> ChangedSchedules { get; } = [];
+
     /// <summary>Gets or sets how often the rules or lists of a tenant have changed.</summary>
     public long SetupChanges { get; set; }
 }

@@ -27,6 +27,7 @@ public sealed class EarlierRules(DomainDescription? domain = null)
     // Before the JSON of several versions. Until there are any, the state is the text of the earlier rules, which cannot begin like this.
     private const byte IsList = 1;
 
+    private readonly long _maxLength = (domain?.Tenant ?? DomainTenant.Default).Scale(LengthMax);
     private ImmutableList<KeptRules> _versions = [];
     private string _text = ""; // The earlier rules, from a state without versions.
 
@@ -65,7 +66,7 @@ public sealed class EarlierRules(DomainDescription? domain = null)
         }
 
         _versions = _versions.Add(new(VersionOf(history[^1], next.Rules), next.Text));
-        while (_versions.Count > Most || (_versions.Count > 2 && _versions.Sum(one => (long)one.Text.Length) > LengthMax))
+        while (_versions.Count > Most || (_versions.Count > 2 && _versions.Sum(one => (long)one.Text.Length) > _maxLength))
             _versions = _versions.RemoveAt(0);
     }
 

@@ -29,6 +29,7 @@ internal static class ReplicatedRules
 
         // Two bytes for each character, and one in the encoded state, a snapshot and a checkpoint.
         var bytes = 5L * (AgreedRuleParts.MaxRetainedLength + AgreedRuleParts.MaxUploadedLength);
+        if (!state.Domain.Tenant.IsDefault) bytes = 64; // A tenant cannot upload parts.
         return new(Feature.RuleParts, [parts], [new RulePartsHandler(parts)], [new("parts of large rule sets, with their copies", bytes)]);
     }
 

@@ -26,6 +26,15 @@ internal sealed class RulesHandler(
 
     public override (string Text, long Version)? Current => correlation.DecidedRules;
 
+    /// <summary>Ends the switches and exceptions of rules that have just been removed.</summary>
+    internal static void EndOrphanedTuning(Correlation correlation, AlarmTriage triage, string who, DateTimeOffset time)
+    {
+        correlation.Switches.ForgetRemoved(correlation.Rules);
+        var kept = correlation.Rules.Rules.Select(rule => rule.Definition).Where(rule => rule.Process is null).ToLookup(rule => rule.Id);
+        foreach (var orphan in triage.ConditionsAt(time).Where(one => !kept.Contains(one.Rule)).ToList())
+            triage.Apply(new TuningEdit(TuningEdit.Unexcept, [orphan.Rule], Exception: orphan.Number), who, time);
+    }
+
     internal override Action? FindSlowWork(SignedText decision, ConfigErrors errors)
     {
         var file = RulesDecision.Parse(decision.Text).Rules;
@@ -48,10 +57,11 @@ internal sealed class RulesHandler(
         var (text, version) = correlation.DecidedRules;
         var estimatesCost = context.ChecksAll && !domain.Has(Feature.BoundedPatterns);
         return context.CheckBase(request.Replaces, RulesDecision.HashOf(text), version)
-            ?? Rejection.Invalid(intel.Table.CheckKnown(request.Rules.Lists.Remove(IndicatorList.Any)))
+            ?? Rejection.Invalid(intel.Table.CheckKnown(request.Decided.Lists.Remove(IndicatorList.Any)))
+            ?? Rejection.Invalid(correlation.Shared is null ? null : TenantRules.FindUnsupported(request.Decided))
             ?? Rejection.Invalid(CheckSearches(correlation.Rules, request.Rules))
             ?? (estimatesCost ? Rejection.Invalid(RuleChanges.Between(correlation.Rules, request.Rules).CostError()) : null)
-            ?? (context.IsStrict ? Rejection.Invalid(Reactions.ErrorIn(request.Rules, domain)) : null);
+            ?? (context.IsStrict ? Rejection.Invalid(Reactions.ErrorIn(request.Decided, domain)) : null);
     }
 
     protected override IReadOnlyList<Change> Describe(Request request) => RuleChanges.Between(correlation.Rules, request.Rules).Describe();
@@ -62,12 +72,8 @@ internal sealed class RulesHandler(
         earlier.Add((text, correlation.Rules), (request.Text, request.Rules), history.Decisions);
         RetainParts(context.Decision.Signer);
         _compilations.Clear();
-        correlation.Replace(request.Rules, request.Text, context.VersionAfter(version));
-        correlation.Switches.ForgetRemoved(request.Rules);
-        var kept = request.Rules.Rules.Select(rule => rule.Definition).Where(rule => rule.Process is null).ToLookup(rule => rule.Id);
-        var who = context.Decision.PersonName ?? context.Decision.Operator;
-        foreach (var orphan in triage.ConditionsAt(entry.Time).Where(one => !kept.Contains(one.Rule)).ToList())
-            triage.Apply(new TuningEdit(TuningEdit.Unexcept, [orphan.Rule], Exception: orphan.Number), who, entry.Time);
+        correlation.Replace(request.Decided, request.Text, context.VersionAfter(version));
+        EndOrphanedTuning(correlation, triage, context.Decision.PersonName ?? context.Decision.Operator, entry.Time);
     }
 
     private Request? Parse(string text, string? signer, ConfigErrors errors)
@@ -75,14 +81,22 @@ internal sealed class RulesHandler(
         var (file, replaces) = !domain.Has(Feature.Receipts) ? new(text, null) : RulesDecision.Parse(text);
         if (JobFor(file, signer, errors) is not { } job) return null;
         var rules = IsLarge(file) ? _compilations.Run(job, errors) : job.Compile(errors);
-        return rules is not null && RuleFile.CheckLevel("rules", rules, domain, errors) ? new(file, rules, replaces) : null;
+        var isValid = rules is not null && RuleFile.CheckLevel("rules", rules, domain, errors);
+        if (!isValid) return null;
+        var combined = correlation.Shared is { } shared ? SharedRules.Combine(shared.Rules, rules!) : new(rules, null);
+        if (combined.Rules is not null) return new(file, rules!, combined.Rules, replaces);
+        errors.Add("rules", 0, "", combined.Error!);
+        return null;
     }
 
-    private bool IsLarge(string file) => domain.Has(Feature.RuleParts) && (RulePartList.Is(file) || PackedText.IsPacked(file));
+    // The host must not compile for one tenant while the others wait, however small the text is.
+    private bool IsLarge(string file) => correlation.Shared is not null
+        || (domain.Has(Feature.RuleParts) && (RulePartList.Is(file) || PackedText.IsPacked(file)));
 
     /// <summary>Returns how to compile a decided text; null if it names parts that cannot be used.</summary>
     private RuleCompilations.Job? JobFor(string file, string? signer, ConfigErrors errors)
     {
+        if (correlation.Shared is { } shared) return TenantRules.JobFor(file, domain, shared.Rules, correlation.OwnRules);
         var dialect = Dialects.Of(domain);
         var current = correlation.Rules;
         if (!domain.Has(Feature.RuleParts) || !RulePartList.Is(file))
@@ -129,5 +143,10 @@ internal sealed class RulesHandler(
         }
     }
 
-    internal sealed record Request(string Text, RuleSet Rules, string? Replaces);
+    /// <summary>A parsed decision.</summary>
+    /// <param name="Text">The signed rules.</param>
+    /// <param name="Decided">Those, compiled.</param>
+    /// <param name="Rules">The rules that will run. In a tenant, they include the shared ones.</param>
+    /// <param name="Replaces">The hash of the rules that the signer read.</param>
+    internal sealed record Request(string Text, RuleSet Decided, RuleSet Rules, string? Replaces);
 }

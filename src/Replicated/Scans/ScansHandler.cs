@@ -7,7 +7,7 @@ using Massif.Replicated.Decisions;
 namespace Massif.Replicated.Scans;
 
 /// <summary>Edits the scan inventory.</summary>
-internal sealed class ScansHandler(AgreedScans scans)
+internal sealed class ScansHandler(AgreedScans scans, DomainTenant tenant)
     : DecisionHandler<ScansHandler.Request>(DecisionKind.Scans, scans.Name)
 {
     protected override Request? Parse(string text, ConfigErrors errors)
@@ -30,7 +30,9 @@ internal sealed class ScansHandler(AgreedScans scans)
         // No later scan could replace it.
         var latest = DateTimeOffset.UnixEpoch.AddTicks(context.Time / TimeSpan.NanosecondsPerTick) + ScanEdit.ClockTolerance;
         if (request.Records.Any(record => record.Time > latest)) return Rejection.Invalid("a scan is dated in the future");
-        return request.After is null ? new(RejectionCodes.Conflict, ScanEdit.Conflict) : Rejection.Invalid(request.After.CheckSize());
+        if (request.After is null) return new(RejectionCodes.Conflict, ScanEdit.Conflict);
+        return Rejection.Invalid(request.After.CheckSize()
+            ?? tenant.CheckGrowth("the inventory", (scans.Table.Bytes, request.After.Bytes), ScanTable.BytesMax));
     }
 
     /// <summary>The history reaches outputs, so it names no host, zone or finding.</summary>

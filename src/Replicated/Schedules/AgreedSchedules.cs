@@ -71,6 +71,9 @@ public sealed class AgreedSchedules : StoredState, IOrderedApplication, IPostHan
     /// <summary>Gets a number that differs whenever <see cref="ListPending"/> may. It is not part of the replicated state.</summary>
     public long Changes { get; private set; }
 
+    /// <summary>Gets where a tenant notes its number whenever <see cref="Changes"/> rises; null in the default tenant.</summary>
+    internal HashSet<ushort>? Changed { get; init; }
+
     private OrderedDictionary<string, ScheduledSearch> Searches
     {
         get
@@ -105,7 +108,10 @@ public sealed class AgreedSchedules : StoredState, IOrderedApplication, IPostHan
            let run = rule.Open!
            let search = Searches[rule.Id]
            let since = run.Time - (search.Schedule.OverSeconds * Second)
-           select new PendingRun(run.Number, search, FindInputs(rule, search), run.End, since, run.Confirmed.Length, run.Hash),
+           select new PendingRun(run.Number, search, FindInputs(rule, search), run.End, since, run.Confirmed.Length, run.Hash)
+           {
+               Tenant = _domain.Tenant.Name,
+           },
     ];
 
     /// <inheritdoc />
@@ -227,6 +233,7 @@ public sealed class AgreedSchedules : StoredState, IOrderedApplication, IPostHan
         rule = rule with { Due = rule.Due + ((1 + ((now - rule.Due) / period)) * period) };
         _version++;
         if (_correlation.IsDisabled(rule.Id)) return Skip(rule, "the rule is disabled", now) with { Cursor = _feed.Head };
+        if (_correlation.IsUnusedTenant) return Skip(rule, "the tenant has no events yet", now) with { Cursor = _feed.Head };
         if (_sources.FindAwaitedFiller(search, Searches.Values) is { } filler) return WaitFor(filler, rule, now);
         var intervals = (PendingRun.SecondsFor(search) / IntervalSeconds) + SpareIntervals;
         var run = new OpenRun(++_runs, now, _feed.Head, _sources.Identify(search, now), now + (IntervalSeconds * Second), intervals);
@@ -324,5 +331,6 @@ public sealed class AgreedSchedules : StoredState, IOrderedApplication, IPostHan
         var open = ListOpen();
         foreach (var ended in _inputs.Where(one => !open.Contains(one.Value.Run)).ToList()) _inputs.Remove(ended.Key);
         Changes++;
+        Changed?.Add(_domain.Tenant.Number);
     }
 }

@@ -101,6 +101,9 @@ public sealed record PendingRun(long Number, ScheduledSearch Search, RunInputs? 
     // A search occupies one of few slots, so even that of a daily rule must end.
     private const int MaxSeconds = 30 * 60;
 
+    /// <summary>Gets the tenant whose events it searches. Each tenant numbers its runs.</summary>
+    public string Tenant { get; init; } = Domain.DomainTenant.DefaultName;
+
     /// <summary>Gets how long a core may search before it abstains.</summary>
     public TimeSpan TimeLimit => TimeSpan.FromSeconds(SecondsFor(Search));
 

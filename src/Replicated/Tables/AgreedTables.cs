@@ -18,6 +18,8 @@ public sealed class AgreedTables(DomainDescription domain, Func<string, bool> is
     /// <summary>Searches that began before a change need the old rows. Two bounds, because a table can be tiny.</summary>
     private const int ReplacedMax = 256, ReplacedBytesMax = LookupTable.BytesMax;
 
+    private readonly DomainTenant _tenant = domain.Tenant;
+
     private static readonly StateFormat Format = new StateFormat()
         .With<TablesResponse>("version tables uploads")
         .With<TableInfo>("name revision columns rows bytes updated updated_by rule")
@@ -40,7 +42,8 @@ public sealed class AgreedTables(DomainDescription domain, Func<string, bool> is
     /// <inheritdoc cref="TablesResponse.CheckReplace"/>
     public string? CheckReplace(string name, int bytes, bool isFromRule) => LookupTable.CheckName(name)
         ?? (isList(name) ? LookupTable.TakenByList(name) : null)
-        ?? Current.Summary.CheckReplace(name, bytes, isFromRule);
+        ?? Current.Summary.CheckReplace(name, bytes, isFromRule)
+        ?? CheckQuota(name, bytes);
 
     /// <summary>Gives a table the rows of a scheduled search. Returns why it cannot, in which case the last table stays.</summary>
     /// <param name="table">The new content, from <see cref="LookupTable.Create"/>.</param>
@@ -117,5 +120,12 @@ public sealed class AgreedTables(DomainDescription domain, Func<string, bool> is
         _replaced = _replaced.Add(old);
         while (_replaced.Count > ReplacedMax || _replaced.Sum(table => table.Content.Length) > ReplacedBytesMax)
             _replaced = _replaced.RemoveAt(0);
+    }
+
+    private string? CheckQuota(string name, int bytes)
+    {
+        var used = Current.Summary.Tables.Sum(table => (long)table.Bytes);
+        var after = used - (Current.Summary.Find(name)?.Bytes ?? 0) + bytes;
+        return _tenant.CheckGrowth("the tables", (used, after), TableApi.TotalBytesMax);
     }
 }

@@ -10,14 +10,14 @@ namespace Massif.Replicated.Tables;
 
 internal static class ReplicatedTables
 {
-    // The tables and the uploads with their copies in checkpoints, and the versions that running searches may still read.
-    private const long MaxBytes = (3L * (TableApi.TotalBytesMax + LookupTable.BytesMax)) + LookupTable.BytesMax;
-
     public static StateModule Create(ModuleSet state)
     {
         var intel = state.Get<AgreedIntel>();
         var tables = new AgreedTables(state.Domain, name => intel.Table.Find(name) is not null);
         var handler = new TableHandler(tables, state.Get<Correlation>(), state.Get<AgreedPolicy>().ActsWithoutApproval);
-        return new(Feature.LookupTables, [tables], [handler], [new("lookup tables, with their copies", MaxBytes)]);
+
+        // The tables and the uploads with their copies in checkpoints, and the versions that running searches may still read.
+        var bytes = (3 * (state.Domain.Tenant.Scale(TableApi.TotalBytesMax) + LookupTable.BytesMax)) + LookupTable.BytesMax;
+        return new(Feature.LookupTables, [tables], [handler], [new("lookup tables, with their copies", bytes)]);
     }
 }

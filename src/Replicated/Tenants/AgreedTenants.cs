@@ -169,10 +169,11 @@ public sealed class AgreedTenants : IOrderedApplication
             state = state[(EntryBytes + sizeof(int) + length)..];
         }
 
-        foreach (var added in _all.Where(one => hasRun && !restored.Contains(one.Tenant.Number)))
+        foreach (var added in _all.Where(one => !restored.Contains(one.Tenant.Number)))
         {
             added.Correlation.Prepared.Clear();
-            _byNumber[added.Tenant.Number] = new(_create(added.Tenant));
+            if (hasRun) _byNumber[added.Tenant.Number] = new(_create(added.Tenant));
+            else added.Correlation.FollowShared(); // It was created before the shared rules were restored.
         }
 
         _all = [.. _byNumber.OfType<TenantState>()];
@@ -180,6 +181,13 @@ public sealed class AgreedTenants : IOrderedApplication
         _inCut.AddRange(_all.Where(one => one.IsInCut));
         _idleDeadline = null;
         PlanNextCut(_all);
+    }
+
+    /// <summary>Makes all tenants take part in the cut under way, and returns their states.</summary>
+    internal IEnumerable<ReplicatedState> WakeAll()
+    {
+        foreach (var tenant in _all) Wake(tenant);
+        return States;
     }
 
     private static void Restore(TenantState tenant, ReadOnlySpan<byte> state, bool isInCut)
@@ -206,7 +214,7 @@ public sealed class AgreedTenants : IOrderedApplication
     {
         _idleDeadline = null;
         _matchers.Expire(_time);
-        foreach (var idle in _all) Wake(idle);
+        _ = WakeAll();
     }
 
     private Applications Wake(TenantState tenant)

@@ -1,5 +1,9 @@
+using Massif.Cep;
 using Massif.Domain;
+using Massif.Replicated.Detection;
 using Massif.Replicated.Modules;
+using Massif.Replicated.Preparation;
+using Massif.Telemetry;
 
 namespace Massif.Replicated.Tenants;
 
@@ -12,7 +16,18 @@ internal static class ReplicatedTenants
         var tenants = new AgreedTenants(provider.Domain, create, scratch.Matchers, provider.Counters);
         provider.Feed.PreparedOf = number => provider.Of(number)?.Correlation.Prepared;
         provider.Feed.OutputsOfTenants = () => tenants.States.Select(state => state.Outputs);
-        var bytes = tenants.States.Sum(state => state.Memory.Sum(item => item.Bytes));
-        return new(Feature.Tenants, [tenants], [], [new("states of the tenants", 64 + bytes)]);
+        var handler = new SharedRulesHandler(provider.Domain, provider.Get<SharedRules>(), tenants);
+        return new(Feature.Tenants, [tenants], [handler], [.. MemoryOf(tenants)]);
+    }
+
+    public static StateModule CreateSharedRules(DomainDescription domain, RuleSet initial) => new(
+        Feature.Tenants, [new SharedRules(domain, initial)], [], [new("text of the shared rules, with its copies", 4L * SignedText.BytesMax)]);
+
+    private static IEnumerable<MemoryItem> MemoryOf(AgreedTenants tenants)
+    {
+        yield return new("tenants: matches and events of waiting batches", tenants.States.Any() ? 4 * PreparedBatches.MaxOwnBytes : 64);
+        var sums = new OrderedDictionary<string, long>();
+        foreach (var (what, bytes) in tenants.States.SelectMany(state => state.Memory)) sums[what] = sums.GetValueOrDefault(what) + bytes;
+        foreach (var (what, bytes) in sums) yield return new($"tenants: {what}", bytes);
     }
 }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
+using Massif.Admin;
 using Massif.Cep;
 using Massif.Client;
 
@@ -100,8 +101,11 @@ internal sealed class KnownIncidents(VotingClient client, IncidentSettings setti
             _rules.Asked = Stopwatch.GetTimestamp();
         }
 
-        if (await client.GetRulesAsync(default) is not { } decided || decided == _rules.Decided) return _rules.Facts;
-        if (await client.GetRuleFileAsync(decided, default) is not { } text) return _rules.Facts;
+        var isTenant = TenantRuleFiles.ApplyTo(client);
+        var files = isTenant ? await TenantRuleFiles.ReadAsync(client, default) : null;
+        var decided = isTenant ? files?.Revision : await client.GetRulesAsync(default);
+        if (decided is null || decided == _rules.Decided) return _rules.Facts;
+        if ((files?.File ?? await client.GetRuleFileAsync(decided, default)) is not { } text) return _rules.Facts;
         var facts = RuleFacts.Read(text.Length > 0 ? text : settings.OwnRules);
         lock (_gate) _rules = (_rules.Asked, facts, decided);
         return facts;

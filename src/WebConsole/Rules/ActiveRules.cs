@@ -18,6 +18,7 @@ internal sealed class ActiveRules(VotingClient cores, DomainWatch watch, Inciden
     ];
 
     private RuleSnapshot? _decided;
+    private volatile TenantRuleFiles? _ofTenant;
 
     /// <summary>Gets the digest of the rules that f + 1 cores last reported; null if there is none.</summary>
     public string? Digest => DigestOf(watch.Now.Status);
@@ -26,7 +27,8 @@ internal sealed class ActiveRules(VotingClient cores, DomainWatch watch, Inciden
     public string? FindInitial(int count) => _local.Select(one => one.Value).FirstOrDefault(one => one?.Set.Rules.Length == count)?.File;
 
     /// <summary>Returns the file that a decided text stands for; null if the cores lack one of its parts.</summary>
-    public Task<string?> GetFileAsync(string decided) => Task.Run(() => cores.GetRuleFileAsync(decided, default));
+    public Task<string?> GetFileAsync(string decided) =>
+        Task.Run(async () => _ofTenant?.With(decided) ?? await cores.GetRuleFileAsync(decided, default));
 
     /// <summary>Returns the active rules, or why they are unknown.</summary>
     public Task<(RuleSnapshot? Rules, string? Error)> GetAsync(UserClient client) => Task.Run(() => ReadAsync(client));
@@ -35,10 +37,17 @@ internal sealed class ActiveRules(VotingClient cores, DomainWatch watch, Inciden
     {
         const string Disagree = "Fewer than f + 1 cores report the same rules. Check the Topology page.";
         if (await client.QueryAsync(DecisionApi.Rules, Empty.Value, default) is not { Text: var text }) return (null, Disagree);
+        if (TenantRuleFiles.ApplyTo(cores))
+        {
+            if (await TenantRuleFiles.ReadAsync(cores, default, _ofTenant) is not { } files) return (null, Disagree);
+            _ofTenant = files;
+            text = files.Revision;
+        }
+
         if (text.Length > 0)
         {
             if (_decided is { } known && known.Decided == text) return (known, null);
-            if (await cores.GetRuleFileAsync(text, default) is not { } file) return (null, Disagree);
+            if ((_ofTenant?.File ?? await cores.GetRuleFileAsync(text, default)) is not { } file) return (null, Disagree);
             lock (_gate)
             {
                 if (_decided?.Decided != text) _decided = RuleSnapshot.Read(file, text, _decided);

@@ -20,6 +20,7 @@ internal static class Examples
         ("erasure", """{"reason":"x","batches":["1 default 0 0"]}""" + "\n"),
         ("holds", """{"add":{"name":"case-17","since":"2020-01-01T00:00:00Z","channel":"events","for":"1y"}}""" + "\n"),
         ("rule_parts", new Contracts.RuleFilePart("rules:\n  - id: one\n").Compress()),
+        ("shared_rules", "rules: [{id: one, version: 1, title: One, where: exists source.ip, key: [source.ip]}]\n"),
         ("tables", new Contracts.TableEdit("owners", "", new(new('a', 32), 0, [1], More: true)).ToText() + "\n"),
         ("write_off", """
             {"reason":"gone","losses":[{"channel":"*","first":1,"last":1,"since":"2026-01-01T00:00:00Z","until":"2026-01-02T00:00:00Z"}]}

@@ -19,7 +19,7 @@ public sealed class RightsTests
     private static readonly string[] All =
     [
         .. OfConsoles, "domain", "ledger", "topics", "renewal", "retention", "signing", "assets", "diversity", "tokens", "groups",
-        "write_off", "holds", "erasure",
+        "write_off", "holds", "shared_rules", "erasure",
     ];
 
     // The last column has what release 0.2.0 parses in addition, if a faulty core gets it ordered.
@@ -56,7 +56,8 @@ public sealed class RightsTests
         foreach (var (who, kinds, alsoAtLevel2) in Signers)
         {
             var denied = who is "stranger" or "warden/core1" ? Unauthenticated : Forbidden;
-            var known = All.Where(kind => level > 3 || kind is not ("write_off" or "tables" or "rule_parts" or "holds" or "erasure"));
+            var known = All.Where(kind => level > 3
+                || kind is not ("write_off" or "tables" or "rule_parts" or "holds" or "erasure" or "shared_rules"));
             foreach (var kind in known.Where(kind => level > 2 || kind is not ("tokens" or "groups" or "fleet" or "incidents" or "tuning")))
             {
                 var admitted = kinds.Contains(kind) ? Invalid : denied;

@@ -33,7 +33,7 @@ public sealed class ScheduleRunnerTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
         Assert.Equal([$"1!{(int)SearchFailure.Timeout}", $"2!{(int)SearchFailure.MissingEvents}", "3"], votes.ToHashSet().Order());
 
-        Task PostAsync(string body, CancellationToken cancel)
+        Task PostAsync(string tenant, string body, CancellationToken cancel)
         {
             foreach (var vote in body.Split(' ')) votes.Enqueue(vote);
             return Task.CompletedTask;
@@ -98,7 +98,7 @@ public sealed class ScheduleRunnerTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
         return [.. votes.Distinct().Order(StringComparer.Ordinal)];
 
-        Task PostAsync(string body, CancellationToken cancel)
+        Task PostAsync(string tenant, string body, CancellationToken cancel)
         {
             foreach (var vote in body.Split(' ')) votes.Enqueue(vote);
             return Task.CompletedTask;

@@ -48,6 +48,7 @@ internal sealed record AddedRules(string Prefix, IReadOnlyList<RuleDefinition> R
             next = FileWith(present, merge, merge.Written.Select(rule => rule with { Description = "" }));
         }
 
+        next = session.TenantRules?.With(next) ?? next;
         var after = LoadedRules.Parse(next, previous: before);
         var plan = RulePlan.Encode(before, after, next, session.Domain, out var errors) ?? throw Failure.NotDone(errors);
         Explain(session, plan, merge, earlier);

@@ -17,13 +17,14 @@ internal static class SoloRun
         var state = new ReplicatedState(domain, world.Plan.Rules, new UnstoredFeed(), new());
         var applications = new Applications();
         foreach (var application in state.Applications) applications.Add(application);
+        var rules = new Dictionary<string, string>(); // By the kind of decision.
         var own = world.Outputs.Feed.Where(entry => IsOwnBatch(entry) || FindDecision(entry) is not null);
         foreach (var cut in own.GroupBy(entry => entry.Head.Time))
         {
             applications.BeginCut(cut.Key);
             foreach (var entry in cut)
             {
-                if (FindDecision(entry) is { } decision) applications.Decide(decision with { Tenant = DomainTenant.DefaultName }, cut.Key);
+                if (FindDecision(entry) is { } decision) applications.Decide(WithoutTenants(decision), cut.Key);
                 else Order(entry.Head);
             }
 
@@ -38,7 +39,18 @@ internal static class SoloRun
             entry.Head.Kind == OutputItemKind.Batch && entry.Head.Source.Stream.Source == domain.Edges[0].Index.Value;
 
         SignedText? FindDecision(FeedEntry entry) =>
-            entry.Head.Kind == OutputItemKind.Decision ? decisions.FindOwn(PastDecision.FromJson(entry.Data.Span)) : null;
+            entry.Head.Kind == OutputItemKind.Decision ? decisions.FindRelevant(PastDecision.FromJson(entry.Data.Span)) : null;
+
+        // The own rule takes the place of the first shared one.
+        SignedText WithoutTenants(SignedText decision)
+        {
+            decision = decision with { Tenant = DomainTenant.DefaultName };
+            if (!DecisionKind.HasRules(decision.Kind)) return decision;
+            rules[decision.Kind] = decision.Text;
+            var file = rules.Count == 1 ? decision.Text : rules[DecisionKind.Rules] + TenantDecisions.OnlyShared;
+            var text = new RulesDecision(file, RulesDecision.HashOf(state.Correlation.DecidedRules.Text)).ToString();
+            return decision with { Kind = DecisionKind.Rules, Text = text };
+        }
 
         void Order(OutputItemHead batch)
         {

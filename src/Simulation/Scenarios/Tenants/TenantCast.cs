@@ -39,7 +39,7 @@ internal static class TenantCast
             ? new DomainNode(node.Index, node.Id, NodeRole.Retired, [], null, default, NodePublicKeys.None)
             : node with { Tenant = DomainTenant.DefaultName });
         var operators = domain.FindTenant(Observed)!.Operators.Select(one => one with { Tenant = null });
-        return Copy(domain, [.. nodes], [.. operators], []);
+        return Copy(domain, [.. nodes], [.. domain.Operators, .. operators], []);
     }
 
     /// <summary>Returns the tenants of the next epoch: a guest comes, one may go, and the rival's memory is lowered or raised.</summary>

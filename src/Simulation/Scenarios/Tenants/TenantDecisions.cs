@@ -6,21 +6,25 @@ namespace Massif.Simulation;
 /// <summary>The administrators of the tenants. The observed one repeats each decision until it is applied. The rival signs for all.</summary>
 internal sealed class TenantDecisions(DomainWorld world, Prng prng)
 {
+    /// <summary>The rule that only the shared rules have. Their other one has the ID of the tenants' own rule.</summary>
+    public const string OnlyShared =
+        "  - {id: failures, version: 1, title: Failures, where: event.outcome == failure, key: [source.ip], threshold: 7}\n";
+
     private static readonly string[] Kinds = [DecisionKind.Rules, DecisionKind.People, DecisionKind.Tuning];
 
-    private readonly Dictionary<DateTimeOffset, SignedText> _ofObserved = [];
+    private readonly Dictionary<DateTimeOffset, SignedText> _relevant = [];
     private SignedText? _pending;
     private int _signatures;
 
     public bool IsPending => _pending is not null;
 
-    /// <summary>Returns the decision behind an entry of the history; null unless the observed tenant has signed it.</summary>
-    public SignedText? FindOwn(PastDecision entry) =>
-        entry.Operator == TenantCast.AdministratorOf(TenantCast.Observed) ? _ofObserved[entry.DecidedAt] : null;
+    /// <summary>Returns the decision behind an entry of the history; null unless the observed tenant has signed it, or it has shared rules.</summary>
+    public SignedText? FindRelevant(PastDecision entry) =>
+        _relevant.GetValueOrDefault(entry.DecidedAt) is { } signed && signed.Operator == entry.Operator ? signed : null;
 
     public void OnDecided(PastDecision entry)
     {
-        if (FindOwn(entry) == _pending) _pending = null;
+        if (FindRelevant(entry) == _pending) _pending = null;
     }
 
     public void Next()
@@ -30,17 +34,27 @@ internal sealed class TenantDecisions(DomainWorld world, Prng prng)
         world.Administration.Submit(_pending);
         if (world.HasHealed) return;
 
-        // The provider decides only for guests here, so that the default tenant must end without decisions.
+        if (prng.OneIn(6)) Share();
+
+        // The provider decides only for guests here, so that the default tenant must end without decisions of these kinds.
         var tenant = prng.Pick([.. world.Domain.PresentTenants()]);
         var isGuest = tenant.Operators.Count == 0 && !tenant.IsDefault;
         var signer = isGuest && prng.Chance(50) ? world.Domain.Operators[0].Id : TenantCast.AdministratorOf(TenantCast.Rival);
         world.Administration.Submit(Sign(tenant, signer, prng.Pick(Kinds), text: null));
     }
 
+    private void Share()
+    {
+        var text = TextDecisions.Text(DecisionKind.Rules, _signatures) + OnlyShared;
+        var signed = Sign(DomainTenant.Default, world.Domain.Operators[0].Id, DecisionKind.SharedRules, text);
+        _relevant.Add(signed.Time, signed);
+        world.Administration.Submit(signed);
+    }
+
     private void SignOwn(string kind, string? text)
     {
         _pending = Sign(world.Domain.FindTenant(TenantCast.Observed)!, TenantCast.AdministratorOf(TenantCast.Observed), kind, text);
-        _ofObserved.Add(_pending.Time, _pending);
+        _relevant.Add(_pending.Time, _pending);
     }
 
     private SignedText Sign(DomainTenant tenant, string signer, string kind, string? text)

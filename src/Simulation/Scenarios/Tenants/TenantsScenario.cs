@@ -45,8 +45,8 @@ internal sealed class TenantsScenario(DomainWorld world, Prng prng) : Driver
             var host = core.Host!;
             if (host.Replica.Order.Core.HandedOn(_flood.Stream) < (ulong)_flood.Count) return $"{core.Name} lacks batches of the flood";
             if (host.Feed.Head < host.Feed.Position) return $"the feed of {core.Name} is not durable";
-            if (host.State.AllTenants.FirstOrDefault(tenant => tenant.Correlation.Waiting + tenant.Correlation.ChangedAlarms > 0) is { } busy)
-                return $"batches or revisions of {busy.Domain.Tenant.Name} wait at {core.Name}";
+            var busy = host.State.AllTenants.FirstOrDefault(one => one.Correlation.Waiting + one.Correlation.ChangedAlarms > 0);
+            if (busy is not null) return $"batches or revisions of {busy.Domain.Tenant.Name} wait at {core.Name}";
         }
 
         return null;
@@ -62,7 +62,8 @@ internal sealed class TenantsScenario(DomainWorld world, Prng prng) : Driver
             var actual = Describe(state.Of(TenantCast.Observed)!).ToList();
             var difference = string.Join("; ", actual.Except(alone).Select(line => $"+ {line}").Concat(alone.Except(actual)));
             Demand.That(actual.SequenceEqual(alone), "AsIfAlone", $"{core.Name} differs from a run without the others: {difference}");
-            Demand.That(state.History.Decisions.All(one => one.Kind == DecisionKind.Domain), "OwnDecisions", $"the default tenant has more");
+            var stray = state.History.Decisions.FirstOrDefault(one => one.Kind is not (DecisionKind.Domain or DecisionKind.SharedRules));
+            Demand.That(stray is null, "OwnDecisions", $"the default tenant has applied {stray?.Kind} of {stray?.Operator}");
             foreach (var tenant in state.AllTenants) CheckAlarms(tenant);
         }
     }
@@ -84,7 +85,8 @@ internal sealed class TenantsScenario(DomainWorld world, Prng prng) : Driver
         };
     }
 
-    private static IEnumerable<Alarm> AlarmsOf(ReplicatedState state) => state.Correlation.Store.ReadLatest().OrderBy(alarm => alarm.Id.Value);
+    private static IEnumerable<Alarm> AlarmsOf(ReplicatedState state) =>
+        state.Correlation.Store.ReadLatest().OrderBy(alarm => alarm.Id.Value);
 
     /// <summary>Returns what the users of a tenant can ask for, without what depends on the times of cuts, such as revisions.</summary>
     private static IEnumerable<string> Describe(ReplicatedState state) =>
@@ -92,9 +94,10 @@ internal sealed class TenantsScenario(DomainWorld world, Prng prng) : Driver
         .. AlarmsOf(state).Select(alarm => Invariant(
             $"alarm {alarm.Id} {alarm.RuleId} {alarm.Key[0].Value} {alarm.Count} from {alarm.First} to {alarm.Last}")),
         .. AlarmsOf(state).Select(alarm => $"{alarm.Id} in incident {state.Get<AgreedIncidents>().Book.IncidentOf(alarm.Id)}"),
-        .. state.History.Decisions.Select(one => Invariant($"decision {one.Number} {one.Operator} {string.Join(", ", one.Changes)}")),
+        .. state.History.Decisions.Where(one => one.Operator != state.Domain.Operators[0].Id)
+            .Select(one => $"decision of {one.Operator}: {string.Join(", ", one.Changes)}"),
         .. state.Correlation.Switches.Current.Switches.Select(one => Invariant($"{one.By} disabled {one.Rules[0]} until {one.Until:O}")),
-        state.Correlation.DecidedRules.Text,
+        Convert.ToHexString(state.Correlation.Rules.Digest.AsSpan()),
         state.People.List.Text,
     ];
 

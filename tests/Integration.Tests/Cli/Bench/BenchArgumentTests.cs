@@ -13,7 +13,7 @@ public sealed class BenchArgumentTests
         "forwarding, broker, idle, archive, intel, dashboard, logs-mixed, logs-json, exposure, evidence, backfill, restore, ledger, " +
         "correlate, patterns, processes, members, members-edge, scale-edges, " +
         "scale-cores, scale-connections, scale-keys, scale-archive, soak, aged, growth, queries, slices, history, " +
-        "processors, scale.")]
+        "processors, tenants, scale.")]
     [InlineData("--peer rsyslog --peer syslogd", "--peer is syslogd; allowed: rsyslog, opensearch, victorialogs.")]
     [InlineData("--only parse --peer opensearch", "--only sustained")]
     [InlineData("--seconds 0", "--seconds is 0; allowed: 1 to 600.")]
