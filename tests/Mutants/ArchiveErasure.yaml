@@ -5,7 +5,7 @@
     - file: src/Archive/Search/TableScan.cs
       find: 'if (Erased is not null) RemoveErased(places!, Erased);'
       replace: 'if (Erased is { IsEmpty: true }) RemoveErased(places!, Erased);'
-  test: FileErasureTests.Sql_and_copies_leave_the_events_out_before_the_rewrite
+  test: FileErasureTests.Every_search_gives_the_same_bytes_before_and_after_the_rewrite
 
 - name: A count comes from the head of a block with erased events
   patches:
