@@ -28,7 +28,8 @@ internal sealed record SourceVolume(string Host, string Dataset, long Events, lo
 /// <param name="context">The domain.</param>
 /// <param name="tenant">The tenant.</param>
 /// <param name="sourcesSince">From when the lines of the sources are counted. That reads each of them.</param>
-internal sealed class RetentionTable(OperationContext context, string tenant, DateTimeOffset sourcesSince)
+/// <param name="sourcesUntil">The end of that period; null for none.</param>
+internal sealed class RetentionTable(OperationContext context, string tenant, DateTimeOffset sourcesSince, DateTimeOffset? sourcesUntil)
 {
     private const int MaxSources = 5;
 
@@ -82,6 +83,7 @@ internal sealed class RetentionTable(OperationContext context, string tenant, Da
             Kind = SearchKind.Table,
             Where = where,
             Since = sourcesSince,
+            Until = sourcesUntil,
             Stages = SourceStages,
             Limit = MaxSources,
         };

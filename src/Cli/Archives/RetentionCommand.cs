@@ -52,21 +52,23 @@ internal static class RetentionCommand
     private static Command List()
     {
         var json = new Option<bool>("--json") { Description = "Print one JSON object per row." };
-        var since = PastTime.Option("--since", "Count the lines of the sources from this time on. Default: 24h.");
+        var since = PastTime.Option("--since", "Count the lines of the sources from this time on. Default: a day before the end.");
+        var until = PastTime.Option("--until", "Count those before this time.");
         var command = new Command(
             "ls",
             "List the days, the size on one core, the oldest event, the legal holds and the largest sources of each channel that " +
             "has its own retention, and of all others together. The newest events count for the others until they are packed.")
         {
-            json, since, new TenantOption(allowsAll: true),
+            json, since, until, new TenantOption(allowsAll: true),
         };
         command.Bind(async (parse, session, cancel) =>
         {
             session.Require(Feature.DomainArchive, "The table of retentions requires");
-            var start = parse.GetValue(since) ?? DateTimeOffset.UtcNow.AddDays(-1);
+            var range = TimeRange.Of(parse);
+            var start = range.Since ?? (range.Until ?? DateTimeOffset.UtcNow).AddDays(-1);
             var rows = new List<RetentionRow>();
             foreach (var tenant in session.ChosenTenants(TenantOption.IsAll(parse)))
-                rows.AddRange(await new RetentionTable(session, tenant.Name, start).ReadAsync(cancel));
+                rows.AddRange(await new RetentionTable(session, tenant.Name, start, range.Until).ReadAsync(cancel));
             if (parse.GetValue(json)) rows.ForEach(row => session.Show(ApiJson.Write(row)));
             else Print(parse, rows);
         });
