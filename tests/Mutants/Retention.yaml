@@ -65,7 +65,7 @@
 
 - name: History that has expired on the other cores counts as lost
   patches:
-    - file: src/Mis.Core/Search/ArchiveKeeper.cs
+    - file: src/Mis.Core/Keeping/TenantArchive.cs
       find: 'gap.Last > expired.LastOf('
       replace: 'gap.Last >= expired.LastOf('
   test: ArchiveKeeperTests.A_gap_is_no_loss_once_enough_cores_say_that_it_has_expired

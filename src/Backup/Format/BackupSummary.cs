@@ -28,12 +28,17 @@ internal sealed record BackupSummary(
     /// <summary>Gets the number of the cold tier's keys in it; null without a cold tier.</summary>
     public int? ColdKeys { get; init; }
 
+    /// <summary>Gets the number of tenants besides the default one whose events it has; null in a domain without tenants.</summary>
+    public int? Tenants { get; init; }
+
     /// <summary>Summarizes a manifest.</summary>
     public static BackupSummary Of(Manifest manifest) => new(
-        manifest.Domain, manifest.Attestation.Time, manifest.Point.Epoch, manifest.PartsOf(Part.Events).Sum(part => part.Count ?? 0),
-        manifest.Point.LedgerSize, manifest.PartsOf(Part.Record).Count(), manifest.Parts.Sum(part => part.Bytes),
+        manifest.Domain, manifest.Attestation.Time, manifest.Point.Epoch,
+        manifest.AllParts().Where(part => part.Kind == Part.Events).Sum(part => part.Count ?? 0),
+        manifest.Point.LedgerSize, manifest.PartsOf(Part.Record).Count(), manifest.AllParts().Sum(part => part.Bytes),
         manifest.Recipients.Count > 0, manifest.Gaps())
     {
+        Tenants = manifest.Tenants?.Count,
         ColdEvents = Coverage.CountReferred(manifest.Parts) is > 0 and var cold ? cold : null,
         ColdKeys = manifest.ColdStore is not null || manifest.Parts.Any(part => part.Kind is Part.Cold or Part.ColdKey)
             ? manifest.PartsOf(Part.ColdKey).Count()
@@ -44,6 +49,7 @@ internal sealed record BackupSummary(
     public string Contents() => Invariant($"the state of {Time:u} (epoch {Epoch}), {Count(Events, "event", "events")}, ")
         + $"{Count(LedgerEntries, "ledger entry", "ledger entries")} and {Count(Records, "kept record", "kept records")}"
         + Invariant($" in {Bytes / 1048576.0:N1} MiB{(Encrypted ? ", encrypted" : "")}")
+        + (Tenants is > 0 and var tenants ? $", including {Count(tenants, "tenant", "tenants")}" : "")
         + (ColdKeys is { } keys ? $", {(keys == 0 ? "without" : "with")} the keys of the cold tier" : "")
         + (ColdEvents is { } cold ? $", and refers to {Count(cold, "event", "events")} in the cold tier" : "");
 

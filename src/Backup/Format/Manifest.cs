@@ -40,19 +40,63 @@ internal sealed record Manifest(
     /// <summary>Gets the retention of f + 1 cores, which their <c>node.yaml</c> can raise. Release 0.3.0 leaves it out.</summary>
     public DomainArchive? Retention { get; init; }
 
+    /// <summary>Gets the events of each tenant except the default one; null in a domain without tenants.</summary>
+    public IReadOnlyList<TenantParts>? Tenants { get; init; }
+
     /// <summary>Gets what the run could not fetch, one sentence each.</summary>
     public IReadOnlyList<string> Shortfalls { get; init; } = [];
 
     /// <summary>Returns the parts of one kind, in ascending order.</summary>
     public IEnumerable<Part> PartsOf(string kind) => Parts.Where(part => part.Kind == kind).OrderBy(part => part.First);
 
+    /// <summary>Returns all files, including those of the tenants.</summary>
+    public IEnumerable<Part> AllParts() => Parts.Concat(Tenants?.SelectMany(tenant => tenant.Parts) ?? []);
+
+    /// <summary>Returns the manifest with the events of one tenant as its only parts; null if it lacks the tenant.</summary>
+    public Manifest? Of(string tenant) => tenant == DomainTenant.DefaultName ? this
+        : Tenants?.FirstOrDefault(one => one.Name == tenant) is { } own
+            ? this with
+            {
+                Parts = own.Parts,
+                FirstPosition = own.FirstPosition,
+                StartsAtGap = own.StartsAtGap,
+                Tenants = null,
+                Shortfalls = [],
+            }
+            : null;
+
+    /// <summary>Returns the manifest with only some of its files.</summary>
+    public Manifest Where(Func<Part, bool> stays) => this with
+    {
+        Parts = [.. Parts.Where(stays)],
+        Tenants = Tenants?.Select(tenant => tenant with { Parts = [.. tenant.Parts.Where(stays)] }).ToList(),
+    };
+
     /// <summary>Returns everything that the backup lacks, one sentence each.</summary>
     public IReadOnlyList<string> Gaps() =>
     [
         .. Coverage.DescribeGaps(this),
         .. StartsAtGap ? ["Earlier events are missing: the cores' archives have a gap. See: massif status"] : Array.Empty<string>(),
+        .. Tenants?.Where(tenant => !tenant.IsRemoved).SelectMany(GapsOf) ?? [],
         .. Shortfalls,
     ];
+
+    private IEnumerable<string> GapsOf(TenantParts tenant) => Of(tenant.Name)!.Gaps().Select(gap => TenantParts.Prefix(tenant.Name, gap));
+}
+
+/// <summary>The events of one tenant in a backup.</summary>
+/// <param name="Name">The name of the tenant.</param>
+/// <param name="Parts">Its files.</param>
+/// <param name="FirstPosition">See <see cref="Manifest.FirstPosition"/>.</param>
+/// <param name="StartsAtGap">See <see cref="Manifest.StartsAtGap"/>.</param>
+internal sealed record TenantParts(string Name, IReadOnlyList<Part> Parts, long FirstPosition = long.MaxValue, bool StartsAtGap = true)
+{
+    /// <summary>Gets whether the tenant was removed, and a legal hold keeps what earlier runs have copied.</summary>
+    public bool IsRemoved { get; init; }
+
+    /// <summary>Returns a sentence that is about a tenant.</summary>
+    public static string Prefix(string tenant, string sentence) =>
+        tenant == DomainTenant.DefaultName ? sentence : $"Tenant {tenant}: {sentence}";
 }
 
 /// <summary>How far a state has got.</summary>

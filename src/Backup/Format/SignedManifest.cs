@@ -37,7 +37,8 @@ internal sealed record SignedManifest(Manifest Content, string Json, string Sign
                 + Invariant($"version reads up to format {Manifest.CurrentFormat} and level {FeatureLevels.Newest}; use a newer version"));
         }
 
-        return ApiJson.TryRead<Manifest>(bytes) is { } manifest && manifest.Parts.All(IsWellFormed)
+        return ApiJson.TryRead<Manifest>(bytes) is { } manifest && manifest.Tenants?.Contains(null) is not true
+            && manifest.AllParts().All(IsWellFormed)
             ? new(manifest, json, signature)
             : throw new BackupException($"{path} is damaged");
     }

@@ -9,7 +9,6 @@ namespace Massif.Backup;
 /// <param name="backup">The backup.</param>
 internal sealed class BackupEvents(OpenBackup backup)
 {
-    private readonly List<Part> _parts = [.. backup.Manifest.PartsOf(Part.Events)];
     private (Part Part, ArchiveCopy Copy)? _lastRead;
 
     /// <summary>Returns a backup of the archive that takes from this one what no core has.</summary>
@@ -17,17 +16,21 @@ internal sealed class BackupEvents(OpenBackup backup)
         new(client, domain, warn) { OpenFallback = OpenSource };
 
     // Before a recovery or restore, the same positions may have had other events.
-    private CopySource OpenSource(string origin) => new("the domain's backup", (wanted, _) => Copy(wanted))
+    private CopySource OpenSource(string origin, string tenant)
     {
-        IsTrusted = true,
-        IsLastResort = true,
-        NeedsSeal = () => origin != backup.Manifest.Point.Origin,
-    };
+        List<Part> parts = [.. backup.Manifest.Of(tenant)?.PartsOf(Part.Events) ?? []];
+        return new("the domain's backup", (wanted, _) => Copy(parts, wanted))
+        {
+            IsTrusted = true,
+            IsLastResort = true,
+            NeedsSeal = () => origin != backup.Manifest.Point.Origin,
+        };
+    }
 
-    private CopyResult Copy(ArchiveSpan wanted)
+    private CopyResult Copy(List<Part> parts, ArchiveSpan wanted)
     {
         var last = (long)wanted.Last;
-        var part = _parts.Find(part => part.First <= last && last <= part.Last && part.ToSpan().Channels.Includes(wanted.Channels));
+        var part = parts.Find(part => part.First <= last && last <= part.Last && part.ToSpan().Channels.Includes(wanted.Channels));
         if (part is null) return new(null, IsAbsent: true);
         if (_lastRead?.Part != part)
         {

@@ -13,12 +13,18 @@ internal static class EventExport
     /// <summary>Returns whether a directory is the backup of a domain.</summary>
     public static bool IsDomainBackup(string directory) => File.Exists(new PartFiles(directory).ManifestPath);
 
+    /// <summary>Returns the tenants of a backup, except the default one.</summary>
+    /// <exception cref="IOException">Its manifest is damaged.</exception>
+    public static IReadOnlyList<string> ListTenants(string directory) =>
+        [.. SignedManifest.Read(new PartFiles(directory).ManifestPath)?.Content.Tenants?.Select(tenant => tenant.Name) ?? []];
+
     /// <summary>Writes the matching events as JSON, part by part. Returns the gaps, and whether it refers to cold events.</summary>
     /// <exception cref="IOException">The backup is damaged, or the identity does not fit.</exception>
     public static (IReadOnlyList<string> Gaps, bool HasCold) Run(
-        string directory, string? identityFile, SearchQuestion question, Action<byte[]> write, CancellationToken cancel)
+        string directory, string? identityFile, string tenant, SearchQuestion question, Action<byte[]> write, CancellationToken cancel)
     {
-        var ((manifest, _, _), files) = OpenBackup.Read(directory, identityFile);
+        var (signed, files) = OpenBackup.Read(directory, identityFile);
+        var manifest = signed.Content.Of(tenant) ?? throw new BackupException($"the backup has no tenant {tenant}");
         foreach (var part in manifest.PartsOf(Part.Events))
         {
             var span = part.ToSpan();

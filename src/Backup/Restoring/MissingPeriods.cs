@@ -25,11 +25,19 @@ internal sealed class MissingPeriods(DomainSession session, Manifest manifest, R
         if (newer.Objects.Count == 0) return;
         var channels = (await new ColdPeers(client, session.Domain).ListChannelsAsync(cancel)).Keys;
         var holes = newer.Holes(channels);
-        if (holes.Count == 0) return;
+        var hasTenants = session.Domain.PresentTenants().Skip(1).Any();
+        if (holes.Count == 0 && !hasTenants) return;
         var known = new WriteOffsResponse(await session.ReadWriteOffsAsync(cancel), 0);
         var losses = holes.Where(hole => !known.Covers(hole.Channel, hole.First, hole.Last)).Select(LossOf).ToList();
+
+        // The cold store has no events of the other tenants, so they lack all positions after the backup.
+        var ofTenants = Period(HistoryLoss.AllChannels, manifest.Attestation.Time, EndOf(newer.Objects.MaxBy(entry => entry.Last)!))
+            with { First = newer.BackupPosition + 1, Last = newer.LastPosition };
+        var isNeeded = hasTenants && ofTenants.First <= ofTenants.Last;
+        if (isNeeded && !known.WriteOffs.Any(one => one.Loss == ofTenants)) losses.Add(ofTenants);
         await session.WriteOffAsync(losses, Reason, cancel);
         foreach (var hole in holes) session.Say($"Recorded as missing: {LossOf(hole).Describe()}.");
+        if (isNeeded) session.Say($"Recorded as missing for all tenants but default: {ofTenants.Describe()}.");
         await WaitUntilAppliedAsync(client, cancel);
     }
 

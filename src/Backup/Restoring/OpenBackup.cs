@@ -28,19 +28,19 @@ internal sealed class OpenBackup
         Manifest = signed.Content;
         if (Manifest.Point.Epoch > known.Epoch && Manifest.Domain == known.Name) Later = Follow(known, DescriptionsFrom(known.Epoch));
         var own = signed.RequireTrust(Later is [.., var newest] ? newest.Domain : known);
-        var damaged = Manifest.Parts.Select(part => (Part: part, Error: _files.Check(part, readsContent: false)))
+        var damaged = Manifest.AllParts().Select(part => (Part: part, Error: _files.Check(part, readsContent: false)))
             .Where(one => one.Error is not null).ToList();
         RequireTolerable(damaged, skipsDamaged);
         var bytes = _files.Read(Manifest.PartsOf(Part.State).Single());
         if (Digest.Of(bytes.Span).ToString() != Manifest.Attestation.State) throw new BackupException("its state is not the attested one");
         State = new(own, bytes);
         if (State.Point != Manifest.Point) throw new BackupException("its manifest does not match its state");
-        damaged = [.. Manifest.Parts.AsParallel().Select(part => (Part: part, Error: _files.Check(part, readsContent: true)))
+        damaged = [.. Manifest.AllParts().AsParallel().Select(part => (Part: part, Error: _files.Check(part, readsContent: true)))
             .Where(one => one.Error is not null)];
         RequireTolerable(damaged, skipsDamaged);
-        Manifest = Manifest with
+        var skipped = damaged.Select(one => one.Part).ToHashSet();
+        Manifest = Manifest.Where(part => !skipped.Contains(part)) with
         {
-            Parts = [.. Manifest.Parts.Except(damaged.Select(one => one.Part))],
             Shortfalls = [.. Manifest.Shortfalls, .. damaged.Select(one => one.Error + ".")],
         };
         UpperTiles = CheckLedger();

@@ -1,13 +1,10 @@
 using System.Buffers;
-using System.Collections.Concurrent;
-using System.Net;
 using System.Text;
 using Massif.Admin;
 using Massif.Archive;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Ledger;
-using Massif.Mis.Core.Healing;
 using Massif.Reb.Protocol;
 using static System.FormattableString;
 
@@ -38,7 +35,7 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
         var missing = new MissingPeriods(session, Manifest, newer);
         await cold.SendAsync(cores, cancel);
         await missing.WriteOffHolesAsync(client, cancel);
-        var hasEvents = await SendEventsAsync(cores, client, cancel) & await cold.ConfirmAsync(client, cancel);
+        var hasEvents = await new EventUpload(session, backup, cores, client).RunAsync(cancel) & await cold.ConfirmAsync(client, cancel);
         await missing.WriteOffOutageAsync(cancel);
         await ConfirmEvidenceAsync(client, cancel);
         await new LedgerClient(client, session.Domain).GetCheckpointAsync(cancel);
@@ -114,61 +111,6 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
 
             await session.CatchUpAsync(cancel);
         }
-    }
-
-    private async Task<bool> SendEventsAsync(CoreUploads cores, VotingClient client, CancellationToken cancel)
-    {
-        var missing = new ConcurrentDictionary<string, ulong>();
-        var parts = Manifest.PartsOf(Part.Events).OrderByDescending(part => part.Last).ToList();
-        if (parts.Count == 0) return true;
-        var next = ReadLater(parts[0]);
-        for (var i = 0; i < parts.Count; i++)
-        {
-            var (span, content) = (parts[i].ToSpan(), next);
-            next = ReadLater(parts.ElementAtOrDefault(i + 1));
-            var path = BackupApi.RestoreEvents.PathFor(CopySource.RequestOf(span));
-            await cores.EachAsync(
-                async (core, end) =>
-                {
-                    if (missing.GetValueOrDefault(core, ulong.MaxValue) < span.First) return null;
-                    var body = await content.Value;
-                    _ = next.Value; // It is read while the cores verify this one.
-                    var response = await cores.PostAsync(core, path, body, end);
-                    if (response.Status == HttpStatusCode.NotFound) missing[core] = 0; // It keeps no archive.
-                    if (response.As<RestoredEvents>() is not { } result)
-                        return response.Status == HttpStatusCode.NotFound ? null : response;
-                    missing[core] = result.Missing;
-                    // A position above the part is a gap of the backup, which hides the part.
-                    return result.Unfilled == 0 || result.Unfilled > span.Last ? null
-                        : new(null, "its archive does not take the events", null);
-                },
-                cancel);
-        }
-
-        var ranges = await new ArchiveClient(client).GetRangesAsync(cancel);
-        var hasExpired = missing.Count(one => one.Value == 0) >= client.Options.OneCorrect
-            && ranges.Count(range => range.Evicted is not { Count: > 0 }) >= client.Options.OneCorrect;
-        return ReportEvents(parts, ranges, hasExpired);
-
-        Lazy<Task<ReadOnlyMemory<byte>>> ReadLater(Part? part) => new(() => Task.Run(() => part is null ? default : backup.Read(part)));
-    }
-
-    /// <summary>Reports what f + 1 cores can search.</summary>
-    private bool ReportEvents(List<Part> parts, IReadOnlyList<ArchiveResponse> ranges, bool hasExpired)
-    {
-        var total = parts.Sum(part => part.Count ?? 0);
-        var from = new SearchableFrom(ranges, new(session.Domain.Quorums.Faults));
-        var searchable = parts.Where(part => (ulong)part.First >= from.Of(part.Only)).Sum(part => part.Count ?? 0);
-        session.Show(searchable == total
-            ? $"Restored {BackupSummary.Count(total, "event", "events")}."
-            : Invariant($"Restored at least {searchable:N0} of {total:N0} events. Older ones can be read with: massif archive export"));
-        if (searchable < total)
-        {
-            session.Say(hasExpired ? "They are older than the cores' archive days."
-                : "They precede a gap, or the cores' limit_gib or channels differ from before. Correct that, and run this command again.");
-        }
-
-        return searchable == total || hasExpired;
     }
 
     private async Task ConfirmEvidenceAsync(VotingClient client, CancellationToken cancel)

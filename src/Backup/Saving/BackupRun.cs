@@ -1,3 +1,4 @@
+using Massif.Domain;
 using Massif.Ledger;
 using Massif.Mis.Core.Healing;
 using Massif.Storage;
@@ -15,10 +16,20 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
 
     private readonly List<Part> _parts = [.. start.Parts];
     private readonly List<string> _shortfalls = [];
+    private readonly SortedDictionary<string, TenantParts> _tenants =
+        new(start.Tenants?.ToDictionary(tenant => tenant.Name) ?? [], StringComparer.Ordinal);
+
+    private BackupRun? _open; // The run of a tenant, whose parts are newer than those above.
     private RedactionMark? _mark = start.Redactions;
     private long _saved = TimeProvider.System.GetTimestamp();
 
     public BackupPoint Point => start.Point;
+
+    /// <summary>Gets the tenant whose events are among <see cref="Parts"/>.</summary>
+    public DomainTenant Tenant { get; private init; } = DomainTenant.Default;
+
+    /// <summary>Gets the other tenants that the backup has.</summary>
+    public IEnumerable<string> Tenants => _tenants.Keys;
 
     public IReadOnlyList<Part> Parts => _parts;
 
@@ -42,8 +53,11 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
 
     public long CopiedEvents { get; private set; }
 
+    private BackupRun? Whole { get; init; }
+
     private Manifest Current => start with
     {
+        Tenants = _tenants.Count == 0 ? null : [.. _tenants.Values.Select(one => one.Name == _open?.Tenant.Name ? _open.Saved : one)],
         Parts = _parts,
         Erased = [.. Erased],
         Redactions = _mark,
@@ -54,7 +68,24 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
         Shortfalls = _shortfalls,
     };
 
+    private TenantParts Saved => new(Tenant.Name, _parts, FirstPosition, StartsAtGap);
+
     public IEnumerable<Part> PartsOf(string kind) => _parts.Where(part => part.Kind == kind);
+
+    /// <summary>Returns the part of this run that has the events of a tenant. It ends that of the tenant before.</summary>
+    public BackupRun Enter(DomainTenant tenant)
+    {
+        if (_open is not null) _tenants[_open.Tenant.Name] = _open.Saved;
+        _tenants.TryAdd(tenant.Name, new(tenant.Name, []));
+        return _open = new(files, key, Current.Of(tenant.Name)!) { Whole = this, Tenant = tenant, Redacted = Redacted };
+    }
+
+    /// <summary>Removes the events of a removed tenant, or only notes the removal if they are held.</summary>
+    public void RemoveTenant(string tenant, bool isHeld)
+    {
+        if (isHeld) _tenants[tenant] = _tenants[tenant] with { IsRemoved = true };
+        else _tenants.Remove(tenant);
+    }
 
     /// <summary>Reads <see cref="Redacted"/>.</summary>
     public async Task ReadRedactionsAsync(LedgerReader ledger, CancellationToken cancel) =>
@@ -64,8 +95,9 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
     public void Add(Part part, ReadOnlySpan<byte> content)
     {
         _parts.Add(files.Write(part, content));
-        if (part.Kind == Part.Events) CopiedEvents += part.Count ?? 0;
-        if (TimeProvider.System.GetElapsedTime(_saved) >= ProgressInterval) SaveProgress();
+        var whole = Whole ?? this;
+        if (part.Kind == Part.Events) whole.CopiedEvents += part.Count ?? 0;
+        if (TimeProvider.System.GetElapsedTime(whole._saved) >= ProgressInterval) whole.SaveProgress();
     }
 
     /// <summary>Returns the content of a part; null if it is encrypted or damaged.</summary>
@@ -96,7 +128,7 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
     }
 
     /// <summary>Records something that could not be fetched.</summary>
-    public void AddShortfall(string sentence) => _shortfalls.Add(sentence);
+    public void AddShortfall(string sentence) => (Whole ?? this)._shortfalls.Add(TenantParts.Prefix(Tenant.Name, sentence));
 
     /// <summary>Lets the next run continue from here.</summary>
     public void SaveProgress()
@@ -114,7 +146,7 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
         SignedManifest.Write(files.ManifestPath, manifest, key);
         File.Delete(files.ProgressPath);
         DirectoryEntries.Sync(Path.GetDirectoryName(files.ProgressPath)!);
-        files.DeleteOthers(_parts);
+        files.DeleteOthers(manifest.AllParts());
         return manifest;
     }
 }

@@ -67,10 +67,12 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
 
         var isLater = progress?.Point.LedgerSize >= (committed?.Point.LedgerSize ?? 0);
         var earlier = isLater && await ContinuesAsync(progress!) ? progress : committed;
+        var intact = earlier?.Where(part => part.Kind != Part.State && IsIntact(files, part));
         var run = new BackupRun(files, admin, new(
             Manifest.CurrentFormat, domain.FeatureLevel, domain.Name, attested.Description, attested.Attestation, state.Point, recipients,
-            [.. IntactParts(files, earlier)])
+            intact?.Parts ?? [])
         {
+            Tenants = intact?.Tenants,
             FirstPosition = earlier?.FirstPosition ?? long.MaxValue,
             StartsAtGap = earlier?.StartsAtGap ?? true,
             Erased = earlier?.Erased ?? [],
@@ -131,6 +133,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         if (session.Domain.Has(Feature.Erasure)) await run.ReadRedactionsAsync(ledger, cancel);
         await SavedErasures.TryAddAsync(session, ledger, run.Redacted, cancel);
         await new EventSaver(run, client, session.Domain, ledger, options, session.Say).SaveAsync(cancel);
+        await SaveTenantsAsync(run, client, ledger, cancel);
         await new LedgerSaver(run, ledger, client, session.Domain).Seals.RetryAsync(cancel); // With no response from before the events.
         if (isEncrypted)
         {
@@ -141,6 +144,22 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         var records = BackupSummary.Count(state.Records.Count, "record", "records");
         session.Say($"WARNING: the backup is not encrypted, so kept evidence ({records}) and its key are left out. "
             + "To include them, use a new directory with --recipient.");
+    }
+
+    private async Task SaveTenantsAsync(BackupRun run, VotingClient client, LedgerReader ledger, CancellationToken cancel)
+    {
+        foreach (var (name, isHeld) in await RemovedTenants.FindAsync(client, session.Domain, [.. run.Tenants], cancel))
+        {
+            run.RemoveTenant(name, isHeld);
+            if (!isHeld) session.Say($"The events of the removed tenant {name} are deleted from the backup.");
+        }
+
+        foreach (var tenant in session.Domain.PresentTenants().Skip(1))
+        {
+            await new EventSaver(run.Enter(tenant), client.In(tenant.Name), session.Domain, ledger, options, Warn).SaveAsync(cancel);
+
+            void Warn(string line) => session.Say(TenantParts.Prefix(tenant.Name, line));
+        }
     }
 
     private async Task<DomainArchive?> ReadRetentionAsync(VotingClient client, CancellationToken cancel)
@@ -171,13 +190,11 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
             : throw new BackupException("the cores' ledger does not extend the state that they signed. See: massif ledger status");
     }
 
-    private IEnumerable<Part> IntactParts(PartFiles files, Manifest? earlier)
+    private bool IsIntact(PartFiles files, Part part)
     {
-        foreach (var part in earlier?.Parts.Where(part => part.Kind != Part.State) ?? [])
-        {
-            if (files.Check(part, options.Verifies) is not { } damage) yield return part;
-            else session.Say($"WARNING: {damage}. It is fetched again if the cores still have its content.");
-        }
+        if (files.Check(part, options.Verifies) is not { } damage) return true;
+        session.Say($"WARNING: {damage}. It is fetched again if the cores still have its content.");
+        return false;
     }
 
     private IReadOnlyList<string> ChooseRecipients(Manifest? earlier)

@@ -25,9 +25,10 @@ internal sealed class EventSaver(
     /// <summary>Copies the events. What the cores have and cannot deliver becomes a gap.</summary>
     public async Task SaveAsync(CancellationToken cancel)
     {
-        _erased = ErasedSet.Of(run.Redacted.EventsOf(tenant: 0));
+        _erased = ErasedSet.Of(run.Redacted.EventsOf(run.Tenant.Number));
+        var seals = new SealCheck(() => ledger) { ReadRedactions = () => run.Redacted };
         var fetcher = new CopyFetcher(
-            [.. CopySource.OfCores(client, domain)], Faults, new(() => ledger) { ReadRedactions = () => run.Redacted },
+            [.. CopySource.OfCores(client, domain)], Faults, seals.For(run.Tenant.Name),
             (core, reason) => warn($"WARNING: rejected a copy from {core}: {reason}."));
         var needsHistory = Faults > 0;
         await Task.Run(new EventEraser(run, _erased, Copy).Run, cancel);
@@ -39,7 +40,7 @@ internal sealed class EventSaver(
                 var writeOffs = await ReadWriteOffsAsync(cancel);
                 await Task.Run(() => SkipWrittenOff(writeOffs, ChannelsIn(ranges), Copy), cancel);
                 var cold = new ColdSaver(run, client, domain, options, warn) { Copy = Copy, WriteOffs = writeOffs };
-                await cold.SaveAsync(channel => Offered(ranges, channel), cancel);
+                if (run.Tenant.IsDefault) await cold.SaveAsync(channel => Offered(ranges, channel), cancel);
             }
 
             var (first, spans) = Plan(ranges);
@@ -52,6 +53,7 @@ internal sealed class EventSaver(
                 run.StartsAtGap = run.StartsAtGap && run.FirstPosition > 1 && await ReportsGapAsync(cancel);
                 foreach (var channel in spans.Select(span => span.Channels.Only).OfType<string>().Distinct())
                     run.AddShortfall($"Events of the channel {channel} could not be fetched or verified.");
+                if (!run.Tenant.IsDefault) JoinEmptyParts();
                 return;
             }
 
@@ -59,7 +61,7 @@ internal sealed class EventSaver(
         }
 
         run.StartsAtGap = false;
-        warn("WARNING: the cores have no archive, so the backup has no events.");
+        if (run.Tenant.IsDefault) warn("WARNING: the cores have no archive, so the backup has no events.");
 
         bool Copy(ArchiveSpan span)
         {
@@ -67,6 +69,19 @@ internal sealed class EventSaver(
             needsHistory = false;
             return Save(fetcher, span, cancel);
         }
+    }
+
+    // Otherwise each run would add a line to the manifest for each idle tenant.
+    private void JoinEmptyParts()
+    {
+        if (run.PartsOf(Part.Events).Where(part => part.Only is null).OrderBy(part => part.First).ToList() is not [.., var older, var newer])
+            return;
+        var areAlike = (older.Except ?? []).SequenceEqual(newer.Except ?? []);
+        if (older.Count != 0 || newer.Count != 0 || older.Last + 1 != newer.First || !areAlike) return;
+        var (joined, content) = (older with { Last = newer.Last }, new ArrayBufferWriter<byte>());
+        new ArchiveCopy((ulong)joined.First, []).Write(content);
+        run.Remove(part => part == older || part == newer);
+        run.Add(joined with { Redacted = EventEraser.CountIn(_erased, joined) }, content.WrittenSpan);
     }
 
     private async Task<WriteOffsResponse> ReadWriteOffsAsync(CancellationToken cancel) => domain.Has(Feature.WriteOffs)

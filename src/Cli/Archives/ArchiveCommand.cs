@@ -1,14 +1,11 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text;
 using Massif.Admin;
-using Massif.Archive;
 using Massif.Backup;
 using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
-using Massif.Mis.Core.Healing;
 
 namespace Massif.Cli;
 
@@ -19,7 +16,7 @@ internal static class ArchiveCommand
     public static Command Create() => new("archive", "Set the retention of events, back them up or offload them, or handle lost history.")
     {
         ArchiveSettingCommands.CreateShow(), ArchiveSettingCommands.CreateSet(),
-        CreateBackup(), CreateExport(), CreateOffload(),
+        CreateBackup(), ArchiveExportCommand.Create(), CreateOffload(),
         LossCommands.CreateLosses(), LossCommands.CreateWriteOff(),
     };
 
@@ -103,10 +100,12 @@ internal static class ArchiveCommand
         DomainSession session, string directory, BackupEvents? fallback, bool verifies, bool json, CancellationToken cancel)
     {
         if (!session.Domain.Has(Feature.ColumnarArchive)) throw Fail(Feature.ColumnarArchive.UpgradeMessage("this requires"));
+        if (session.Tenant != DomainTenant.DefaultName) throw Fail("this requires a key of the provider");
         if (session.Client.IsRestricted) throw Fail("this requires access to all channels");
         using var client = session.Connect();
         try
         {
+            if (session.Domain.Has(Feature.Tenants)) await session.CatchUpAsync(cancel); // It must know every tenant.
             var backup = fallback?.CreateArchiveBackup(client, session.Domain, session.Say) ?? new(client, session.Domain, session.Say);
             var result = await backup.RunAsync(directory, verifies, cancel);
             var summary = string.Create(
@@ -123,50 +122,5 @@ internal static class ArchiveCommand
         }
 
         static OperationException Fail(string reason) => Failure.NotDone($"The backup failed: {reason.TrimEnd('.')}.");
-    }
-
-    private static Command CreateExport()
-    {
-        var directory = new Argument<string>("DIR") { Description = "A backup of the domain or of the archive." };
-        var identity = DomainBackupCommands.IdentityOption();
-        var selection = new ExportSelection();
-        var command = new Command(
-            "export",
-            "Print the events of a backup as JSON, one per line, oldest first. It needs no domain, and checks only the checksums.\n\n" +
-            "Exit status:\n0: All matching events were printed.\n1: The backup is damaged or unreadable, or refers to a cold tier.\n" +
-            "2: Invalid arguments.")
-        {
-            directory,
-        };
-        selection.AddTo(command);
-        command.Add(identity);
-        command.SetAction((parse, cancel) =>
-        {
-            var question = selection.Read(parse);
-            var path = parse.GetValue(directory)!;
-            var output = PipeOutput.Of(parse);
-            if (EventExport.IsDomainBackup(path))
-            {
-                var (gaps, hasCold) = EventExport.Run(path, parse.GetValue(identity), question, Write, cancel);
-                foreach (var gap in gaps) parse.InvocationConfiguration.Error.WriteLine($"WARNING: The backup has a gap. {gap}");
-                if (!hasCold) return Task.FromResult(ExitCodes.Ok);
-                parse.InvocationConfiguration.Error.WriteLine(
-                    "The events in the cold tier were left out, because the backup only refers to them. "
-                    + "Read them with: massif cold export");
-                return Task.FromResult(ExitCodes.Failed);
-            }
-
-            var (manifest, archive) = (BackupDirectory.Read(path), ArchiveView.Open(path));
-            if (archive.HasGaps)
-                parse.InvocationConfiguration.Error.WriteLine("WARNING: The backup has gaps between its oldest and newest events.");
-            if (archive.SingleCoreUntil > 0) parse.InvocationConfiguration.Error.WriteLine(new SingleCoreEvents(null).Sentence(_ => ""));
-            archive.Export(question with { Last = archive.Range.Last }, Write, cancel);
-            if (manifest.CheckEvents(archive.Range) is not { } loss) return Task.FromResult(ExitCodes.Ok);
-            parse.InvocationConfiguration.Error.WriteLine($"The backup is damaged: {loss}.");
-            return Task.FromResult(ExitCodes.Failed);
-
-            void Write(byte[] json) => output.WriteLine(Output.Json(parse, Encoding.UTF8.GetString(json)));
-        });
-        return command.WithExamples("massif archive export /mnt/backup/massif \"source.ip == 10.0.0.5\" --since 400d");
     }
 }

@@ -25,7 +25,7 @@ internal static class LossCommands
             "Exit status:\n0: No loss is open.\n1: A loss is open, the cold tier fails, or too few cores responded.\n" +
             "2: Invalid arguments or configuration.")
         {
-            compare, json,
+            compare, json, new TenantOption(),
         };
         command.Bind(async (parse, session, cancel) =>
         {

@@ -45,12 +45,12 @@ internal sealed partial class ClientJsonContext : JsonSerializerContext
         [
             report.StreamTroubles, report.Warnings, report.Streams, report.Peers, report.Reasons, report.Evidence, report.Outputs,
             report.Members, report.EdgeTroubles, report.Gaps, report.EdgeMembers, report.Archive?.Gaps ?? [],
-            report.Retention?.Archive?.Forecasts ?? [],
+            report.Retention?.Archive?.Forecasts ?? [], report.Archive?.Tenants ?? [],
         ];
         return report.Peers.Count <= PeersMax && report.Streams.Count <= StreamsMax && report.Members.Count <= PeersMax
             && report.Gaps.Count <= StreamsMax && report.EdgeMembers.Count <= StreamsMax
             && report.Outputs.Count <= OutputList.OutputsMax + (DomainTenant.MaxCount * OutputList.OutputsOfTenantMax)
-            && report.Archive is not { Gaps.Count: > ArchiveGapsMax }
+            && report.Archive is not ({ Gaps.Count: > ArchiveGapsMax } or { Tenants.Count: > ArchiveGapsMax })
             && report.Retention?.Archive is not { Forecasts.Count: > ForecastsMax }
             && Array.TrueForAll(lists, list => !list.Contains(null))
             && report.EdgeMembers.All(one => one is { Edge: not null, Member: not null })

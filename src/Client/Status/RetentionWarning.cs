@@ -37,6 +37,14 @@ public sealed record RetentionWarning(IReadOnlyList<string> Cores, string Detail
     {
         if (report?.Archive?.Cold?.Error is { } error)
             yield return ($"cold tier: {error}", "see docs/operate/cold-tier.md#faults");
+        var evicting = report?.Archive?.Tenants?.Where(tenant => report.Time - tenant.LastEviction < TimeSpan.FromDays(1)) ?? [];
+        if (string.Join(", ", evicting.Select(tenant => tenant.Name).Order(StringComparer.Ordinal)) is { Length: > 0 } tenants)
+        {
+            yield return (
+                $"a size limit has deleted events of these tenants within their retention in the past day: {tenants}",
+                "raise limit_gib in core.archive of node.yaml, or the tenant's quota with: massif tenant set NAME --archive-gib N");
+        }
+
         if (report?.Retention is not { } retention) yield break;
         if (retention.Archive is { LastEviction: { } evicted } archive && report.Time - evicted < TimeSpan.FromDays(1))
         {

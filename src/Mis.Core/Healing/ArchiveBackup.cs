@@ -25,10 +25,10 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
     private const int Days = 300; // Nothing expires, but this limits a file to a month.
     private const int ChannelsMax = 64;
 
-    /// <summary>Gets the function that returns a source of what no core has, given the origin of the ledger.</summary>
-    internal Func<string, CopySource>? OpenFallback { get; init; }
+    /// <summary>Gets the function that returns a source of what no core has, given the origin of the ledger and a tenant.</summary>
+    internal Func<string, string, CopySource>? OpenFallback { get; init; }
 
-    /// <summary>Copies what a directory lacks.</summary>
+    /// <summary>Copies what a directory lacks. Each tenant except the default one has a backup of its own in it.</summary>
     /// <param name="directory">A backup of this domain, or a directory that is empty or does not exist.</param>
     /// <param name="verifies">Whether to verify the existing blocks first, and replace damaged ones.</param>
     /// <param name="cancel">Ends it. What has been stored stays valid.</param>
@@ -36,21 +36,69 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
     /// <exception cref="LedgerGapException">The ledger is not available.</exception>
     public async Task<BackupResult> RunAsync(string directory, bool verifies, CancellationToken cancel)
     {
-        var votes = new Votes(domain.Quorums.Faults);
         var ledger = new LedgerClient(client, domain);
         var ranges = await new ArchiveClient(client).GetRangesAsync(cancel);
         var checkpoint = await ledger.GetCheckpointAsync(cancel);
         var reader = await ledger.OpenAsync(checkpoint, cancel);
         var sealedUpTo = (await reader.ReadLeafAsync(checkpoint.Head.Size - 1, cancel)).Position;
-        var last = Math.Min(sealedUpTo, votes.Highest(ranges.Select(range => range.Last)));
         var manifest = Prepare(directory, checkpoint.Head.Origin, ranges);
         using var exclusive = Lock(directory);
         await RequireSameHistoryAsync(directory, manifest, reader.Tree, cancel);
         var (redactions, mark) = domain.Has(Feature.Erasure)
             ? await RedactionMark.ReadAsync(reader, manifest.Redactions, checkpoint.Head.Size, cancel)
             : (Redactions.Empty, null);
-        manifest = manifest with { LedgerSize = checkpoint.Head.Size, LedgerRoot = Base64Text.Of(checkpoint.Head.Root) };
-        manifest = manifest with { Redactions = mark };
+        var tenants = domain.PresentTenants().Skip(1).ToList();
+        var kept = await DeleteRemovedAsync(directory, manifest.Tenants ?? [], cancel);
+        manifest = manifest with
+        {
+            LedgerSize = checkpoint.Head.Size,
+            LedgerRoot = Base64Text.Of(checkpoint.Head.Root),
+            Redactions = mark,
+            Tenants = kept.Union(tenants.Select(tenant => tenant.Name)).ToList() is [_, ..] names ? names : null,
+        };
+
+        var run = new Run(reader, redactions, sealedUpTo, await ReadWriteOffsAsync(cancel), verifies);
+        var total = await CopyAsync(run, DomainTenant.Default, directory, manifest, ranges, cancel);
+        foreach (var tenant in tenants)
+        {
+            var path = Path.Combine(directory, ArchiveSettings.TenantsFolder, tenant.Name);
+            var offered = await new ArchiveClient(client.In(tenant.Name)).GetRangesAsync(cancel);
+            var own = await CopyAsync(run, tenant, path, Prepare(path, manifest.Origin, offered), offered, cancel);
+            if (!own.Complete) warn($"WARNING: the backup of the tenant {tenant.Name} is incomplete.");
+            total = total with
+            {
+                Events = total.Events + own.Events,
+                Copied = total.Copied + own.Copied,
+                Bytes = total.Bytes + own.Bytes,
+                Complete = total.Complete && own.Complete,
+            };
+        }
+
+        return total;
+    }
+
+    /// <summary>Deletes the backups of removed tenants that no hold keeps, and returns the others.</summary>
+    private async Task<List<string>> DeleteRemovedAsync(string directory, IReadOnlyList<string> tenants, CancellationToken cancel)
+    {
+        var kept = tenants.ToList();
+        foreach (var (name, _) in (await RemovedTenants.FindAsync(client, domain, tenants, cancel)).Where(one => !one.IsHeld))
+        {
+            var path = Path.Combine(directory, ArchiveSettings.TenantsFolder, name);
+            if (Directory.Exists(path)) Directory.Delete(path, recursive: true);
+            warn($"The events of the removed tenant {name} are deleted from the backup.");
+            kept.Remove(name);
+        }
+
+        return kept;
+    }
+
+    private async Task<BackupResult> CopyAsync(
+        Run run, DomainTenant tenant, string directory, BackupDirectory manifest, IReadOnlyList<ArchiveResponse> ranges,
+        CancellationToken cancel)
+    {
+        var (reader, redactions, sealedUpTo, writeOffs, verifies) = run;
+        var votes = new Votes(domain.Quorums.Faults);
+        var last = Math.Min(sealedUpTo, votes.Highest(ranges.Select(range => range.Last)));
         manifest.Write(directory);
         using var archive = new EventArchive(new(directory, Days)
         {
@@ -60,15 +108,14 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         });
         var loss = manifest.CheckEvents(archive.Range);
         if (loss is not null) warn($"WARNING: {directory}: {loss}. They are fetched again if the cores still have them.");
-        var erased = ErasedSet.Of(redactions.EventsOf(tenant: 0));
+        var erased = ErasedSet.Of(redactions.EventsOf(tenant.Number));
         manifest = Erase(archive, erased, manifest, cancel);
         var before = archive.Range.Events;
         if (last >= archive.Next) archive.SkipTo(last + 1);
-        var writeOffs = await ReadWriteOffsAsync(cancel);
         archive.SetWriteOffs(WriteOffSpans.Of(writeOffs));
-        List<CopySource> sources = [.. CopySource.OfCores(client, domain)];
-        if (OpenFallback is not null) sources.Add(OpenFallback(checkpoint.Head.Origin));
-        var seals = new SealCheck(() => reader) { ReadRedactions = () => redactions };
+        List<CopySource> sources = [.. CopySource.OfCores(tenant.IsDefault ? client : client.In(tenant.Name), domain)];
+        if (OpenFallback is not null) sources.Add(OpenFallback(manifest.Origin, tenant.Name));
+        var seals = new SealCheck(() => reader) { ReadRedactions = () => redactions }.For(tenant.Name);
         var copied = await Task.Run(() => Fill(archive, sources, seals, verifies, cancel), cancel);
         var isErased = ConfirmErasure(archive, erased, cancel);
         var lacksNothing = !archive.View.HasGaps && archive.Repair.CountDamaged(TimeProvider.System.GetUtcNow()) == 0
@@ -190,4 +237,7 @@ public sealed class ArchiveBackup(VotingClient client, DomainDescription domain,
         healer.Heal(cancel);
         return copied;
     }
+
+    /// <summary>What the copies of all tenants in one run have in common.</summary>
+    private sealed record Run(LedgerReader Ledger, Redactions Redactions, ulong SealedUpTo, WriteOffsResponse WriteOffs, bool Verifies);
 }

@@ -24,6 +24,9 @@ public sealed record BackupDirectory(string Domain, string Origin, IReadOnlyList
     /// <summary>Gets how far that ledger was searched for redactions; null below the feature level that has them.</summary>
     public RedactionMark? Redactions { get; init; }
 
+    /// <summary>Gets the tenants that have a backup of their own in the folder <c>tenants</c>; null for none.</summary>
+    public IReadOnlyList<string>? Tenants { get; init; }
+
     /// <summary>Gets the highest number of events that the backup had after a run. If it has fewer, files are damaged.</summary>
     public long Events { get; init; }
 
