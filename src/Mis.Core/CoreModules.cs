@@ -48,6 +48,7 @@ internal static class CoreModules
             new PolicyModule(),
             new TopicModule(),
             new EpochModule(),
+            new RemovalModule(),
             backup,
             new AuditModule(),
         ];

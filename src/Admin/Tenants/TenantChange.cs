@@ -64,7 +64,8 @@ internal static class TenantChange
     public static DomainTenant Find(DomainSession session, string name) =>
         session.Domain.FindTenant(name) ?? throw Failure.Invalid($"The domain has no tenant {name}. See: massif tenant ls");
 
-    private static void RequireProvider(DomainSession session)
+    /// <summary>Fails unless the key is the provider's, in a domain that can have tenants.</summary>
+    public static void RequireProvider(DomainSession session)
     {
         session.Require(Feature.Tenants, "Tenants require");
         if (session.FindOperator()?.Tenant is not null) throw Failure.NotDone("Only the provider can change tenants.");

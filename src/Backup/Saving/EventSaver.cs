@@ -74,8 +74,8 @@ internal sealed class EventSaver(
     // Otherwise each run would add a line to the manifest for each idle tenant.
     private void JoinEmptyParts()
     {
-        if (run.PartsOf(Part.Events).Where(part => part.Only is null).OrderBy(part => part.First).ToList() is not [.., var older, var newer])
-            return;
+        var shared = run.PartsOf(Part.Events).Where(part => part.Only is null).OrderBy(part => part.First).ToList();
+        if (shared is not [.., var older, var newer]) return;
         var areAlike = (older.Except ?? []).SequenceEqual(newer.Except ?? []);
         if (older.Count != 0 || newer.Count != 0 || older.Last + 1 != newer.First || !areAlike) return;
         var (joined, content) = (older with { Last = newer.Last }, new ArrayBufferWriter<byte>());

@@ -63,7 +63,7 @@ internal static class SearchCommand
             "Exit status:\n0: The search completed, with or without matches.\n1: Fewer than f + 1 cores returned the same result, or " +
             "too few responded for part of the time range. Matches from the rest of the range are still printed.")
         {
-            where, since, until, times.Clock, times.Zone, count, countBy, sql, limit, json, csv, parquet, new TenantOption(),
+            where, since, until, times.Clock, times.Zone, count, countBy, sql, limit, json, csv, parquet, new TenantOption(allowsAll: true),
             domain, timeout,
         };
         command.Validators.Add(result =>
@@ -98,6 +98,7 @@ internal static class SearchCommand
             "massif search failed password -root",
             "massif search \"user.name:(root OR admin) source.port:[1 TO 1023]\"",
             "massif search segfault --count",
+            "massif search \"198.51.100.77 | stats count() by massif.tenant\" --tenant all",
             "massif search \"event.action:login event.outcome:failure NOT tags has same_attempt\" --count-by user.name",
             "massif search \"process.name:api | stats p99(labels.took_ms) by labels.route\"",
             "massif search \"user.name:deploy | sort @timestamp\" --clock event --since yesterday --timezone Europe/Berlin",

@@ -2,10 +2,12 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Massif.Admin;
 using Massif.Archive.Sql;
 using Massif.Client;
 using Massif.Client.Queries;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Events;
 
 namespace Massif.Cli;
@@ -23,8 +25,15 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
     private const int LimitDefault = 100;
     private const int PageMax = 10_000;
 
-    private readonly SearchWarnings _warnings = new(parse, client);
+    private readonly OrderedDictionary<string, SearchWarnings> _tenants = [];
+    private AllTenantsSearch? _all;
     private bool _isEmpty = true;
+
+    private IEnumerable<SearchWarnings> Warnings => _tenants.Values;
+
+    private IEnumerable<KeptSince> Limits => Warnings.SelectMany(warnings => warnings.Limits);
+
+    private bool IsIncomplete => Warnings.Any(warnings => warnings.IsIncomplete);
 
     private TextWriter Text { get; } = PipeOutput.Of(parse);
 
@@ -42,6 +51,8 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
     private async Task<int> RunAsync(CancellationToken cancel)
     {
+        if (TenantOption.IsAll(parse)) await BeginAllAsync(cancel);
+        else _tenants[client.Options.Tenant] = new(parse, client);
         if (WiderRange.For(request.Where, request.Since, request.Until, TimeProvider.System.GetUtcNow()) is { } wider)
             await Error.WriteLineAsync($"Warning: {wider.WarningWithOptions}");
         if (await PrintAsync(cancel) is not ExitCodes.Ok and var code) return code;
@@ -53,15 +64,15 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         else
         {
             if (_isEmpty) await ReportEmptyAsync();
-            await _warnings.ExplainAsync(form.Query, cancel);
+            if (Warnings.ToList() is [var only]) await only.ExplainAsync(form.Query, cancel);
         }
 
-        _warnings.Print();
-        foreach (var kept in _warnings.Limits.Where(kept => form.Json && kept.IsIncomplete)) await Text.WriteLineAsync(JsonOf(kept));
+        foreach (var warnings in Warnings) warnings.Print();
+        foreach (var kept in Limits.Where(kept => form.Json && kept.IsIncomplete)) await Text.WriteLineAsync(JsonOf(kept));
         // The search has succeeded, so standard output has nothing but its result.
-        foreach (var loss in _warnings.Limits.Where(_ => form.Json).Select(kept => kept.Loss).OfType<HistoryLoss>())
+        foreach (var loss in Limits.Where(_ => form.Json).Select(kept => kept.Loss).OfType<HistoryLoss>())
             await Error.WriteLineAsync($$"""{"written_off":{{ApiJson.Write(loss)}}}""");
-        return _warnings.IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
+        return IsIncomplete ? ExitCodes.Failed : ExitCodes.Ok;
     }
 
     private static string JsonOf(KeptSince kept)
@@ -70,6 +81,25 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         gap["needed"] = kept.Needed;
         if (kept.Channel is not null) gap["channel"] = kept.Channel;
         return new JsonObject { ["incomplete"] = gap }.ToJsonString();
+    }
+
+    /// <summary>Prepares a search in each tenant that the key may read.</summary>
+    private async Task BeginAllAsync(CancellationToken cancel)
+    {
+        if (request.Where?.Contains(TenantField.Name, StringComparison.Ordinal) is true)
+            throw Failure.Invalid($"Only stages can use {TenantField.Name}. To search one tenant, use --tenant NAME.");
+        IEnumerable<string> names = [client.Options.Tenant];
+        if (client.Options is { Tenant: DomainTenant.DefaultName, IsRestricted: false, Follower: { } follower })
+        {
+            await follower.CatchUpAsync(cancel); // Another machine may have added a tenant.
+            names = follower.Current.PresentTenants().Select(tenant => tenant.Name);
+        }
+
+        HashSet<string> reported = [];
+        foreach (var name in names) _tenants[name] = new(parse, client.In(name)) { Prefix = $"Tenant {name}: ", Reported = reported };
+        _all = new([.. _tenants.Keys], (tenant, page, end) => _tenants[tenant].SearchAsync(page, end));
+        if (request.Kind is SearchKind.Table or SearchKind.Rows && _tenants.Count > 1)
+            await Error.WriteLineAsync($"Note: each tenant has rows of its own, which {TenantField.Name} names.");
     }
 
     private async Task<int> PrintAsync(CancellationToken cancel)
@@ -94,7 +124,11 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         }
     }
 
-    private string LineOf(string json) => EventLine.Of(json, asRulesSeeIt: request.Clock == SearchClock.Arrival, request.Zone);
+    private string LineOf(string json)
+    {
+        var line = EventLine.Of(json, asRulesSeeIt: request.Clock == SearchClock.Arrival, request.Zone);
+        return _all is null ? line : $"{JsonElement.Parse(json).GetProperty(TenantField.Name)} {line}";
+    }
 
     private async Task<int> PrintStagesAsync(TablePrinter table, CancellationToken cancel)
     {
@@ -124,7 +158,7 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
 
             // The newest ones are the same whatever came before them.
             if (all.NewestFirst && json.GetProperty("events").EnumerateArray().LastOrDefault() is { ValueKind: JsonValueKind.Object } last)
-                _warnings.IgnoreBefore(last.GetProperty("event.created").GetDateTimeOffset());
+                foreach (var warnings in Warnings) warnings.IgnoreBefore(last.GetProperty("event.created").GetDateTimeOffset());
             await Error.WriteLineAsync(string.Create(
                 CultureInfo.InvariantCulture,
                 $"Result truncated to the {(all.NewestFirst ? "newest" : "oldest")} {wanted:N0} of the matching events. " +
@@ -168,8 +202,11 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
             SearchKind.Values => $"No matching events have the field {request.Field}",
             _ => "No matching events",
         };
-        if (request.Kind != SearchKind.Count && form is { Json: false, Csv: false, Parquet: null } && !_warnings.IsIncomplete)
-            await Error.WriteLineAsync(_warnings.HasGaps ? $"{none} in the part of the time range that was searched." : $"{none}.");
+        if (request.Kind != SearchKind.Count && form is { Json: false, Csv: false, Parquet: null } && !IsIncomplete)
+        {
+            var hasGaps = Warnings.Any(warnings => warnings.HasGaps);
+            await Error.WriteLineAsync(hasGaps ? $"{none} in the part of the time range that was searched." : $"{none}.");
+        }
     }
 
     private void PrintTable(List<JsonElement> rows)
@@ -203,7 +240,8 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         return ExitCodes.Ok;
     }
 
-    private Task<SearchAnswer> AskAsync(SearchRequest page, CancellationToken cancel) => _warnings.SearchAsync(page, cancel);
+    private Task<SearchAnswer> AskAsync(SearchRequest page, CancellationToken cancel) =>
+        _all?.SearchAsync(page, cancel) ?? Warnings.Single().SearchAsync(page, cancel);
 
     private async Task<int> RefuseAsync(SearchAnswer answer)
     {

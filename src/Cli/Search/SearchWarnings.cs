@@ -9,11 +9,16 @@ namespace Massif.Cli;
 /// <summary>Runs the requests of one search, and collects the reasons why its result may be incomplete.</summary>
 internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
 {
-    private readonly HashSet<string> _reported = [];
     private readonly Dictionary<string, ReplicaStatus> _abstained = [];
     private (SearchRequest, SearchAnswer)? _firstPage;
     private SearchLag? _lag;
     private SingleCoreEvents? _singleCore;
+
+    /// <summary>Gets the text before each warning.</summary>
+    public string Prefix { get; init; } = "";
+
+    /// <summary>Gets the faults of cores that have been reported. The searches in several tenants share them.</summary>
+    public HashSet<string> Reported { get; init; } = [];
 
     /// <summary>Gets the limits of the searched history that fall within the time range.</summary>
     public IReadOnlyList<KeptSince> Limits { get; private set; } = [];
@@ -33,7 +38,7 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
         {
             // A core without these events, such as a new one, matters only if the others could not confirm the result.
             if (core.State == ReplicaState.Behind) _abstained[core.Id] = core;
-            else if (_reported.Add($"{core.Id} {core.State}")) Output.Notes(parse, [core]);
+            else if (Reported.Add($"{core.Id} {core.State}")) Output.Notes(parse, [core]);
         }
 
         if (answer.Json is null) ReportAbstentions();
@@ -81,9 +86,9 @@ internal sealed class SearchWarnings(ParseResult parse, VotingClient client)
     {
         var error = parse.InvocationConfiguration.Error;
         if (IsIncomplete || _lag is not null) ReportAbstentions();
-        if (_lag is not null) error.WriteLine($"{_lag.Message} See: massif status");
-        foreach (var limit in Limits) error.WriteLine(limit.Sentence(Format));
-        if (_singleCore is not null) error.WriteLine(_singleCore.Sentence(Format));
+        if (_lag is not null) error.WriteLine($"{Prefix}{_lag.Message} See: massif status");
+        foreach (var limit in Limits) error.WriteLine(Prefix + limit.Sentence(Format));
+        if (_singleCore is not null) error.WriteLine(Prefix + _singleCore.Sentence(Format));
 
         static string Format(DateTimeOffset time) => time.ToString("u", CultureInfo.InvariantCulture);
     }

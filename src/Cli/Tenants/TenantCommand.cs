@@ -12,7 +12,7 @@ internal static class TenantCommand
     public static Command Create() => new Command(
         "tenant", "Manage tenants, each with its own events, rules, alarms and users (docs/operate/tenants.md).")
     {
-        Add(), List(), Set(),
+        Add(), List(), Set(), Remove(),
     }.WithExamples("massif tenant add acme", "massif tenant ls");
 
     private static Command Add()
@@ -38,6 +38,20 @@ internal static class TenantCommand
         command.Bind((parse, session, cancel) =>
             TenantChange.SetAsync(session, parse.GetValue(name)!, tenant => quotas.Apply(parse, tenant), parse.GetValue(yes), cancel));
         return command.WithExamples("massif tenant set acme --rate 10000");
+    }
+
+    private static Command Remove()
+    {
+        var (name, yes) = (new Argument<string>("NAME") { Description = "The tenant." }, Help.YesOption());
+        var command = new Command(
+            "rm",
+            "Remove a tenant with its nodes and keys, and destroy its data on the cores. It waits until every core has confirmed that; " +
+            "run it again to continue. A legal hold prevents it.")
+        {
+            name, yes,
+        };
+        command.Bind((parse, session, cancel) => new TenantRemoval(session, parse.GetValue(name)!).RunAsync(parse.GetValue(yes), cancel));
+        return command.WithExamples("massif tenant rm acme");
     }
 
     private static Command List()

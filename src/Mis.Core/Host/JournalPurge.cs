@@ -17,7 +17,7 @@ public sealed class JournalPurge(CoreHost host)
 
     private Step _step;
     private int _restores, _calls;
-    private long _feedFile, _ticket;
+    private long _feedFile, _ticket, _marked;
     private ulong _cut, _needed;
 
     private enum Step
@@ -42,6 +42,9 @@ public sealed class JournalPurge(CoreHost host)
             (_step, _restores, _needed, _calls) = (Step.AwaitEarlierReaders, Feed.Restores, Feed.Position, 0);
         if (_step is Step.AwaitEarlierReaders or Step.AwaitReaders && FindReader() is { } reader) return reader;
         var journal = Replica.Kernel.Journal;
+
+        // Another purge has marked more files, which may still be needed.
+        if (_step == Step.AwaitReaders && journal.LastPurged != _marked) _step = Step.AwaitSnapshots;
         switch (_step)
         {
             case Step.AwaitEarlierReaders:
@@ -51,6 +54,7 @@ public sealed class JournalPurge(CoreHost host)
                 return Writing;
             case Step.AwaitSnapshots when journal.CanPurge:
                 (_step, _needed) = (Step.AwaitReaders, Feed.Position); // The old files can have batches that were ordered since.
+                _marked = journal.LastPurged;
                 return Writing;
             case Step.AwaitSnapshots:
                 // An old file stays while it has a batch that is not ordered. That can last, so the snapshots become rarer.

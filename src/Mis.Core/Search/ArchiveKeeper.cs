@@ -183,7 +183,12 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         try
         {
             if (Open.All.Any(HasOtherDays)) Open.Dispose();
-            var opener = new ArchiveOpener(Open, settings, Tenants, time, logger) { Model = model, OptionsOf = OptionsOf, Connect = Connect };
+            var opener = new ArchiveOpener(Open, settings, Tenants, time, logger)
+            {
+                Model = model,
+                OptionsOf = OptionsOf,
+                Connect = Connect,
+            };
             writer = opener.Open(cancel);
             var (archives, archive) = (writer.Archives, writer.Default.Archive);
             var tidier = new ArchiveTidier(archives, Open.Shares, FindBudget, time, logger);

@@ -74,7 +74,8 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
 
         // Where a channel has no files of its own, the write-offs of the shared ones apply to it.
         var span = WriteOffSpans.Of(loss);
-        var concerned = archives.Where(own => span.Channel is null or "" || own.Archive.Options.Channels.Any(one => one.Name == span.Channel));
+        var concerned = archives
+            .Where(own => span.Channel is null or "" || own.Archive.Options.Channels.Any(one => one.Name == span.Channel));
         return concerned.DefaultIfEmpty(archives[0]).All(own => own.Archive.Losses.IsReadable(span, TimeProvider.System.GetUtcNow()));
     }
 

@@ -113,7 +113,8 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         Archives = keeper.Archives;
         ledger.Ledger?.Archives = Archives;
         model.Archive = Report;
-        model.ArchiveOf = tenant => keeper.Complete(new() { LagSeconds = pacer.Report(TimeProvider.System.GetUtcNow()).LagSeconds }, tenant);
+        model.ArchiveOf = tenant =>
+            keeper.Complete(new() { LagSeconds = pacer.Report(TimeProvider.System.GetUtcNow()).LagSeconds }, tenant);
         model.ArchiveTrouble = () => keeper.Error;
         model.Members = () => [.. keeper.WithStoredBytes(members.Reports)];
         // Whether events are agreed on does not depend on it, so it is told in the status of the replica.

@@ -125,7 +125,7 @@ internal sealed class SearchRoutes(ApiRouter api, Func<DomainTenant, EventArchiv
     }
 
     /// <summary>Returns the question with the lists and stages that it reads; null after an error, which the client has got.</summary>
-    private async Task<SearchQuestion?> BindAsync(SearchQuestion parsed, ApiCall<SearchParameters> call, EventArchive archive)
+    private static async Task<SearchQuestion?> BindAsync(SearchQuestion parsed, ApiCall<SearchParameters> call, EventArchive archive)
     {
         if (await IntelModule.BindAsync(parsed, call, call.Model) is not { } filtered) return null;
         if (await StageBinder.BindAsync(filtered, call, call.Model) is not { } question) return null;

@@ -132,6 +132,9 @@ public sealed class Journal
     /// </summary>
     public bool CanPurge => NewestFile >= _purged + 2 && _oldestKept > _purged && HasSynced(_snapshotTicket);
 
+    /// <summary>Gets the newest file that <see cref="BeginPurge"/> has marked.</summary>
+    public long LastPurged => _purged;
+
     private bool IsShortOfSpace => _disk.FreeBytes < _disk.TotalBytes / 100 * _stopAtFreePercent;
 
     /// <summary>Returns the epochs that have a journal on a disk.</summary>

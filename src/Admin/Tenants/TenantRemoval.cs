@@ -1,0 +1,142 @@
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Ledger;
+using static System.FormattableString;
+
+namespace Massif.Admin;
+
+/// <summary>Removes a tenant, and waits until the cores have destroyed its data. The same command continues after a failure.</summary>
+/// <param name="session">The domain.</param>
+/// <param name="name">The name of the tenant.</param>
+internal sealed class TenantRemoval(DomainSession session, string name)
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250), Longest = TimeSpan.FromMinutes(1);
+
+    private string Again => $"To continue, run again: massif tenant rm {name}";
+
+    /// <summary>Returns the description without the tenant, its nodes and its keys.</summary>
+    public static DomainDescription Without(DomainDescription present, DomainTenant tenant)
+    {
+        var retired = present.Members.Where(node => node.Tenant == tenant.Name)
+            .ToDictionary(node => node.Id, node => DomainEdit.Remove(present, node.Id).First(one => one.Id == node.Id));
+        var nodes = present.Nodes.Select(node =>
+            retired.GetValueOrDefault(node.Id) ?? node with { Serves = [.. node.Serves.Where(served => served != tenant.Name)] });
+        var removed = new DomainTenant(tenant.Number, tenant.Name) { IsRemoved = true };
+        return DomainEdit.WithTenants(present, [.. present.Tenants.Select(one => one.Name == tenant.Name ? removed : one)], [.. nodes]);
+    }
+
+    /// <summary>Runs the removal.</summary>
+    public async Task<ChangeResult> RunAsync(bool yes, CancellationToken cancel)
+    {
+        TenantChange.RequireProvider(session);
+        if (name == DomainTenant.DefaultName) throw Failure.Invalid("The tenant default is the provider's own, and cannot be removed.");
+        if (!session.Domain.Tenants.Any(one => one.Name == name && one.IsRemoved)) await RemoveAsync(yes, cancel);
+        session.StopIfDryRun($"destroy what is left of {name}");
+
+        using var client = session.Connect();
+        var remains = new List<string>();
+        try
+        {
+            if (await RemovedTenants.FindAsync(client, session.Domain, [name], cancel) is [{ IsHeld: true }])
+                throw Failure.NotDone($"{name} is removed, but a legal hold keeps its data. See: massif hold ls. {Again}");
+            remains.AddRange(await EraseEntriesAsync(client, cancel));
+        }
+        catch (IOException failure)
+        {
+            remains.Add($"the ledger: {failure.Message}");
+        }
+
+        remains.AddRange(await AwaitCoresAsync(client, cancel));
+        if (remains.Count > 0)
+        {
+            var places = remains.Select(place => $"  {place}");
+            throw Failure.NotDone([$"{name} is removed, but not all its data is destroyed yet:", .. places, Again]);
+        }
+
+        return new(
+        [
+            $"Done. The cores have destroyed the events, alarms and settings of {name}.",
+            "This does not reach what its outputs have sent, issued proofs, or the disks of edges, agents and gateways.",
+            "Backups and holders of the ledger keep its data until their next run, and their older copies keep it for good.",
+            "The ledger keeps its name, the hashes of its events, kept evidence, and the records of holds and erasures.",
+        ]);
+    }
+
+    private async Task RemoveAsync(bool yes, CancellationToken cancel)
+    {
+        var tenant = TenantChange.Find(session, name);
+        var nodes = session.Domain.Members.Where(node => node.Tenant == name).Select(node => node.Id).ToList();
+        var note = nodes.Count == 0 ? "" : $"Stop {string.Join(", ", nodes)} permanently, and delete their data.";
+        var change = new DomainChange(session, yes) { Warn = PreviewAsync };
+        var result = await change.RunAsync(Without(session.Domain, tenant), [], note, cancel);
+        foreach (var line in result.Lines) session.Show(line);
+    }
+
+    private async Task PreviewAsync(CancellationToken cancel)
+    {
+        using var client = session.Connect();
+        var own = client.In(name);
+
+        // The cores refuse it too, but only after the user has confirmed.
+        if (await own.QueryAsync(HoldApi.List, Empty.Value, cancel) is { Holds: [var hold, ..] })
+            throw Failure.NotDone($"The legal hold {hold.Name} prevents the removal. See: massif hold ls --tenant {name}");
+        var count = (await own.SearchAsync(new() { Kind = SearchKind.Count }, cancel)).Read()?.Count;
+        var events = count is null ? "all events" : Invariant($"the {count:N0} stored events");
+        session.Say($"This destroys {events} of {name}, with its alarms, rules and users. Its name can never be used again.");
+    }
+
+    /// <summary>Erases the bodies of the tenant's ledger entries. Returns what remains.</summary>
+    private async Task<List<string>> EraseEntriesAsync(VotingClient client, CancellationToken cancel)
+    {
+        var ledger = new LedgerClient(client, session.Domain);
+        var reader = await ledger.OpenAsync(await ledger.GetCheckpointAsync(cancel), cancel);
+        var indexes = new SortedSet<long>();
+        await foreach (var (index, leaf) in reader.ReadLeavesAsync(0, cancel))
+        {
+            if (leaf.IsErasable && leaf.Tenant == name) indexes.Add(index);
+            indexes.ExceptWith(leaf.Erases);
+        }
+
+        try
+        {
+            foreach (var some in indexes.Chunk(Erasure.IndexesMax))
+                await session.DecideAsync(Leaf.LedgerDecision, $"{new Erasure(some)}", cancel);
+        }
+        catch (OperationException refusal) when (refusal.Kind == FailureKind.NotDone)
+        {
+            return [.. refusal.Lines.Select(line => $"the ledger: {line}")];
+        }
+
+        // A core signs the next checkpoint only after it has deleted the bodies, or while it is checking its copy.
+        var copies = await ledger.GetCopiesAsync((await ledger.GetCheckpointAsync(cancel)).Head, cancel);
+        return [.. copies.Where(copy => !copy.IsCurrent).Select(copy => $"{copy.Core}: it has not confirmed the erasure in its ledger")];
+    }
+
+    /// <summary>Waits until every core has destroyed the rest. Returns what remains.</summary>
+    private async Task<List<string>> AwaitCoresAsync(VotingClient client, CancellationToken cancel)
+    {
+        var (cores, path) = (new BackupClient(client), RemovalApi.Get.PathFor(new(name)));
+        var hasBegunEpoch = false;
+        for (var began = session.Time.GetTimestamp(); ; await Task.Delay(Pause, session.Time, cancel))
+        {
+            var responses = await Task.WhenAll(session.Domain.Replicas.Select(async core =>
+                (core.Id, Left: (await cores.GetAsync(core.Id, path, cancel)).As<RemovalResponse>())));
+            var remains = responses.Select(one => Describe(one.Id, one.Left)).OfType<string>().ToList();
+            if (remains.Count == 0 || session.Time.GetElapsedTime(began) > Longest) return remains;
+            if (hasBegunEpoch || responses.Count(one => one.Left is { NeedsEpoch: true }) < client.Options.OneCorrect) continue;
+
+            session.Say($"The cores keep the first state of an epoch, so they need one more to forget {name}.");
+            await new DomainChange(session, yes: true).RunAsync(DomainEdit.Next(session.Domain, session.Domain.Nodes), [], "", cancel);
+            hasBegunEpoch = true;
+            began = session.Time.GetTimestamp();
+        }
+
+        static string? Describe(string core, RemovalResponse? left) => left switch
+        {
+            null => $"{core}: it has not confirmed the removal, and destroys its copy when it has caught up",
+            { Remains: [] } => null,
+            _ => $"{core}: {string.Join(", ", left.Remains)}",
+        };
+    }
+}
