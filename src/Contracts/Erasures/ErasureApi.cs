@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Massif.Contracts;
 
 /// <summary>The progress of erasures.</summary>
@@ -25,15 +27,19 @@ public static class ErasureApi
 public enum ErasureStage
 {
     /// <summary>Searches may still find its events.</summary>
+    [JsonStringEnumMemberName("verifying")]
     Verifying,
 
     /// <summary>Nothing returns its events, but their bytes may still be stored.</summary>
+    [JsonStringEnumMemberName("hidden")]
     Hidden,
 
     /// <summary>Their bytes are deleted.</summary>
+    [JsonStringEnumMemberName("done")]
     Done,
 
     /// <summary>The cores have refused all its events.</summary>
+    [JsonStringEnumMemberName("refused")]
     Refused,
 }
 

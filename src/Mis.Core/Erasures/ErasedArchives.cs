@@ -58,7 +58,11 @@ internal sealed class ErasedArchives(DomainDescription domain, Func<DomainTenant
         await LowPriority.RunAsync("archive-erase", () =>
         {
             while (!cancel.IsCancellationRequested)
-                if (_sets.Count(one => Step(one.Tenant, cancel)) == 0) cancel.WaitHandle.WaitOne(IdleInterval);
+            {
+                var hasMore = false;
+                foreach (var (tenant, _) in _sets) hasMore |= Step(tenant, cancel);
+                if (!hasMore) cancel.WaitHandle.WaitOne(IdleInterval);
+            }
         });
     }
 

@@ -1,0 +1,127 @@
+using System.Collections.Immutable;
+using Massif.Archive.Blocks;
+using Massif.Cep;
+using Massif.Contracts;
+using Massif.Domain;
+using Massif.Events;
+using Massif.Ledger;
+using Massif.Mis.Core.Erasures;
+using Massif.Mis.Core.Tests.Decisions;
+using Massif.Reb.Protocol;
+using Massif.Replicated.Erasures;
+using Massif.Replicated.Ledgers;
+
+namespace Massif.Mis.Core.Tests.Erasures;
+
+/// <summary>The replicated state of four cores, with the batches and the ledger from which a correct core votes.</summary>
+internal sealed class ErasureRig : ILedgerStore
+{
+    private const long Nanoseconds = 1_000_000_000;
+
+    private readonly DecisionRig _rig;
+    private readonly Dictionary<ulong, PlacedBatch> _archive = [];
+    private readonly List<SealedBatch> _sealed = [];
+
+    public ErasureRig(int level = FeatureLevels.Level4)
+    {
+        _rig = new(level, faults: 1);
+        Test = NewState();
+        Cut(null);
+    }
+
+    public TestState Test { get; private set; }
+
+    public Redactions Redactions { get; private set; } = Redactions.Empty;
+
+    public List<Leaf> Leaves { get; } = [];
+
+    public long Second => _rig.Second;
+
+    public ErasuresResponse Status => Test.State.Get<AgreedErasures>().Describe(0);
+
+    public ErasureRecord Last => Status.Erasures[^1];
+
+    public List<Alarm> Alarms => [.. Test.State.Correlation.Store.After(0, 100).Alarms.Select(stored => stored.Read())];
+
+    public bool NeedsBegin => false;
+
+    public void Begin(string origin, long sealedSize, TreeEdge edge)
+    {
+    }
+
+    public void Add(long index, ReadOnlySpan<byte> leaf, ReadOnlySpan<byte> salted)
+    {
+        var read = Leaf.Parse(leaf);
+        Leaves.Add(read);
+        if (read.Kind == LeafKind.Seal) _sealed.AddRange(Seal.BatchesOf(salted[Body.SaltLength..]));
+        if (read.Kind == LeafKind.Redact)
+            Redactions = Redactions.With(new RedactLeaf(index, read).Read(salted[Body.SaltLength..]));
+    }
+
+    /// <summary>Orders and seals a batch of failed logins, and returns a name for all of them.</summary>
+    public ErasedEvents Logins(int count, string address = "192.0.2.1")
+    {
+        var (first, batch) = (Second, FakeReplica.Logins(Second, count, address, channel: "events"));
+        _rig.Second += count;
+        Cut(batch);
+        _rig.Second += 3;
+        Cut(null);
+        var item = _sealed[^1];
+        _archive[item.Position] = new(item.Position, item.Time, "edge1", 7, item.Batch.Seq, new(batch, batch.Length));
+        return new(item.Position, "events", first, [.. Enumerable.Range(0, count).Select(index => (ushort)index)]);
+    }
+
+    public static ErasedEvents Some(ErasedEvents events, params ImmutableArray<ushort> indexes) =>
+        events with { Indexes = indexes };
+
+    public SealedBatch SealOf(ErasedEvents events) => _sealed.Single(item => item.Position == events.Position);
+
+    public PlacedBatch StoredOf(ErasedEvents events) => _archive[events.Position];
+
+    public BatchVote VoteOn(ErasedEvents events, bool hasSeal = true) =>
+        new BatchVoter(events, DomainTenant.DefaultName, Redactions).Vote([StoredOf(events)], hasSeal ? SealOf(events) : null);
+
+    public string? Order(string kind, string text) => Test.Order(_rig.Sign(kind, "operator", text), Second)?.Code;
+
+    public string? Decide(params ErasedEvents[] batches) =>
+        Order(DecisionKind.Erasure, new EventErasure("asked", batches).ToText());
+
+    /// <summary>Decides an erasure, on which two cores vote correctly.</summary>
+    public void Erase(ErasedEvents events)
+    {
+        Assert.Null(Decide(events));
+        Vote(VoteOn(events), 1, 2);
+    }
+
+    public void Vote(BatchVote vote, params int[] cores)
+    {
+        foreach (var core in cores) Post(core, new(Last.Entry, [vote], null, []));
+    }
+
+    public void Post(int core, ErasurePost post)
+    {
+        var signed = _rig.Sign(Domain.Post.Kind, $"core/core{core}", $"{ErasurePost.Topic}\n{post.ToText()}\n");
+        foreach (var application in Test.State.Applications) application.BeginCut(Second * Nanoseconds);
+        Test.State.Posts!.Decide(signed, Second * Nanoseconds);
+        foreach (var application in Test.State.Applications) application.EndCut();
+    }
+
+    public void Restart()
+    {
+        var snapshot = Test.Snapshot();
+        Test = NewState();
+        Test.Restore(snapshot);
+    }
+
+    private TestState NewState() => new(_rig.Domain, RuleSet.Of(FakeReplica.Rule), this);
+
+    private void Cut(byte[]? batch)
+    {
+        var (time, applications) = (Second * Nanoseconds, Test.State.Applications);
+        var instance = new InstanceId(1, new(1, StreamClass.Bulk), 7, (ulong)_archive.Count + 1);
+        foreach (var application in applications) application.BeginCut(time);
+        foreach (var application in batch is null ? [] : applications)
+            application.Apply(new(instance, 0, batch!.Length, batch.Length, Digest.Of(batch), time, 0, Guid.Empty), batch);
+        foreach (var application in applications) application.EndCut();
+    }
+}

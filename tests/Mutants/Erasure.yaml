@@ -1,0 +1,127 @@
+# Defects of the erasure of events.
+
+- name: One vote settles a batch
+  patches:
+    - file: src/Replicated/Erasures/RedactionRound.cs
+      find: 'own.Digest) >= quorums.OneCorrect'
+      replace: 'own.Digest) >= 1'
+  test: AgreedErasureTests.A_redaction_needs_equal_votes_of_two_cores_also_across_a_restart
+
+- name: Unequal votes on a batch add up
+  patches:
+    - file: src/Replicated/Erasures/RedactionRound.cs
+      find: 'one.Digest == own.Digest'
+      replace: 'one.Finding == own.Finding'
+  test: AgreedErasureTests.A_redaction_needs_equal_votes_of_two_cores_also_across_a_restart
+
+- name: A core votes twice on a batch
+  patches:
+    - file: src/Replicated/Erasures/RedactionRound.cs
+      find: 'one.Batch == key && one.Core == core'
+      replace: 'one.Batch == key && one.Core == ""'
+  test: AgreedErasureTests.A_redaction_needs_equal_votes_of_two_cores_also_across_a_restart
+
+- name: Votes erase more than the decision names
+  patches:
+    - file: src/Replicated/Erasures/RedactionRound.cs
+      find: 'redaction.Indexes.SequenceEqual(events.Indexes)'
+      replace: 'redaction.Indexes.Length > 0'
+  test: AgreedErasureTests.Votes_erase_only_what_the_decision_names
+
+- name: Two cores make a batch unprovable
+  patches:
+    - file: src/Replicated/Erasures/RedactionRound.cs
+      find: 'unable >= quorums.Replicas - quorums.Faults'
+      replace: 'unable >= quorums.OneCorrect'
+  test: AgreedErasureTests.A_redaction_without_a_digest_needs_three_cores_without_the_seal
+
+- name: Holds are checked only against the times that the signer claims
+  patches:
+    - file: src/Replicated/Erasures/RedactionRound.cs
+      find: 'vote.First, vote.Last);'
+      replace: 'events.Second, events.Second);'
+  test: AgreedErasureTests.A_hold_stops_the_decision_and_one_that_lies_about_the_time
+
+- name: An erasure of held events is admitted
+  patches:
+    - file: src/Replicated/Erasures/ErasureHandler.cs
+      find: 'holds.Check(channel, last, last)'
+      replace: 'holds.Check(channel, last - first, 0)'
+  test: AgreedErasureTests.A_hold_stops_the_decision_and_one_that_lies_about_the_time
+
+- name: An erasure names future positions
+  patches:
+    - file: src/Replicated/Erasures/ErasureHandler.cs
+      find: 'batch.Position > position()'
+      replace: 'batch.Position > position() + 10_000'
+  test: AgreedErasureTests.Future_positions_open_batches_and_earlier_levels_are_rejected
+
+- name: Two erasures are open in one batch
+  patches:
+    - file: src/Replicated/Erasures/AgreedErasures.cs
+      find: 'positions.Contains(batch.Position)'
+      replace: 'positions.Contains(batch.Position + 1)'
+  test: AgreedErasureTests.Future_positions_open_batches_and_earlier_levels_are_rejected
+
+- name: A core reports the deletion of another
+  patches:
+    - file: src/Replicated/Erasures/AgreedErasures.cs
+      find: 'progress.Core == post.Node.Id && '
+      replace: ''
+  test: AgreedErasureTests.It_is_done_only_when_each_core_has_reported_its_own_deletion
+
+- name: A core reports a deletion in advance
+  patches:
+    - file: src/Replicated/Erasures/AgreedErasures.cs
+      find: 'progress.Hidden <= (_ledger.LastRedaction ?? 0)'
+      replace: 'progress.Hidden >= 0'
+  test: AgreedErasureTests.It_is_done_only_when_each_core_has_reported_its_own_deletion
+
+- name: An erasure is done when one core is
+  patches:
+    - file: src/Replicated/Erasures/AgreedErasures.cs
+      find: '_domain.Replicas.Min('
+      replace: '_domain.Replicas.Max('
+  test: AgreedErasureTests.It_is_done_only_when_each_core_has_reported_its_own_deletion
+
+- name: One core erases an entry of the ledger
+  patches:
+    - file: src/Replicated/Erasures/AgreedErasures.cs
+      find: 'votes.Value >= _domain.Quorums.OneCorrect'
+      replace: 'votes.Value >= 1'
+  test: AgreedErasureTests.An_entry_that_quotes_the_events_is_erased_when_two_cores_name_it
+
+- name: An alarm keeps its erased events
+  patches:
+    - file: src/Replicated/Erasures/QuoteEraser.cs
+      find: 'listsErased ? one.Without(IsErased)'
+      replace: 'listsErased ? one'
+  test: AgreedErasureTests.An_alarm_loses_its_erased_events_and_is_deleted_with_the_last
+
+- name: The rules keep erased events
+  patches:
+    - file: src/Replicated/Erasures/QuoteEraser.cs
+      find: 'Erase(IsErased, _deleted)'
+      replace: 'Erase(_ => false, _deleted)'
+  test: AgreedErasureTests.The_rules_forget_erased_events
+
+- name: A redaction vouches for a corrupt copy
+  patches:
+    - file: src/Mis.Core/Erasures/BatchVoter.cs
+      find: '!current.Matches(content))'
+      replace: 'content.Events == 0)'
+  test: AgreedErasureTests.A_core_does_not_vouch_for_a_copy_that_contradicts_the_seal
+
+- name: A tenant erases the events of another
+  patches:
+    - file: src/Mis.Core/Erasures/BatchVoter.cs
+      find: 'item.Tenant != tenant'
+      replace: 'item.Tenant == ""'
+  test: AgreedErasureTests.Events_of_another_tenant_or_channel_or_beyond_the_batch_are_refused
+
+- name: A redaction keeps the old salt
+  patches:
+    - file: src/Ledger/Redactions/Redaction.cs
+      find: 'Salt = seed.AsMemory(0, Body.SaltLength)'
+      replace: 'Salt = current.Salt[..Math.Min(seed.Length, Body.SaltLength)]'
+  test: AgreedErasureTests.The_remaining_events_get_a_new_salt_and_digest_with_each_erasure
