@@ -141,8 +141,9 @@ public sealed record EdgeOptions(
     /// <summary>A shared edge needs a listener for each tenant, so these do not count toward the limit of their kind.</summary>
     private static int CountTenantInputs(YamlMap section, string key)
     {
-        var entries = (section.Entries.GetValueOrDefault(key) as YamlList)?.Items.OfType<YamlMap>() ?? [];
-        return Math.Min(entries.Count(entry => entry.Entries.ContainsKey("tenant")), 2 * DomainTenant.MaxCount);
+        if (!section.HasList(key)) return 0;
+        var entries = section.List(key, 0, int.MaxValue).OfType<YamlMap>();
+        return Math.Min(entries.Count(entry => entry.Has("tenant")), 2 * DomainTenant.MaxCount);
     }
 
     private static InputOptions ReadTenant(YamlMap entry, InputOptions input)
