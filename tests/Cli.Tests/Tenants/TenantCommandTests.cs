@@ -77,8 +77,8 @@ public sealed class TenantCommandTests(MarkedDomain domain)
         await domain.RunAsync(acme, "ledger", "policy", "--out", policy);
         string[][] commands =
         [
-            ["ledger", "prove", acme.Event, "--form", "statement"], ["ledger", "prove", acme.Event, "--form", "batch"], ["ledger", "prove", acme.Alarm],
-            ["incident", "report", acme.Alarm],
+            ["ledger", "prove", acme.Event, "--form", "statement"], ["ledger", "prove", acme.Event, "--form", "batch"],
+            ["ledger", "prove", acme.Alarm], ["incident", "report", acme.Alarm],
         ];
         foreach (var command in commands)
         {
