@@ -45,6 +45,10 @@ public static class AtomicFile
         if (sync) SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 
+    /// <summary>Replaces a file with a synced one, for a caller that must switch to it before anything else can fail.</summary>
+    /// <remarks>The caller then calls <see cref="SyncDirectory"/>.</remarks>
+    public static void Commit(string temporary, string path) => File.Move(temporary, path, overwrite: true);
+
     /// <summary>Moves files durably into a directory of the same file system, which is created if necessary.</summary>
     public static void MoveInto(string directory, IEnumerable<string> files)
     {

@@ -115,7 +115,7 @@ internal sealed class BlockFile : ArchiveFile, IDisposable
     public BlockFile ReplaceWith(string temporary)
     {
         var copy = Open(temporary, FileAccess.ReadWrite, Path);
-        File.Move(temporary, Path, overwrite: true);
+        AtomicFile.Commit(temporary, Path);
         return copy;
     }
 
