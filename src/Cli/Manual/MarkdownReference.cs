@@ -9,6 +9,7 @@ internal sealed partial class MarkdownReference(TextWriter output)
 
     // Most commands have it, so it is described once and named in their synopses.
     private const string DomainOption = $"{DomainLocation.OptionName} DIR";
+    private const string TenantLabel = "--tenant NAME";
 
     /// <summary>Prints the reference for all commands.</summary>
     public void Write(CommandPage root)
@@ -18,7 +19,7 @@ internal sealed partial class MarkdownReference(TextWriter output)
         Body(root, "##");
         Block(["## Conventions"]);
         foreach (var paragraph in Conventions.Paragraphs) Prose(paragraph);
-        Table("Common option", [($"`{DomainOption}`", DomainLocation.Help)]);
+        Table("Common option", [($"`{DomainOption}`", DomainLocation.Help), ($"`{TenantLabel}`", TenantOption.CommonHelp)]);
         foreach (var page in root.Groups.SelectMany(group => group.Pages).SelectMany(command => command.Tree))
         {
             Block([$"{(page.Path.Split(' ').Length == 2 ? "##" : "###")} {page.Path}"]);
@@ -48,8 +49,10 @@ internal sealed partial class MarkdownReference(TextWriter output)
         }
 
         var options = page.Options.Where(option => option.Text != DomainLocation.Help).ToList();
-        var others = options.Count < page.Options.Count ? $"[{DomainOption}] [OPTIONS]" : "[OPTIONS]";
-        if (options.Count == 0) others = $"[{DomainOption}]";
+        var hasDomain = options.Count < page.Options.Count;
+        var hasTenant = options.RemoveAll(option => option.Text == TenantOption.Help) > 0;
+        string?[] parts = [hasDomain ? DomainOption : null, hasTenant ? TenantLabel : null, options.Count > 0 ? "OPTIONS" : null];
+        var others = string.Join(' ', parts.OfType<string>().DefaultIfEmpty(DomainOption).Select(part => $"[{part}]"));
         Block(["```text", .. page.Synopsis.Select(line => line.Replace("[OPTIONS]", others, StringComparison.Ordinal)), "```"]);
         Table("Argument", page.Arguments.Select(argument => ($"`{argument.Label}`", argument.Text)));
         Table("Option", options.Select(option => ($"`{option.Label}`", option.Text)));

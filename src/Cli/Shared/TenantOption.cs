@@ -9,6 +9,9 @@ namespace Massif.Cli;
 /// <remarks>A command without it concerns the whole domain, so a tenant's key cannot run it.</remarks>
 internal sealed class TenantOption : Option<string?>
 {
+    /// <summary>The description of the option, and what the reference says of it once.</summary>
+    public const string Help = "The tenant.", CommonHelp = "The tenant. Default: that of the key, or else default.";
+
     // These take the tenant from the key or from a file.
     private static readonly string[] WithoutOption = ["proposal", "tenant", "domain show", "output test"];
 
@@ -16,7 +19,7 @@ internal sealed class TenantOption : Option<string?>
     public TenantOption(bool allowsAll = false)
         : base("--tenant")
     {
-        Description = allowsAll ? "The tenant, or all." : "The tenant.";
+        Description = allowsAll ? "The tenant, or all." : Help;
         HelpName = "NAME";
         Validators.Add(result =>
         {
