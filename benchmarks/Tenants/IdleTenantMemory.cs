@@ -2,6 +2,7 @@ using Massif.Cep;
 using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
+using Massif.Reb.Wire;
 using Massif.Replicated;
 using Massif.Replicated.Feeds;
 
@@ -39,7 +40,8 @@ internal static class IdleTenantMemory
             foreach (var batch in batches)
             {
                 var instance = new InstanceId(1, new(1, StreamClass.Bulk), 1, ++seq);
-                applications.Order(new(instance, 0, batch.Length, batch.Length, default, time, 0, default) { Tenant = (ushort)tenant }, batch);
+                var header = new BatchHeader(instance, 0, batch.Length, batch.Length, default, time, 0, default);
+                applications.Order(header with { Tenant = (ushort)tenant }, batch);
             }
 
             applications.EndCut();
@@ -60,7 +62,8 @@ internal static class IdleTenantMemory
             Tenants = [.. Enumerable.Range(1, tenants).Select(number => new DomainTenant((ushort)number, TenantsBenchmark.NameOf(number)))],
         };
 
-        static DomainNode NodeOf(ushort index, string id, NodeRole role) => new(new(index), id, role, [], null, default, NodePublicKeys.None);
+        static DomainNode NodeOf(ushort index, string id, NodeRole role) =>
+            new(new(index), id, role, [], null, default, NodePublicKeys.None);
     }
 
     private sealed class UnstoredFeed() : AgreedFeed(0)

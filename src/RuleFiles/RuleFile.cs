@@ -38,7 +38,8 @@ public static class RuleFile
     public static RuleSet? ParseOfTenant(string plain, ConfigErrors errors, Dialect dialect, PatternCost? limit = null) =>
         plain == RulesDecision.NoRules
             ? RuleSet.Empty
-            : ReadWithin(YamlDocument.Parse("rules", plain, errors), errors, isPartial: true, dialect, limit, MaxRulesPerDecision);
+            : ReadWithin(YamlDocument.Parse("rules", plain, errors), errors, isPartial: true, dialect, limit,
+                maxRules: MaxRulesPerDecision);
 
     private static RuleSet? ParseWithin(
         string file, string text, ConfigErrors errors, Dialect dialect, PatternCost? limit, int maxRules)

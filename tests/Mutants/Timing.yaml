@@ -162,8 +162,8 @@
 - name: The watermark of one edge releases a batch (T10)
   patches:
     - file: src/Replicated/Detection/WatermarkPolicy.cs
-      find: 'foreach (var edge in domain.Edges)'
-      replace: 'foreach (var edge in domain.Edges.Take(1))'
+      find: 'foreach (var edge in domain.SourceEdges)'
+      replace: 'foreach (var edge in domain.SourceEdges.Take(1))'
   scenario: Timely
   replicas: 4
   violates: [TimeOrder]

@@ -74,9 +74,9 @@ internal sealed class RuleListing(ParseResult parse, bool isJson, bool hasTenant
             if (schedule is not null) state += $", every {YamlMap.DurationText(TimeSpan.FromSeconds(schedule.EverySeconds))}";
             var colored = new Cell(severity, Output.ColourOf(severity));
             if (isJson && hasTenants)
-                Output.PrintJson(parse, new { rule = id, version, severity, attack, title, id, enabled, disabled, schedule, tenant, origin });
+                Print(new { rule = id, version, severity, attack, title, id, enabled, disabled, schedule, tenant, origin });
             else if (isJson)
-                Output.PrintJson(parse, new { rule = id, version, severity, attack, title, id, enabled, disabled, schedule });
+                Print(new { rule = id, version, severity, attack, title, id, enabled, disabled, schedule });
             else if (hasTenants)
                 _table.Row(tenant, id, origin, colored, state, string.Join(", ", attack), title);
             else
@@ -88,4 +88,7 @@ internal sealed class RuleListing(ParseResult parse, bool isJson, bool hasTenant
 
     private static string OriginOf(string id, TenantRuleFiles? files) =>
         files is null ? "own" : !files.OwnIds.Contains(id) ? "shared" : files.SharedIds.Contains(id) ? "override" : "own";
+
+    private void Print<T>(T row)
+        where T : notnull => Output.PrintJson(parse, row);
 }

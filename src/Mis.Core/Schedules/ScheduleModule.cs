@@ -57,8 +57,8 @@ internal sealed class ScheduleModule(LedgerModule ledger, SearchModule search) :
         IRunSearcher SearcherOf(string name)
         {
             var tenant = core.Domain.FindTenant(name)!;
-            return new ArchiveSearcher(
-                search.Archive is null ? null : () => search.ArchiveOf(tenant), () => model.ArchiveOf(tenant)?.Gaps ?? [], () => _scheduler);
+            var find = search.Archive is null ? null : new Func<Archive.EventArchive?>(() => search.ArchiveOf(tenant));
+            return new ArchiveSearcher(find, () => model.ArchiveOf(tenant)?.Gaps ?? [], () => _scheduler);
         }
     }
 

@@ -27,7 +27,9 @@ internal static class ReplicatedDetection
             null, [correlation], [],
             [
                 new("batches that wait for earlier ones of other edges", waiting),
-                shared is null ? new("matches and events of these batches", 4 * PreparedBatches.MaxOwnBytes) : TablesOf(state, shared.Rules),
+                shared is null
+                    ? new("matches and events of these batches", 4 * PreparedBatches.MaxOwnBytes)
+                    : TablesOf(state, shared.Rules),
             ]);
     }
 

@@ -10,7 +10,7 @@ using Massif.RuleFiles;
 
 namespace Massif.Replicated.Detection;
 
-/// <summary>The provider's rules for all tenants but the default one. They are compiled once, and count in each tenant separately.</summary>
+/// <summary>The provider's rules for all tenants but the default one. They compile once, and count per tenant.</summary>
 /// <remarks>By its name, this section is restored before that of the tenants.</remarks>
 /// <param name="domain">The domain.</param>
 /// <param name="initial">The rules of the core's own file, which hold until the provider decides others.</param>

@@ -21,7 +21,10 @@ internal static class ReplicatedSchedules
         var correlation = state.Get<Correlation>();
         var effects = new RunEffects(
             state.Domain, correlation, state.Get<AgreedTables>(), state.Get<AgreedPolicy>().ActsWithoutApproval, state.Counters);
-        var schedules = new AgreedSchedules(state.Domain, correlation, feed, SourcesOf(state), effects) { Changed = state.Scratch?.ChangedSchedules };
+        var schedules = new AgreedSchedules(state.Domain, correlation, feed, SourcesOf(state), effects)
+        {
+            Changed = state.Scratch?.ChangedSchedules,
+        };
         const long AlarmBytes = (long)RuleSchedule.MaxRules * ScheduledAlarms.MaxKeys * KeyBytes;
         const long PartBytes = (long)RuleSchedule.MaxTableRules * ScheduledResult.MaxBytes;
         return new(

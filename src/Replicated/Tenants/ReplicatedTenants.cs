@@ -21,7 +21,8 @@ internal static class ReplicatedTenants
     }
 
     public static StateModule CreateSharedRules(DomainDescription domain, RuleSet initial) => new(
-        Feature.Tenants, [new SharedRules(domain, initial)], [], [new("text of the shared rules, with its copies", 4L * SignedText.BytesMax)]);
+        Feature.Tenants, [new SharedRules(domain, initial)], [],
+        [new("text of the shared rules, with its copies", 4L * SignedText.BytesMax)]);
 
     private static IEnumerable<MemoryItem> MemoryOf(AgreedTenants tenants)
     {

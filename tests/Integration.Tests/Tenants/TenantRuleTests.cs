@@ -38,7 +38,8 @@ public sealed class TenantRuleTests : IAsyncLifetime
         await It.RunAsync("rules", "apply", await WriteAsync("rules:\n" + Rule("one") + Rule("two")), "--shared", "--yes");
         await It.RunAsync("rules", "add", await WriteAsync("rules:\n" + Rule("two", "other")), "--tenant", "acme", "--yes");
         var origins = await OriginsAsync("all");
-        var ofAcme = origins.Where(rule => rule.Key.StartsWith("acme/", StringComparison.Ordinal)).Select(rule => $"{rule.Key} {rule.Value}");
+        var ofAcme = origins.Where(rule => rule.Key.StartsWith("acme/", StringComparison.Ordinal))
+            .Select(rule => $"{rule.Key} {rule.Value}");
         Assert.Equal(["acme/one shared", "acme/two override", "acme/own-search own"], ofAcme);
         Assert.DoesNotContain("default/one", origins.Keys);
 

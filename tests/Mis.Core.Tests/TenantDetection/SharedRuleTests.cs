@@ -15,6 +15,7 @@ public sealed class SharedRuleTests
     {
         Assert.Null(Own(Rule("own"), Rule("built-in", "threshold: 9")));
         Assert.Equal(["built-in", "own"], IdsOf(_rig.Acme));
+        Assert.Equal(["built-in"], IdsOf(_rig.State));
         Assert.Null(Share(Rule("one"), Rule("built-in")));
         Assert.Null(_rig.Decide("default", DecisionKind.Rules, File(Rule("private"))));
         _rig.NextEpoch(new(1, "acme"), new(2, "beta"), new(3, "late"));

@@ -3,7 +3,7 @@ using Massif.Domain;
 
 namespace Massif.Simulation;
 
-/// <summary>The administrators of the tenants. The observed one repeats each decision until it is applied. The rival signs for all.</summary>
+/// <summary>The observed tenant repeats each of its decisions until it is applied. The rival signs for all tenants.</summary>
 internal sealed class TenantDecisions(DomainWorld world, Prng prng)
 {
     /// <summary>The rule that only the shared rules have. Their other one has the ID of the tenants' own rule.</summary>
@@ -18,7 +18,7 @@ internal sealed class TenantDecisions(DomainWorld world, Prng prng)
 
     public bool IsPending => _pending is not null;
 
-    /// <summary>Returns the decision behind an entry of the history; null unless the observed tenant has signed it, or it has shared rules.</summary>
+    /// <summary>Returns the decision behind an entry of the history; null unless it concerns the observed tenant.</summary>
     public SignedText? FindRelevant(PastDecision entry) =>
         _relevant.GetValueOrDefault(entry.DecidedAt) is { } signed && signed.Operator == entry.Operator ? signed : null;
 
