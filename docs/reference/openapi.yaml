@@ -59,6 +59,7 @@ paths:
           maximum: 10000
           default: 100
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -105,6 +106,7 @@ paths:
           type: string
           maxLength: 4096
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -146,6 +148,7 @@ paths:
           minimum: 0
           default: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -190,6 +193,7 @@ paths:
           type: integer
           minimum: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -202,6 +206,42 @@ paths:
         "403":
           $ref: '#/components/responses/Error'
         "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/holds:
+    get:
+      operationId: listHolds
+      summary: List the legal holds
+      parameters:
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HoldsResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/feed/head:
+    get:
+      operationId: getFeedHead
+      summary: Get the last position of the feed on this core
+      description: Before a core deletes events, it compares its own position with those of the others.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FeedHead'
+        "403":
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
@@ -239,6 +279,7 @@ paths:
           type: string
           enum: [arrival, event]
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -457,7 +498,16 @@ paths:
         schema:
           type: string
           maxLength: 4096
+      - name: purpose
+        in: query
+        required: false
+        description: With `erasure`, each event has only its ID, its arrival, its channel and `massif.position`, and the audit
+          record omits `where`. Requires the role admin, and `result=events` without `sort_by`.
+        schema:
+          type: string
+          enum: [erasure]
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -684,7 +734,16 @@ paths:
         schema:
           type: string
           maxLength: 4096
+      - name: purpose
+        in: query
+        required: false
+        description: With `erasure`, each event has only its ID, its arrival, its channel and `massif.position`, and the audit
+          record omits `where`. Requires the role admin, and `result=events` without `sort_by`.
+        schema:
+          type: string
+          enum: [erasure]
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       requestBody:
         required: true
         description: The rows in the parts of its slices, oldest first, at most 8 MiB.
@@ -748,6 +807,7 @@ paths:
           type: string
           maxLength: 16384
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -770,6 +830,7 @@ paths:
       description: Leaves out what has been written off. Returns 404 if the core keeps no archive.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -930,6 +991,27 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/archive/usage:
+    get:
+      operationId: getArchiveUsage
+      summary: List the retention and the size of each channel on this core
+      description: Returns 404 if the core has no open archive.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/UsageResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/archive/preview:
     post:
       operationId: previewArchive
@@ -1027,6 +1109,41 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/cold/erasures:
+    get:
+      operationId: readColdErasures
+      summary: Get the records of erasures in this core's cold store
+      parameters:
+      - name: since
+        in: query
+        required: true
+        description: Only erasures since this agreed time, in seconds since 1970 UTC.
+        schema:
+          type: integer
+          minimum: 0
+      - name: after
+        in: query
+        required: false
+        description: The `next` of the previous page.
+        schema:
+          type: string
+          maxLength: 2048
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ColdErasuresResponse'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/cold/adopt:
     post:
       operationId: adoptColdObjects
@@ -1119,6 +1236,7 @@ paths:
       summary: List the losses that were written off
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1136,6 +1254,7 @@ paths:
       summary: Get the status of this core's copy of the ledger
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1164,6 +1283,7 @@ paths:
           type: integer
           minimum: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1280,7 +1400,7 @@ paths:
       - name: id
         in: query
         required: true
-        description: The full ID of an alarm or an event.
+        description: The full ID of an alarm or an event. A tenant can also give the index of one of its decisions.
         schema:
           type: string
           maxLength: 160
@@ -1299,6 +1419,7 @@ paths:
           type: string
           enum: [batch, statement]
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1319,6 +1440,7 @@ paths:
       description: Each report is signed by its holder, and contains its newest endorsements.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1389,6 +1511,53 @@ paths:
           type: string
           maxLength: 160
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/LedgerEntries'
+        "400":
+          $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/ledger/decisions:
+    get:
+      operationId: findLedgerDecisions
+      summary: Find the ledger entries of a tenant's decisions
+      description: For tenants, which cannot read tiles. It examines a limited number of entries from the start on.
+      parameters:
+      - name: kind
+        in: query
+        required: true
+        description: Their kind, such as `incidents`.
+        schema:
+          type: string
+          maxLength: 32
+      - name: first
+        in: query
+        required: false
+        description: Start at this index.
+        schema:
+          type: integer
+          minimum: 0
+          default: 0
+      - name: since
+        in: query
+        required: false
+        description: Start at this agreed time, in seconds since 1970 UTC.
+        schema:
+          type: integer
+          minimum: 0
+          default: 0
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1438,6 +1607,24 @@ paths:
           description: Accepted.
         "400":
           $ref: '#/components/responses/Error'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/erasures:
+    get:
+      operationId: listErasures
+      summary: List the recent erasures of events
+      parameters:
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ErasuresResponse'
         "403":
           $ref: '#/components/responses/Error'
         "503":
@@ -1600,6 +1787,7 @@ paths:
       summary: Get the status of this core
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1618,6 +1806,7 @@ paths:
       description: Release 0.1.0 returns 404, which means that the core supports only level 1.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1636,6 +1825,7 @@ paths:
       description: There are no reports at feature level 1. Release 0.1.0 returns 404.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1653,6 +1843,7 @@ paths:
       summary: Get the core's progress in each edge's stream
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1672,6 +1863,7 @@ paths:
         of each count over at least 2f + 1 cores.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1767,6 +1959,7 @@ paths:
           minimum: 0
           default: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1792,6 +1985,7 @@ paths:
         schema:
           type: string
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1819,6 +2013,7 @@ paths:
         schema:
           type: string
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1850,6 +2045,7 @@ paths:
           minimum: 0
           default: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1876,6 +2072,7 @@ paths:
           type: string
           maxLength: 32
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1896,6 +2093,7 @@ paths:
       description: There are none at feature level 1.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1930,6 +2128,7 @@ paths:
           maximum: 255
           default: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1966,6 +2165,7 @@ paths:
           minimum: 0
           default: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -1986,6 +2186,7 @@ paths:
       description: There are none below feature level 4.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2026,6 +2227,7 @@ paths:
           minimum: 0
           default: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2048,6 +2250,7 @@ paths:
       description: The inventory is empty at feature level 1.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2081,6 +2284,7 @@ paths:
           minimum: 0
           default: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2111,6 +2315,7 @@ paths:
           minimum: 0
           default: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2133,6 +2338,7 @@ paths:
         Cores and consoles also submit their audit records here (docs/internals/ledger.md).
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       requestBody:
         required: true
         description: The signed text (docs/internals/formats.md).
@@ -2162,6 +2368,7 @@ paths:
         schema:
           type: string
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2181,6 +2388,7 @@ paths:
       summary: List operator decisions, oldest first
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2198,6 +2406,7 @@ paths:
       summary: Get the definitions of all outputs
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2215,6 +2424,7 @@ paths:
       summary: List the disabled rules
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2232,6 +2442,7 @@ paths:
       summary: Get the current rules set by an operator
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2243,12 +2454,32 @@ paths:
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
+  /v1/rules/shared:
+    get:
+      operationId: getSharedRules
+      summary: Get the rules that the provider runs in every tenant
+      description: A tenant's own rules (`/v1/rules`) are added to these, and replace those with the same ID.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SharedRulesResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
   /v1/rules/earlier:
     get:
       operationId: getEarlierRules
       summary: Get the rules as they were before the last change
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2266,6 +2497,7 @@ paths:
       summary: List rule versions and their authors
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2290,6 +2522,7 @@ paths:
         schema:
           type: string
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2316,6 +2549,7 @@ paths:
           type: integer
           minimum: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2336,6 +2570,7 @@ paths:
       description: There are none below feature level 4.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2353,6 +2588,7 @@ paths:
       summary: List the domain's users and their roles
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2370,6 +2606,7 @@ paths:
       summary: List the roles of OpenID Connect groups
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2387,6 +2624,7 @@ paths:
       summary: List the query tokens
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2404,6 +2642,7 @@ paths:
       summary: List the enrolled agents and central configurations
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2421,6 +2660,7 @@ paths:
       summary: Get the edges' latest reports on their agents
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2517,6 +2757,7 @@ paths:
       description: The text is empty until assets are applied, which requires feature level 2.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2554,6 +2795,7 @@ paths:
       description: The workspace is empty at feature level 1.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2572,6 +2814,7 @@ paths:
       description: There is no policy at feature level 1.
       parameters:
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2614,6 +2857,7 @@ paths:
           type: integer
           minimum: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2642,6 +2886,7 @@ paths:
           type: integer
           minimum: 0
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       responses:
         "200":
           description: Success.
@@ -2650,6 +2895,27 @@ paths:
               schema:
                 $ref: '#/components/schemas/ChainResponse'
         "403":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/tenant/domain:
+    get:
+      operationId: getTenantCopy
+      summary: Get the current domain description, as a tenant may know it
+      description: It is not signed, so accept it only from f + 1 cores whose keys you know. Returns 404 without a tenant.
+      parameters:
+      - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TenantCopyResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
@@ -2709,6 +2975,33 @@ paths:
         "409":
           $ref: '#/components/responses/Error'
         "413":
+          $ref: '#/components/responses/Error'
+        "503":
+          $ref: '#/components/responses/Error'
+  /v1/removed-tenants/{name}:
+    get:
+      operationId: getRemovedTenant
+      summary: List what this core still has of a removed tenant
+      description: Returns 404 if the core is in an epoch that has not removed the tenant.
+      parameters:
+      - name: name
+        in: path
+        required: true
+        description: Its name.
+        schema:
+          type: string
+          maxLength: 64
+      - $ref: '#/components/parameters/User'
+      responses:
+        "200":
+          description: Success.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RemovalResponse'
+        "403":
+          $ref: '#/components/responses/Error'
+        "404":
           $ref: '#/components/responses/Error'
         "503":
           $ref: '#/components/responses/Error'
@@ -3028,6 +3321,7 @@ paths:
           type: string
           maxLength: 16384
       - $ref: '#/components/parameters/User'
+      - $ref: '#/components/parameters/Tenant'
       requestBody:
         required: true
         description: Batches, in the format of /v1/archive/copy.
@@ -3122,6 +3416,12 @@ components:
       description: Applies the read limits of this console user.
       schema:
         type: string
+    Tenant:
+      name: Massif-Tenant
+      in: header
+      description: 'The tenant. Default: that of the key or user, or else default.'
+      schema:
+        type: string
   responses:
     Error:
       description: The request failed.
@@ -3165,6 +3465,9 @@ components:
           type: string
           format: date-time
           description: When it expires.
+        tenant:
+          type: string
+          description: The tenant of its agents' events at a shared edge; null for the owner of the edge.
     AlarmCase:
       type: object
       description: The triage state and history of one alarm.
@@ -3643,6 +3946,11 @@ components:
         index:
           $ref: '#/components/schemas/IndexReport'
           description: The state of its index of rare values. Absent while the archive is not open.
+        tenants:
+          type: array
+          items:
+            $ref: '#/components/schemas/TenantArchiveReport'
+          description: Some of the tenants whose archives lack or have evicted events. Absent if there is none.
     ArchiveResponse:
       type: object
       description: The range of feed positions in this core's archive.
@@ -3714,6 +4022,15 @@ components:
           type: string
           format: date-time
           description: When a size limit last did that, also before a restart. Absent if never.
+        held_since:
+          type: object
+          additionalProperties:
+            type: string
+            format: date-time
+          description: The agreed time from which holds keep each channel's files, or the shared ones. Absent without holds.
+        held_bytes:
+          type: integer
+          description: The size of the files that only legal holds keep from expiry or eviction. Absent if there are none.
         forecasts:
           type: array
           items:
@@ -3942,6 +4259,23 @@ components:
           additionalProperties:
             type: string
           description: The arguments by name, in a fixed order. Absent ones are left out.
+    ChannelUsage:
+      type: object
+      description: The files of a channel.
+      required: [channel, days, bytes, cold_bytes]
+      properties:
+        channel:
+          type: string
+          description: The channel; empty for the shared files, which also have the newest events of all channels.
+        days:
+          type: integer
+          description: Their effective retention.
+        bytes:
+          type: integer
+          description: Their size on the core and its members.
+        cold_bytes:
+          type: integer
+          description: The size of their cold objects.
     ColdConfirmResponse:
       type: object
       description: The state of a comparison with the store.
@@ -3959,6 +4293,19 @@ components:
         lost_seals:
           type: integer
           description: The number of lost objects with seals, apart from those that are written off.
+    ColdErasuresResponse:
+      type: object
+      description: A page of the records of erasures. Nothing in it is verified.
+      required: [files]
+      properties:
+        files:
+          type: array
+          items:
+            type: string
+          description: The records, each signed by one core (docs/internals/backup.md).
+        next:
+          type: string
+          description: Where the next page begins. Absent on the last.
     ColdKeyList:
       type: object
       description: Secret keys of a cold tier.
@@ -4316,6 +4663,30 @@ components:
         result:
           $ref: '#/components/schemas/CoreImage'
           description: The result; absent while the coin is pending.
+    CoreErasure:
+      type: object
+      description: How far one core has carried out the redactions in the ledger.
+      required: [core, hidden, deleted]
+      properties:
+        core:
+          type: string
+          description: Its ID.
+        hidden:
+          type: integer
+          description: It returns no event that the redactions up to this entry erase; 0 for none.
+        deleted:
+          type: integer
+          description: It has deleted the bytes of the events up to this entry; 0 for none.
+        waiting:
+          type: string
+          description: What it is waiting for. Absent if it has nothing to do.
+        locked_until:
+          type: string
+          format: date-time
+          description: Until when its cold store has locked objects with erased events. Absent if it has none.
+        quoting_epoch:
+          type: integer
+          description: The epoch whose first state, which it keeps until the next, can quote erased events. Absent for none.
     CoreFeatures:
       type: object
       description: The response of `GET /v1/features`. It describes one core and differs from core to core.
@@ -4717,6 +5088,66 @@ components:
         key:
           type: string
           description: The SHA-256 of the SubjectPublicKeyInfo of its TLS certificate, in hex.
+        tenant:
+          type: string
+          description: The tenant of its events at a shared edge; null for the owner of the edge.
+    ErasureRecord:
+      type: object
+      description: One decision to erase events.
+      required: [entry, time, by, reason, events, pending, refused, unsealed, redacted]
+      properties:
+        entry:
+          type: integer
+          description: The index of the decision in the ledger.
+        time:
+          type: string
+          format: date-time
+          description: Its agreed time.
+        by:
+          type: string
+          description: Who signed it.
+        reason:
+          type: string
+          description: Why.
+        events:
+          type: integer
+          description: The number of events that it names.
+        pending:
+          type: integer
+          description: The number of events whose batches the cores have yet to verify and redact.
+        refused:
+          type: integer
+          description: The number of events that the cores did not erase.
+        refusal:
+          type: string
+          description: Why they refused the first of those. Absent if there is none.
+        unsealed:
+          type: integer
+          description: The number of batches that were redacted without a seal. Their other events cannot be proved.
+        redacted:
+          type: integer
+          description: The index of the last `redact` entry in the ledger that it depends on; 0 for none.
+    ErasuresResponse:
+      type: object
+      description: The recent erasures, and how far each core has carried them out.
+      required: [erasures, cores, done, version]
+      properties:
+        erasures:
+          type: array
+          items:
+            $ref: '#/components/schemas/ErasureRecord'
+          description: The erasures, oldest first. The ledger has all.
+        cores:
+          type: array
+          items:
+            $ref: '#/components/schemas/CoreErasure'
+          description: What each current core has last reported.
+        done:
+          type: integer
+          description: The redactions up to this entry of the ledger have been carried out by all cores; 0 for none.
+        version:
+          type: integer
+          description: Rises with every change.
     EventRecord:
       type: object
       description: An event. Field names follow the Elastic Common Schema, or start with `massif.`. Unset fields are omitted.
@@ -4986,6 +5417,9 @@ components:
         ledger_index:
           type: integer
           description: The ledger entry whose body is the manifest; absent until it is sealed.
+        unlisted_events:
+          type: integer
+          description: How many events a rule has added that its alarm does not list. Absent if none.
     EvidenceReport:
       type: object
       description: Two conflicting statements from one node.
@@ -5079,6 +5513,14 @@ components:
         events:
           type: integer
           description: Number of events in it, even if the request was for alarms. Absent if unknown.
+    FeedHead:
+      type: object
+      description: How far a core has applied the total order.
+      required: [position]
+      properties:
+        position:
+          type: integer
+          description: The position of its last entry; 0 if there is none.
     FeedItem:
       type: object
       description: An event, alarm or change, depending on `what`.
@@ -5118,7 +5560,8 @@ components:
           description: Whether the core has more entries after the page.
         events_before:
           type: integer
-          description: Number of events before `next` since the domain was created. Absent if the core no longer knows it.
+          description: Number of events before `next` since the domain was created. Absent if the core no longer knows it,
+            and for a tenant.
     FieldSummary:
       type: object
       description: A field that occurs.
@@ -5377,6 +5820,17 @@ components:
           items:
             $ref: '#/components/schemas/PastDecision'
           description: The decisions, oldest first.
+    HoldAdministrator:
+      type: object
+      description: An administrator who was appointed before a hold.
+      required: [id, key]
+      properties:
+        id:
+          type: string
+          description: The operator's ID at that time.
+        key:
+          type: string
+          description: The fingerprint of the operator's key.
     HolderReports:
       type: object
       description: The reports of the holders that a core has.
@@ -5387,6 +5841,19 @@ components:
           items:
             type: string
           description: 'The last signed report of each holder: a line of JSON, and a line with its signature.'
+    HoldsResponse:
+      type: object
+      description: The legal holds that are in effect.
+      required: [holds, version]
+      properties:
+        holds:
+          type: array
+          items:
+            $ref: '#/components/schemas/LegalHold'
+          description: The holds, in the order in which they were added.
+        version:
+          type: integer
+          description: The number of changes so far.
     ImageOdds:
       type: object
       description: A candidate of a draw.
@@ -5554,7 +6021,7 @@ components:
           description: The number of sealed records of which it has no piece.
     LedgerEntries:
       type: object
-      description: The entries of an alarm or an event.
+      description: The entries of an alarm or an event, or of decisions.
       required: [indexes]
       properties:
         indexes:
@@ -5621,6 +6088,50 @@ components:
         incomplete_files:
           type: integer
           description: Files that its last check could not restore; absent until the first check has ended.
+    LegalHold:
+      type: object
+      description: A period whose events must not be deleted.
+      required: [name, since, by, time, administrators]
+      properties:
+        name:
+          type: string
+          description: Its name.
+        since:
+          type: string
+          format: date-time
+          description: The start of the period.
+        by:
+          type: string
+          description: Who signed the decision.
+        time:
+          type: string
+          format: date-time
+          description: The agreed time of that decision.
+        administrators:
+          type: array
+          items:
+            $ref: '#/components/schemas/HoldAdministrator'
+          description: The administrators at that time. Only their keys count for lifting it early.
+        until:
+          type: string
+          format: date-time
+          description: The end of the period, exclusive. Absent if it also covers what arrives later.
+        channel:
+          type: string
+          description: Its channel. Absent for all.
+        reason:
+          type: string
+          description: Why it was added. Absent if no reason was given.
+        protected_until:
+          type: string
+          format: date-time
+          description: The time from which any administrator can lift it. Absent if that always takes two.
+        is_imposed:
+          type: boolean
+          description: Whether the provider has added it to a tenant, whose keys then cannot lift it. Absent otherwise.
+        removed_tenant:
+          type: string
+          description: The removed tenant whose events it keeps. Absent unless the default tenant has taken it over.
     ListedAlarm:
       type: object
       description: A revision of an alarm in the list.
@@ -6051,6 +6562,19 @@ components:
           type: string
           format: date-time
           description: The last time.
+    RemovalResponse:
+      type: object
+      description: What one core still has of a removed tenant, apart from the ledger.
+      required: [remains, needs_epoch]
+      properties:
+        remains:
+          type: array
+          items:
+            type: string
+          description: One phrase for each place. Empty once all is destroyed.
+        needs_epoch:
+          type: boolean
+          description: Whether that waits for the next epoch, because the first state of this one still has the tenant.
     RenewalGrant:
       type: object
       description: The right of a warden to renew its core once.
@@ -6338,6 +6862,9 @@ components:
         archive:
           $ref: '#/components/schemas/ArchiveRetention'
           description: The retention of the archive. Absent if it is disabled or not open.
+        held_bytes_of_tenants:
+          type: integer
+          description: The size of the files of other tenants that only legal holds keep. Absent if there are none.
         keeps:
           $ref: '#/components/schemas/DomainArchive'
           description: The effective retention and store, with only the current key. Absent without an archive, and before
@@ -6651,6 +7178,20 @@ components:
           items:
             $ref: '#/components/schemas/CustodianId'
           description: The custodians that could deal in that round, by dealer index.
+    SharedRulesResponse:
+      type: object
+      description: The shared rules.
+      required: [text, version, digest]
+      properties:
+        text:
+          type: string
+          description: The rules, in the form of `/v1/rules`; empty for the cores' local rule files.
+        version:
+          type: integer
+          description: Rises with every decision, and is 0 before the first. A smaller value indicates a lagging core.
+        digest:
+          type: string
+          description: The digest of the compiled rules in hex, which identifies a local rule file.
     SharingRound:
       type: object
       description: A round of key generation or resharing.
@@ -6962,6 +7503,38 @@ components:
           items:
             $ref: '#/components/schemas/TableUpload'
           description: The uploads whose last part has not arrived.
+    TenantArchiveReport:
+      type: object
+      description: What the archive of a tenant lacks on one core.
+      required: [name, gaps, damaged]
+      properties:
+        name:
+          type: string
+          description: The name of the tenant.
+        gaps:
+          type: integer
+          description: The number of its gaps.
+        damaged:
+          type: integer
+          description: The number of its damaged blocks.
+        last_eviction:
+          type: string
+          format: date-time
+          description: When a size limit last deleted events within their retention. Absent if never.
+    TenantCopyResponse:
+      type: object
+      description: The description for the keys of a tenant.
+      required: [epoch, text]
+      properties:
+        epoch:
+          type: integer
+          description: Its epoch.
+        text:
+          type: string
+          description: The text of domain.yaml. It lists no other tenant, unless the domain has wardens.
+        pin:
+          type: string
+          description: The digest of the whole description, with which a token lets an agent verify it.
     TokensResponse:
       type: object
       description: The query tokens of a domain.
@@ -7057,6 +7630,16 @@ components:
           items:
             $ref: '#/components/schemas/Topic'
           description: The topics, ordered by name.
+    UsageResponse:
+      type: object
+      description: The files of one core's archive.
+      required: [channels]
+      properties:
+        channels:
+          type: array
+          items:
+            $ref: '#/components/schemas/ChannelUsage'
+          description: One entry for the shared files, and one for each channel with its own.
     UsersResponse:
       type: object
       description: The console users.

@@ -63,9 +63,17 @@ internal sealed partial class MarkdownReference(TextWriter output)
         if (examples.Count > 0) Block(["```sh", .. examples, "```"]);
         foreach (var (title, pages) in page.Groups)
         {
-            if (groupHeading is not null) Block([$"{groupHeading} {title}"]);
-            Table("Command", pages.Select(child => ($"[`{child.Name}`](#{child.Path.Replace(' ', '-')})", child.Summary)));
+            if (groupHeading is null)
+            {
+                Block([.. pages.Select(child => $"- {LinkTo(child)}")]); // Their descriptions follow directly.
+                continue;
+            }
+
+            Block([$"{groupHeading} {title}"]);
+            Table("Command", pages.Select(child => (LinkTo(child), child.Summary)));
         }
+
+        static string LinkTo(CommandPage child) => $"[`{child.Name}`](#{child.Path.Replace(' ', '-')})";
     }
 
     private void Table(string heading, IEnumerable<(string Label, string Text)> entries)
