@@ -17,6 +17,7 @@ namespace Massif.Compatibility.Tests.Hostile;
 internal sealed partial class HostileRun
 {
     private const int CutsPerRestart = 50, AttemptsPerAttribute = 4, MaxMutatedLength = 16 * 1024;
+    private const int EventsOfKeptAlarm = 1_100; // A revision lists 1,024.
     private const long Day = 86_400_000_000_000;
 
     private static readonly int[] SurrogateLengths = [1_030, 250, 62];
@@ -121,6 +122,34 @@ internal sealed partial class HostileRun
         Cut("the release of the last batch", () => { });
         cores.Compare();
         return [.. cores.Steady.Host.Correlation.Store.After(0, 1_000).Alarms.Select(alarm => alarm.Read().RuleId).Distinct()];
+    }
+
+    /// <summary>Plays what no release has recorded: hostile batches of a tenant, and a kept alarm with more events than it lists.</summary>
+    public void PlayTenantAndKeptAlarm()
+    {
+        const string Rule = "rules: [{id: kept, version: 1, title: Kept, where: exists host.name, key: [host.name], keep: 1y}]\n";
+        var log = ReplayStep.ReadAll(Corpus.PathOf(Corpus.Releases.Last(), "replay", "detection.jsonl.gz")).ToList();
+        var first = DomainDescription.Parse(AtLevel(log[1].Text!, _level)).Domain!;
+        var shared = first.Nodes.Select(node => node.Role == NodeRole.Edge ? node with { Serves = [DomainTenant.All] } : node);
+        using var cores = new CorePair(log[0].Text!, AtLevel(log[1].Text!, _level), Changed);
+        cores.BeginEpoch(DomainText.Of(DomainEdit.WithTenants(first, [new(1, "acme")], [.. shared])));
+        _cores = cores;
+        _time = log.First(step => step.Op == "begin").Time;
+        var batch = BatchOf(log.First(step => step.Op == "batch"), out var header);
+        VaryBatch(batch, header with { Tenant = 1 });
+        VaryBatch(batch, header with { Tenant = 2 });
+        Decide(Sign(DecisionKind.Rules, Signers[0], TimeOf(_time += 1_000_000_000), Rule));
+        Cut("many events of one alarm", () =>
+        {
+            for (var i = 0; i < EventsOfKeptAlarm; i++)
+            {
+                var (next, payload) = _batches.OfLine(header, [.. "one more"u8], _time);
+                cores.Order(next, payload);
+            }
+        });
+        _time += 200_000_000;
+        Cut("their release", () => { });
+        cores.Restart();
     }
 
     private static DateTimeOffset TimeOf(long time) => DateTimeOffset.UnixEpoch.AddTicks(time / 100);

@@ -21,6 +21,7 @@ public sealed class IsolationTests
     {
         var run = new HostileRun(seed: 1, FeatureLevels.Newest, Large, returns: true);
         foreach (var log in Logs.Except(LongLogs)) run.Play(log);
+        run.PlayTenantAndKeptAlarm();
 
         // Add a valid decision for an unchanged application to the examples.
         using var core = new CoreAdapter(Fuzzing.Seeds.Description, Fuzzing.Seeds.Rules, new MemoryDisk());
