@@ -248,7 +248,7 @@ public sealed class DomainDescription
     /// <summary>Gets the tenant for which this is a <see cref="ViewOf">view</see>; the default one for the description itself.</summary>
     public DomainTenant Tenant { get; private set; } = DomainTenant.Default;
 
-    /// <summary>Gets the tenant for whose keys this is a <see cref="TenantCopy"/>; null for the whole description.</summary>
+    /// <summary>Gets the tenant for whose keys this is a reduced copy; null for the whole description.</summary>
     public string? CopyFor { get; init; }
 
     /// <summary>Gets the edges that <see cref="Tenant"/> owns. Only they get its commands and configurations.</summary>

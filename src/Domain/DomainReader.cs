@@ -58,7 +58,9 @@ internal static partial class DomainReader
         var operators = Operators(map, level, []);
         var hasTenants = Feature.Tenants.IsAt(level); // Below it the keys are unknown, which is the released text of a receipt.
         var tenants = hasTenants ? TenantSection.Read(map, (item, known) => Operators(item, level, known), operators) : [];
-        var copyFor = hasTenants && map.Has(TenantCopy.Key) ? map.Text(TenantCopy.Key, pattern: Name(), allowed: NameForm) : null;
+        var copyFor = hasTenants && map.Has(TenantSection.CopyKey)
+            ? map.Text(TenantSection.CopyKey, pattern: Name(), allowed: NameForm)
+            : null;
         var approvals = ApprovalRules.Read(map, level, operators);
         var channels = Channels(map, level);
         var beforeNodes = errors.Count;

@@ -16,7 +16,8 @@ public static class DomainText
         text.Add($"# Domain \"{domain.Name}\": settings that must be equal on every node. Each node has a copy.");
         text.Add($"# Change it with \"massif domain\" only: the nodes accept a new description when an operator has signed it.");
         text.Add($"name: {domain.Name}");
-        if (domain.CopyFor is { } owner) text.Add($"{TenantCopy.Key}: {YamlText.Value(owner)}   # only what this tenant may know");
+        if (domain.CopyFor is { } owner)
+            text.Add($"{TenantSection.CopyKey}: {YamlText.Value(owner)}   # only what this tenant may know");
         if (domain.FeatureLevel > FeatureLevels.Level1)
             text.Add($"{FeatureLevels.Key}: {domain.FeatureLevel}   # the formats and features in use; see \"{Features.UpgradeCommand}\"");
         text.Add($"f: {domain.Quorums.Faults}            # number of cores that may be Byzantine; needs n >= 3f + 2k + 1 cores");

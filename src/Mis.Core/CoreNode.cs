@@ -6,6 +6,7 @@ using Massif.Domain;
 using Massif.Hosting;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Keeping;
 using Massif.Mis.Core.Members;
 using Massif.Mis.Core.Preparation;
 using Massif.Mis.Core.Search;

@@ -29,7 +29,6 @@ using Massif.Replicated.Scans;
 using Massif.Replicated.Schedules;
 using Massif.Replicated.Signing;
 using Massif.Replicated.Tables;
-using Massif.Replicated.Tenants;
 using Massif.Replicated.Time;
 using Massif.Replicated.Tokens;
 using Massif.Replicated.Topics;

@@ -151,6 +151,7 @@ public static class MetricHelp
                 "Batches skipped by loading a checkpoint. This core has their effects but not their events."),
             new("massif_batches_unreadable_total", Core, [],
                 "Agreed batches with invalid contents, sent by a faulty edge. They are ignored."),
+            new("massif_batches_wrong_tenant_total", Core, ["edge"], "Batches rejected because their edge may not serve their tenant."),
             new("massif_evidence_total", Core, ["kind"],
                 "Evidence of a faulty node: contradictory messages, or data that does not match its hash."),
             new("massif_initial_copies_total", Core, [],

@@ -132,7 +132,7 @@ public sealed class DomainTests
     [InlineData("epoch: 1", "epoch: 0", "epoch: is 0 (allowed: 1 to 4294967295)")]
     [InlineData("t: 1", "t: 1\nq: 1",
         "q: unknown key (allowed: approvals, archive, archive_shortened, authorities, channels, demo, epoch, f, feature_level, k, " +
-        "name, nodes, operators, previous_f, protocol, recovery, releases, reset_time, restart_state, t)")]
+        "name, nodes, operators, previous_f, protocol, recovery, releases, reset_time, restart_state, t, tenants)")]
     [InlineData("role: relay", "role: edge\n    api: \"127.0.0.1:9\"", "nodes[4].api: only a core has an API")]
     [InlineData("name: urgent", "name: events", "channels[1].name: \"events\" is a duplicate channel name")]
     public void Each_wrong_relation_is_said(string old, string changed, string error)

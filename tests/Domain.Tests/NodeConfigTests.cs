@@ -115,7 +115,7 @@ public sealed class NodeConfigTests
             [
                 $"{home}/domain.yaml:{MadeDomain.LineOf($"{home}/domain.yaml", "kk: 0")}: kk: unknown key " +
                 "(allowed: approvals, archive, archive_shortened, authorities, channels, demo, epoch, f, feature_level, k, name, " +
-                "nodes, operators, previous_f, protocol, recovery, releases, reset_time, restart_state, t)",
+                "nodes, operators, previous_f, protocol, recovery, releases, reset_time, restart_state, t, tenants)",
                 $"{home}/domain.yaml:{MadeDomain.LineOf($"{home}/domain.yaml", "window: 1")}: protocol.window: is 1 (allowed: 16 to 1024)",
                 $"{home}/key.pem: can be read by other users (mode 640); run: chmod 600 {home}/key.pem (allowed: mode 600 or 400)",
                 $"{home}/key.pem: does not match the certificate {home}/cert.pem",

@@ -256,8 +256,8 @@
 - name: f cores vouch for an object
   patches:
     - file: src/Mis.Core/Cold/Adoption/ColdTimeline.cs
-      find: ') > epoch.Faults'
-      replace: ') >= epoch.Faults'
+      find: 'Count(epoch.Keys.Contains) > epoch.Faults'
+      replace: 'Count(epoch.Keys.Contains) >= epoch.Faults'
   test: ColdTimelineTests.Enough_cores_of_one_epoch_vouch_for_its_positions
 
 - name: One core vouches twice

@@ -77,8 +77,8 @@
 - name: After a restart of all cores, an edge never gets the texts of the manifest that it has
   patches:
     - file: src/Mis.Core/Fleet/FleetProtocol.cs
-      find: '_offers.Prepend(OfferOf(current)).SelectMany('
-      replace: '_offers.SelectMany('
+      find: '.Prepend(newest).SelectMany('
+      replace: '.SelectMany('
   scenario: Fleet
   replicas: 4
   violates: [Progress]

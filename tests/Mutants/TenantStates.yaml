@@ -2,7 +2,7 @@
 
 - name: An edge names any tenant
   patches:
-    - file: src/Domain/Tenants/TenantViews.cs
+    - file: src/Domain/TenantViews.cs
       find: ' && domain.Nodes[edge].MayServe(tenant.Name)'
       replace: ''
   scenario: Tenants
@@ -56,21 +56,21 @@
 
 - name: A tick calls no idle tenant
   patches:
-    - file: src/Replicated/Tenants/AgreedTenants.cs
+    - file: src/Replicated/AgreedTenants.cs
       find: '_ = WakeAll();'
       replace: ''
   test: TenantScheduleTests.A_tick_begins_the_runs_of_an_idle_tenant_unless_it_never_had_events
 
 - name: A cut passes over a tenant whose batches wait
   patches:
-    - file: src/Replicated/Tenants/AgreedTenants.cs
+    - file: src/Replicated/AgreedTenants.cs
       find: 'foreach (var tenant in _waiting) Wake(tenant);'
       replace: ''
   test: TenantCostTests.A_tenant_does_not_wait_for_a_shared_edge_that_is_busy_with_another
 
 - name: A restore forgets who takes part in the cut
   patches:
-    - file: src/Replicated/Tenants/AgreedTenants.cs
+    - file: src/Replicated/AgreedTenants.cs
       find: 'tenant.IsInCut = isInCut;'
       replace: ''
   scenario: Tenants
@@ -80,14 +80,14 @@
 
 - name: A new tenant has the rules of the local file
   patches:
-    - file: src/Replicated/Tenants/AgreedTenants.cs
+    - file: src/Replicated/AgreedTenants.cs
       find: 'else added.Correlation.FollowShared();'
       replace: ''
   test: SharedRuleTests.A_tenant_adds_to_the_shared_rules_and_still_follows_them
 
 - name: A tenant does not follow the shared rules
   patches:
-    - file: src/Replicated/Tenants/SharedRulesHandler.cs
+    - file: src/Replicated/SharedRulesHandler.cs
       find: 'tenant.Correlation.FollowShared();'
       replace: ''
   test: SharedRuleTests.A_shared_rule_counts_in_each_tenant_separately_and_keeps_its_counts_through_a_change

@@ -55,8 +55,10 @@ internal sealed class FleetOverview
             foreach (var member in enrolled[edge])
             {
                 var (name, _, group, _) = member;
-                var agent = new FleetMember(name, edge, group, Enrolled: true,
-                    RolloutState.Unknown, Seen: seen) { Tenant = member.Tenant };
+                var agent = new FleetMember(name, edge, group, Enrolled: true, RolloutState.Unknown, Seen: seen)
+                {
+                    Tenant = member.Tenant,
+                };
                 if (heard.Remove(name, out var status)) agent = Join(agent, status);
                 // Without a version, the edge has had no status from it yet.
                 Agents.Add(status?.Version is null ? agent : Judge(agent, FleetApi.GroupPrefix + group, status.Configuration));

@@ -1,4 +1,5 @@
 using System.Text;
+using Massif.Configuration;
 using Massif.Contracts;
 using Massif.Domain;
 
@@ -47,5 +48,17 @@ internal static class RuleUploads
         var start = RuleFilePart.FindItemStart(part.Text);
         var last = part.Text.Split('\n').LastOrDefault(one => start is not null && one.StartsWith(start, StringComparison.Ordinal)) ?? "";
         throw Failure.NotDone($"A rule is too large to be uploaded, even alone: {string.Concat(last.Trim().Take(80))}");
+    }
+
+    /// <summary>Returns an error if a rule file is too long for one decision, which has the text <paramref name="packed"/>.</summary>
+    public static string? CheckSize(string file, out string packed)
+    {
+        packed = "";
+        if (Encoding.UTF8.GetByteCount(file) > PackedText.BytesMax)
+            return FormattableString.Invariant($"The rules exceed {PackedText.BytesMax >> 20} MiB.");
+        packed = PackedText.Pack(file);
+        return packed.Length > MaxTextLength
+            ? FormattableString.Invariant($"The rules are {packed.Length / 1024} KiB compressed; the limit is {MaxTextLength / 1024} KiB.")
+            : null;
     }
 }

@@ -39,17 +39,6 @@ internal sealed record RulePlan(RuleSet Before, RuleSet After, string Packed, IR
         return errors.Count == 0 ? plan : null;
     }
 
-    /// <summary>Returns an error if a rule file is too long for one decision, which has the text <paramref name="packed"/>.</summary>
-    public static string? CheckSize(string file, out string packed)
-    {
-        packed = "";
-        if (Encoding.UTF8.GetByteCount(file) > PackedText.BytesMax) return Invariant($"The rules exceed {PackedText.BytesMax >> 20} MiB.");
-        packed = PackedText.Pack(file);
-        return packed.Length > RuleUploads.MaxTextLength
-            ? Invariant($"The rules are {packed.Length / 1024} KiB compressed; the limit is {RuleUploads.MaxTextLength / 1024} KiB.")
-            : null;
-    }
-
     /// <summary>Chooses how to sign a file whose rules are <paramref name="after"/>. Returns null if they exceed a limit.</summary>
     public static RulePlan? Encode(RuleSet before, RuleSet after, string file, DomainDescription? domain, out IReadOnlyList<string> errors)
     {
@@ -78,7 +67,7 @@ internal sealed record RulePlan(RuleSet Before, RuleSet After, string Packed, IR
         var packed = "";
         excess = after.Rules.Length > RuleFile.MaxRulesPerDecision
             ? Invariant($"There are {after.Rules.Length:N0} rules; the limit is {RuleFile.MaxRulesPerDecision:N0}.")
-            : CheckSize(file, out packed) ?? after.Cost.ExcessOver(PatternCost.OfRules.AtLeast(before.Cost));
+            : RuleUploads.CheckSize(file, out packed) ?? after.Cost.ExcessOver(PatternCost.OfRules.AtLeast(before.Cost));
         return excess is null ? new(before, after, packed, []) : null;
     }
 }

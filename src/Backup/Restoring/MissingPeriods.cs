@@ -31,8 +31,8 @@ internal sealed class MissingPeriods(DomainSession session, Manifest manifest, R
         var losses = holes.Where(hole => !known.Covers(hole.Channel, hole.First, hole.Last)).Select(LossOf).ToList();
 
         // The cold store has no events of the other tenants, so they lack all positions after the backup.
-        var ofTenants = Period(HistoryLoss.AllChannels, manifest.Attestation.Time, EndOf(newer.Objects.MaxBy(entry => entry.Last)!))
-            with { First = newer.BackupPosition + 1, Last = newer.LastPosition };
+        var period = Period(HistoryLoss.AllChannels, manifest.Attestation.Time, EndOf(newer.Objects.MaxBy(entry => entry.Last)!));
+        var ofTenants = period with { First = newer.BackupPosition + 1, Last = newer.LastPosition };
         var isNeeded = hasTenants && ofTenants.First <= ofTenants.Last;
         if (isNeeded && !known.WriteOffs.Any(one => one.Loss == ofTenants)) losses.Add(ofTenants);
         await session.WriteOffAsync(losses, Reason, cancel);

@@ -1,15 +1,20 @@
+using System.Text.Json.Serialization;
+
 namespace Massif.Contracts;
 
 /// <summary>What an operation means for tenants.</summary>
 public enum Tenancy
 {
     /// <summary>It concerns the whole domain. A request that has a tenant is forbidden.</summary>
+    [JsonStringEnumMemberName("provider")]
     Provider,
 
     /// <summary>Its handler responds with the data of the request's tenant only.</summary>
+    [JsonStringEnumMemberName("per_tenant")]
     PerTenant,
 
     /// <summary>Every tenant gets the same response.</summary>
+    [JsonStringEnumMemberName("shared")]
     Shared,
 }
 

@@ -6,9 +6,6 @@ namespace Massif.Domain;
 /// <remarks>Nodes and tenants have other positions in a copy, so only clients can use it.</remarks>
 public static class TenantCopy
 {
-    /// <summary>The key that marks a copy.</summary>
-    public const string Key = "copy_for";
-
     /// <summary>Returns whether a tenant may know of a node: the provider's nodes that work for it, and its own.</summary>
     public static bool Has(DomainNode node, DomainTenant tenant)
     {

@@ -4,7 +4,6 @@ using Massif.Reb.Overlay;
 using Massif.Reb.Protocol;
 using Massif.Reb.Wire;
 using Massif.Replicated;
-using Massif.Replicated.Tenants;
 
 namespace Massif.Mis.Core;
 

@@ -3,7 +3,7 @@ using System.Text.Json;
 using Massif.Contracts;
 using Massif.Storage;
 
-namespace Massif.Mis.Core.Search;
+namespace Massif.Mis.Core.Keeping;
 
 /// <summary>The durable list of gaps in an archive, a JSON file in its directory. One writer at a time; any thread may read.</summary>
 internal sealed class ArchiveGaps

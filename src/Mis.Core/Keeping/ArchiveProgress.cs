@@ -4,7 +4,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Storage;
 
-namespace Massif.Mis.Core.Search;
+namespace Massif.Mis.Core.Keeping;
 
 /// <summary>Records how far the archives of all tenants have stored the feed. An idle one has no block that would show it.</summary>
 /// <remarks>Only a domain with tenants has the file. Not thread-safe.</remarks>

@@ -1,4 +1,4 @@
-namespace Massif.Mis.Core.Search;
+namespace Massif.Mis.Core.Keeping;
 
 /// <summary>What the archive of a tenant takes of the core's size limit.</summary>
 /// <param name="Tenant">The number of the tenant.</param>

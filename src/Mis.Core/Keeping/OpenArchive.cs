@@ -1,6 +1,6 @@
 using Massif.Archive;
 
-namespace Massif.Mis.Core.Search;
+namespace Massif.Mis.Core.Keeping;
 
 /// <summary>The archives of a core, which stay open while the keeper of one epoch follows that of another.</summary>
 public sealed class OpenArchive : IDisposable

@@ -4,7 +4,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Healing;
 
-namespace Massif.Mis.Core.Search;
+namespace Massif.Mis.Core.Keeping;
 
 /// <summary>The archive of one tenant in one epoch, with what the core knows of its gaps. Thread-safe.</summary>
 /// <param name="tenant">The tenant.</param>

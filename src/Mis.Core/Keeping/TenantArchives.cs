@@ -1,6 +1,6 @@
 using Massif.Domain;
 
-namespace Massif.Mis.Core.Search;
+namespace Massif.Mis.Core.Keeping;
 
 /// <summary>Looks up the open archives of the tenants that a domain has in one epoch. For any thread.</summary>
 /// <param name="open">The archives. At the start of the epoch, they are still those of the one before.</param>

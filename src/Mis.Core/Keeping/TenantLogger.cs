@@ -1,7 +1,7 @@
 using Massif.Domain;
 using Microsoft.Extensions.Logging;
 
-namespace Massif.Mis.Core.Search;
+namespace Massif.Mis.Core.Keeping;
 
 /// <summary>Puts the name of a tenant before each message.</summary>
 internal sealed class TenantLogger(ILogger inner, string tenant) : ILogger

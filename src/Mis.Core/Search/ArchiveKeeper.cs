@@ -7,6 +7,7 @@ using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Healing;
+using Massif.Mis.Core.Keeping;
 using Massif.Reb.Kernel;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;
@@ -133,7 +134,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     internal ArchiveReport Complete(ArchiveReport report)
     {
         var summary = new ArchiveSummary(Open.Latest, Archives.IsOpen);
-        return summary.Complete(report, heals: Healing is not null) with { Cold = Cold?.Report(), Tenants = summary.ListTroubled() };
+        return summary.Complete(report, heals: Healing is not null) with { Cold = Cold?.Report(), Tenants = summary.ListWithProblems() };
     }
 
     /// <summary>Adds to a report what the archive of one tenant lacks.</summary>

@@ -1,6 +1,7 @@
 using Massif.Archive;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Keeping;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core.Search;

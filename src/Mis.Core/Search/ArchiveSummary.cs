@@ -1,4 +1,5 @@
 using Massif.Contracts;
+using Massif.Mis.Core.Keeping;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Core.Search;
@@ -27,9 +28,9 @@ internal sealed class ArchiveSummary(IReadOnlyList<TenantArchive> archives, bool
     }
 
     /// <summary>Returns the tenants, except the default one, whose archives lack or have evicted events; null if there is none.</summary>
-    public List<TenantArchiveReport>? ListTroubled()
+    public List<TenantArchiveReport>? ListWithProblems()
     {
-        var troubled = from own in archives
+        var withProblems = from own in archives
                        where !own.Tenant.IsDefault
                        let usage = own.Archive.Usage
                        let report = new TenantArchiveReport(own.Tenant.Name, own.OpenGaps.Count, own.Healing?.Damaged ?? 0)
@@ -39,7 +40,7 @@ internal sealed class ArchiveSummary(IReadOnlyList<TenantArchive> archives, bool
                        where report is not { Gaps: 0, Damaged: 0, LastEviction: null }
                        orderby report.LastEviction descending
                        select report;
-        return troubled.Take(MaxTenants).ToList() is [_, ..] some ? some : null;
+        return withProblems.Take(MaxTenants).ToList() is [_, ..] some ? some : null;
     }
 
     public IEnumerable<Metric> Metrics()

@@ -1,3 +1,4 @@
+using Massif.Mis.Core.Keeping;
 using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core.Search;

@@ -1,6 +1,7 @@
 using Massif.Archive;
 using Massif.Contracts;
 using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Keeping;
 
 namespace Massif.Mis.Core.Search;
 

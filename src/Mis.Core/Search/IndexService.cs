@@ -1,5 +1,6 @@
 using Massif.Archive;
 using Massif.Contracts;
+using Massif.Mis.Core.Keeping;
 using Massif.Telemetry;
 
 namespace Massif.Mis.Core.Search;

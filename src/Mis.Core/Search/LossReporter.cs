@@ -3,6 +3,7 @@ using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Healing;
+using Massif.Mis.Core.Keeping;
 using Massif.Telemetry;
 using Microsoft.AspNetCore.Http;
 

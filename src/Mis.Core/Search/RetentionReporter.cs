@@ -2,6 +2,7 @@ using Massif.Archive;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Mis.Core.Cold;
+using Massif.Mis.Core.Keeping;
 using Massif.Mis.Core.Ledgers;
 using Massif.Reb.Kernel;
 using Massif.Telemetry;

@@ -5,6 +5,7 @@ using Massif.Domain;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Cold;
+using Massif.Mis.Core.Keeping;
 using Massif.Mis.Core.Search;
 using Massif.Replicated.Holds;
 using Massif.Replicated.Losses;

@@ -103,7 +103,7 @@ public sealed class TenantCommandTests(MarkedDomain domain)
         var (_, output, error) = await InProcess.RunAsync("domain", "show", "--domain", home);
         Assert.True(output.Contains($"epoch {current.Epoch}:", StringComparison.Ordinal), output + error);
         Assert.Equal(text, await File.ReadAllTextAsync(description));
-        Assert.Contains(NextDomain.Failures(current, DomainDescription.Parse(text).Domain!), error => error.Key == TenantCopy.Key);
+        Assert.Contains(NextDomain.Failures(current, DomainDescription.Parse(text).Domain!), error => error.Key == "copy_for");
     }
 
     [Theory]

@@ -13,9 +13,9 @@ public sealed class TenantHistoryTests : IAsyncLifetime
 
     private static readonly Dictionary<string, int> Lines = new() { ["default"] = 1, ["acme"] = 2, ["beta"] = 3, ["idle"] = 0 };
 
-    private readonly RestoreRig _rig = new(options => options);
+    private RestoreRig Rig { get; } = new(options => options);
 
-    private LiveDomain It => _rig.It;
+    private LiveDomain It => Rig.It;
 
     public async Task InitializeAsync()
     {
@@ -30,7 +30,7 @@ public sealed class TenantHistoryTests : IAsyncLifetime
             async () => (await It.TryAsync("search", Word, "--count", "--tenant", "all")).Output.Trim() == "6", () => "lines are missing");
     }
 
-    public async Task DisposeAsync() => await _rig.DisposeAsync();
+    public async Task DisposeAsync() => await Rig.DisposeAsync();
 
     [Fact]
     public async Task Each_tenant_finds_only_its_events_also_after_a_lost_archive_and_a_restore()
@@ -56,20 +56,20 @@ public sealed class TenantHistoryTests : IAsyncLifetime
         await Wait.UntilAsync(() => HasAllAsync("core2", "beta"), () => "core2 has not copied the events");
 
         await It.RunAsync("archive", "backup", It.At("events"));
-        await It.RunAsync("domain", "backup", _rig.Backup);
-        await It.RunAsync("domain", "backup", _rig.Backup);
-        Assert.Single(_rig.Manifest.Of("idle")!.Parts);
-        foreach (var backup in new[] { It.At("events"), _rig.Backup })
+        await It.RunAsync("domain", "backup", Rig.Backup);
+        await It.RunAsync("domain", "backup", Rig.Backup);
+        Assert.Single(Rig.Manifest.Of("idle")!.Parts);
+        foreach (var backup in new[] { It.At("events"), Rig.Backup })
         {
             Assert.Equal(3, Rows((await InProcess.RunAsync("archive", "export", backup, Word, "--tenant", "beta")).Output).Count);
             Assert.Equal(6, Rows((await InProcess.RunAsync("archive", "export", backup, Word, "--tenant", "all")).Output).Count);
         }
 
         await ChangeAsync("tenant", "add", "later");
-        await _rig.BackUpNodesAsync();
-        await _rig.LoseAsync(_rig.Nodes);
-        Assert.Contains("The domain is restored.", await ChangeAsync("domain", "restore", _rig.Backup, "--yes"), StringComparison.Ordinal);
-        await It.ReadyAsync(_rig.Nodes);
+        await Rig.BackUpNodesAsync();
+        await Rig.LoseAsync(Rig.Nodes);
+        Assert.Contains("The domain is restored.", await ChangeAsync("domain", "restore", Rig.Backup, "--yes"), StringComparison.Ordinal);
+        await It.ReadyAsync(Rig.Nodes);
         await RequireApartAsync();
         await Wait.UntilAsync(
             async () => (await It.Client.GetStatusAsync(default)).Replicas
@@ -82,23 +82,23 @@ public sealed class TenantHistoryTests : IAsyncLifetime
     {
         await SendAsync("acme", Senders.BruteForce("203.0.113.77").Take(5));
         await Wait.UntilAsync(async () => (await It.Client.In("acme").GetAlarmsAsync(default)).Alarms.Count > 0, () => "no alarm");
-        await It.RunAsync("domain", "backup", _rig.Backup);
+        await It.RunAsync("domain", "backup", Rig.Backup);
 
         await It.StopHereAsync("acme1");
         Assert.NotEmpty(FilesWith("203.0.113.77"));
         Assert.NotEqual(0, await CountLedgerBodiesAsync("acme"));
         Assert.Contains("Done.", await ChangeAsync("tenant", "rm", "acme", "--yes"), StringComparison.Ordinal);
 
-        Assert.DoesNotContain("acme1", _rig.Nodes);
+        Assert.DoesNotContain("acme1", Rig.Nodes);
         Assert.All(It.Description.Replicas, core => Assert.False(Directory.Exists(Path.Combine(ArchiveOf(core.Id), "tenants", "acme"))));
         Assert.Empty(FilesWith("203.0.113.77").Concat(FilesWith("of-acme")).Select(Path.GetFileName));
         Assert.Equal(0, await CountLedgerBodiesAsync("acme"));
         Assert.Equal("4", (await SearchAsync("all", Word, "--count")).Trim());
-        await It.RunAsync("domain", "backup", _rig.Backup);
-        Assert.Equal(["beta", "idle"], _rig.Manifest.Tenants!.Select(tenant => tenant.Name));
+        await It.RunAsync("domain", "backup", Rig.Backup);
+        Assert.Equal(["beta", "idle"], Rig.Manifest.Tenants!.Select(tenant => tenant.Name));
 
         await It.RunAsync("hold", "add", "case", "--since", "1h", "--tenant", "beta");
-        await _rig.FailsAsync("legal hold case", "tenant", "rm", "beta", "--yes");
+        await Rig.FailsAsync("legal hold case", "tenant", "rm", "beta", "--yes");
     }
 
     private static List<JsonElement> Rows(string text) =>

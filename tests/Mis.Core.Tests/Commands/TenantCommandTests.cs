@@ -117,8 +117,10 @@ public sealed class TenantCommandTests
         new CommandReport("0", state, detail, default).AddTo(draft);
         Assert.True(batch.TryAdd(draft));
         var (payload, instance) = (batch.Build(), new InstanceId(_domain.Epoch, new(edge, StreamClass.Bulk), 7, 1));
-        var header = new BatchHeader(instance, 0, payload.Length, payload.Length, Digest.Of(payload), 0, 0,
-            Guid.Empty) { Tenant = tenant };
+        var header = new BatchHeader(instance, 0, payload.Length, payload.Length, Digest.Of(payload), 0, 0, Guid.Empty)
+        {
+            Tenant = tenant,
+        };
         var book = _state.Of(header)!.Commands;
         book.BeginCut(++_second * 1_000_000_000);
         book.Apply(header, payload);

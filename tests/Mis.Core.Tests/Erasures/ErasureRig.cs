@@ -3,7 +3,6 @@ using Massif.Archive.Blocks;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Events;
 using Massif.Ledger;
 using Massif.Mis.Core.Erasures;
 using Massif.Mis.Core.Tests.Decisions;

@@ -11,9 +11,15 @@ public sealed class StateModuleTests
     private readonly ReplicatedState _state = new DecisionRig(FeatureLevels.Newest).State;
 
     [Fact]
-    public void Every_application_is_in_a_module_that_ReplicatedState_lists() => Assert.DoesNotContain(
-        typeof(ReplicatedState).Assembly.GetTypes().Where(type => !type.IsAbstract && type.IsAssignableTo(typeof(IOrderedApplication))),
-        type => !_state.Applications.Any(type.IsInstanceOfType));
+    public void Every_application_is_in_a_module_that_ReplicatedState_lists()
+    {
+        var state = new TestState(DomainEdit.WithTenants(_state.Domain, [new(1, "acme")])).State;
+        var listed = state.AllTenants.SelectMany(tenant => tenant.Applications).ToList();
+
+        Assert.DoesNotContain(
+            typeof(ReplicatedState).Assembly.GetTypes().Where(type => !type.IsAbstract && type.IsAssignableTo(typeof(IOrderedApplication))),
+            type => !listed.Exists(type.IsInstanceOfType));
+    }
 
     [Fact]
     public void Every_module_with_state_declares_a_memory_bound_under_its_own_label()

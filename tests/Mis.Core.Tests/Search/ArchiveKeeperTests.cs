@@ -1,3 +1,4 @@
+using Massif.Mis.Core.Keeping;
 using Massif.Mis.Core.Search;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,4 +1,5 @@
 using Massif.Domain;
+using Massif.Mis.Core.Keeping;
 using Massif.Mis.Core.Search;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -5,7 +5,6 @@ using Massif.Events;
 using Massif.Mis.Core.Tests.Decisions;
 using Massif.Reb.Kernel;
 using Massif.Reb.Protocol;
-using Massif.Reb.Wire;
 using Massif.Replicated;
 using Massif.RuleFiles;
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Outputs.Destinations;
 
 namespace Massif.Outputs.Tests.Destinations;
 

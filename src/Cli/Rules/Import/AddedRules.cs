@@ -42,7 +42,7 @@ internal sealed record AddedRules(string Prefix, IReadOnlyList<RuleDefinition> R
 
         var merge = new ImportMerge(before, Prefix, RulesFor(session));
         var next = FileWith(present, merge, merge.Written);
-        if (!session.Has(Feature.RuleParts) && RulePlan.CheckSize(next, out _) is not null)
+        if (!session.Has(Feature.RuleParts) && RuleUploads.CheckSize(next, out _) is not null)
         {
             session.Say("The rules are too large for one decision, so the imported rules get no descriptions.");
             next = FileWith(present, merge, merge.Written.Select(rule => rule with { Description = "" }));

@@ -2,7 +2,6 @@ using Massif.Archive.Blocks;
 using Massif.Cep;
 using Massif.Contracts;
 using Massif.Domain;
-using Massif.Events;
 using Massif.Ledger;
 using Massif.Mis.Core;
 using Massif.Mis.Core.Erasures;

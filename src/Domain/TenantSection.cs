@@ -9,6 +9,9 @@ internal static class TenantSection
 {
     public const string Key = "tenants";
 
+    /// <summary>The key that marks a copy for one tenant's keys.</summary>
+    public const string CopyKey = "copy_for";
+
     private const int MaxRate = 10_000_000, MaxMemoryMib = 1024 * 1024, MaxArchiveGib = 1024 * 1024;
     private const int MinMemoryMib = 4; // The built-in rules need room for their windows and alarms.
     private const int MaxNetworks = 16;
@@ -98,7 +101,7 @@ internal static class TenantSection
     /// <summary>Returns why the tenants of one description may not follow those of another.</summary>
     public static IEnumerable<(string Key, string Message)> Failures(DomainDescription present, DomainDescription next)
     {
-        if (next.CopyFor is not null) yield return (TenantCopy.Key, "this is a tenant's copy, and not the whole description");
+        if (next.CopyFor is not null) yield return (CopyKey, "this is a tenant's copy, and not the whole description");
         if (next.Tenants.Count < present.Tenants.Count) yield return (Key, "a removed tenant must stay in the list, as removed");
         foreach (var (before, after) in present.Tenants.Zip(next.Tenants))
         {

@@ -2,7 +2,7 @@ using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Detection;
 
-namespace Massif.Replicated.Tenants;
+namespace Massif.Replicated;
 
 /// <summary>The applications of one tenant, and whether they take part in the cut under way.</summary>
 internal sealed class TenantState

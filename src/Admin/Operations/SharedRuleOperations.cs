@@ -57,7 +57,7 @@ internal static class SharedRuleOperations
     }
 
     private static Task DecideAsync(OperationContext context, string kind, string before, string file, CancellationToken cancel) =>
-        RulePlan.CheckSize(file, out var packed) is { } excess
+        RuleUploads.CheckSize(file, out var packed) is { } excess
             ? throw Failure.NotDone(excess)
             : context.DecideAsync(kind, new RulesDecision(packed, RulesDecision.HashOf(before)).ToString(), cancel);
 }

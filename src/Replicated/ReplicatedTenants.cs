@@ -5,7 +5,7 @@ using Massif.Replicated.Modules;
 using Massif.Replicated.Preparation;
 using Massif.Telemetry;
 
-namespace Massif.Replicated.Tenants;
+namespace Massif.Replicated;
 
 internal static class ReplicatedTenants
 {

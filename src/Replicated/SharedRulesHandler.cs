@@ -7,7 +7,7 @@ using Massif.Replicated.Detection;
 using Massif.Replicated.Rules;
 using Massif.RuleFiles;
 
-namespace Massif.Replicated.Tenants;
+namespace Massif.Replicated;
 
 /// <summary>Replaces the shared rules, in all tenants at the same position of the order.</summary>
 internal sealed class SharedRulesHandler(DomainDescription domain, SharedRules shared, AgreedTenants tenants)

@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Buffers.Binary;
 using Massif.Reb.Protocol;
 
-namespace Massif.Replicated.Tenants;
+namespace Massif.Replicated;
 
 /// <summary>How far edges have come in the cut under way, by their promises and by the batches of shared edges.</summary>
 /// <remarks>Without it, a tenant would wait for a shared edge that is busy with the events of others.</remarks>

@@ -8,7 +8,7 @@ using Massif.Replicated.Detection;
 using Massif.Replicated.Preparation;
 using Massif.Telemetry;
 
-namespace Massif.Replicated.Tenants;
+namespace Massif.Replicated;
 
 /// <summary>Passes each batch, decision and post to the state of its tenant, and to no other (docs/internals/tenants.md).</summary>
 /// <remarks>
