@@ -16,7 +16,9 @@ public sealed class FloodTests
 
         var flood = JsonNode.Parse((await RunAsync("incident", "ls", "--json")).Split('\n')
             .Single(line => line.Contains("22 sources", StringComparison.Ordinal)))!;
-        var closed = await RunAsync("incident", "close", (string)flood["alarms"]![7]!["id"]!, "--text", "ours");
+        // The flood has the ID of one of its alarms, which can be anywhere among those with equal times.
+        var source = flood["alarms"]!.AsArray().Select(alarm => (string)alarm!["id"]!).Skip(7).First(id => id != (string)flood["id"]!);
+        var closed = await RunAsync("incident", "close", source, "--text", "ours");
         Assert.Equal(1, closed.AsSpan().Count("ours"));
         Assert.Matches("2[12] alarms closed", await RunAsync("incident", "close", (string)flood["id"]!, "--verdict", "true-positive"));
 
