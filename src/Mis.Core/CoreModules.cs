@@ -1,5 +1,4 @@
 using Massif.Mis.Core.Keeping;
-using Massif.Mis.Core.Search;
 
 namespace Massif.Mis.Core;
 

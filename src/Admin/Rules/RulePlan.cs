@@ -1,4 +1,3 @@
-using System.Text;
 using Massif.Cep;
 using Massif.Configuration;
 using Massif.Contracts;

@@ -8,7 +8,6 @@ using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Healing;
 using Massif.Mis.Core.Keeping;
-using Massif.Mis.Core.Search;
 using Massif.Storage;
 using Massif.Telemetry;
 using Microsoft.Extensions.Logging;

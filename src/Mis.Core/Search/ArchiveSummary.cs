@@ -30,7 +30,7 @@ internal sealed class ArchiveSummary(IReadOnlyList<TenantArchive> archives, bool
     /// <summary>Returns the tenants, except the default one, whose archives lack or have evicted events; null if there is none.</summary>
     public List<TenantArchiveReport>? ListWithProblems()
     {
-        var withProblems = from own in archives
+        var affected = from own in archives
                        where !own.Tenant.IsDefault
                        let usage = own.Archive.Usage
                        let report = new TenantArchiveReport(own.Tenant.Name, own.OpenGaps.Count, own.Healing?.Damaged ?? 0)
@@ -40,7 +40,7 @@ internal sealed class ArchiveSummary(IReadOnlyList<TenantArchive> archives, bool
                        where report is not { Gaps: 0, Damaged: 0, LastEviction: null }
                        orderby report.LastEviction descending
                        select report;
-        return withProblems.Take(MaxTenants).ToList() is [_, ..] some ? some : null;
+        return affected.Take(MaxTenants).ToList() is [_, ..] some ? some : null;
     }
 
     public IEnumerable<Metric> Metrics()
