@@ -48,7 +48,7 @@ public sealed class ArchiveErasures : IFileHost
     /// <summary>Gets the position before which all events have expired. Earlier erasures are forgotten.</summary>
     public ulong FirstNeeded => Volatile.Read(ref _firstNeeded);
 
-    /// <summary>Gets what has been rewritten.</summary>
+    /// <summary>Gets the counts of rewritten data.</summary>
     public ErasureCounts Counts => Blocks.Counts;
 
     IEnumerable<ImmutableList<ArchiveBlock>> IFileHost.Files => _archive.View.Files;

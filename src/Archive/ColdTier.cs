@@ -75,16 +75,16 @@ public sealed class ColdTier : IColdHost
     /// <summary>Gets what signs its objects.</summary>
     public ColdSigner Signatures { get; }
 
-    /// <summary>Gets or sets what returns the cores that list an object or do not respond; null while unknown.</summary>
+    /// <summary>Gets or sets the function that returns the cores that list an object or do not respond; null while unknown.</summary>
     /// <remarks>An object with erased events is deleted only if there are none.</remarks>
     public Func<ColdObject, CancellationToken, IReadOnlyList<string>>? FindUsers { get; set; }
 
-    /// <summary>Gets or sets what records the erasures in the store before objects are replaced; null for nothing.</summary>
+    /// <summary>Gets or sets the optional action that records the erasures in the store before objects are replaced.</summary>
     public Action<ArchiveOptions, DateTimeOffset, CancellationToken>? RecordErasures { get; set; }
 
     ColdCatalog IColdHost.Catalog => _archive.View.Cold;
 
-    /// <summary>Gets what removes erased events from the store.</summary>
+    /// <summary>Gets the eraser that removes erased events from the store.</summary>
     internal ColdEraser Eraser { get; }
 
     private ColdReader Reader => _files.ColdReader;

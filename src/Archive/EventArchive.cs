@@ -86,13 +86,13 @@ public sealed class EventArchive : IDisposable
     /// <summary>Gets the cold tier; null if none is configured and the archive has no cold history.</summary>
     public ColdTier? Cold { get; }
 
-    /// <summary>Gets what applies legal holds.</summary>
+    /// <summary>Gets the files under legal holds.</summary>
     public HeldFiles Held => _retention.Held;
 
     /// <summary>Gets what builds the index of rare values.</summary>
     public ArchiveIndexer Indexer { get; }
 
-    /// <summary>Gets what hides and removes erased events.</summary>
+    /// <summary>Gets the erasures, whose events are hidden and then removed.</summary>
     public ArchiveErasures Erasures { get; }
 
     /// <summary>Gets what it lacks within its retention. For any thread.</summary>

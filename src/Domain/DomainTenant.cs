@@ -31,7 +31,7 @@ public sealed record DomainTenant(ushort Number, string Name)
     /// <summary>Gets its retention, without a cold store; null for that of the domain.</summary>
     public DomainArchive? Archive { get; init; }
 
-    /// <summary>Gets what it may use of the cores.</summary>
+    /// <summary>Gets its quotas on the cores.</summary>
     public TenantQuotas Quotas { get; init; } = new();
 
     /// <summary>Gets the internal networks that its outputs may reach from the provider's gateways, besides public addresses.</summary>

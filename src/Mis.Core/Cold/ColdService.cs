@@ -34,7 +34,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     /// <inheritdoc cref="ColdSigner.Chain"/>
     public LocalChain? Chain { get; set; }
 
-    /// <summary>Gets or sets what records the erasures of all tenants in the store; null for nothing.</summary>
+    /// <summary>Gets or sets the optional recorder that writes the erasures of all tenants to the store.</summary>
     public ErasureRecorder? Recorder { get; set; }
 
     /// <inheritdoc cref="ColdOptions.Core"/>
