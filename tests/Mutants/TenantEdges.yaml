@@ -34,3 +34,10 @@
       find: 'Of(Domain.OwnerOf(member.Value))!'
       replace: 'Of(Math.Min(Domain.OwnerOf(member.Value), (ushort)0))!'
   test: TenantEdgeTests.An_edge_gets_the_commands_and_configurations_of_its_owner_only
+
+- name: A shared edge closes small batches while the cores lag
+  patches:
+    - file: src/Mis.Edge/Streams/ServedBatches.cs
+      find: 'if (coresLag && !_wasPrompt)'
+      replace: 'if (coresLag && IsUrgent)'
+  test: SharedEdgeTests.While_the_cores_lag_the_batches_of_busy_tenants_grow_unless_a_sender_waits

@@ -134,7 +134,7 @@ internal sealed class EdgeStream(SourceHost source, BatchTimer timer, BatchHold 
     public void CloseIfDue(long trusted, in ClockReading now)
     {
         _closed.PublishReady(now.Now);
-        Served?.CloseDue(trusted, now);
+        Served?.CloseDue(trusted, IsLagging, now);
         // Its publishers do not wait for this batch, and it would only queue behind those that the cores are working on.
         if (_isPrompt && WritesParts && Source.NextSeq > Source.Released + 1) timer.Prolong(now.Now);
         var isEarly = _isPrompt && _closed.Count == 0 && Source.LastDurableBatch == Source.LastBatch

@@ -30,6 +30,9 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     /// <summary>Above this memory of all open batches, the oldest is closed without regard to the budget.</summary>
     public const int MaxOpenBytes = 64 * 1024 * 1024;
 
+    /// <summary>The pause between the oldest batches while the cores lag. Those would only queue, and larger ones cost less.</summary>
+    public const int LaggingMilliseconds = 25;
+
     private const int BurstMilliseconds = 100;
     private const int BusyMilliseconds = 1_000; // For so long after a large batch, its tenant does not count as quiet.
 
@@ -43,6 +46,8 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     private OpenBatch? _last; // Events of one tenant often follow each other.
     private bool _wasPrompt;
     private int _openBytes;
+    private int _awaited; // The open batches for which a sender waits.
+    private Instant? _pausedUntil;
 
     /// <summary>Takes a closed batch.</summary>
     public delegate void Publisher(BatchBuilder batch, ushort tenant, long trusted, in ClockReading now);
@@ -62,9 +67,15 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
 
     private Instant? PromptDue => _prompt.First?.Value.PromptSince.PlusMilliseconds(timer.DelayMilliseconds);
 
-    private Instant? OldestDue => _open.First?.Value is { } oldest
-        ? oldest.Since.PlusMilliseconds(Math.Max(timer.DelayMilliseconds, oldest.IsAwaited ? 0 : timer.BusyDelayMilliseconds))
-        : null;
+    private Instant? OldestDue
+    {
+        get
+        {
+            if (_open.First?.Value is not { } oldest) return null;
+            var due = oldest.Since.PlusMilliseconds(Math.Max(timer.DelayMilliseconds, oldest.IsAwaited ? 0 : timer.BusyDelayMilliseconds));
+            return _awaited == 0 && _pausedUntil > due ? _pausedUntil : due;
+        }
+    }
 
     /// <summary>Adds an event to the batch of a tenant.</summary>
     public void Add(ushort tenant, in EventView view, long trusted, in ClockReading now)
@@ -85,6 +96,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     {
         if (_byTenant.GetValueOrDefault(question.Tenant.Number) is not { Events.Count: > 0 } batch) return false;
         batch.Questions.Add(question);
+        if (question.IsAwaited && !batch.IsAwaited) _awaited++;
         batch.IsAwaited |= question.IsAwaited;
         if (question.IsAwaited && batch.IsQuiet && batch.AsPrompt.List is null) Hurry(batch, now);
         return true;
@@ -94,7 +106,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
     public bool TryTakeCovered(out ServedQuestion question) => _covered.TryDequeue(out question);
 
     /// <summary>Closes the batches that are due, as far as the budget allows.</summary>
-    public void CloseDue(long trusted, in ClockReading now)
+    public void CloseDue(long trusted, bool coresLag, in ClockReading now)
     {
         while (NextDeadline <= now.Now)
         {
@@ -102,9 +114,11 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
             _wasPrompt = PromptDue <= now.Now && !(_wasPrompt && OldestDue <= now.Now);
             Close((_wasPrompt ? _prompt : _open).First!.Value, trusted, now);
             _budget.Spend(1, now.Now);
+            if (coresLag && !_wasPrompt) _pausedUntil = now.Now.PlusMilliseconds(LaggingMilliseconds);
         }
 
-        if (IsUrgent || !(OldestDue <= now.Now)) return;
+        var isQueueing = OldestDue <= now.Now || _pausedUntil > now.Now;
+        if (IsUrgent || !isQueueing) return;
         hold.Cores?.Update(now.Now);
         hold.Cores?.RequestToHold(now.Now); // The response has the outline, which matters only while batches queue.
     }
@@ -145,6 +159,7 @@ internal sealed class ServedBatches(BatchTimer timer, BatchHold hold, ServedBatc
         if (!isExcluded) hold.Cores?.RequestWatermark(trusted);
         batch.AsPrompt.List?.Remove(batch.AsPrompt);
         _open.Remove(batch.AsOpen);
+        if (batch.IsAwaited) _awaited--;
         batch.BusyUntil = batch.Events.Count >= BatchTimer.BusyEvents ? now.Now.PlusMilliseconds(BusyMilliseconds) : null;
         _openBytes -= batch.Events.MemoryBytes;
         while (batch.Events.Count > 0)

@@ -142,12 +142,37 @@ public sealed class SharedEdgeTests
 
         Assert.Equal(["rare"], edge.MessagesOf(Busy + 1));
         Assert.InRange(edge.Batches().Count, Busy, (3 * ServedBatches.BatchesPerSecond) + 30);
-        edge.Pass(1_100);
+        edge.Pass((Busy + 10) * ServedBatches.LaggingMilliseconds);
         var batches = edge.Batches();
         Assert.All(Enumerable.Range(1, Busy), tenant =>
             Assert.Equal(Rounds * Events, batches.Where(one => one.Header.Tenant == tenant).Sum(one => one.Messages.Count)));
         Assert.Equal(batches.Select(one => one.Header.WallNanoseconds).Order(),
             batches.Select(one => one.Header.WallNanoseconds));
+    }
+
+    [Fact]
+    public void While_the_cores_lag_the_batches_of_busy_tenants_grow_unless_a_sender_waits()
+    {
+        const int Busy = 50, Rounds = 20, RoundMilliseconds = 50;
+        using var edge = new SharedEdge(tenants: Busy); // No core answers it.
+        SendForASecond();
+        var before = edge.Host.Source.NextSeq;
+        SendForASecond();
+        Assert.InRange(edge.Host.Source.NextSeq - before, 1UL, (1_000UL / ServedBatches.LaggingMilliseconds) + 1);
+
+        for (var tenant = 1; tenant <= Busy; tenant++) edge.Send(tenant, "awaited");
+        for (var tenant = 1; tenant <= Busy; tenant++) edge.Ask(tenant, question: tenant);
+        edge.Pass((Busy + 5) * 1_000 / ServedBatches.BatchesPerSecond);
+        Assert.Equal(Busy, edge.Answers().Count);
+
+        void SendForASecond()
+        {
+            for (var round = 0; round < Rounds; round++)
+            {
+                for (var i = 0; i < Busy * BatchTimer.BusyEvents; i++) edge.Send(1 + (i / BatchTimer.BusyEvents), "line");
+                edge.Pass(RoundMilliseconds);
+            }
+        }
     }
 
     [Fact]
