@@ -149,6 +149,9 @@ public sealed record DomainNode(
     /// <summary>Gets the other tenants whose events an edge of the provider may send, or <see cref="DomainTenant.All"/>.</summary>
     public IReadOnlyList<string> Serves { get; init; } = [];
 
+    /// <summary>Gets the tenants that an edge no longer serves, but whose events the cores still accept from its spool.</summary>
+    public IReadOnlyList<string> Draining { get; init; } = [];
+
     /// <inheritdoc />
     public override string ToString() => Id;
 }

@@ -248,7 +248,8 @@ internal static partial class DomainReader
         var id = item.Text("id", pattern: Name(), allowed: NameForm);
         var role = item.EnumOrNull<NodeRole>("role");
         var since = (uint)item.Integer("since", 1, uint.MaxValue, 1);
-        var (tenant, served) = Feature.Tenants.IsAt(level) ? TenantSection.ReadNames(item) : (DomainTenant.DefaultName, []);
+        var (tenant, served, draining) =
+            Feature.Tenants.IsAt(level) ? TenantSection.ReadNames(item) : (DomainTenant.DefaultName, [], []);
         if (role == NodeRole.Retired)
         {
             item.End();
@@ -273,7 +274,7 @@ internal static partial class DomainReader
             Cluster = cluster,
             Warden = warden,
         };
-        return TenantSection.Assign(item, tenant, served, node);
+        return TenantSection.Assign(item, node with { Tenant = tenant, Serves = served, Draining = draining });
     }
 
     private static WardenKeys KeysAndEnd(YamlMap item)

@@ -141,6 +141,7 @@ public static class DomainText
             if (node.Tenant != DomainTenant.DefaultName) text.Add($"    tenant: {YamlText.Value(node.Tenant)}");
             if (node.Role == NodeRole.Retired) continue;
             if (node.Serves.Count > 0) text.Add($"    serves: [{string.Join(", ", node.Serves.Select(YamlText.Quoted))}]");
+            if (node.Draining.Count > 0) text.Add($"    draining: [{string.Join(", ", node.Draining.Select(YamlText.Quoted))}]");
             if (node.Organization is { } organization) text.Add($"    organization: {YamlText.Value(organization)}");
             if (node.Host is { } host) text.Add($"    host: {YamlText.Value(host)}");
             if (node.Site is { } site) text.Add($"    site: {YamlText.Value(site)}");

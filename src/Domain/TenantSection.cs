@@ -51,25 +51,30 @@ internal static class TenantSection
         return tenants;
     }
 
-    /// <summary>Returns a node with the tenants that its entry names.</summary>
-    public static DomainNode Assign(YamlMap item, string owner, IReadOnlyList<string> served, DomainNode node)
+    /// <summary>Returns a node after checking that its role allows the tenants that its entry names.</summary>
+    public static DomainNode Assign(YamlMap item, DomainNode node)
     {
-        if (owner != DomainTenant.DefaultName && node.Role is NodeRole.Core or NodeRole.Relay)
+        if (node.Tenant != DomainTenant.DefaultName && node.Role is NodeRole.Core or NodeRole.Relay)
             item.Error("tenant", "only an edge or a gateway can belong to a tenant");
-        if (served.Count > 0 && (node.Role != NodeRole.Edge || owner != DomainTenant.DefaultName))
-            item.Error("serves", "only an edge of the provider can serve several tenants");
-        return node with { Tenant = owner, Serves = served };
+        if (node.IsShared() && (node.Role != NodeRole.Edge || node.Tenant != DomainTenant.DefaultName))
+            item.Error(node.Serves.Count > 0 ? "serves" : "draining", "only an edge of the provider can serve several tenants");
+        return node;
     }
 
-    /// <summary>Reads the keys <c>tenant</c> and <c>serves</c> of a node.</summary>
-    public static (string Owner, IReadOnlyList<string> Served) ReadNames(YamlMap item)
+    /// <summary>Reads the keys <c>tenant</c>, <c>serves</c> and <c>draining</c> of a node.</summary>
+    public static (string Owner, IReadOnlyList<string> Served, IReadOnlyList<string> Draining) ReadNames(YamlMap item)
     {
         var owner = item.Text("tenant", DomainTenant.DefaultName, DomainReader.Name(), DomainReader.NameForm);
-        if (!item.Has("serves")) return (owner, []);
-        var items = item.List("serves", 1, DomainTenant.MaxCount);
-        foreach (var wrong in items.Where(one => one is not YamlScalar name || !DomainNames.IsValid(name.Text)))
-            item.Error(wrong, "is not the name of a tenant", DomainReader.NameForm);
-        return (owner, [.. items.OfType<YamlScalar>().Select(name => name.Text).Distinct()]);
+        return (owner, ReadList("serves"), ReadList("draining"));
+
+        List<string> ReadList(string key)
+        {
+            if (!item.Has(key)) return [];
+            var items = item.List(key, 1, DomainTenant.MaxCount);
+            foreach (var wrong in items.Where(one => one is not YamlScalar name || !DomainNames.IsValid(name.Text)))
+                item.Error(wrong, "is not the name of a tenant", DomainReader.NameForm);
+            return [.. items.OfType<YamlScalar>().Select(name => name.Text).Distinct()];
+        }
     }
 
     /// <summary>Reports each node that names a tenant which the domain lacks.</summary>
@@ -79,7 +84,8 @@ internal static class TenantSection
         foreach (var node in nodes)
         {
             var isKnown = node.Role == NodeRole.Retired && tenants.Exists(one => one.Name == node.Tenant);
-            var named = node.Serves.Where(name => name != DomainTenant.All).Concat(isKnown ? [] : [node.Tenant]);
+            var named = node.Serves.Concat(node.Draining).Where(name => name != DomainTenant.All)
+                .Concat(isKnown ? [] : [node.Tenant]);
             foreach (var missing in named.Where(name => !present.Contains(name)))
                 domain.Error("nodes", $"\"{node.Id}\" names the tenant \"{missing}\", which the domain does not have");
         }

@@ -42,6 +42,17 @@ public static class TenantViews
         return edge.Tenant == tenant || edge.Serves.Contains(DomainTenant.All) || edge.Serves.Contains(tenant);
     }
 
+    /// <summary>Returns whether the cores accept a tenant's batches from an edge: it serves the tenant, or is draining it.</summary>
+    public static bool MayDeliver(this DomainNode edge, string tenant) =>
+        edge.MayServe(tenant) || edge.Draining.Contains(DomainTenant.All) || edge.Draining.Contains(tenant);
+
+    /// <summary>Returns whether the batches of an edge can belong to several tenants.</summary>
+    public static bool IsShared(this DomainNode edge)
+    {
+        ArgumentNullException.ThrowIfNull(edge);
+        return edge.Serves.Count > 0 || edge.Draining.Count > 0;
+    }
+
     /// <summary>Returns the number of a batch's tenant; <see cref="DomainTenant.Nobody"/> if it must be rejected.</summary>
     /// <param name="domain">The domain in the epoch that orders the batch.</param>
     /// <param name="edge">The position of its edge.</param>
@@ -51,7 +62,7 @@ public static class TenantViews
         ArgumentNullException.ThrowIfNull(domain);
         if (domain.Tenants.Count == 0) return named == 0 ? named : DomainTenant.Nobody;
         if (named == 0) return domain.OwnerOf(edge);
-        return domain.TenantAt(named) is { IsRemoved: false } tenant && domain.Nodes[edge].MayServe(tenant.Name)
+        return domain.TenantAt(named) is { IsRemoved: false } tenant && domain.Nodes[edge].MayDeliver(tenant.Name)
             ? named
             : DomainTenant.Nobody;
     }

@@ -278,7 +278,8 @@ public sealed class EdgeHost : IInputHost, ICentralHost
         parts = parts with { Machine = Source.Machine };
         _streams.ChangeDomain(parts, now);
         _path.Parts = parts;
-        Tenants.ChangeDomain(parts);
+        Tenants.ChangeDomain(parts, now.Now);
+        SpoolDraining(now);
         Modules.ChangeDomain(parts, now.Now);
         _pair?.ChangeDomain(parts);
     }
@@ -350,6 +351,16 @@ public sealed class EdgeHost : IInputHost, ICentralHost
     }
 
     private IEnumerable<SourceHost> Copies => _pair?.Publishers ?? [];
+
+    /// <summary>A drain ends when the spool is empty, so nothing of its tenant may wait anywhere else.</summary>
+    private void SpoolDraining(in ClockReading now)
+    {
+        var draining = Tenants.Served.Where(tenant => tenant.IsDraining).ToList();
+        if (draining.Count == 0) return;
+        _path.Read(now);
+        foreach (var tenant in draining) _path.Release(tenant, now, KeptEvents.All);
+        foreach (var stream in _streams.All) stream.Served?.CloseAll(_path.Trusted.Nanoseconds, now);
+    }
 
     private void OnBus(in HostInput input, in ClockReading now)
     {

@@ -86,7 +86,7 @@ public sealed class ReplicatedState : ReplicatedParts
         Add(ReplicatedAlarms.CreateIncidents(this, change => feed.Add(change, domain.Tenant)));
         Add(ReplicatedPolicies.Create(this, authorizer));
         Add(ReplicatedRules.CreateParts(this));
-        Add(ReplicatedDetection.Create(this, rules, feed));
+        Add(ReplicatedDetection.Create(this, rules, feed, edge => provider?.Outages?.PhaseOf(edge.Value).IsDown == true));
         Add(ReplicatedCasework.Create(this, feed));
         Add(ReplicatedIntel.Create(this, name => Get<AgreedTables>().Current.Find(name) is not null));
         Add(ReplicatedTables.Create(this));

@@ -73,8 +73,8 @@ public static class MetricHelp
         [
             new("massif_spool_bytes", Edge, ["stream"], "Size of the spool on disk."),
             new("massif_edge_holding_back", Edge, [], "1 while lagging archives or a rate quota hold back bulk events."),
-            new("massif_tenant_over_quota_total", Edge | Core, ["tenant"], "Pauses or batches of a tenant at its rate quota."),
-            new("massif_tenant_deferred_batches_total", Core, ["tenant"], "Batches ignored far above a rate quota."),
+            new("massif_tenant_over_quota_total", Edge | Core, ["tenant"], "Pauses or batches of a tenant at a quota."),
+            new("massif_tenant_deferred_batches_total", Core, ["tenant"], "Batches ignored far above a quota."),
             new("massif_tenant_dropped_events_total", Edge, ["tenant"], "Events of a tenant that the edge may not serve."),
             new("massif_edge_bulk_pauses_total", Edge, [], "Pauses of bulk work in favor of urgent events."),
             new("massif_batches_published_total", Edge, [], "Batches closed and written to the spool."),

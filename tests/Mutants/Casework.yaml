@@ -80,14 +80,14 @@
 - name: A case has any size
   patches:
     - file: src/Replicated/Casework/CaseFiles.cs
-      find: '< MaxPartBytes'
+      find: '< PartByteLimit'
       replace: '> 0'
   test: CaseworkTests.A_full_store_evicts_only_closed_cases_and_then_refuses
 
 - name: One user takes the whole store
   patches:
     - file: src/Replicated/Casework/CaseFiles.cs
-      find: 'hasReserves && _usage.HasReserveFor(user, MaxBytes)'
+      find: 'hasReserves && _usage.HasReserveFor(user, ByteLimit)'
       replace: 'false'
   test: CaseworkTests.A_user_who_fills_the_store_leaves_others_their_cases_and_room_for_notes
 

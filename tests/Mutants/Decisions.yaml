@@ -77,7 +77,7 @@
 - name: The workspace has any number of items
   patches:
     - file: src/Replicated/Workspace/WorkspaceHandler.cs
-      find: '!hasItems || '
+      find: 'hasItems && '
       replace: ''
   test: WorkspaceTests.A_full_workspace_rejects_only_additions
   arguments: [500, 1]
@@ -93,8 +93,8 @@
 - name: The workspace has any size
   patches:
     - file: src/Replicated/Workspace/WorkspaceHandler.cs
-      find: 'MaxBytes, author'
-      replace: '2 * MaxBytes, author'
+      find: 'ByteLimit, author'
+      replace: '2 * ByteLimit, author'
   test: WorkspaceTests.A_full_workspace_rejects_only_additions
   arguments: [32, 16384]
 

@@ -3,15 +3,15 @@
 - name: The cores believe an edge (A4)
   patches:
     - file: src/Replicated/Fleet/AgreedFleet.cs
-      find: 'now) is not null'
-      replace: 'now) is ""'
+      find: '_tenant) is not null'
+      replace: '_tenant) is ""'
   test: FleetTests.An_edge_enrolls_nobody_without_a_usable_token
 
 - name: An expired token enrolls (A4)
   patches:
     - file: src/Replicated/Fleet/AgreedFleet.cs
-      find: 'edge, now)'
-      replace: 'edge, default)'
+      find: 'edge, now,'
+      replace: 'edge, default,'
   test: FleetTests.An_edge_enrolls_nobody_without_a_usable_token
 
 - name: A revoked token enrolls (A4)

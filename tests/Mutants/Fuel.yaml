@@ -53,7 +53,7 @@
 - name: Rules with lists share the budget
   patches:
     - file: src/Cep/Matching/EventMatcher.cs
-      find: '_budget.Begin(rules.Length - ofLists);'
+      find: '_budget.Begin(rules.Length - own - ofLists);'
       replace: '_budget.Begin(rules.Length);'
   test: FuelTests.Rules_with_lists_take_nothing_from_the_others
 
@@ -116,15 +116,15 @@
 - name: Exceptions run without fuel
   patches:
     - file: src/Replicated/Detection/ActiveTuning.cs
-      find: 'hasFuel ? new() : null'
-      replace: 'hasFuel ? null : null'
+      find: 'hasFuel ? new()'
+      replace: 'hasFuel && rules.Rules.IsDefault ? new()'
   test: RuleCostTests.A_costly_exception_suppresses_nothing_and_is_reported
 
 - name: Each exception has the whole limit
   patches:
     - file: src/Replicated/Rules/TuningHandler.cs
-      find: 'OfExceptions, used)'
-      replace: 'OfExceptions)'
+      find: 'bytes }, used)'
+      replace: 'bytes })'
   test: RuleCostTests.Exceptions_share_a_limit
 
 - name: Level 3 rejects ordered rules above the limit

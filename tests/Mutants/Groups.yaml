@@ -101,8 +101,8 @@
 - name: Members exceed their limit
   patches:
     - file: src/Replicated/Users/MembershipHandler.cs
-      find: '>= GroupApi.MaxMembers'
-      replace: '> GroupApi.MaxMembers'
+      find: ') < most'
+      replace: ') <= most'
   test: GroupTests.Groups_and_members_are_checked_and_bounded
 
 - name: One console uses up the members of all

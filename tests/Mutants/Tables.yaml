@@ -73,8 +73,8 @@
 - name: Uploads are not limited in size
   patches:
     - file: src/Replicated/Tables/TableSet.cs
-      find: '> LookupTable.BytesMax'
-      replace: '> 2 * LookupTable.BytesMax'
+      find: '> maxBytes'
+      replace: '> 2 * maxBytes'
   test: TableTests.Abandoned_uploads_make_room_for_new_ones
 
 - name: A table takes the name of a list

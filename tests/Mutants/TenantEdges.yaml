@@ -41,3 +41,38 @@
       find: 'if (coresLag && !_wasPrompt)'
       replace: 'if (coresLag && IsUrgent)'
   test: SharedEdgeTests.While_the_cores_lag_the_batches_of_busy_tenants_grow_unless_a_sender_waits
+
+- name: Costly rules get any credit (R18)
+  patches:
+    - file: src/Mis.Core/Host/TenantWork.cs
+      find: 'var affordable = left <= 0 ? 0 : (left / account.UnitsPerByte) - account.PendingBytes;'
+      replace: 'var affordable = Math.Abs(left) + 1e9;'
+  test: TenantEdgeTests.The_cores_pace_a_correct_edge_whose_rules_are_costly_and_lose_none_of_its_events
+
+- name: A faulty edge causes any work (R18)
+  patches:
+    - file: src/Mis.Core/Host/TenantWork.cs
+      find: 'DeferredFromSeconds = 2;'
+      replace: 'DeferredFromSeconds = 200;'
+  test: TenantEdgeTests.A_flood_of_alarms_makes_only_the_edge_of_its_tenant_wait
+
+- name: The cores reject the spool of a draining tenant
+  patches:
+    - file: src/Domain/TenantViews.cs
+      find: ' || edge.Draining.Contains(tenant)'
+      replace: ''
+  test: TenantCostTests.The_cores_accept_a_lost_tenant_from_an_edge_only_while_it_is_draining
+
+- name: An edge drops what it has read for a draining tenant
+  patches:
+    - file: src/Mis.Edge/Tenants/TenantPath.cs
+      find: ' && !IsDraining'
+      replace: ''
+  test: SharedEdgeTests.A_draining_tenant_loses_nothing_that_was_read_and_can_return_without_a_restart
+
+- name: Inputs resume behind lost events
+  patches:
+    - file: src/Mis.Edge/Tenants/EdgeTenants.cs
+      find: 'if (tenant.HasLostEvents) return;'
+      replace: ''
+  test: SharedEdgeTests.A_tenant_that_was_cut_off_without_draining_returns_only_with_a_restart

@@ -3,7 +3,7 @@
 - name: An edge names any tenant
   patches:
     - file: src/Domain/TenantViews.cs
-      find: ' && domain.Nodes[edge].MayServe(tenant.Name)'
+      find: ' && domain.Nodes[edge].MayDeliver(tenant.Name)'
       replace: ''
   scenario: Tenants
   replicas: 4

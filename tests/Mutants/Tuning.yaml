@@ -117,7 +117,7 @@
 - name: Switches exceed their limit
   patches:
     - file: src/Replicated/Rules/TuningHandler.cs
-      find: 'after.Count > RuleSwitches.Most || '
+      find: 'after.Count > most || '
       replace: ''
   test: TuningTests.Their_number_is_bounded
 

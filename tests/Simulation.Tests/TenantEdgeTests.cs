@@ -19,15 +19,27 @@ public sealed class TenantEdgeTests
         Run((world, prng) => new DeferredEdge(world, prng), ruled: TenantCast.Rival);
 
     [Fact]
+    public void A_flood_of_a_tenant_without_a_rate_starves_no_other_edge() =>
+        Run((world, prng) => new UnratedFlood(world, prng, costlyRules: 0), ruled: null);
+
+    [Fact]
+    public void A_flood_of_alarms_makes_only_the_edge_of_its_tenant_wait() =>
+        Run((world, prng) => new UnratedFlood(world, prng, costlyRules: 24), ruled: null, smallest: TenantCast.Rival);
+
+    [Fact]
+    public void The_cores_pace_a_correct_edge_whose_rules_are_costly_and_lose_none_of_its_events() =>
+        Run((world, _) => new CostlyEdge(world), ruled: null, smallest: TenantCast.Observed);
+
+    [Fact]
     public void An_edge_gets_the_commands_and_configurations_of_its_owner_only() =>
         Run((world, _) => new OwnOrders(world), ruled: null);
 
-    private static void Run(Func<DomainWorld, Prng, Driver> driver, string? ruled)
+    private static void Run(Func<DomainWorld, Prng, Driver> driver, string? ruled, string? smallest = null)
     {
         var scenario = new Scenario("TenantEdges", "", (RunSettings settings, Prng prng) =>
             Workloads.DrawLines(settings with { Byzantine = 0 }, prng).WithMinutes().WithDriver("edges", driver) with
             {
-                Arrange = (kit, domain) => Rearrange(TenantCast.Arrange(kit, domain, isThirdShared: false), ruled),
+                Arrange = (kit, domain) => Rearrange(TenantCast.Arrange(kit, domain, isThirdShared: false), ruled, smallest),
                 CreateSpareEdge = (world, index) => new FloodingEdge(world, index),
                 Faults = FaultKinds.None,
                 More = NodeFaults.None,
@@ -43,14 +55,20 @@ public sealed class TenantEdgeTests
         Runs.Passing(scenario, replicas: 4, seed: 1);
     }
 
-    /// <summary>Gives a tenant a quota, and the second edge to the provider.</summary>
-    private static DomainDescription Rearrange(DomainDescription domain, string? tenant) => new(
+    /// <summary>Gives one tenant a rate, one the least memory, and the second edge to the provider.</summary>
+    private static DomainDescription Rearrange(DomainDescription domain, string? ruled, string? smallest) => new(
         domain.Name, domain.Quorums.Faults, domain.Quorums.Recovering, domain.PathFaults, domain.Epoch, domain.Demo,
         [.. domain.Nodes.Select(node => node == domain.Edges[1] ? node with { Tenant = DomainTenant.DefaultName } : node)],
         domain.Channels, domain.Protocol, domain.FeatureLevel)
     {
         Operators = domain.Operators,
-        Tenants = [.. domain.Tenants.Select(one => one.Name == tenant ? one with { Quotas = new() { Rate = Rate } } : one)],
+        Tenants =
+        [
+            .. domain.Tenants.Select(one => one with
+            {
+                Quotas = new() { Rate = one.Name == ruled ? Rate : null, MemoryMib = one.Name == smallest ? 4 : null },
+            }),
+        ],
     };
 
     private static long Count(CoreProcess core, string counter) => core.Host!.Replica.Kernel.Parts.Counters.Of(counter).Value;
@@ -65,6 +83,60 @@ public sealed class TenantEdgeTests
         }
 
         return events;
+    }
+
+    /// <summary>Gives a tenant rules that raise an alarm for nearly every event.</summary>
+    private static void AddNoisyRules(DomainWorld world, string tenant, int count, string key)
+    {
+        var rules = Enumerable.Range(0, count).Select(i => FormattableString.Invariant(
+            $"  - {{id: noisy-{i}, version: 1, title: T, where: exists {key}, key: [{key}]}}\n"));
+        var view = world.Domain.ViewOf(world.Domain.FindTenant(tenant)!);
+        world.Administration.Submit(world.Kit.SignInRun(view, DecisionKind.Rules, 1, "rules:\n" + string.Concat(rules)));
+    }
+
+    private sealed class UnratedFlood(DomainWorld world, Prng prng, int costlyRules) : Driver
+    {
+        private const int Batches = 200;
+
+        private readonly FloodingEdge _flood = world.Nodes.OfType<FloodingEdge>().Single();
+        private bool _hasRules;
+
+        public override void Begin() => world.ScheduleTurn(500 * VirtualTime.Millisecond, this);
+
+        public override void Next()
+        {
+            if (!_hasRules && costlyRules > 0) AddNoisyRules(world, TenantCast.Rival, costlyRules, "source.ip");
+            var delay = _hasRules ? 30 : 700;
+            while (_hasRules && _flood.Count < Batches) _flood.Add(tenant: 0, prng);
+            _hasRules = true;
+            _flood.Send();
+            if (!world.HasHealed) world.ScheduleTurn(delay * VirtualTime.Millisecond, this);
+        }
+
+        public override void BeforeHealing()
+        {
+            var core = world.Cores[0];
+            var (flood, other) = (core.Host!.Deliveries.Applied(_flood.Stream), DeliveredOf(world, edge: 0));
+            var isHeld = Count(core, "massif_tenant_deferred_batches_total{tenant=\"rival\"}") > 0;
+            var isRight = costlyRules > 0 ? isHeld && flood < Batches : !isHeld && flood == Batches;
+            Demand.That(isRight && other > 9 * Rate, "WorkQuota", $"{flood} batches of the flood, and {other} other events");
+        }
+    }
+
+    private sealed class CostlyEdge(DomainWorld world) : Driver
+    {
+        public override void Begin() => world.ScheduleTurn(100 * VirtualTime.Millisecond, this);
+
+        public override void Next() => AddNoisyRules(world, TenantCast.Observed, 24, "message");
+
+        public override void BeforeHealing()
+        {
+            var (paced, free) = (DeliveredOf(world, edge: 0), DeliveredOf(world, edge: 1));
+            var alarms = world.Cores[0].Host!.State.Of(TenantCast.Observed)!.Correlation.Store.Alarms;
+            Demand.That(paced > 2 * Rate && paced < free * 3 / 4, "WorkQuota", $"{paced} and {free} events, and {alarms} alarms");
+            Assert.Contains(world.Cores[0].Host!.Status(0, "").Warnings,
+                text => text.Contains("acme use up its share", StringComparison.Ordinal));
+        }
     }
 
     private sealed class PacedEdge(DomainWorld world) : Driver

@@ -20,8 +20,11 @@ internal sealed class TenantRemoval(DomainSession session, string name)
     {
         var retired = present.Members.Where(node => node.Tenant == tenant.Name)
             .ToDictionary(node => node.Id, node => DomainEdit.Remove(present, node.Id).First(one => one.Id == node.Id));
-        var nodes = present.Nodes.Select(node =>
-            retired.GetValueOrDefault(node.Id) ?? node with { Serves = [.. node.Serves.Where(served => served != tenant.Name)] });
+        var nodes = present.Nodes.Select(node => retired.GetValueOrDefault(node.Id) ?? node with
+        {
+            Serves = [.. node.Serves.Except([tenant.Name])],
+            Draining = [.. node.Draining.Except([tenant.Name])],
+        });
         var removed = new DomainTenant(tenant.Number, tenant.Name) { IsRemoved = true };
         return DomainEdit.WithTenants(present, [.. present.Tenants.Select(one => one.Name == tenant.Name ? removed : one)], [.. nodes]);
     }

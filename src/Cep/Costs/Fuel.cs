@@ -15,6 +15,11 @@ public sealed class Fuel
     /// <summary>What is added to the length of each event, for its header and for the text of its numbers and addresses.</summary>
     internal const int MinEventBytes = 128;
 
+    private long _filled; // Since the last call of TakeUsed, without what was left over.
+
+    /// <summary>Gets the steps per byte with which <see cref="Fill(in EventView)"/> begins an event.</summary>
+    public int StepsPerByte { get; init; } = FilterStepsPerByte;
+
     /// <summary>Gets the length with which the event counts.</summary>
     internal int EventBytes { get; private set; }
 
@@ -26,8 +31,16 @@ public sealed class Fuel
     /// <summary>Returns the length with which an event counts.</summary>
     public static int BytesOf(in EventView view) => MinEventBytes + view.Length;
 
-    /// <summary>Begins an event with <see cref="FilterStepsPerByte"/>.</summary>
-    public void Fill(in EventView view) => Fill(BytesOf(view), (long)FilterStepsPerByte * BytesOf(view));
+    /// <summary>Begins an event with <see cref="StepsPerByte"/>.</summary>
+    public void Fill(in EventView view) => Fill(BytesOf(view), (long)StepsPerByte * BytesOf(view));
+
+    /// <summary>Returns the steps that were spent since the last call. It ends the current event.</summary>
+    public long TakeUsed()
+    {
+        var used = _filled - Left;
+        (_filled, Left) = (0, 0);
+        return used;
+    }
 
     /// <summary>Converts the worst case on the shortest event into steps per byte, which hold for every longer one.</summary>
     internal static long PerByte(long stepsOnShortest) => (stepsOnShortest + MinEventBytes - 1) / MinEventBytes;
@@ -35,6 +48,7 @@ public sealed class Fuel
     internal void Fill(int eventBytes, long steps)
     {
         EventBytes = eventBytes;
+        _filled += steps - Left;
         Left = steps;
         IsExhausted = false;
     }

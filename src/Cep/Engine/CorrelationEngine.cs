@@ -227,6 +227,11 @@ public sealed class CorrelationEngine
         FlushFindings(output);
     }
 
+    /// <summary>Frees the windows and open alarms that no live event after a time can join. Baselines and cases stay.</summary>
+    /// <param name="until">The time.</param>
+    /// <param name="withReplayed">Whether those of replayed events go too, whose times say nothing about what may follow.</param>
+    public void Expire(long until, bool withReplayed) => _state = StateExpiry.Run(_state, _rules, _limits, until, withReplayed);
+
     /// <summary>Forgets erased events, given the alarms that their erasure has deleted and those that are stored.</summary>
     public void Erase(
         Func<EventId, bool> isErased, IReadOnlySet<AlarmId> deleted, Func<AlarmId, bool> isStored, ICorrelationOutput output)

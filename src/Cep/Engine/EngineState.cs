@@ -47,6 +47,9 @@ internal sealed class EngineState
     /// <summary>Gets the tables that exist.</summary>
     public IEnumerable<KeyTable> Tables => Live.Concat(_edges.Values.SelectMany(edge => edge.Replayed)).OfType<KeyTable>();
 
+    /// <summary>Continues <see cref="ForgottenKeys"/> of the state that this one replaces.</summary>
+    public void ContinueCounting(EngineState earlier) => _total.ForgottenKeys += earlier.ForgottenKeys - ForgottenKeys;
+
     /// <summary>Returns an edge; null when it sent nothing yet.</summary>
     public EdgeState? FindEdge(string edge) => _edges.GetValueOrDefault(edge);
 

@@ -27,6 +27,12 @@ public sealed class BatchMatches
     /// <summary>Gets how many values of sums, averages and percentiles were no numbers or out of range. Needs typed rules.</summary>
     public int UnusableValues { get; internal set; }
 
+    /// <summary>Gets the number of matches.</summary>
+    public int Count => _items.Count;
+
+    /// <summary>Gets the steps that <see cref="EventMatcher.Own"/> rules took. They are not written.</summary>
+    public long OwnSteps { get; internal set; }
+
     /// <summary>Gets the rules that ran out of fuel, in no particular order.</summary>
     public IReadOnlyCollection<UndecidedRule> Undecided => _undecided?.Values ?? (IReadOnlyCollection<UndecidedRule>)[];
 
@@ -66,6 +72,7 @@ public sealed class BatchMatches
         _replayed.Clear();
         Sightings.Clear();
         _undecided = null;
+        OwnSteps = 0;
         (_keyBytes, IsReadable, Events, Quality, UnusableValues) = (0, false, 0, null, 0);
     }
 

@@ -25,6 +25,7 @@ public sealed class EventMatcher
     // Members do not know the lists, and the core adds the rules that read them. So those have a separate budget.
     private readonly RuleBudget _budget = new(), _budgetOfLists = new();
     private readonly bool[] _readsLists;
+    private TenantBudget? _budgetOfTenant;
 
     /// <summary>Creates one.</summary>
     /// <param name="rules">The rules.</param>
@@ -43,6 +44,13 @@ public sealed class EventMatcher
 
     /// <summary>Gets or sets whether the rules have a <see cref="RuleBudget"/> for each event, unlike below feature level 4.</summary>
     public bool HasFuel { get; set; } = true;
+
+    /// <summary>Gets or sets which rules are a tenant's own; null if none are. <see cref="Complete"/> does not support them.</summary>
+    public OwnRules? Own
+    {
+        get => _budgetOfTenant?.Own;
+        set => _budgetOfTenant = value is null ? null : new(_rules, value);
+    }
 
     /// <summary>Gets or sets the IDs of disabled rules. That saves evaluating what <see cref="MatchFilter"/> would remove.</summary>
     public ImmutableHashSet<string> Disabled
@@ -141,6 +149,7 @@ public sealed class EventMatcher
         }
 
         found.Events = index;
+        found.OwnSteps = _budgetOfTenant?.TakeUsed() ?? 0;
         if (batch.HeaderCount > 0) found.Quality = batch.Header(batch.HeaderCount - 1).Quality;
     }
 
@@ -150,7 +159,9 @@ public sealed class EventMatcher
         if (!rules.IsEmpty && HasFuel) BeginBudgets(rules);
         foreach (var rule in rules)
         {
-            var holds = Test(_rules.Rules[rule], view);
+            var holds = _budgetOfTenant?.Has(rule) == true
+                ? _budgetOfTenant.Test(_rules.Rules[rule], view)
+                : Test(_rules.Rules[rule], view);
             if (holds is null) found.AddUndecided(rule, index);
             if (holds != true) continue;
             foreach (var part in _rules.Rules[rule].Parts)
@@ -182,7 +193,9 @@ public sealed class EventMatcher
         foreach (var rule in rules)
             if (_readsLists[rule]) ofLists++;
 
-        _budget.Begin(rules.Length - ofLists);
+        var (own, ownOfLists) = _budgetOfTenant?.Begin(rules) ?? (0, 0);
+        ofLists -= ownOfLists;
+        _budget.Begin(rules.Length - own - ofLists);
         _budgetOfLists.Begin(ofLists);
     }
 

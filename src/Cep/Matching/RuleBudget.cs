@@ -21,8 +21,20 @@ public sealed class RuleBudget
     private const int MaxShare = 256;
 
     private readonly Fuel _fuel = new();
+    private readonly int _sharedSteps = SharedSteps, _reserveSteps = ReserveSteps;
     private int _rules;
     private long _reserveUsed;
+
+    /// <summary>Creates the budget of a domain's rules.</summary>
+    public RuleBudget()
+    {
+    }
+
+    /// <summary>Creates a smaller one for <see cref="Meter"/>. Half of its steps per byte are the reserve.</summary>
+    internal RuleBudget(int stepsPerByte) => _sharedSteps = _reserveSteps = stepsPerByte / 2;
+
+    /// <inheritdoc cref="Fuel.TakeUsed"/>
+    internal long TakeUsed() => _fuel.TakeUsed();
 
     /// <summary>Begins an event that so many rules may match.</summary>
     internal void Begin(int rules)
@@ -38,11 +50,12 @@ public sealed class RuleBudget
         return fitsShare ? rule.WhereBeyondHeader?.Holds(view) != false : Meter(rule, view);
     }
 
-    private bool? Meter(Rule rule, in EventView view)
+    /// <summary>Like <see cref="Test"/>, but always counts the steps.</summary>
+    internal bool? Meter(Rule rule, in EventView view)
     {
         var bytes = Fuel.BytesOf(view);
-        var share = Math.Min((long)SharedSteps * bytes / _rules, (long)MaxShare * bytes);
-        var reserve = ((long)ReserveSteps * bytes) - _reserveUsed;
+        var share = Math.Min((long)_sharedSteps * bytes / _rules, (long)MaxShare * bytes);
+        var reserve = ((long)_reserveSteps * bytes) - _reserveUsed;
         var allowed = share + (reserve / 2);
         _fuel.Fill(bytes, allowed);
 

@@ -59,19 +59,21 @@ internal static class DomainCommand
     {
         var (domain, yes) = (OperatorAccess.DomainOption(), Help.YesOption());
         var file = File();
+        var force = new Option<bool>("--force") { Description = "Take a tenant from an edge even if its spooled events are lost." };
         var command = new Command(
             "apply",
             "Apply an edited domain description. Use it to change addresses, operator roles, organizations, approval rules, and " +
             "protocol constants. Start from the output of \"massif domain show --yaml\".")
         {
-            file, domain, yes,
+            file, force, domain, yes,
         };
         command.Bind(async (parse, session, cancel) =>
         {
             var next = Read(session, parse.GetValue(file)!);
             if (DomainDifference.Between(session.Domain, next).Count == 0) return new ChangeResult("Nothing would change.");
             await ReleaseChange.CheckStrandedAsync(session, next, force: false, cancel);
-            return await new DomainChange(session, parse.GetValue(yes)).RunAsync(next, [], "", cancel);
+            if (parse.GetValue(force)) return await new DomainChange(session, parse.GetValue(yes)).RunAsync(next, [], "", cancel);
+            return await EdgeDrain.ApplyAsync(session, next, parse.GetValue(yes), cancel);
         });
         return command.WithExamples("massif domain apply domain-new.yaml --yes");
     }

@@ -28,7 +28,7 @@ internal static class DomainView
             nodes.Row(
                 node.Id, Word(node.Role), node.Since.ToString(CultureInfo.InvariantCulture), string.Join(" ", node.Addresses),
                 node.ApiAddress?.ToString() ?? "", node.Organization ?? "", node.Host ?? "", node.Site ?? "",
-                string.Join(' ', TenantsOf(node) ?? []));
+                string.Join(' ', (TenantsOf(node) ?? []).Concat(node.Draining.Select(name => $"{name} (draining)"))));
         }
 
         nodes.Print(parse);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -16,7 +17,7 @@ public sealed record FleetRoster(
     public EnrolledAgent? Find(string name) => IndexOf(name) is >= 0 and var index ? Agents[index] : null;
 
     /// <summary>Returns why an agent cannot enroll; null if it can. An edge asks in order to explain, and the cores decide (A4).</summary>
-    public string? Check(Enrollment request, string edge, DateTimeOffset now)
+    public string? Check(Enrollment request, string edge, DateTimeOffset now, DomainTenant? owner = null)
     {
         ArgumentNullException.ThrowIfNull(request);
         var token = Invitations.FirstOrDefault(one => one.Key == request.Invitation);
@@ -27,7 +28,11 @@ public sealed record FleetRoster(
         if (token.Uses == 0) return "the token has already been used";
         if (Find(request.Name) is not null) return $"another agent is enrolled as {request.Name}; retire it or choose another name";
         if (Retired.Any(one => one.Key == request.Key)) return "this agent was retired, and needs a new key";
-        return Agents.Length < FleetApi.AgentsMax ? null : "a domain has at most 10000 enrolled agents; retire some";
+        owner ??= DomainTenant.Default;
+        var most = new FleetLimits(owner).Agents;
+        return Agents.Length < most
+            ? null
+            : FormattableString.Invariant($"{owner.Noun()} has at most {most} enrolled agents; retire some{owner.QuotaHint()}");
     }
 
     /// <summary>Returns the roster after a request that has passed <see cref="Check"/>.</summary>

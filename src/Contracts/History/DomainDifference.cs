@@ -45,6 +45,7 @@ public static class DomainDifference
         {
             var known = before.Find(node.Id);
             Setting($"tenants of {node.Id}", TenantsOf(known), TenantsOf(node));
+            Setting($"draining tenants of {node.Id}", DrainingOf(known), DrainingOf(node));
             Setting($"host of {node.Id}", known?.Host, node.Host);
             Setting($"site of {node.Id}", known?.Site, node.Site);
             Setting($"cluster of {node.Id}", known?.Cluster, node.Cluster);
@@ -87,6 +88,8 @@ public static class DomainDifference
     private static string? TenantsOf(DomainNode? node) => node is null or { Tenant: DomainTenant.DefaultName, Serves.Count: 0 }
         ? null
         : string.Join(", ", node.Serves.Prepend(node.Tenant));
+
+    private static string? DrainingOf(DomainNode? node) => node is { Draining.Count: > 0 } ? string.Join(", ", node.Draining) : null;
 
     private static IEnumerable<Change> RestartNotes(DomainDescription domain) =>
         domain.RestartNotes.Select(note => Change.Of("domain.restart_note", ("note", note)));

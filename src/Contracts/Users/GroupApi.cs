@@ -33,6 +33,12 @@ public static class GroupApi
         "group.member" => c["groups"] is { } groups ? $"signed in as a member of {groups}" : "left all groups that have a role",
         _ => null,
     };
+
+    /// <summary>Returns a tenant's part of <see cref="MaxGroups"/>.</summary>
+    public static int MaxGroupsOf(DomainTenant tenant) => tenant.Scale(MaxGroups, least: 16);
+
+    /// <summary>Returns a tenant's part of <see cref="MaxMembers"/>.</summary>
+    public static int MaxMembersOf(DomainTenant tenant) => tenant.Scale(MaxMembers, least: 100);
 }
 
 /// <summary>The role of a group.</summary>

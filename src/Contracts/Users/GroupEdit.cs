@@ -25,7 +25,9 @@ public sealed record GroupEdit(string Group, PersonRole? Role = null, IReadOnlyL
         var (exists, channels) = (current.Groups.Any(one => one.Name == Group), Channels ?? []);
         if (Role is not { } role) return exists ? null : $"the group {Group} has no role";
         if (!Enum.IsDefined(role)) return "there is no such role";
-        if (!exists && current.Groups.Count >= GroupApi.MaxGroups) return "at most 200 groups can have a role";
+        var most = GroupApi.MaxGroupsOf(domain.Tenant);
+        if (!exists && current.Groups.Count >= most)
+            return FormattableString.Invariant($"at most {most} groups can have a role{domain.Tenant.QuotaHint()}");
         if (channels.Count > GroupApi.MaxChannels) return "a group has at most 64 channels";
         if (role == PersonRole.Administrator && channels.Count > 0) return "an administrator always has all channels";
         return channels.Except(domain.Channels.Select(one => one.Name)).Select(one => $"the domain has no channel {one}").FirstOrDefault();

@@ -41,11 +41,14 @@ public static class DomainEdit
     }
 
     /// <summary>Returns the next description with the contents of another one, whose epochs do not count.</summary>
-    public static DomainDescription Next(DomainDescription present, DomainDescription wanted)
+    public static DomainDescription Next(DomainDescription present, DomainDescription wanted) => Next(present, wanted, node => node);
+
+    /// <summary>The same, with a change to each of its nodes.</summary>
+    public static DomainDescription Next(DomainDescription present, DomainDescription wanted, Func<DomainNode, DomainNode> change)
     {
         ArgumentNullException.ThrowIfNull(present);
         ArgumentNullException.ThrowIfNull(wanted);
-        var nodes = wanted.Nodes.Select((node, i) => node with
+        var nodes = wanted.Nodes.Select(change).Select((node, i) => node with
         {
             Since = i < present.Nodes.Count && NextDomain.IsSame(present.Nodes[i], node)
                 ? present.Nodes[i].Since

@@ -186,10 +186,14 @@ public sealed class NodeConfig : IDisposable
             entry.Error("channel", $"\"{name}\" is not a channel of the domain; add it with: massif domain add channel {name}", known);
     }
 
+    // An edge that has lost a tenant must still start for the others. It stops that tenant's inputs, and warns.
     private static void CheckTenants(DomainDescription domain, DomainNode self, NodeOptions options)
     {
         foreach (var (name, entry) in options.Edge?.Tenants ?? [])
-            if (domain.WhyNotServed(self, name) is { } reason) entry.Error("tenant", reason);
+        {
+            var mayHaveServed = self.Tenant == DomainTenant.DefaultName && domain.Tenants.Any(tenant => tenant.Name == name);
+            if (!mayHaveServed && domain.WhyNotServed(self, name) is { } reason) entry.Error("tenant", reason);
+        }
     }
 
     private static void RejectBroker(NodeOptions options, YamlMap map)

@@ -25,7 +25,8 @@ public static class TenantCopy
         ArgumentNullException.ThrowIfNull(domain);
         ArgumentNullException.ThrowIfNull(tenant);
         var nodes = domain.Nodes.Where(node => Has(node, tenant))
-            .Select((node, index) => node with { Index = new((ushort)index), Serves = node.Serves.Count == 0 ? [] : [tenant.Name] });
+            .Select((node, index) => node with { Index = new((ushort)index), Serves = node.Serves.Count == 0 ? [] : [tenant.Name] })
+            .Select(node => node with { Draining = [] });
         return new(
             domain.Name, domain.Quorums.Faults, domain.Quorums.Recovering, domain.PathFaults, domain.Epoch, domain.Demo, [.. nodes],
             domain.Channels, domain.Protocol, domain.FeatureLevel)

@@ -11,10 +11,14 @@ internal sealed class Admission(DomainDescription domain, ReplicatedState state,
     /// <summary>How many rejections in a row a signer may cause. A client submits a rejected decision up to three times.</summary>
     public const int DecisionBurst = 40, ClaimBurst = 300;
 
+    /// <summary>How many decisions in a row a tenant's keys may make. After that, they get two a second.</summary>
+    public const int TenantBurst = 100;
+
     private const long Second = 1_000_000_000;
 
     private readonly RejectionLimiter _decisions = new(DecisionBurst, 5 * Second);
     private readonly RejectionLimiter _claims = new(ClaimBurst, Second / 5);
+    private readonly RejectionLimiter _tenants = new(TenantBurst, Second / 2); // All cores apply a decision on their one thread.
 
     /// <summary>Returns why a claim or post is rejected, or null.</summary>
     public Rejection? CheckClaim(SignedText claim, string sender, long time)
@@ -40,7 +44,12 @@ internal sealed class Admission(DomainDescription domain, ReplicatedState state,
                 $"too many decisions of \"{signer}\" were rejected, so this one was not checked; try again in {(wait / Second) + 1} s"));
         }
 
+        var confined = tenant.Domain.Tenant.Operators.Any(one => one.Id == decision.Signer) ? decision.Tenant : null;
+        if (confined is not null && _tenants.WaitOf("", confined, time) > 0)
+            return Limit("decision", RejectionCodes.Busy, "this tenant has submitted too many decisions; try again in a second");
+
         var rejection = tenant.Decisions.Admit(decision, time) ?? state.Custody.Admit(decision);
+        if (confined is not null && rejection is null) _tenants.Charge("", confined, time);
         // Correct clients repeat a decision after these.
         if (rejection is { Code: not (RejectionCodes.Busy or RejectionCodes.OverQuota or RejectionCodes.Superseded) })
             _decisions.Charge(sender, signer, time);

@@ -261,7 +261,7 @@ public sealed class CoreHost
                 .. _replica.Divergence?.IsSplit == true ? [StateIsSplit] : Array.Empty<string>(),
                 .. Correlation.Clocks.Warnings,
                 .. WarningsOf(_domain.Edges),
-                .. _replica.Rates?.Warnings(Now).Select(warning => warning.Text) ?? [],
+                .. _replica.QuotaWarnings(Now).Select(warning => warning.Text),
                 .. Pacer?.IsLimiting == true ? [ArchivesLag] : Array.Empty<string>(),
             ],
             EdgeTroubles = [.. EdgeErrors.All.Select(one => new EdgeTroubleReport(one.Edge, one.Reason))],

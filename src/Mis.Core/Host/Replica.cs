@@ -30,6 +30,7 @@ public sealed class Replica
 {
     private readonly ReplicatedState _state;
     private readonly Feed _feed;
+    private readonly TenantWork? _work; // Null if no tenant owns an edge.
 
     /// <summary>Restores the replica from its journal and starts it.</summary>
     /// <exception cref="Storage.StorageFormatException">The journal is damaged in the middle or has another format version.</exception>
@@ -72,6 +73,7 @@ public sealed class Replica
         if (parts.Domain.Has(Feature.AdaptivePaths)) Paths = Kernel.Add(new PathProtocol(Kernel));
         if (parts.Domain.Has(Feature.Registers)) Kernel.Add(new RegisterProtocol(Kernel, Start));
         if (TenantRates.IsUsedIn(parts.Domain)) Rates = Kernel.Add(new TenantRates(Kernel, Broadcast));
+        if (TenantWork.IsUsedIn(parts.Domain)) _work = Kernel.Add(new TenantWork(Kernel, Broadcast, state.ScratchOfTenants!.Work));
         Time = Kernel.Add(new TimeWatch(parts.Domain, Order, state.Find<TimeAlarm>()));
         Kernel.Add(deliveries);
         foreach (var application in state.Applications) Kernel.Add(application);
@@ -134,6 +136,10 @@ public sealed class Replica
 
     /// <summary>Gets the counter of this start.</summary>
     public ulong StartCounter => Start.Counter;
+
+    /// <summary>Returns a warning for each quota that makes the edges or senders of a tenant wait.</summary>
+    internal IEnumerable<(DomainTenant Tenant, string Text)> QuotaWarnings(Instant now) =>
+        [.. Rates?.Warnings(now) ?? [], .. _work?.Warnings(now) ?? []];
 
     /// <summary>Reads a delivered batch; false if it was never here or retention has deleted it.</summary>
     public bool TryRead(StreamIncarnation incarnation, ulong seq, out EncodedBatch batch) =>

@@ -17,8 +17,7 @@ internal static class TenantStatus
         var view = state.Domain;
         // The sequence numbers of a shared edge count the batches of all its tenants.
         var own = view.OwnEdges.Select(edge => edge.Id).ToHashSet();
-        var quotas = host.Replica.Rates?.Warnings(host.Now).Where(one => one.Tenant.Number == tenant.Number)
-            .Select(one => one.Text) ?? [];
+        var quotas = host.Replica.QuotaWarnings(host.Now).Where(one => one.Tenant.Number == tenant.Number).Select(one => one.Text);
         return new()
         {
             NodeId = whole.NodeId,

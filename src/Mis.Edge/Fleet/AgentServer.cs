@@ -32,6 +32,9 @@ internal sealed class AgentServer(FleetLink link, AgentInventory inventory, stri
     /// <summary>Gets the function that returns why the edge may not serve a tenant, or null if it may.</summary>
     public Func<string, string?> WhyNotServed { get; init; } = _ => null;
 
+    /// <summary>Gets the function that returns the tenant that owns the edge, with its current quotas.</summary>
+    public Func<DomainTenant?> FindOwner { get; init; } = () => null;
+
     public EnrolledAgent? Find(string key) => TenantRefusalOf(key) is null ? Current?.Agents[key].FirstOrDefault() : null;
 
     // The commands of a shared edge are the provider's, and can name the machines of other tenants.
@@ -73,7 +76,7 @@ internal sealed class AgentServer(FleetLink link, AgentInventory inventory, stri
         if (agent is not null) return Describe(poll, manifest) ?? new(Agent: agent);
         if (join.Key != key) return new("the request is for another key");
         // A retired key is named only if the token is good, because the agent then replaces it.
-        if ((view.Roster with { Retired = [] }).Check(join, edge, now) is { } error) return new(error);
+        if ((view.Roster with { Retired = [] }).Check(join, edge, now, FindOwner()) is { } error) return new(error);
         if (Describe(poll, manifest) is { } description) return description;
         if (Reject(key) is { IsRetired: true } retired) return retired;
         if (!_forwarded.ContainsKey(key) && link.Enroll(join)) _forwarded[key] = true;

@@ -22,6 +22,7 @@ internal sealed class EdgeAgents
         {
             Installed = config.Domain,
             WhyNotServed = tenant => current().WhyNotServed(current()[config.Index], tenant),
+            FindOwner = () => current().FindTenant(config.Self.Tenant),
         };
         link.IsActive = true;
         foreach (var one in (File.Exists(_file) ? ApiJson.TryRead<AgentContact[]>(File.ReadAllBytes(_file)) : null) ?? [])

@@ -99,7 +99,8 @@ internal sealed class DurabilityRequests(EventPath path, EdgeStreams streams, Se
 
     private void AwaitSync(in ServedQuestion question)
     {
-        if (question.Tenant.Refusal is not null) return; // Its events are dropped, so its senders must keep them.
+        question.Tenant.HasLostEvents |= question.Tenant.IsCutOff;
+        if (question.Tenant.IsCutOff) return; // Its events are dropped, so its senders must keep them.
         _questions.Enqueue((streams.Bulk.LastClosedBatch, null, streams.Urgent?.LastClosedBatch ?? 0, question.Number));
     }
 

@@ -20,7 +20,7 @@ internal sealed class EdgeTenants
     private readonly Func<string, bool> _isDetailOn;
     private readonly Dictionary<string, TenantPath> _byName = [];
     private readonly List<TenantPath> _served = [], _touched = [];
-    private readonly int _expected;
+    private int _expected;
     private SourceParts _parts;
     private IReadOnlyList<StepOptions> _centralSteps = [];
     private Instant? _earliest; // Not after the deadline of any served tenant that is not touched.
@@ -32,12 +32,8 @@ internal sealed class EdgeTenants
         (_options, _parts, _sources, _isDetailOn) = (options, parts, sources, isDetailOn);
         Pauses = new(parts.Counters);
         Owner = Create(Self.Tenant, number: 0, sources.Own, parts: 1);
-        var named = options.Inputs.Select(input => input.Tenant).OfType<string>().ToList();
-        var hasAgents = options.Inputs.Any(input => input is RelpOptions { IsForEnrolled: true });
-        var possible = parts.Domain.PresentTenants().Select(tenant => tenant.Name)
-            .Where(name => hasAgents && Self.MayServe(name));
-        _expected = named.Union(possible).Count(name => name != Owner.Name);
-        foreach (var name in named) Of(name);
+        _expected = CountExpected();
+        foreach (var name in Named) Of(name);
     }
 
     public TenantPath Owner { get; }
@@ -71,6 +67,8 @@ internal sealed class EdgeTenants
 
     private DomainNode Self => _parts.Domain[_parts.Self];
 
+    private IEnumerable<string> Named => _options.Inputs.Select(input => input.Tenant).OfType<string>();
+
     private int Parts => Math.Clamp(_expected, 1, MaxParts);
 
     /// <summary>Returns the tenant of an input or an enrolled agent; null stands for the owner.</summary>
@@ -80,6 +78,7 @@ internal sealed class EdgeTenants
         if (_byName.TryGetValue(name, out var known)) return known;
         var number = _parts.Domain.FindTenant(name) is { IsDefault: false } tenant ? tenant.Number : DomainTenant.Nobody;
         _served.Add(Create(name, number, _sources.Serve(name, Parts), Parts));
+        if (_served[^1].Refusal is not null) UpdateWarning();
         return _served[^1];
     }
 
@@ -108,10 +107,19 @@ internal sealed class EdgeTenants
     }
 
     /// <summary>Applies the rights and quotas of the next epoch.</summary>
-    public void ChangeDomain(SourceParts parts)
+    public void ChangeDomain(SourceParts parts, Instant now)
     {
         _parts = parts;
-        foreach (var tenant in _served.Prepend(Owner)) ApplyDescription(tenant);
+        _expected = CountExpected();
+        foreach (var tenant in _served.Prepend(Owner))
+        {
+            var wasServed = tenant.Refusal is null;
+            ApplyDescription(tenant);
+            tenant.HasLostEvents |= wasServed && tenant.IsCutOff; // The cores reject its open and spooled batches.
+            if (wasServed != (tenant.Refusal is null)) tenant.Sources.Listen(!wasServed && tenant.PausedUntil is null, now);
+        }
+
+        UpdateWarning();
     }
 
     public void AddTo(MemoryBound bound)
@@ -139,20 +147,32 @@ internal sealed class EdgeTenants
         return tenant;
     }
 
-    // A refusal lasts until a restart, because an input would otherwise store a position behind the events that were dropped.
+    private int CountExpected()
+    {
+        var hasAgents = _options.Inputs.Any(input => input is RelpOptions { IsForEnrolled: true });
+        var possible = _parts.Domain.PresentTenants().Select(tenant => tenant.Name).Where(name => hasAgents && Self.MayServe(name));
+        return Named.Union(possible).Count(name => name != Owner.Name);
+    }
+
+    // After a loss, a refusal lasts until a restart, because an input would otherwise store a position behind the lost events.
     private void ApplyDescription(TenantPath tenant)
     {
-        if (tenant.Refusal is not null) return;
-        if (_parts.Domain.WhyNotServed(Self, tenant.Name) is not { } refusal)
-        {
-            Pauses.SetRate(tenant, _parts.Domain.FindTenant(tenant.Name)?.Quotas.Rate);
-            return;
-        }
+        if (tenant.HasLostEvents) return;
+        var (wasStopped, known) = (tenant.Refusal is not null, _parts.Domain.FindTenant(tenant.Name));
+        tenant.Refusal = _parts.Domain.WhyNotServed(Self, tenant.Name);
+        tenant.IsDraining = tenant.Refusal is not null && known is not null && Self.MayDeliver(tenant.Name);
+        Pauses.SetRate(tenant, known?.Quotas.Rate);
+        if (tenant.Refusal is not null) Pauses.Stop(tenant);
+        else if (wasStopped) Pauses.Resume(tenant);
+    }
 
-        tenant.Refusal = refusal;
-        Pauses.Stop(tenant);
-        var stopped =
-            $"the inputs of the tenant {tenant.Name} have stopped, because {refusal}. Correct this and restart the edge";
-        _warning = _warning is null ? stopped : $"{_warning}; {stopped}";
+    private void UpdateWarning()
+    {
+        var stopped = _served.Where(tenant => tenant.Refusal is not null).Select(Describe).ToList();
+        _warning = stopped.Count == 0 ? null : string.Join("; ", stopped);
+
+        string Describe(TenantPath tenant) => _parts.Domain.WhyNotServed(Self, tenant.Name) is { } reason
+            ? $"the inputs of the tenant {tenant.Name} have stopped, because {reason}"
+            : $"the inputs of the tenant {tenant.Name} were cut off while they were reading, and need a restart of the edge";
     }
 }

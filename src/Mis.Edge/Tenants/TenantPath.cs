@@ -40,6 +40,15 @@ internal sealed class TenantPath(string name, ushort number)
     /// <summary>Gets or sets why the edge may not serve it; null if it may.</summary>
     public string? Refusal { get; set; }
 
+    /// <summary>Gets or sets whether the cores still accept what was read, despite a <see cref="Refusal"/>.</summary>
+    public bool IsDraining { get; set; }
+
+    /// <summary>Gets whether its events can no longer reach the cores.</summary>
+    public bool IsCutOff => Refusal is not null && !IsDraining;
+
+    /// <summary>Gets or sets whether events that its inputs have read may be lost.</summary>
+    public bool HasLostEvents { get; set; }
+
     /// <summary>Gets or sets whether it has had events since <see cref="EdgeTenants"/> last read its deadline.</summary>
     public bool IsTouched { get; set; }
 

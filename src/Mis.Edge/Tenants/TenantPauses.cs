@@ -25,8 +25,9 @@ internal sealed class TenantPauses(Counters counters)
     /// <summary>Counts an event against the quota of its tenant. Returns false if the edge may not send it.</summary>
     public bool Charge(TenantPath tenant, Instant now)
     {
-        if (tenant.Refusal is not null)
+        if (tenant.IsCutOff)
         {
+            tenant.HasLostEvents = true;
             counters.Of($"massif_tenant_dropped_events_total{{tenant=\"{tenant.Name}\"}}").Add();
             return false;
         }
@@ -64,8 +65,11 @@ internal sealed class TenantPauses(Counters counters)
         if (tenant.PausedUntil is not null) NextDeadline = default(Instant);
     }
 
-    /// <summary>Pauses the inputs of a tenant with a <see cref="TenantPath.Refusal"/> for good.</summary>
+    /// <summary>Pauses the inputs of a tenant with a <see cref="TenantPath.Refusal"/>.</summary>
     public void Stop(TenantPath tenant) => Announce(tenant, isPaused: true);
+
+    /// <summary>Undoes <see cref="Stop"/>. A pause for the quota goes on.</summary>
+    public void Resume(TenantPath tenant) => Announce(tenant, isPaused: tenant.PausedUntil is not null);
 
     /// <summary>Returns the next change for the inputs.</summary>
     public bool TryTakeChange(out TenantPause change)

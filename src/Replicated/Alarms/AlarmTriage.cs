@@ -70,8 +70,18 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
         (_dropped, _held) = (counters.Of("massif_alarm_cases_dropped_total"), counters.Of("massif_alarms_excepted_total"));
         _hasCodes = domain?.Has(Feature.CodedHistory) is not false;
         _keepsEnded = domain?.Has(Feature.TimeReset) is not false;
-        Store = new(alarmsKept, (domain?.Tenant ?? DomainTenant.Default).Scale(AlarmStore.BytesDefault)) { IsInWork = IsInWork };
+        Tenant = domain?.Tenant ?? DomainTenant.Default;
+        Store = new(alarmsKept, Tenant.Scale(AlarmStore.BytesDefault)) { IsInWork = IsInWork };
     }
+
+    /// <summary>Gets whose quota scales the limits.</summary>
+    internal DomainTenant Tenant { get; }
+
+    /// <summary>Gets the tenant's part of <see cref="BytesMax"/>.</summary>
+    internal int ByteLimit => Tenant.Scale(BytesMax, least: 128 * 1024);
+
+    /// <summary>Gets the tenant's part of <see cref="ExceptionsMax"/>.</summary>
+    internal int ExceptionLimit => Tenant.Scale(ExceptionsMax, least: 50);
 
     /// <summary>Gets the alarms. Their cases decide which are dropped first; they are stored with the state of correlation.</summary>
     public AlarmStore Store { get; }
@@ -194,8 +204,9 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
         _exceptions.Select(one => one.Exception).Where(one => one.Where is not null && one.HoldsAt(now));
 
     /// <summary>Returns why there is no room for another exception; null if there is.</summary>
-    internal string? LimitError() => _exceptions.Count == ExceptionsMax && !_exceptions.Exists(HasEnded)
-        ? string.Create(CultureInfo.InvariantCulture, $"the limit of {ExceptionsMax} exceptions is reached; remove some")
+    internal string? LimitError() => _exceptions.Count >= ExceptionLimit && !_exceptions.Exists(HasEnded)
+        ? string.Create(
+            CultureInfo.InvariantCulture, $"the limit of {ExceptionLimit} exceptions is reached; remove some{Tenant.QuotaHint()}")
         : null;
 
     /// <summary>Adds or ends an exception with a condition.</summary>
@@ -295,7 +306,7 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
     private void Add(AlarmException exception)
     {
         // There is one that has ended; otherwise the action does not count.
-        if (_exceptions.Count == ExceptionsMax)
+        if (_exceptions.Count >= ExceptionLimit)
             _exceptions.Remove(_keepsEnded ? _exceptions.MinBy(one => one.Exception.Until) : _exceptions.Find(HasEnded));
         _exceptions.Add(new(exception with { Number = _exceptionNext++ }, 0, null));
     }
@@ -312,7 +323,7 @@ public sealed class AlarmTriage : StoredState, IOrderedApplication
         if (next.State != Find(next.Alarm)?.State) next = next with { Since = _now };
         if (!_hasCodes) note = note.Rendered() with { Action = null, Cause = null };
         Put((next with { Change = ++_change }).With(note));
-        while (_byAlarm.Count > AlarmsMax || (_bytes > BytesMax && _byAlarm.Count > 1))
+        while (_byAlarm.Count > AlarmsMax || (_bytes > ByteLimit && _byAlarm.Count > 1))
         {
             // Not the new one: an alarm that somebody closes would be open again at once.
             // Senders can cause any number of withdrawals, so those go before the work of people.

@@ -16,7 +16,7 @@ internal static class ReplicatedAlarms
         return new(
             null, [triage], [new AlarmsHandler(triage)],
             [
-                new("alarm triage state, with a copy of it", 4L * AlarmTriage.BytesMax), // As JSON and as objects.
+                new("alarm triage state, with a copy of it", 4L * triage.ByteLimit), // As JSON and as objects.
                 new("stored alarms, with their copies in snapshots and checkpoints", 3 * (alarmBytes + AlarmBytes)),
             ]);
     }

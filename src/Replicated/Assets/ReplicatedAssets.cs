@@ -10,8 +10,10 @@ internal static class ReplicatedAssets
     public static StateModule Create(ModuleSet state, Func<Assets, string?> check)
     {
         var assets = new AgreedAssets(state.Domain);
+        var tenant = state.Domain.Tenant;
+        var plain = Math.Max(tenant.Scale(YamlDocument.FileBytesMax), AssetsHandler.MinBytes);
         return new(
-            Feature.Assets, [assets], [new AssetsHandler(assets, check)],
-            [new("assets, parsed and as text, with their copies", (4L * YamlDocument.FileBytesMax) + (4L * SignedText.BytesMax))]);
+            Feature.Assets, [assets], [new AssetsHandler(assets, check, tenant)],
+            [new("assets, parsed and as text, with their copies", 4 * (plain + Math.Min(plain, SignedText.BytesMax)))]);
     }
 }

@@ -41,8 +41,9 @@ internal sealed class CaseDesk(ModuleSet state, AgreedFeed feed) : ICasework
     }
 
     public string? WhyFull(string incident, string user) => Files.HasRoom(incident, user) ? null
-        : Files.IsFullFor(user) ? "open cases fill the store of 8 MiB; close some, without a note"
-        : $"the case {incident} has reached its limit of 512 KiB; triage, split and detach still work without a note";
+        : Files.IsFullFor(user) ? $"open cases fill the store of {SizeText.Of(Files.ByteLimit)}; close some, without a note"
+        : $"the case {incident} has reached its limit of {SizeText.Of(Files.PartByteLimit)}; " +
+            "triage, split and detach still work without a note";
 
     public string? Validate(AlarmAction action, DecisionContext context) => action is { Text: null } or { Verb: AlarmVerb.Except }
         ? null

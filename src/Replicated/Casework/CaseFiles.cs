@@ -1,5 +1,6 @@
 using System.Buffers;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Replicated.Framework;
 using Massif.Telemetry;
@@ -11,8 +12,10 @@ internal sealed record CasePart(string Id, long Change, CaseFile File);
 
 /// <summary>Stores the cases. Only analysts' decisions create one, so no flood of alarms displaces any.</summary>
 /// <param name="counters">Count what is dropped.</param>
-/// <param name="hasReserves">Whether the domain has <see cref="Domain.Feature.StoreReserves"/>.</param>
-internal sealed class CaseFiles(Counters counters, bool hasReserves) : StoredState("casework", Format, null), IOrderedApplication
+/// <param name="hasReserves">Whether the domain has <see cref="Feature.StoreReserves"/>.</param>
+/// <param name="tenant">Whose quota scales the limits.</param>
+internal sealed class CaseFiles(Counters counters, bool hasReserves, DomainTenant tenant)
+    : StoredState("casework", Format, null), IOrderedApplication
 {
     public const int MaxBytes = 8 * 1024 * 1024, MaxPartBytes = 512 * 1024;
 
@@ -28,11 +31,15 @@ internal sealed class CaseFiles(Counters counters, bool hasReserves) : StoredSta
     private readonly Dictionary<string, SortedSet<string>> _byIncident = [];
     private readonly CaseUsage _usage = new();
 
+    public int ByteLimit { get; } = tenant.Scale(MaxBytes, least: 256 * 1024);
+
+    public int PartByteLimit => Math.Min(MaxPartBytes, ByteLimit / 4);
+
     public long LastChange { get; private set; }
 
     public long Dropped { get; private set; }
 
-    public bool IsFull => _usage.Bytes > MaxBytes;
+    public bool IsFull => _usage.Bytes > ByteLimit;
 
     public IEnumerable<CasePart> Parts => _parts.Values;
 
@@ -40,7 +47,7 @@ internal sealed class CaseFiles(Counters counters, bool hasReserves) : StoredSta
 
     public bool HasRoom(string id, string user) => !IsFullFor(user) && PartHasRoom(id, user);
 
-    public bool IsFullFor(string user) => IsFull && !(hasReserves && _usage.HasReserveFor(user, MaxBytes));
+    public bool IsFullFor(string user) => IsFull && !(hasReserves && _usage.HasReserveFor(user, ByteLimit));
 
     /// <summary>Returns the part with an ID, which may be empty.</summary>
     public CaseFile Get(string id) => _parts.GetValueOrDefault(id)?.File ?? new(id, [], []);
@@ -82,9 +89,9 @@ internal sealed class CaseFiles(Counters counters, bool hasReserves) : StoredSta
                      orderby parts.Max(part => part.Change)
                      select (Parts: parts, IsRoutine: isPlain || file.Entries.Count == 1, Bytes: parts.Sum(SizeOf))).ToList();
         // Triage in bulk makes thousands of cases, which must not displace investigations.
-        var excess = spare.Where(one => one.IsRoutine).Sum(one => one.Bytes) - (MaxBytes / 4);
+        var excess = spare.Where(one => one.IsRoutine).Sum(one => one.Bytes) - (ByteLimit / 4);
         var routine = spare.Where(one => one.IsRoutine).TakeWhile(one => (excess -= one.Bytes) >= 0).ToList();
-        foreach (var (parts, _, _) in routine.Union(spare).TakeWhile(_ => _usage.Bytes > MaxBytes / 16 * 15))
+        foreach (var (parts, _, _) in routine.Union(spare).TakeWhile(_ => _usage.Bytes > ByteLimit / 16 * 15))
         {
             if (IsProtected(parts)) continue;
             foreach (var part in parts) Remove(part);
@@ -114,13 +121,13 @@ internal sealed class CaseFiles(Counters counters, bool hasReserves) : StoredSta
 
     private bool PartHasRoom(string id, string user)
     {
-        if (!_parts.TryGetValue(id, out var part) || SizeOf(part) < MaxPartBytes) return true;
-        return hasReserves && UsageOf([part]).HasReserveFor(user, MaxPartBytes);
+        if (!_parts.TryGetValue(id, out var part) || SizeOf(part) < PartByteLimit) return true;
+        return hasReserves && UsageOf([part]).HasReserveFor(user, PartByteLimit);
     }
 
     /// <summary>The user who fills the store displaces no work of others, as long as half of the reserve is left for new notes.</summary>
     private bool IsProtected(IEnumerable<CasePart> parts) =>
-        hasReserves && _usage.Bytes < MaxBytes + (MaxBytes / 8)
+        hasReserves && _usage.Bytes < ByteLimit + (ByteLimit / 8)
         && _usage.FindMajority() is { } majority && UsageOf(parts).FindMajority() != majority;
 
     private CaseUsage UsageOf(IEnumerable<CasePart> parts)

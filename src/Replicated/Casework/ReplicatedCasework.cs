@@ -12,9 +12,9 @@ internal static class ReplicatedCasework
         var desk = new CaseDesk(state, feed);
         if (state.Domain.Has(Feature.Incidents)) state.Get<AlarmTriage>().Casework = desk;
         state.Get<AgreedIncidents>().Changed += desk.Follow;
-        var files = new CaseFiles(state.Counters, state.Domain.Has(Feature.StoreReserves));
+        var files = new CaseFiles(state.Counters, state.Domain.Has(Feature.StoreReserves), state.Domain.Tenant);
         return new(
             Feature.Incidents, [files], [new CaseworkHandler(desk)],
-            [new("cases of incidents, with their copies", 10L * CaseFiles.MaxBytes)]);
+            [new("cases of incidents, with their copies", 10L * files.ByteLimit)]);
     }
 }

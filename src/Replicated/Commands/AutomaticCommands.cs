@@ -54,7 +54,7 @@ internal sealed class AutomaticCommands(
         foreach (var request in order.ToRequests())
             if (checks.RestrictionCause(request.Verb, request.Targets.Single()) is { } cause) return cause;
         var bytes = (long)count * (RestrictionBytesMax + order.Context.Length);
-        var fits = table.OpenCount + count <= CommandBook.OpenMax && table.Automatic + count <= CommandBook.AutomaticMax
+        var fits = table.OpenCount + count <= table.Limits.Open && table.Automatic + count <= table.Limits.Automatic
             && (order.Flows.Count == 0 || table.Flows + order.Flows.Count <= Restrictions.FlowsMax / 2)
             && edges.TrueForAll(edge => table.Edges.HasRoomForAll(edge.Index.Value, count, bytes));
         return fits || !checksRoom ? null : Change.Of("cause.rule_limit");
@@ -128,8 +128,8 @@ internal sealed class AutomaticCommands(
     private Change? RefusalOf(AddressRange? blocked, List<DomainNode> edges)
     {
         if (edges.Count == 0) return checks.NoEdgeCause();
-        var isFull = table.OpenCount >= CommandBook.OpenMax || table.Automatic >= CommandBook.AutomaticMax
-            || (blocked is null && table.AutomaticOnDemand >= CommandBook.AutomaticOnDemandMax)
+        var isFull = table.OpenCount >= table.Limits.Open || table.Automatic >= table.Limits.Automatic
+            || (blocked is null && table.AutomaticOnDemand >= table.Limits.AutomaticOnDemand)
             || edges.Exists(edge => !table.Edges.HasRoom(edge.Index.Value, isOfRule: true));
         var limit = isFull ? Change.Of("cause.rule_limit") : null;
         if (blocked is not { } range) return limit;

@@ -11,8 +11,6 @@ namespace Massif.Replicated.Commands;
 /// <summary>Decides which requests are valid.</summary>
 internal sealed class CommandChecks(DomainDescription domain, CommandTable table, Authorizer authorizer)
 {
-    private const int ProposalsMax = 1_000; // Of one person.
-
     /// <summary>Returns why a request cannot be applied in the current state; null if it can.</summary>
     public string? Validate(CommandRequest request, SignedText decision) => request.Verb switch
     {
@@ -64,8 +62,9 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
         if (IsTrusted(decision) && !table.Policy.NeedsSecondPerson(request)) return null;
         var by = decision.PersonName ?? decision.Operator;
         var open = table.All.Count(one => one.State == CommandStage.Proposed && one.By == by);
-        return open + request.Targets.Count() > ProposalsMax
-            ? string.Create(CultureInfo.InvariantCulture, $"\"{by}\" already has {open} pending proposals; the limit is {ProposalsMax}")
+        return open + request.Targets.Count() > table.Limits.Proposals
+            ? string.Create(
+                CultureInfo.InvariantCulture, $"\"{by}\" already has {open} pending proposals; the limit is {table.Limits.Proposals}")
             : null;
     }
 
@@ -78,9 +77,10 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
             return foreign;
         if (domain.OwnEdges.Count == 0)
             return domain.Tenants.Count == 0 ? "the domain has no edge" : ChangeWording.Of(NoEdgeCause());
-        if (table.OpenCount + Math.Max(1, request.Targets.Count()) > CommandBook.OpenMax)
+        if (table.OpenCount + Math.Max(1, request.Targets.Count()) > table.Limits.Open)
             return string.Create(
-                CultureInfo.InvariantCulture, $"{table.OpenCount} commands are active; the limit is {CommandBook.OpenMax}");
+                CultureInfo.InvariantCulture,
+                $"{table.OpenCount} commands are active; the limit is {table.Limits.Open}{domain.Tenant.QuotaHint()}");
         if (request.Verb == CommandVerb.Set && request.Length > EdgeSetting.LengthMax) return "a setting can be changed for at most a day";
         if (request.Verb == CommandVerb.Set && ValueRefusal(request.Setting!, request.Value!) is { } wrong) return wrong;
         if (request.Verb == CommandVerb.Query && !EdgeQuestion.Names.Contains(request.Setting))

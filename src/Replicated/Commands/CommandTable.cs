@@ -16,6 +16,8 @@ internal sealed class CommandTable(DomainDescription domain, StateJson json)
     private readonly Dictionary<(string By, string Target, bool IsSimulated), SortedSet<string>> _ordered = [];
     private int _withoutEffect; // Those of rules that were refused or simulated.
 
+    public BookLimits Limits { get; } = new(domain.Tenant);
+
     public EdgeCommands Edges { get; } = new();
 
     public EdgeAddresses Addresses { get; } = new();
@@ -64,10 +66,10 @@ internal sealed class CommandTable(DomainDescription domain, StateJson json)
         if (_commands.TryGetValue(command.Id, out var before)) Remove(before);
         command = command with { Change = ++Change };
         Keep(!domain.Has(Feature.CodedHistory) ? command.WithoutCodes() : command);
-        while (_commands.Count - _ends.Count > CommandBook.EndedMax)
+        while (_commands.Count - _ends.Count > Limits.Ended)
         {
             // An attacker can make a rule name many addresses. These must not push out what people have undone, or it would come back.
-            var hasManySmall = _withoutEffect > CommandBook.EndedMax / 2;
+            var hasManySmall = _withoutEffect > Limits.Ended / 2;
             Remove(_byChange.Values.First(one => hasManySmall ? IsWithoutEffect(one.Command) : !one.Command.IsOpen));
         }
     }

@@ -14,7 +14,7 @@ public readonly record struct NewEdgeState(ushort Edge, CommandState State, IRea
 /// </summary>
 internal sealed class EdgeCommands
 {
-    private const int CommandBytesMax = EdgeCommand.TargetBytesMax + EdgeCommand.ValueBytesMax + 32;
+    public const int CommandBytesMax = EdgeCommand.TargetBytesMax + EdgeCommand.ValueBytesMax + 32;
 
     private readonly SortedDictionary<ushort, CommandState> _states = [];
     private readonly SortedDictionary<ushort, SortedSet<string>> _touched = [];

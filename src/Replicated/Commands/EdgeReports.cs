@@ -62,7 +62,7 @@ internal sealed class EdgeReports(
     /// </summary>
     private void OrderAgain(DomainNode edge, CommandRecord earlier)
     {
-        if (earlier.Action != CommandVerb.Deny || earlier.Until <= table.Now || table.OpenCount >= CommandBook.OpenMax) return;
+        if (earlier.Action != CommandVerb.Deny || earlier.Until <= table.Now || table.OpenCount >= table.Limits.Open) return;
         if (AddressRange.Parse(earlier.Target, out _) is not { } range || checks.DenyRefusal(range) is not null) return;
         var request =
             new CommandRequest(CommandVerb.Deny) { Edges = [edge.Id], Length = earlier.Until - table.Now, Reason = earlier.Reason };

@@ -15,13 +15,15 @@ internal static class ReplicatedCommands
         var book = new CommandBook(state.Domain, authorizer, state.History, state.Counters) { Unpacker = state.Unpacker };
         provider?.Relay(book);
         var edges = state.Domain.OwnEdges.Count;
-        var entries = (long)(CommandBook.OpenMax + CommandBook.EndedMax) * (1 + edges + CommandRecord.StepsMax);
+        var limits = new BookLimits(state.Domain.Tenant);
+        var edgeBytes = Math.Min(CommandState.BytesMax, limits.Open * EdgeCommands.CommandBytesMax);
+        var entries = (long)(limits.Open + limits.Ended) * (1 + edges + CommandRecord.StepsMax);
         return new(
             null, [book, new EdgeErrors(state.Domain) { Unpacker = state.Unpacker }], [new CommandsHandler(book)],
             [
                 // A character takes up to 6 bytes in JSON. The longer answers to queries, which only users issue, count like other details.
                 new("commands with their steps, and their copies", 4 * entries * StepBytes),
-                new("commands and health of each edge", 4L * edges * (CommandState.BytesMax + BlockingReport.ReasonMax)),
+                new("commands and health of each edge", 4L * edges * (edgeBytes + BlockingReport.ReasonMax)),
             ]);
     }
 }

@@ -22,6 +22,7 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
 
     internal const int LinesMax = AlarmAction.AlarmsMax; // Of one decision.
     private const int ManyMost = Most / 3; // Of alarms, and of commands: there are many of them, and they must not push out others.
+    private const int MaxBytesOfTenant = 8 * 1024 * 1024, MinBytesOfTenant = 256 * 1024; // Some hundred entries at least.
 
     private static readonly StateFormat Format = new StateFormat(Level2Json.WithNulls)
         .With<PastDecision>("number time decided_at operator kind epoch changes details proof")
@@ -33,6 +34,7 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
 
     private ImmutableList<PastDecision> _decisions = [];
     private int _automatic; // How many of them are automatic, from feature level 2 on. Counting would cost every alarm a pass.
+    private long _bytes; // Of all entries, in a tenant other than the default one.
 
     /// <summary>Gets the decisions that are kept, oldest first.</summary>
     public IReadOnlyList<PastDecision> Decisions => _decisions;
@@ -56,6 +58,10 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
         Add(new(0, TimeOf(time), TimeOf(time), who, DecisionKind.Domain, domain.Epoch, default), restart);
     }
 
+    /// <summary>Returns the most bytes of the stored entries of a tenant. Beyond them, the newest one stays.</summary>
+    internal static long MaxBytesOf(DomainTenant tenant) =>
+        tenant.IsDefault ? 1024L * Most * (1 + LinesMax) : tenant.Scale(MaxBytesOfTenant, MinBytesOfTenant);
+
     /// <summary>Records an operator's decision at an agreed time, in nanoseconds since 1970 UTC, and returns the entry.</summary>
     internal PastDecision Record(SignedText decision, long time, IReadOnlyList<Change> changes)
     {
@@ -75,7 +81,8 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
         entry = (entry with { Number = _decisions.Count == 0 ? 1 : _decisions[^1].Number + 1, Details = details }).Rendered();
         if (!domain.Has(Feature.CodedHistory)) entry = entry with { Details = null, Proof = null };
         _decisions = _decisions.Add(entry);
-        if (domain.Has(Feature.Audit)) Trim(added: entry);
+        if (!domain.Tenant.IsDefault) TrimToQuota(added: entry);
+        else if (domain.Has(Feature.Audit)) Trim(added: entry);
         else if (_decisions.Count > Most) _decisions = _decisions.RemoveAt(OldestToDrop());
         recorded(entry, text);
         return entry;
@@ -103,6 +110,27 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
         static bool IsOf(PastDecision one, string kind) => one.Kind == kind && !PastDecision.IsAutomatic(one);
     }
 
+    /// <summary>Limits a tenant's history in bytes too. Automatic and frequent entries above their share go first.</summary>
+    private void TrimToQuota(PastDecision added)
+    {
+        if (PastDecision.IsAutomatic(added)) _automatic++;
+        _bytes += SizeOf(added);
+        while (_decisions.Count > 1 && (_bytes > MaxBytesOf(domain.Tenant) || _decisions.Count > Most + AutomaticReserve))
+        {
+            var index = _automatic > _decisions.Count / 5 ? _decisions.FindIndex(PastDecision.IsAutomatic)
+                : _decisions.Count(IsFrequent) > _decisions.Count / 2 ? _decisions.FindIndex(IsFrequent)
+                : 0;
+            if (index == _decisions.Count - 1) index = 0; // The next number follows from the newest entry.
+            if (PastDecision.IsAutomatic(_decisions[index])) _automatic--;
+            _bytes -= SizeOf(_decisions[index]);
+            _decisions = _decisions.RemoveAt(index);
+        }
+
+        static bool IsFrequent(PastDecision one) => FrequentKinds.Contains(one.Kind) && !PastDecision.IsAutomatic(one);
+    }
+
+    private long SizeOf(PastDecision entry) => Json.ToBytes(entry.Stored()).Length;
+
     private int OldestToDrop()
     {
         // An attack from many addresses must not push out what people ordered.
@@ -122,5 +150,6 @@ public sealed class DecisionHistory(DomainDescription domain, Action<PastDecisio
     {
         _decisions = json.Read<ImmutableList<PastDecision>>(state).ConvertAll(one => one.Rendered());
         _automatic = _decisions.Count(PastDecision.IsAutomatic);
+        _bytes = domain.Tenant.IsDefault ? 0 : _decisions.Sum(SizeOf);
     }
 }

@@ -35,6 +35,9 @@ internal sealed class ReceiptLog(DomainDescription domain) : StoredState("receip
 
     private readonly Dictionary<string, int> _perSigner = new(StringComparer.Ordinal);
 
+    /// <summary>Returns the most receipts of one key in a tenant. A console signs for all its users.</summary>
+    public static int MaxPerSignerOf(DomainTenant tenant) => tenant.Scale(MaxPerSigner, least: 500);
+
     public Receipt? Find(string digest) => _byDigest.GetValueOrDefault(digest)?.Receipt;
 
     public bool WasApplied(SignedText decision, DecisionHandler? handler) => Find(decision.Digest.ToString()) is { Applied: true };
@@ -45,7 +48,7 @@ internal sealed class ReceiptLog(DomainDescription domain) : StoredState("receip
         if (_byDigest.TryGetValue(decision.Digest.ToString(), out var known))
             return new(known.Receipt.Code ?? RejectionCodes.Duplicate, known.Message ?? "it has already been processed");
         var maxAge = decision.Expires is null ? Receipt.Validity : (TimeSpan?)null;
-        return CheckAge(context, maxAge) ?? (_perSigner.GetValueOrDefault(decision.Signer) < MaxPerSigner
+        return CheckAge(context, maxAge) ?? (_perSigner.GetValueOrDefault(decision.Signer) < MaxPerSignerOf(domain.Tenant)
             ? null
             : new(RejectionCodes.Busy, $"\"{decision.Signer}\" has submitted too many decisions in the last few minutes; try again later"));
     }

@@ -33,7 +33,7 @@ internal sealed class ActiveTuning(RuleSwitches switches, AlarmTriage triage, bo
             ? null
             : new(rules, off.ContainsKey, exceptions.ToLookup(one => one.Rule, one => (one.Number, _compiled[one.Where!])))
             {
-                Fuel = hasFuel ? new() : null,
+                Fuel = hasFuel ? new() { StepsPerByte = new RuleLimits(triage.Tenant).StepsPerByte } : null,
             };
         return this;
     }

@@ -37,6 +37,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     private readonly ActiveTuning _tuning;
     private readonly AlarmTargets _targets;
     private readonly MatcherPool? _matchers; // Null in the default tenant.
+    private readonly WorkLog? _work; // Likewise.
     private (MatchSetup? Of, ReadOnlyMemory<byte> Bytes) _outline;
     private readonly RuleCostAlarms _costAlarms;
     private readonly CounterShare _delivered;
@@ -82,6 +83,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _compiled = ("", rules);
         _targets = scratch?.Targets ?? new();
         _matchers = scratch?.Matchers;
+        _work = scratch?.Work;
         Prepared = new(domain.FeatureLevel, scratch);
         PrepareWithNewRules([], _engine.Rules.Indicators);
         _delivered = new(counters.Of("massif_events_delivered_total"), domain.Tenant);
@@ -145,6 +147,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     /// <summary>Gets the events that kept alarms do not list; null below their feature level.</summary>
     internal UnlistedEvents? Unlisted { get; init; }
 
+    /// <summary>Gets what decides when the windows expire; null in the default tenant.</summary>
+    internal IdleWindows? Idle { get; init; }
+
     /// <summary>Gets the parts that the decided rules can name; null below feature level 4.</summary>
     internal AgreedRuleParts? Parts { get; init; }
 
@@ -186,6 +191,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
     public void BeginCut(long time)
     {
         if (Shared is not null) Store.Trim(); // The epoch may have lowered the tenant's quota.
+        if (Idle?.Advance(_inTime.Agreed, time) is { } expiry) _engine.Expire(expiry.Until, expiry.IsFinal);
         _inTime.BeginCut(time);
         LimitTimes();
     }
@@ -200,6 +206,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         }
 
         SkipDisabled();
+        Idle?.OnBatch(_inTime.Agreed);
         Prepared.Hold(header);
         _inTime.Add(header, payload, Correlate);
     }
@@ -301,6 +308,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         }
 
         if (IsDisabled(alarm.RuleId) && !Store.Has(alarm.Id)) return;
+        _work?.Add(_domain.Tenant.Number, WorkLog.StepsPerAlarm);
         if (!_triage.Takes(alarm)) return;
         var isFirst = !Store.Has(alarm.Id); // Also of a later revision: an exception can have held back the earlier ones.
         if (_domain.Has(Feature.Triage)) alarm = alarm.WithTarget(Store.TargetOf(alarm.Id) ?? _targets.Find(alarm));
@@ -335,6 +343,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         LengthPrefix.Write(destination, _inTime.Snapshot);
         LengthPrefix.Write(destination, _engine.Snapshot);
         LengthPrefix.Write(destination, Store.Snapshot);
+        Idle?.Write(destination);
     }
 
     /// <inheritdoc />
@@ -361,6 +370,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         LimitTimes(); // The state may be from the middle of a cut, which does not begin again.
         _engine.Restore(TakePart(ref state));
         Store.Restore(TakePart(ref state), trims: Shared is null);
+        Idle?.Read(state);
     }
 
     private List<StoredRulePart> DecidedParts() => Parts?.Resolve(RulePartList.HashesIn(_rulesText)) ?? [];
@@ -411,6 +421,7 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _targets.BeginBatch(stream, header.Instance.Seq, batch.Bytes, batch.UnpackedLength);
         if (Tuning.Filter is { } filter)
             foreach (var (number, events) in filter.Apply(matches, _targets.Unpack)) _triage.CountSuppressed(number, events);
+        _work?.Add(_domain.Tenant.Number, StepsOf(matches), header.PayloadLength);
         var outcome = _engine.OnBatch(stream, header.Instance.Seq, matches, this);
         if (outcome == BatchOutcome.Unreadable) _unreadable.Add();
         if (outcome == BatchOutcome.Correlated) _costAlarms.Raise(matches, Rules, stream, header.Instance.Seq, _inTime.Agreed);
@@ -419,6 +430,9 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
         _delivered.Value = _correlated.Value = _eventsBefore + _engine.Events;
     }
 
+    private long StepsOf(BatchMatches matches) =>
+        matches.OwnSteps + ((long)WorkLog.StepsPerMatch * matches.Count) + (Tuning.Filter?.Fuel?.TakeUsed() ?? 0);
+
     private void SkipDisabled()
     {
         if (Prepared.Setup.Disabled != Tuning.Disabled) Prepared.Use(Prepared.Setup with { Disabled = Tuning.Disabled });
@@ -426,8 +440,17 @@ public sealed class Correlation : IOrderedApplication, ICorrelationOutput
 
     private RuleSet AtLevel(RuleSet rules) => MatchSetup.RulesAt(_domain.FeatureLevel, rules);
 
-    private void PrepareWithNewRules(ImmutableArray<string> texts, ImmutableArray<IndicatorList> lists) =>
-        Prepared.Use(new(_domain.FeatureLevel, _channels, _engine.Rules) { RuleTexts = texts, Lists = lists, Pool = _matchers });
+    private void PrepareWithNewRules(ImmutableArray<string> texts, ImmutableArray<IndicatorList> lists)
+    {
+        var hasOwn = Shared is not null && !OwnRules.Rules.IsEmpty;
+        Prepared.Use(new(_domain.FeatureLevel, _channels, _engine.Rules)
+        {
+            RuleTexts = texts,
+            Lists = lists,
+            Pool = _matchers,
+            Own = hasOwn ? new(OwnRules, new RuleLimits(_domain.Tenant).StepsPerByte) : null,
+        });
+    }
 
     private void Use(RuleSet rules)
     {

@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Domain;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Evidence;
 using Massif.Replicated.Feeds;
@@ -10,7 +11,7 @@ namespace Massif.Replicated.Detection;
 
 internal static class ReplicatedDetection
 {
-    public static StateModule Create(ModuleSet state, RuleSet rules, AgreedFeed feed)
+    public static StateModule Create(ModuleSet state, RuleSet rules, AgreedFeed feed, Func<NodeIndex, bool> isDown)
     {
         var effects = new AlarmEffects(state, feed);
         var shared = state.Domain.Tenant.IsDefault ? null : state.Get<SharedRules>();
@@ -19,6 +20,9 @@ internal static class ReplicatedDetection
         {
             Incidents = state.Find<AgreedIncidents>(),
             Unlisted = state.Domain.Tenant.IsDefault ? state.Find<UnlistedEvents>() : null,
+            Idle = shared is null
+                ? null
+                : new(state.Domain.Tenant.Number, () => state.Domain.SourceEdges.Any(edge => isDown(edge.Index))),
             Parts = state.Find<AgreedRuleParts>(),
         };
         if (state.Domain.Tenant.IsDefault) feed.Prepared = correlation.Prepared;

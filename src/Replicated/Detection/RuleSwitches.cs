@@ -12,6 +12,9 @@ public sealed class RuleSwitches(DomainDescription domain)
 {
     internal const int Most = 1_000;
 
+    /// <summary>Returns a tenant's part of <see cref="Most"/>.</summary>
+    internal static int MostOf(DomainTenant tenant) => tenant.Scale(Most, least: 100);
+
     private static readonly StateFormat Format =
         new StateFormat().With<DisabledRules>("version switches").With<RuleSwitch>("rules since by until reason");
 

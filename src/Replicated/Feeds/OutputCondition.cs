@@ -61,6 +61,10 @@ public sealed class OutputCondition
         return budget.IsExceeded ? error : null;
     }
 
+    /// <summary>Returns the worst case of the valid conditions of some outputs on one event, in steps per byte.</summary>
+    internal static long StepsPerByteOf(OutputList list, int featureLevel) =>
+        list.Outputs.Where(output => output.Where is not null).Sum(output => Of(output, featureLevel).Events?.StepsPerByte ?? 0);
+
     /// <summary>Returns why feature levels 1 to 3 reject a valid condition of a new output; null if they do not.</summary>
     internal static string? CostErrorIn(OutputDefinition output) => CostlyExpressions.ErrorIn(output switch
     {

@@ -23,7 +23,8 @@ internal sealed class OutputsHandler(DomainDescription domain, IOutputStore stor
     protected override Rejection? Validate(OutputList request, DecisionContext context) =>
         context.CheckBase(request.Replaces, store.Outputs.Hash, store.OutputsVersion)
         ?? Rejection.Invalid(ExcessIn(request))
-        ?? Rejection.Invalid(request.Outputs.Select(output => ErrorIn(output, context)).FirstOrDefault(error => error is not null));
+        ?? Rejection.Invalid(request.Outputs.Select(output => ErrorIn(output, context)).FirstOrDefault(error => error is not null))
+        ?? Rejection.Invalid(CostErrorIn(request));
 
     protected override IReadOnlyList<Change> Describe(OutputList request) => store.Outputs.ChangesTo(request, domain.FeatureLevel);
 
@@ -34,6 +35,16 @@ internal sealed class OutputsHandler(DomainDescription domain, IOutputStore stor
         !domain.Tenant.IsDefault && (list.Outputs.Count > OutputList.OutputsOfTenantMax || list.Text.Length > MaxTextOfTenant)
             ? FormattableString.Invariant($"a tenant can have {OutputList.OutputsOfTenantMax} outputs, in {MaxTextOfTenant} characters")
             : null;
+
+    private string? CostErrorIn(OutputList list)
+    {
+        if (domain.Tenant.IsDefault) return null;
+        var most = new RuleLimits(domain.Tenant).StepsPerByte;
+        var steps = OutputCondition.StepsPerByteOf(list, domain.FeatureLevel);
+        if (steps <= Math.Max(most, OutputCondition.StepsPerByteOf(store.Outputs, domain.FeatureLevel))) return null;
+        return FormattableString.Invariant(
+            $"the conditions can take {steps} steps per byte, and the limit is {most}; simplify them{domain.Tenant.QuotaHint()}");
+    }
 
     private string? ErrorIn(OutputDefinition output, DecisionContext context)
     {

@@ -28,7 +28,7 @@ internal static class ReplicatedFeeds
 
     public static StateModule CreateOfTenant(ModuleSet state, AgreedFeed feed)
     {
-        var outputs = new TenantOutputs(state.Domain, feed);
+        var outputs = new TenantOutputs(state.Domain, feed, state.Scratch!.Work);
         return new(
             null, [outputs], [new OutputsHandler(state.Domain, outputs)],
             [new("definitions of outputs, with their copies", 8 * OutputsHandler.MaxTextOfTenant)]);

@@ -4,11 +4,12 @@ using Massif.Domain;
 using Massif.Reb.Kernel;
 using Massif.Reb.Wire;
 using Massif.Replicated.Framework;
+using Massif.Replicated.Preparation;
 
 namespace Massif.Replicated.Feeds;
 
 /// <summary>The outputs of a tenant other than the default one. The feed numbers them, so no two tenants share a number.</summary>
-internal sealed class TenantOutputs(DomainDescription domain, AgreedFeed feed)
+internal sealed class TenantOutputs(DomainDescription domain, AgreedFeed feed, WorkLog work)
     : StoredState("outputs", Format, domain.FeatureLevel), IOrderedApplication, IOutputStore
 {
     private static readonly StateFormat Format = new StateFormat()
@@ -18,6 +19,7 @@ internal sealed class TenantOutputs(DomainDescription domain, AgreedFeed feed)
     private static readonly State Initial = new(OutputList.Empty.Text, 0, []);
 
     private State _state = Initial;
+    private (OutputList? Of, long Steps) _cost;
 
     public OutputList Outputs { get; private set; } = OutputList.Empty;
 
@@ -35,6 +37,13 @@ internal sealed class TenantOutputs(DomainDescription domain, AgreedFeed feed)
     {
         _state = new(outputs.Text, version, feed.Number(outputs, Outputs, _state.Outputs));
         Outputs = outputs;
+    }
+
+    /// <summary>Charges the worst case of the conditions, which the cores evaluate for each event while they forward it.</summary>
+    public void Apply(in BatchHeader header, ReadOnlyMemory<byte> payload)
+    {
+        if (!ReferenceEquals(_cost.Of, Outputs)) _cost = (Outputs, OutputCondition.StepsPerByteOf(Outputs, domain.FeatureLevel));
+        if (_cost.Steps > 0) work.Add(domain.Tenant.Number, _cost.Steps * header.UnpackedLength);
     }
 
     public override void Snapshot(IBufferWriter<byte> destination)

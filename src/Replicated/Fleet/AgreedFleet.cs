@@ -15,12 +15,14 @@ public sealed class AgreedFleet(DomainDescription domain) : StoredValue<FleetSta
         .With<EnrolledAgent>("name edge group key tenant")
         .With<RetiredAgent>("name time key");
 
+    private readonly DomainTenant _tenant = domain.Tenant;
+
     /// <summary>Applies a request that an edge has passed on, and returns the outcome for the metrics. The edge may be Byzantine.</summary>
     internal string Enroll(string edge, string line, DateTimeOffset now)
     {
         if (Enrollment.Parse(line) is not { } request) return "malformed";
         if (Current.Roster.Find(request.Name)?.Key == request.Key) return "repeated";
-        if (Current.Roster.Check(request, edge, now) is not null) return "rejected";
+        if (Current.Roster.Check(request, edge, now, _tenant) is not null) return "rejected";
         Current = Current with { Version = Current.Version + 1, Roster = Current.Roster.With(request) };
         return "enrolled";
     }

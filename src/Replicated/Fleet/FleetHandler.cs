@@ -10,6 +10,8 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
 {
     private const int RevisionsMax = 1_000;
 
+    private readonly FleetLimits _limits = new(domain.Tenant);
+
     private FleetRoster Roster => fleet.Current.Roster;
 
     protected override FleetEdit? Parse(string text, ConfigErrors errors)
@@ -39,7 +41,7 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
         if (request.Invite is { } token)
         {
             // A spent token stays until its place is needed, so that its next user learns the reason.
-            var kept = roster.Invitations.Length < FleetApi.InvitationsMax ? roster.Invitations : roster.Invitations.Remove(Spent(now)!);
+            var kept = roster.Invitations.Length < _limits.Invitations ? roster.Invitations : roster.Invitations.Remove(Spent(now)!);
             roster = roster with { Invitations = kept.Add(token) };
         }
 
@@ -48,7 +50,7 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
             var leaving = names.ToHashSet();
             var retired = roster.Retired.AddRange(names.Distinct().Select(name => new RetiredAgent(name, now, Roster.Find(name)?.Key)));
             var staying = roster.Agents.RemoveAll(one => leaving.Contains(one.Name));
-            roster = new(roster.Invitations, staying, [.. retired.TakeLast(FleetApi.RetiredMax)]);
+            roster = new(roster.Invitations, staying, [.. retired.TakeLast(_limits.Retired)]);
         }
 
         fleet.Current = new(version + 1, configurations, roster);
@@ -60,15 +62,16 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
     private static int SizeOf(string text) => text.Sum(c => c is '"' or '\\' or '\n' ? 2 : c is < ' ' or > '~' ? 6 : 1);
 
     /// <summary>Drops the oldest revisions that are not in force. The ledger keeps their decisions.</summary>
-    private static List<FleetConfiguration> Trim(List<FleetConfiguration> all)
+    private List<FleetConfiguration> Trim(List<FleetConfiguration> all)
     {
         var inForce = all.GroupBy(one => one.Target).Select(one => one.Last()).Where(one => one.Text.Length > 0).ToHashSet();
         var bytes = all.Sum(one => SizeOf(one.Text));
-        while (all.Count > RevisionsMax || bytes > 2 * FleetApi.TotalBytesMax)
+        while (all.Count > RevisionsMax || bytes > 2 * _limits.TotalBytes)
         {
             // The revision that this decision replaces goes last, so that a rollback is possible.
             var previous = all.Count > 1 ? all.FindLastIndex(all.Count - 2, one => one.Target == all[^1].Target) : -1;
-            var oldest = Enumerable.Range(0, all.Count).First(i => i != previous && !inForce.Contains(all[i]));
+            var oldest = Enumerable.Range(0, all.Count).FirstOrDefault(i => i != previous && !inForce.Contains(all[i]), -1);
+            if (oldest < 0) break; // What is in force can exceed a lowered quota.
             bytes -= SizeOf(all[oldest].Text);
             all.RemoveAt(oldest);
         }
@@ -87,9 +90,10 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
     {
         if (token.Expires <= now) return Rejection.Invalid("the token has expired");
         if (Roster.Invitations.Any(one => one.Id() == token.Id())) return new(RejectionCodes.Conflict, "the token exists");
-        return Roster.Invitations.Length >= FleetApi.InvitationsMax && Spent(now) is null
-            ? Rejection.Invalid("a domain has at most 1000 usable agent tokens; revoke one")
-            : CheckEdge(token.Edge) ?? CheckTenant(token);
+        if (Roster.Invitations.Length < _limits.Invitations || Spent(now) is not null)
+            return CheckEdge(token.Edge) ?? CheckTenant(token);
+        return Rejection.Invalid(FormattableString.Invariant(
+            $"{domain.Tenant.Noun()} has at most {_limits.Invitations} usable agent tokens; revoke one{domain.Tenant.QuotaHint()}"));
     }
 
     private Rejection? Validate(ConfigurationEdit set)
@@ -99,8 +103,12 @@ internal sealed class FleetHandler(DomainDescription domain, AgreedFleet fleet) 
             return new(RejectionCodes.Conflict, $"the configuration of {set.Target} was changed in the meantime; review it and try again");
         if (set.Text.Length == 0) return newest is { Text.Length: > 0 } ? null : Rejection.Invalid($"{set.Target} has no configuration");
         var texts = fleet.Current.InForce().Where(one => one.Target != set.Target).Select(one => one.Text).Append(set.Text).ToList();
-        if (texts.Count > FleetApi.TargetsMax || texts.Sum(SizeOf) > FleetApi.TotalBytesMax)
-            return Rejection.Invalid("central configurations are limited to 200 targets and 1 MiB in total; remove some");
+        if (texts.Count > FleetApi.TargetsMax || texts.Sum(SizeOf) > _limits.TotalBytes)
+        {
+            var limits = $"200 targets and {SizeText.Of(_limits.TotalBytes)} in total";
+            return Rejection.Invalid($"central configurations are limited to {limits}; remove some{domain.Tenant.QuotaHint()}");
+        }
+
         return set.Target.Split('/') is ["edge", var id] ? CheckEdge(id) : null;
     }
 }

@@ -7,8 +7,6 @@ namespace Massif.Replicated.Fleet;
 
 internal static class ReplicatedFleet
 {
-    private const long MaxBytes = (32L * FleetApi.TotalBytesMax) + (2_048L * (FleetApi.AgentsMax + FleetApi.RetiredMax));
-
     public static StateModule Create(ModuleSet state)
     {
         var fleet = new AgreedFleet(state.Domain);
@@ -21,6 +19,8 @@ internal static class ReplicatedFleet
             };
         }
 
-        return new(Feature.Fleet, [fleet], [new FleetHandler(state.Domain, fleet)], [new("the fleet, with its copies", MaxBytes)]);
+        var limits = new FleetLimits(state.Domain.Tenant);
+        var bytes = (32L * limits.TotalBytes) + (2_048L * (limits.Agents + limits.Retired));
+        return new(Feature.Fleet, [fleet], [new FleetHandler(state.Domain, fleet)], [new("the fleet, with its copies", bytes)]);
     }
 }

@@ -21,7 +21,7 @@ public static class TenantRouting
     public static bool IsFromSharedEdge(this DomainDescription domain, in BatchHeader header)
     {
         ArgumentNullException.ThrowIfNull(domain);
-        return domain.Nodes[header.Instance.Stream.Source].Serves.Count > 0;
+        return domain.Nodes[header.Instance.Stream.Source].IsShared();
     }
 
     /// <summary>Returns whether a batch belongs to the tenant of a view. The default tenant is offered all.</summary>

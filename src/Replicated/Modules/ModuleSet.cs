@@ -32,7 +32,7 @@ public abstract class ModuleSet
         _provider = provider;
         Domain = domain;
         Counters = counters;
-        var bytes = 4 * 1024L * DecisionHistory.Most * (1 + DecisionHistory.LinesMax);
+        var bytes = 4 * DecisionHistory.MaxBytesOf(domain.Tenant);
         Add(new(null, [new DecisionHistory(domain, recorded)], [], [new("history of decisions, with its copies", bytes)]));
     }
 
@@ -95,7 +95,8 @@ public abstract class ModuleSet
         {
             CheckQuota = checkQuota,
         };
-        Add(new(null, [decisions], [], [new("receipts of decisions, for one operator", ReceiptLog.MaxPerSigner * ReceiptLog.MaxBytes)]));
+        var receiptBytes = ReceiptLog.MaxPerSignerOf(Domain.Tenant) * ReceiptLog.MaxBytes;
+        Add(new(null, [decisions], [], [new("receipts of decisions, for one operator", receiptBytes)]));
         IPostHandler[] topics = [.. Active().OfType<IPostHandler>()];
         Add(new(Feature.Ledger, [new PostBoard(Domain, topics, Counters)], [], [new("post accounts", 1024L * Signers * topics.Length)]));
         Applications = [.. Active()];

@@ -24,6 +24,9 @@ internal sealed record MatchSetup(int FeatureLevel, ImmutableArray<string> Chann
     /// <summary>Gets what lends the matchers of a tenant; null for the default tenant, for which each preparer has its own.</summary>
     public MatcherPool? Pool { get; init; }
 
+    /// <summary>Gets the rules that are a tenant's own; null if there are none.</summary>
+    public OwnRules? Own { get; init; }
+
     /// <summary>Gets whether it has neither lists nor disabled rules, like the setup of a member.</summary>
     public bool IsPlain => Lists.IsEmpty && Disabled.IsEmpty;
 
@@ -31,9 +34,10 @@ internal sealed record MatchSetup(int FeatureLevel, ImmutableArray<string> Chann
     public static RuleSet RulesAt(int featureLevel, RuleSet rules) =>
         Feature.ExtendedRules.IsAt(featureLevel) ? rules : Level1Needles.ApplyTo(rules);
 
-    /// <summary>Gives the lists and the disabled rules to a matcher of these rules.</summary>
+    /// <summary>Gives the lists, and the own and disabled rules, to a matcher of these rules.</summary>
     public void Configure(EventMatcher matcher)
     {
+        if (matcher.Own != Own) matcher.Own = Own;
         if (matcher.Lists != Lists) matcher.Lists = Lists;
         if (matcher.Disabled != Disabled) matcher.Disabled = Disabled;
     }

@@ -173,6 +173,7 @@ internal sealed class PreparedBatches(int featureLevel, TenantScratch? shared = 
         // Plain matches can be corrected: the host adds the rules that read lists, and correlation removes the disabled ones. But
         // a disabled rule leaves its fuel to the others, which may then decide more.
         if (used.Rules != Setup.Rules || !used.IsPlain || matches.Undecided.Count > 0) return null;
+        if (used.Own is not null || Setup.Own is not null) return null; // They share their fuel, whether or not they read lists.
         return Matcher.Complete(matches, batch.Bytes.Span, batch.UnpackedLength);
     }
 

@@ -25,6 +25,9 @@ internal sealed class TenantScratch(DomainDescription domain, Func<IBatchWorkers
     /// <summary>Gets the numbers of the tenants whose scheduled runs have changed. The host clears it after each turn.</summary>
     public HashSet<ushort> ChangedSchedules { get; } = [];
 
+    /// <summary>Gets what the tenants' batches have cost.</summary>
+    public WorkLog Work { get; } = new();
+
     /// <summary>Gets or sets how often the rules or lists of a tenant have changed.</summary>
     public long SetupChanges { get; set; }
 }

@@ -1,4 +1,5 @@
 using Massif.Cep;
+using Massif.Configuration;
 using Massif.Domain;
 using Massif.Replicated.Alarms;
 using Massif.Replicated.Detection;
@@ -20,7 +21,10 @@ internal static class ReplicatedRules
         {
             CheckSearches = checkSearches,
         };
-        return new(null, [earlier], [handler], [new("earlier rules, with a copy of them", 4L * EarlierRules.LengthMax)]);
+        var tenant = state.Domain.Tenant;
+        var twoVersions = 2 * Math.Min(SignedText.BytesMax, tenant.Scale(PackedText.BytesMax)); // They stay at any quota.
+        var length = Math.Max(tenant.Scale(EarlierRules.LengthMax), twoVersions);
+        return new(null, [earlier], [handler], [new("earlier rules, with a copy of them", 4 * length)]);
     }
 
     public static StateModule CreateParts(ModuleSet state)
@@ -37,7 +41,7 @@ internal static class ReplicatedRules
     {
         var correlation = state.Get<Correlation>();
         var handler = new TuningHandler(correlation, state.Get<AlarmTriage>(), state.Get<AgreedPolicy>().ActsWithoutApproval);
-        var bytes = 16 * 1024L * (RuleSwitches.Most + AlarmTriage.ExceptionsMax);
+        var bytes = 16 * 1024L * (RuleSwitches.MostOf(state.Domain.Tenant) + state.Get<AlarmTriage>().ExceptionLimit);
         return new(Feature.Tuning, [correlation.Switches], [handler], [new("disabled rules and conditions of exceptions", bytes)]);
     }
 }

@@ -40,6 +40,21 @@ internal static class TenantRules
         }
     }
 
+    /// <summary>Returns why a tenant has too many rules of its own; null if it has not. Above a lowered quota, it can keep them.</summary>
+    public static string? FindExcess(DomainTenant tenant, RuleSet current, RuleSet next)
+    {
+        if (tenant.IsDefault) return null;
+        var limits = new RuleLimits(tenant);
+        return Check("rules", limits.Rules, _ => true)
+            ?? Check("scheduled searches", limits.Searches, rule => rule.Definition.Schedule is not null)
+            ?? Check("searches that fill tables", limits.TableSearches, rule => rule.Definition.Schedule?.Into is not null);
+
+        string? Check(string what, int most, Func<Rule, bool> counts) =>
+            next.Rules.Count(counts) <= Math.Max(most, current.Rules.Count(counts))
+                ? null
+                : FormattableString.Invariant($"this tenant can have {most} {what} of its own{tenant.QuotaHint()}");
+    }
+
     /// <summary>Returns why rules cannot run in a tenant; null if they can.</summary>
     public static string? FindUnsupported(RuleSet rules) =>
         rules.Rules.FirstOrDefault(rule => rule.Definition.Keep is not null) is { Definition.Id: var id }

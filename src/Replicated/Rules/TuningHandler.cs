@@ -15,6 +15,7 @@ internal sealed class TuningHandler(Correlation correlation, AlarmTriage triage,
     : DecisionHandler<TuningEdit>(DecisionKind.Tuning, correlation.Switches.Name)
 {
     private const int CharactersPerRule = 8_000; // All conditions of a rule can run for each of its matches.
+    private const long MinConditionBytes = 1024 * 1024; // Of all compiled exceptions, with the smallest quota.
 
     private RuleSwitches Switches => correlation.Switches;
 
@@ -58,15 +59,17 @@ internal sealed class TuningHandler(Correlation correlation, AlarmTriage triage,
             return Invariant($"the conditions of one rule's exceptions can have {CharactersPerRule} characters in all; end some");
         if (edit.Do == TuningEdit.Except) return triage.LimitError();
         var after = Switches.After(edit, "", now);
-        return after.Count > RuleSwitches.Most || after.Sum(one => one.Rules.Count) > TuningEdit.RulesMax
-            ? Invariant($"at most {TuningEdit.RulesMax} rules can be disabled, by {RuleSwitches.Most} decisions; remove some rules")
+        var most = Math.Max(RuleSwitches.MostOf(triage.Tenant), Switches.Current.Switches.Count); // The quota may have been lowered.
+        return after.Count > most || after.Sum(one => one.Rules.Count) > TuningEdit.RulesMax
+            ? Invariant($"at most {TuningEdit.RulesMax} rules can be disabled, by {most} decisions; remove some rules")
             : null;
     }
 
     private string? ExcessIn(string where, DateTimeOffset now)
     {
         var used = PatternCost.Sum(triage.ConditionsAt(now).Select(one => correlation.CostOfException(one.Where!)));
-        var budget = new PatternBudget(PatternCost.OfExceptions, used);
+        var bytes = Math.Max(MinConditionBytes, triage.Tenant.Scale(PatternCost.OfExceptions.Bytes));
+        var budget = new PatternBudget(PatternCost.OfExceptions with { Bytes = bytes }, used);
         var isValid = EventFilter.TryParse(where, out _, out var error, correlation.Dialect, budget);
         return !isValid && budget.IsExceeded ? $"where: {error}" : null;
     }

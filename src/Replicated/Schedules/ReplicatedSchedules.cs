@@ -25,11 +25,13 @@ internal static class ReplicatedSchedules
         {
             Changed = state.Scratch?.ChangedSchedules,
         };
-        const long AlarmBytes = (long)RuleSchedule.MaxRules * ScheduledAlarms.MaxKeys * KeyBytes;
-        const long PartBytes = (long)RuleSchedule.MaxTableRules * ScheduledResult.MaxBytes;
+        var limits = new RuleLimits(state.Domain.Tenant);
+        var shared = correlation.Shared?.Rules.Rules.Select(rule => rule.Definition.Schedule).OfType<RuleSchedule>().ToList() ?? [];
+        var alarmBytes = (long)(limits.Searches + shared.Count) * ScheduledAlarms.MaxKeys * KeyBytes;
+        var partBytes = (long)(limits.TableSearches + shared.Count(one => one.Into is not null)) * ScheduledResult.MaxBytes;
         return new(
             Feature.ScheduledSearches, [schedules], [],
-            [new("alarms and unfinished tables of scheduled searches, with their copies", Copies * (AlarmBytes + PartBytes))]);
+            [new("alarms and unfinished tables of scheduled searches, with their copies", Copies * (alarmBytes + partBytes))]);
     }
 
     public static RunSources SourcesOf(ModuleSet state) =>

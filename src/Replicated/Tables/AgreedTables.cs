@@ -16,7 +16,7 @@ public sealed class AgreedTables(DomainDescription domain, Func<string, bool> is
     : StoredState("tables", Format, domain.FeatureLevel), IOrderedApplication
 {
     /// <summary>Searches that began before a change need the old rows. Two bounds, because a table can be tiny.</summary>
-    private const int ReplacedMax = 256, ReplacedBytesMax = LookupTable.BytesMax;
+    private const int ReplacedMax = 256;
 
     private readonly DomainTenant _tenant = domain.Tenant;
 
@@ -34,6 +34,9 @@ public sealed class AgreedTables(DomainDescription domain, Func<string, bool> is
     /// <inheritdoc />
     /// <remarks>The kernel would copy the whole state to find out whether it is empty.</remarks>
     public override bool IsStoredWhenEmpty => Current.Version > 0;
+
+    /// <summary>Gets the most bytes of all uploads, and also of all replaced tables: as many as the largest table can have.</summary>
+    internal long SpareBytes => Math.Min(LookupTable.BytesMax, _tenant.Scale(TableApi.TotalBytesMax));
 
     /// <summary>Returns a table with a revision, if it is current or this core still has it. The result must not change state.</summary>
     public LookupTable? Find(string name, string revision) =>
@@ -73,7 +76,7 @@ public sealed class AgreedTables(DomainDescription domain, Func<string, bool> is
         Current = Current.With(table.Name, new(info, table));
     }
 
-    internal void Keep(StoredUpload upload) => Current = Current.With(upload);
+    internal void Keep(StoredUpload upload) => Current = Current.With(upload, Math.Max(SpareBytes, upload.Content.Length));
 
     internal void Remove(string name)
     {
@@ -118,7 +121,7 @@ public sealed class AgreedTables(DomainDescription domain, Func<string, bool> is
     private void KeepForSearches(LookupTable old)
     {
         _replaced = _replaced.Add(old);
-        while (_replaced.Count > ReplacedMax || _replaced.Sum(table => table.Content.Length) > ReplacedBytesMax)
+        while (_replaced.Count > ReplacedMax || _replaced.Sum(table => table.Content.Length) > SpareBytes)
             _replaced = _replaced.RemoveAt(0);
     }
 

@@ -17,7 +17,7 @@ internal static class ReplicatedTables
         var handler = new TableHandler(tables, state.Get<Correlation>(), state.Get<AgreedPolicy>().ActsWithoutApproval);
 
         // The tables and the uploads with their copies in checkpoints, and the versions that running searches may still read.
-        var bytes = (3 * (state.Domain.Tenant.Scale(TableApi.TotalBytesMax) + LookupTable.BytesMax)) + LookupTable.BytesMax;
+        var bytes = (3 * (state.Domain.Tenant.Scale(TableApi.TotalBytesMax) + tables.SpareBytes)) + tables.SpareBytes;
         return new(Feature.LookupTables, [tables], [handler], [new("lookup tables, with their copies", bytes)]);
     }
 }

@@ -32,10 +32,10 @@ public sealed record TableSet(long Version, ImmutableArray<StoredLookupTable> Al
     }
 
     /// <summary>Replaces the upload of a table. The oldest others make room, so that abandoned ones block nobody.</summary>
-    internal TableSet With(StoredUpload upload)
+    internal TableSet With(StoredUpload upload, long maxBytes = LookupTable.BytesMax)
     {
         var uploads = UploadsWithout(upload.Name).Add(upload);
-        while (uploads.Count > TableApi.TablesMax || uploads.Sum(one => one.Content.Length) > LookupTable.BytesMax)
+        while (uploads.Count > TableApi.TablesMax || uploads.Sum(one => one.Content.Length) > maxBytes)
             uploads = uploads.RemoveAt(0);
         return new(Version + 1, All, uploads);
     }

@@ -6,11 +6,12 @@ namespace Massif.Replicated.Tokens;
 
 internal static class ReplicatedTokens
 {
-    private const long MaxBytes = 512L * TokenApi.TokensMax * TokenApi.ChannelsMax;
+    private const long TokenBytes = 512L * TokenApi.ChannelsMax;
 
     public static StateModule Create(ModuleSet state)
     {
         var tokens = new AgreedTokens(state.Domain);
-        return new(Feature.Tokens, [tokens], [new TokensHandler(state.Domain, tokens)], [new("query tokens, with their copies", MaxBytes)]);
+        var handler = new TokensHandler(state.Domain, tokens);
+        return new(Feature.Tokens, [tokens], [handler], [new("query tokens, with their copies", handler.Limit * TokenBytes)]);
     }
 }

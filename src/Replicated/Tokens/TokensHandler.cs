@@ -9,6 +9,8 @@ namespace Massif.Replicated.Tokens;
 internal sealed class TokensHandler(DomainDescription domain, AgreedTokens tokens)
     : DecisionHandler<TokenEdit>(DecisionKind.Tokens, tokens.Name)
 {
+    public int Limit { get; } = domain.Tenant.Scale(TokenApi.TokensMax, least: 16);
+
     protected override TokenEdit? Parse(string text, ConfigErrors errors) => TokenEdit.Parse(text, errors);
 
     protected override Rejection? Validate(TokenEdit request, DecisionContext context)
@@ -18,8 +20,12 @@ internal sealed class TokensHandler(DomainDescription domain, AgreedTokens token
         if (request.Created is not { } token) return exists ? null : Rejection.Invalid($"there is no token {request.Name}");
         if (exists) return new(RejectionCodes.Conflict, $"the token {token.Name} exists; revoke it or choose another name");
         if (all.Any(one => one.Sha256 == token.Sha256)) return Rejection.Invalid("another token has the same secret");
-        if (all.Count >= TokenApi.TokensMax)
-            return Rejection.Invalid(FormattableString.Invariant($"a domain has at most {TokenApi.TokensMax} tokens; revoke one"));
+        if (all.Count >= Limit)
+        {
+            return Rejection.Invalid(FormattableString.Invariant(
+                $"{domain.Tenant.Noun()} has at most {Limit} tokens; revoke one{domain.Tenant.QuotaHint()}"));
+        }
+
         if (token.IsExpiredAt(DateTimeOffset.UnixEpoch.AddTicks(context.Time / 100))) return Rejection.Invalid("the token has expired");
         var unknown = token.Channels.Except(domain.Channels.Select(known => known.Name)).FirstOrDefault();
         return unknown is null ? null : Rejection.Invalid($"the domain has no channel {unknown}");

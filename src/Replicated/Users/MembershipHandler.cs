@@ -27,8 +27,10 @@ internal sealed class MembershipHandler(DomainDescription domain, AgreedGroups g
         if (current.FindMember(next.Console, next.User) is { } known)
             return known.Expires < next.Expires ? null : new(RejectionCodes.Superseded, "the user has signed in again since");
         if (request.Length == 0) return Rejection.Invalid("the user is in no group");
-        var isFull = current.Members.Count(one => one.Console == next.Console) >= GroupApi.MaxMembers;
-        return isFull ? Rejection.Invalid("at most 1,000 users can sign in through groups at one console within 12 hours") : null;
+        var most = GroupApi.MaxMembersOf(domain.Tenant);
+        if (current.Members.Count(one => one.Console == next.Console) < most) return null;
+        return Rejection.Invalid(FormattableString.Invariant(
+            $"at most {most:N0} users can sign in through groups at one console within 12 hours{domain.Tenant.QuotaHint()}"));
     }
 
     protected override IReadOnlyList<Change> Describe(string[] request) => [Change.Of("group.member", ("groups", request))];

@@ -9,13 +9,15 @@ internal static class ReplicatedUsers
     public static StateModule Create(ModuleSet state)
     {
         var users = new AgreedPeople();
-        return new(null, [users], [new UsersHandler(state.Domain, users)], [new("users, with their copies", 8 * SignedText.BytesMax)]);
+        var bytes = 8 * state.Domain.Tenant.Scale(SignedText.BytesMax, UsersHandler.MinBytes);
+        return new(null, [users], [new UsersHandler(state.Domain, users)], [new("users, with their copies", bytes)]);
     }
 
     public static StateModule CreateGroups(ModuleSet state)
     {
         var (domain, groups) = (state.Domain, new AgreedGroups(state.Domain));
-        var entries = GroupApi.MaxGroups + (GroupApi.MaxMembers * domain.Operators.Count(one => one.Role == OperatorRole.Console));
+        var consoles = domain.Operators.Count(one => one.Role == OperatorRole.Console);
+        var entries = GroupApi.MaxGroupsOf(domain.Tenant) + (GroupApi.MaxMembersOf(domain.Tenant) * consoles);
         return new(
             Feature.Groups, [groups], [new GroupsHandler(domain, groups), new MembershipHandler(domain, groups, state.Get<AgreedPeople>())],
             [new("groups and members, with their copies", 8L * entries * GroupApi.MaxGroupsOfMember * GroupApi.MaxName)]);

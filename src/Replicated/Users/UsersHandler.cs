@@ -13,6 +13,9 @@ namespace Massif.Replicated.Users;
 internal sealed class UsersHandler(DomainDescription domain, AgreedPeople users)
     : DecisionHandler<PeopleList>(DecisionKind.People, users.Name)
 {
+    /// <summary>The longest list with the smallest quota, in bytes.</summary>
+    public const int MinBytes = 32 * 1024;
+
     public override (string Text, long Version)? Current => (users.List.Text, users.List.Version);
 
     protected override PeopleList? Parse(string text, ConfigErrors errors) => PeopleList.Parse("people", text, errors);
@@ -29,6 +32,9 @@ internal sealed class UsersHandler(DomainDescription domain, AgreedPeople users)
             if (!request.HasAdministrator) return Rejection.Invalid("no administrator would be left");
         }
 
+        var lengths = (users.List.Text.Length, request.Text.Length);
+        if (domain.Tenant.CheckGrowth("the users", lengths, SignedText.BytesMax, MinBytes) is { } full)
+            return Rejection.Invalid(full);
         var unknown = users.List.NewChannelsIn(request).Except(domain.Channels.Select(known => known.Name)).FirstOrDefault();
         return context.IsStrict && unknown is not null ? Rejection.Invalid($"the domain has no channel {unknown}") : null;
     }

@@ -8,8 +8,9 @@ internal static class ReplicatedWorkspace
     public static StateModule Create(ModuleSet state)
     {
         var workspace = new AgreedWorkspace(state.Domain);
+        var handler = new WorkspaceHandler(workspace, state.Domain.Has(Feature.StoreReserves), state.Domain.Tenant);
         return new(
-            Feature.Workspace, [workspace], [new WorkspaceHandler(workspace, state.Domain.Has(Feature.StoreReserves))],
-            [new("dashboards and saved searches, with their copies", 10 * WorkspaceHandler.MaxBytes)]);
+            Feature.Workspace, [workspace], [handler],
+            [new("dashboards and saved searches, with their copies", 10 * handler.ByteLimit)]);
     }
 }

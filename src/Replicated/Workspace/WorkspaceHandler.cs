@@ -7,10 +7,14 @@ using Massif.Replicated.Decisions;
 namespace Massif.Replicated.Workspace;
 
 /// <summary>Saves and removes dashboards and searches. Their texts are opaque, so their syntax needs no feature level.</summary>
-internal sealed class WorkspaceHandler(AgreedWorkspace workspace, bool hasReserves)
+internal sealed class WorkspaceHandler(AgreedWorkspace workspace, bool hasReserves, DomainTenant tenant)
     : DecisionHandler<WorkspaceEdit>(WorkspaceEdit.DecisionKind, workspace.Name)
 {
     public const int MaxItems = 500, MaxBytes = 512 * 1024;
+
+    public int ItemLimit { get; } = tenant.Scale(MaxItems, least: 100);
+
+    public int ByteLimit { get; } = tenant.Scale(MaxBytes, least: 64 * 1024);
 
     protected override WorkspaceEdit? Parse(string text, ConfigErrors errors) => WorkspaceEdit.Parse(text, errors);
 
@@ -28,11 +32,11 @@ internal sealed class WorkspaceHandler(AgreedWorkspace workspace, bool hasReserv
         if (request.Text is null) return current is null ? new(RejectionCodes.Invalid, $"there is no {subject}") : null;
         var author = context.Decision.Operator;
         var items = Others(request).Select(item => (item.Author, item.Text)).Append((Author: author, request.Text)).ToList();
-        var hasItems = Fits(items.ConvertAll(item => (item.Author, Amount: 1)), MaxItems, author);
-        var hasBytes = Fits(items.ConvertAll(item => (item.Author, Encoding.UTF8.GetByteCount(item.Text))), MaxBytes, author);
-        return !hasItems || !hasBytes
-            ? new(RejectionCodes.Invalid, "dashboards and saved searches are limited to 500 items and 512 KiB in total; remove some")
-            : null;
+        var hasItems = Fits(items.ConvertAll(item => (item.Author, Amount: 1)), ItemLimit, author);
+        var hasBytes = Fits(items.ConvertAll(item => (item.Author, Encoding.UTF8.GetByteCount(item.Text))), ByteLimit, author);
+        if (hasItems && hasBytes) return null;
+        var limits = FormattableString.Invariant($"{ItemLimit} items and {SizeText.Of(ByteLimit)} in total");
+        return Rejection.Invalid($"dashboards and saved searches are limited to {limits}; remove some{tenant.QuotaHint()}");
     }
 
     protected override IReadOnlyList<Change> Describe(WorkspaceEdit request) => [request.Describe()];

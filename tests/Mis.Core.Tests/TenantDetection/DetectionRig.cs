@@ -32,6 +32,9 @@ internal sealed class DetectionRig
         Begin(DomainEdit.WithTenants(plain, [new(1, "acme"), new(2, "beta")], [.. plain.Nodes, .. edges]));
     }
 
+    /// <summary>Gets or sets the raw line of the events that are sent.</summary>
+    public byte[] Line { get; set; } = [.. "a line"u8];
+
     public TestState Test { get; private set; } = null!;
 
     public ReplicatedState State => Test.State;
@@ -66,15 +69,15 @@ internal sealed class DetectionRig
     public void Order(SignedText decision) => Cut(Second, () => _applications.Decide(decision, Time));
 
     /// <summary>Orders a batch with an event from each of some addresses, a millisecond after the last cut.</summary>
-    public void Send(ushort edge, IEnumerable<int> sources, ushort tenant = 0) => Cut(Second / 1_000, () =>
+    public void Send(ushort edge, IEnumerable<int> sources, ushort tenant = 0, long? at = null) => Cut(Second / 1_000, () =>
     {
         var (builder, draft) = (new BatchBuilder(), new EventDraft());
         foreach (var source in sources)
         {
             Assert.True(IpAddress.TryParse($"10.{source >> 16}.{(source >> 8) & 255}.{source & 255}", out var address));
-            draft.Reset("a line"u8);
+            draft.Reset(Line);
             draft.SetAddress(EventField.SourceAddress, address);
-            draft.TimeObserved = Time;
+            draft.TimeObserved = at ?? Time;
             Assert.True(builder.TryAdd(draft));
         }
 
@@ -86,12 +89,26 @@ internal sealed class DetectionRig
     public void Pass(int seconds) => Cut(seconds * Second, () => { });
 
     /// <summary>Begins an epoch with other tenants, from the checkpoint alone.</summary>
-    public void NextEpoch(params DomainTenant[] tenants)
+    public void NextEpoch(params DomainTenant[] tenants) => NextEpoch(DomainEdit.WithTenants(Domain, tenants));
+
+    public void NextEpoch(DomainDescription next)
     {
         var checkpoint = new ArrayBufferWriter<byte>();
         _applications.CheckpointOrdered(checkpoint);
-        Begin(DomainEdit.WithTenants(Domain, tenants));
+        Begin(next);
         Assert.True(_applications.TryRestoreOrdered(checkpoint.WrittenSpan));
+    }
+
+    /// <summary>Lets the cores agree that a node has gone down, or has come back.</summary>
+    public void TogglePresence(ushort node) =>
+        Cut(Second, () => _applications.Confirm(State.Outages!.PhaseOf(node).EndedBy(node), Time));
+
+    /// <summary>Returns the length of an application's stored state.</summary>
+    public static int SizeOf(IApplicationState application)
+    {
+        var state = new ArrayBufferWriter<byte>();
+        application.Snapshot(state);
+        return state.WrittenCount;
     }
 
     private void Begin(DomainDescription domain)

@@ -1,6 +1,9 @@
+using Massif.Cep;
+using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated;
 using Massif.Replicated.Alarms;
+using Massif.Replicated.Preparation;
 using static Massif.Mis.Core.Tests.TenantDetection.DetectionRig;
 
 namespace Massif.Mis.Core.Tests.TenantDetection;
@@ -56,6 +59,91 @@ public sealed class TenantCostTests
         var file = File(Rule("own")) + string.Concat(Enumerable.Repeat($"# {new string('x', 97)}\n", 1_400));
         Assert.Contains("memory_mib", rig.Decide("acme", DecisionKind.Rules, file), StringComparison.Ordinal);
         Assert.Null(rig.Decide("beta", DecisionKind.Rules, file));
+    }
+
+    [Fact]
+    public void Own_rules_have_the_fuel_of_their_quota_and_cannot_blind_a_shared_rule()
+    {
+        var rig = new DetectionRig(File(Costly("shared", 0))) { Line = [.. Enumerable.Repeat((byte)'a', 2_000)] };
+        rig.NextEpoch(new(1, "acme"), new DomainTenant(2, "beta") { Quotas = new() { MemoryMib = TenantLimits.FullMib } });
+        var own = File([.. Enumerable.Range(1, 48).Select(i => Costly(FormattableString.Invariant($"own-{i}"), i))]);
+        Assert.Null(rig.Decide("acme", DecisionKind.Rules, own));
+        Assert.Null(rig.Decide("beta", DecisionKind.Rules, own));
+        rig.Send(OfAcme, [5]);
+        rig.Send(OfBeta, [5]);
+        rig.Pass(1);
+
+        Assert.Contains("shared", RulesOf(rig.Acme));
+        Assert.Contains(BuiltInRule.RuleCost.Id, RulesOf(rig.Acme));
+        Assert.DoesNotContain(BuiltInRule.RuleCost.Id, RulesOf(rig.Beta));
+        var work = rig.State.ScratchOfTenants!.Work.ByTenant;
+        var ofRules = work[1].Steps - (rig.Acme.Correlation.Store.Alarms * WorkLog.StepsPerAlarm);
+        Assert.InRange(ofRules, 64 * 2_000, 256 * 2_400);
+
+        static string Costly(string id, int number) => FormattableString.Invariant(
+            $"  - {{id: {id}, version: 1, title: T, where: 'event.original matches \"[ab]{{{number + 1}}}\"', key: [source.ip]}}\n");
+
+        static List<string> RulesOf(ReplicatedState tenant) => tenant.Correlation.Store.ReadLatest().ConvertAll(alarm => alarm.RuleId);
+    }
+
+    [Fact]
+    public void The_quota_limits_the_number_of_scheduled_searches()
+    {
+        var rig = new DetectionRig();
+        var searches = Enumerable.Range(0, 16).Select(i => FormattableString.Invariant(
+            $"  - {{id: s{i}, version: 1, title: T, search: 'a | stats count by host.name', every: 1h, over: 1h, key: [host.name]}}\n"));
+        Assert.Contains("15 scheduled searches", rig.Decide("acme", DecisionKind.Rules, File([.. searches])), StringComparison.Ordinal);
+        Assert.Null(rig.Decide("acme", DecisionKind.Rules, File([.. searches.Skip(1)])));
+    }
+
+    [Fact]
+    public void The_conditions_of_outputs_are_limited_and_charged()
+    {
+        var rig = new DetectionRig();
+        Assert.Contains("steps per byte", rig.Decide("acme", DecisionKind.Outputs, Outputs(tests: 40)), StringComparison.Ordinal);
+        Assert.Null(rig.Decide("acme", DecisionKind.Outputs, Outputs(tests: 2)));
+        rig.Send(OfAcme, [5]);
+        Assert.True(rig.State.ScratchOfTenants!.Work.ByTenant[1].Steps > 0);
+
+        string Outputs(int tests)
+        {
+            var patterns = Enumerable.Range(1, tests).Select(i => FormattableString.Invariant($"message matches \"[a-c]{{{i}}}x+\""));
+            return $"outputs:\n  - {{name: out, gateway: {rig.Domain.Gateways[0].Id}, send: events, " +
+                $"to: {{kind: syslog, host: siem.example.org}}, where: '{string.Join(" or ", patterns)}'}}\n";
+        }
+    }
+
+    [Fact]
+    public void A_flood_of_valid_decisions_makes_only_its_tenant_wait()
+    {
+        var rig = new DetectionRig();
+        var key = rig.Domain.Operators[0];
+        rig.NextEpoch([.. rig.Domain.Tenants.Select(one => one with { Operators = [key with { Id = one.Name, Tenant = one.Name }] })]);
+        var admission = new Admission(rig.Domain, rig.State, new());
+        for (var i = 0; i < Admission.TenantBurst; i++) Assert.Null(Submit("acme", rig.Time));
+        Assert.Equal(RejectionCodes.Busy, Submit("acme", rig.Time));
+        Assert.Null(Submit("beta", rig.Time));
+        Assert.Null(Submit("acme", rig.Time + Second));
+
+        string? Submit(string tenant, long time)
+        {
+            var decision = rig.Sign(DecisionKind.Groups, tenant, new GroupEdit("staff", PersonRole.Viewer).ToString());
+            return admission.CheckDecision(decision with { Tenant = tenant }, tenant, time)?.Code;
+        }
+    }
+
+    [Fact]
+    public void The_cores_accept_a_lost_tenant_from_an_edge_only_while_it_is_draining()
+    {
+        var rig = new DetectionRig();
+        foreach (var (draining, source) in new (string[], int)[] { (["acme"], 1), ([], 2) })
+        {
+            var nodes = rig.Domain.Nodes.Select(node => node.IsShared() ? node with { Serves = ["beta"], Draining = draining } : node);
+            rig.NextEpoch(DomainEdit.WithTenants(rig.Domain, rig.Domain.Tenants, [.. nodes]));
+            rig.Send(SharedEdge, [source], tenant: 1);
+            rig.Pass(1);
+            Assert.Equal(1, rig.Acme.Correlation.Store.Alarms);
+        }
     }
 
     [Fact]

@@ -94,10 +94,10 @@ internal sealed class SharedEdge : IDisposable
     /// <summary>Lets time pass without a turn.</summary>
     public void Sleep(int milliseconds) => Advance(milliseconds * 1_000_000L);
 
-    /// <summary>Begins an epoch in which the edge serves only one tenant.</summary>
-    public void ServeOnly(string tenant)
+    /// <summary>Begins an epoch in which the edge serves only one tenant, or all.</summary>
+    public void ServeOnly(string tenant, params string[] draining)
     {
-        Domain = DomainEdit.WithTenants(Domain, Domain.Tenants, Serving(Domain, tenant));
+        Domain = DomainEdit.WithTenants(Domain, Domain.Tenants, Serving(Domain, tenant, draining));
         Host.ChangeDomain(Parts, Now);
     }
 
@@ -127,8 +127,8 @@ internal sealed class SharedEdge : IDisposable
         _test.Dispose();
     }
 
-    private static List<DomainNode> Serving(DomainDescription domain, string tenant) =>
-        [.. domain.Nodes.Select(node => node.Index == Self ? node with { Serves = [tenant] } : node)];
+    private static List<DomainNode> Serving(DomainDescription domain, string tenant, params string[] draining) =>
+        [.. domain.Nodes.Select(node => node.Index == Self ? node with { Serves = [tenant], Draining = draining } : node)];
 
     private void Advance(long nanoseconds) =>
         Now = Now with { Now = new(Now.Now.Nanoseconds + nanoseconds), WallNanoseconds = Now.WallNanoseconds + nanoseconds };

@@ -236,6 +236,46 @@ public sealed class SharedEdgeTests
     }
 
     [Fact]
+    public void A_draining_tenant_loses_nothing_that_was_read_and_can_return_without_a_restart()
+    {
+        using var edge = new SharedEdge(settings: "pipeline:\n  - aggregate: {seconds: 60, key: [host.name]}");
+        edge.Send(1, "first");
+        edge.Send(1, "kept by the pipeline");
+        edge.ServeOnly("t2", draining: "t1");
+        edge.Pass(0);
+        Assert.Equal(2, edge.MessagesOf(1).Count);
+        AssertPause(isPaused: true);
+
+        edge.Send(1, "on its way");
+        edge.Ask(1, question: 7);
+        edge.Pass(100);
+        Assert.Equal([7], edge.Answers());
+        Assert.Equal("on its way", edge.MessagesOf(1)[^1]);
+
+        edge.ServeOnly("t2");
+        Assert.Contains("does not list t1", edge.Host.TenantWarning, StringComparison.Ordinal);
+        edge.ServeOnly("all");
+        AssertPause(isPaused: false);
+        Assert.Null(edge.Host.TenantWarning);
+
+        void AssertPause(bool isPaused)
+        {
+            Assert.True(((IInputHost)edge.Host).TryTakePause(out var change));
+            Assert.Equal(new("t1", isPaused), change);
+        }
+    }
+
+    [Fact]
+    public void A_tenant_that_was_cut_off_without_draining_returns_only_with_a_restart()
+    {
+        using var edge = new SharedEdge();
+        edge.ServeOnly("t2");
+        edge.ServeOnly("all");
+        Assert.Equal((true, false), (edge.Host.IsPaused("t1"), edge.Host.IsPaused("t2")));
+        Assert.Contains("need a restart", edge.Host.TenantWarning, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_paused_tenant_waits_at_the_gate_and_holds_up_no_other()
     {
         var gate = new InputGate(new());

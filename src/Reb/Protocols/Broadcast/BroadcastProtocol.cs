@@ -90,8 +90,8 @@ public sealed partial class BroadcastProtocol : IProtocol
     /// <summary>Like <see cref="AnnounceCredit()"/>, for one source.</summary>
     public void AnnounceCredit(NodeIndex edge, Instant now) => Core.OnSourceConnected(edge.Value, now, this);
 
-    /// <summary>Applies a quota to new batches, and to the credit of their sources.</summary>
-    public void Limit(IBatchQuota quota) => _packer.Quota = _quota = quota;
+    /// <summary>Applies a further quota to new batches, and to the credit of their sources.</summary>
+    public void Limit(IBatchQuota quota) => _packer.Quota = _quota = _quota is null ? quota : new BothQuotas(_quota, quota);
 
     /// <summary>Reads a delivered batch; false if it was never here or retention has deleted it.</summary>
     public bool TryRead(StreamIncarnation incarnation, ulong seq, out EncodedBatch batch) => _payloads.TryRead(incarnation, seq, out batch);

@@ -16,3 +16,17 @@ public interface IBatchQuota
     /// <summary>Returns the most credit that an edge may get (R15), in bytes.</summary>
     long CreditOf(NodeIndex edge);
 }
+
+/// <summary>Two quotas, of which the stricter one holds.</summary>
+internal sealed class BothQuotas(IBatchQuota first, IBatchQuota second) : IBatchQuota
+{
+    public bool Defers(in BatchHeader header, Instant now) => first.Defers(header, now) || second.Defers(header, now);
+
+    public void Charge(in BatchHeader header, ReadOnlyMemory<byte> payload, Instant now)
+    {
+        first.Charge(header, payload, now);
+        second.Charge(header, payload, now);
+    }
+
+    public long CreditOf(NodeIndex edge) => Math.Min(first.CreditOf(edge), second.CreditOf(edge));
+}
