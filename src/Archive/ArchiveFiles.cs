@@ -29,7 +29,7 @@ internal sealed class ArchiveFiles : IDisposable
         _packer = options.Group?.Packer ?? new();
         _splitter = options.Group is null ? CreateSplitter() : null;
         _builds = new(options.HasSegments ? options.SegmentWorkers : [], [.. options.Channels.Select(channel => channel.Name)]);
-        (Cold, ColdReader) = (ColdCatalog.Open(options.Directory), new(options.Cold, options.Directory));
+        (Cold, ColdReader) = (ColdCatalog.Open(options.Directory), new(options.Cold, options.Directory, options.Group?.ColdParts));
         Catalog = new(options.Directory, options.Members);
         List<BlockFile> packed = [.. BlockFile.OpenAll(options.Directory, arePacked: true)];
         _fresh = [.. BlockFile.OpenAll(options.Directory, arePacked: false)];

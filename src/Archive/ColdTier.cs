@@ -10,7 +10,7 @@ public sealed class ColdTier : IColdHost
 {
     /// <summary>Memory for cached parts, read-ahead and the block that is being uploaded or verified, in bytes.</summary>
     public const long MaxBytes =
-        ColdReader.CacheBytes + (ColdThreads.Count * (ReadMeter.MaxBytes + ISearchTurn.SmallBytes)) + (3 * BlockBuilder.BytesMax)
+        PartCache.MaxBytes + (ColdThreads.Count * (ReadMeter.MaxBytes + ISearchTurn.SmallBytes)) + (3 * BlockBuilder.BytesMax)
         + StoreListing.MaxBytes + VerifiedObjects.MaxBytes;
 
     private const int Concurrency = 16, MaxGroupsPerStep = 8;

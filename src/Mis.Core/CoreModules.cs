@@ -48,6 +48,7 @@ internal static class CoreModules
             new PolicyModule(),
             new TopicModule(),
             new EpochModule(),
+            new TenantKeyModule(ledger),
             new RemovalModule(),
             backup,
             new AuditModule(),

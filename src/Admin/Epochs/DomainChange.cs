@@ -69,6 +69,8 @@ internal sealed class DomainChange(DomainSession session, bool yes)
         await EvidenceGuard.CheckAsync(session, next, cancel);
         session.StopIfDryRun();
         if (BeforeSigning is not null) await BeforeSigning(cancel);
+        var needsKeys = next.Archive?.Cold is not null && session.Domain.Archive?.Cold is null; // Some tenants may have none yet.
+        await new TenantKeySupply(session).EnsureAsync(next.Tenants.Skip(needsKeys ? 0 : session.Domain.Tenants.Count), cancel);
 
         var (now, text) = (TimeProvider.System.GetUtcNow(), DomainText.Of(next));
         var decision = session.NeedsApproval(DecisionKind.Domain, id)

@@ -13,6 +13,8 @@ internal sealed class TenantRemoval(DomainSession session, string name)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250), Longest = TimeSpan.FromMinutes(1);
 
+    private RemovalResponse? _locked; // The report with the most cold objects that the store does not delete.
+
     private string Again => $"To continue, run again: massif tenant rm {name}";
 
     /// <summary>Returns the description without the tenant, its nodes and its keys.</summary>
@@ -43,6 +45,7 @@ internal sealed class TenantRemoval(DomainSession session, string name)
         {
             if (await RemovedTenants.FindAsync(client, session.Domain, [name], cancel) is [{ IsHeld: true }])
                 throw Failure.NotDone($"{name} is removed, but a legal hold keeps its data. See: massif hold ls. {Again}");
+            remains.AddRange(DestroyKeys());
             remains.AddRange(await EraseEntriesAsync(client, cancel));
         }
         catch (IOException failure)
@@ -59,9 +62,13 @@ internal sealed class TenantRemoval(DomainSession session, string name)
 
         return new(
         [
-            $"Done. The cores have destroyed the events, alarms and settings of {name}.",
+            $"Done. The cores have destroyed the events, alarms, settings and key of {name}.",
+            "Its key is also gone from this directory and from the key backups that it has written, so no domain backup and no "
+                + "cold object gives its events. Delete any other copy of the key, such as in another administrator's directory.",
+            .. DescribeLocked(),
             "This does not reach what its outputs have sent, issued proofs, or the disks of edges, agents and gateways.",
-            "Backups and holders of the ledger keep its data until their next run, and their older copies keep it for good.",
+            "Domain backups and holders of the ledger keep its alarms and settings until their next run, and backups of the archive its "
+                + "events. Their older copies keep these for good.",
             "The ledger keeps its name, the hashes of its events, kept evidence, and the records of holds and erasures.",
         ]);
     }
@@ -87,6 +94,42 @@ internal sealed class TenantRemoval(DomainSession session, string name)
         var count = (await own.SearchAsync(new() { Kind = SearchKind.Count }, cancel)).Read()?.Count;
         var events = count is null ? "all events" : Invariant($"the {count:N0} stored events");
         session.Say($"This destroys {events} of {name}, with its alarms, rules and users. Its name can never be used again.");
+    }
+
+    /// <summary>Destroys the key in the domain directory and in the key backups that it knows. Returns what remains.</summary>
+    private List<string> DestroyKeys()
+    {
+        var remains = new List<string>();
+        var keyring = TenantKeyring.In(session.Home);
+        Attempt(keyring.Path, () => keyring.Destroy(name));
+        foreach (var backup in TenantKeyBackup.KnownIn(session.Home))
+        {
+            Attempt(backup.Path, () => backup.Destroy(name));
+            if (backup.Exists) continue;
+            remains.Add($"the key backup {backup.Path}: it is missing or not mounted. If it no longer exists anywhere, delete its "
+                + $"line in {TenantKeyBackup.ListIn(session.Home)}");
+        }
+
+        return remains;
+
+        void Attempt(string place, Action destroy)
+        {
+            try
+            {
+                destroy();
+            }
+            catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+            {
+                remains.Add($"its key in {place}: {failure.Message}");
+            }
+        }
+    }
+
+    private IEnumerable<string> DescribeLocked()
+    {
+        if (_locked is not { LockedObjects: { } count }) yield break;
+        var cause = _locked.LockedUntil is { } until ? Invariant($"They are locked until {until:u}") : "It refuses to delete them";
+        yield return Invariant($"The cold store keeps {count:N0} objects below tenants/{name}. {cause}, and the cores keep trying.");
     }
 
     /// <summary>Erases the bodies of the tenant's ledger entries. Returns what remains.</summary>
@@ -126,6 +169,7 @@ internal sealed class TenantRemoval(DomainSession session, string name)
             var responses = await Task.WhenAll(session.Domain.Replicas.Select(async core =>
                 (core.Id, Left: (await cores.GetAsync(core.Id, path, cancel)).As<RemovalResponse>())));
             var remains = responses.Select(one => Describe(one.Id, one.Left)).OfType<string>().ToList();
+            _locked = responses.Select(one => one.Left).Where(left => left?.LockedObjects > 0).MaxBy(left => left!.LockedObjects);
             if (remains.Count == 0 || session.Time.GetElapsedTime(began) > Longest) return remains;
             if (hasBegunEpoch || responses.Count(one => one.Left is { NeedsEpoch: true }) < client.Options.OneCorrect) continue;
 

@@ -5,17 +5,12 @@ namespace Massif.Archive;
 /// <summary>Fetches, decrypts and verifies parts of objects, and remembers which objects have failed that. Thread-safe.</summary>
 /// <param name="options">The settings; null if they have been removed although the catalog has objects.</param>
 /// <param name="directory">The archive, in which the damage is recorded; null to keep it in memory.</param>
-internal sealed class ColdReader(ColdOptions? options, string? directory = null)
+/// <param name="cache">The cache that it shares with other archives; null for one of its own.</param>
+internal sealed class ColdReader(ColdOptions? options, string? directory = null, PartCache? cache = null)
 {
-    public const int CacheBytes = 8 * 1024 * 1024;
-
-    private const int EntryBytes = 320;
-
-    private readonly Lock _gate = new();
-
+    private readonly PartCache _cache = cache ?? new();
     private volatile ColdKey[]? _keys;
-    private Dictionary<string, Lazy<Task<byte[][]>>> _recent = [], _older = [];
-    private long _recentBytes, _fetched, _requests, _verified, _neededFromTicks;
+    private long _fetched, _requests, _verified, _neededFromTicks;
 
     /// <summary>Gets the settings.</summary>
     /// <exception cref="IOException">There are none.</exception>
@@ -76,27 +71,11 @@ internal sealed class ColdReader(ColdOptions? options, string? directory = null)
         ReadCachedAsync(part.Hash, part.Length, () => ReadAsync(entry, [part], CancellationToken.None));
 
     /// <summary>Returns the cached bytes with a key, or fetches them.</summary>
-    public Task<byte[][]> ReadCachedAsync(string key, int length, Func<Task<byte[][]>> fetch)
-    {
-        Lazy<Task<byte[][]>>? read;
-        lock (_gate)
-        {
-            read = _recent.GetValueOrDefault(key) ?? _older.GetValueOrDefault(key);
-            if (read is null or { IsValueCreated: true, Value: { IsCompleted: true, IsCompletedSuccessfully: false } })
-                read = new(fetch);
-            if (!_recent.ContainsKey(key) && (_recentBytes += length + EntryBytes) > CacheBytes / 2)
-                (_older, _recent, _recentBytes) = (_recent, [], length + EntryBytes);
-            _recent[key] = read;
-        }
-
-        return read.Value;
-    }
+    public Task<byte[][]> ReadCachedAsync(string key, int length, Func<Task<byte[][]>> fetch) =>
+        _cache.ReadAsync((directory, key), length, fetch);
 
     /// <summary>Empties the cache, which may have parts with erased events.</summary>
-    public void ForgetCached()
-    {
-        lock (_gate) (_older, _recent, _recentBytes) = ([], [], 0);
-    }
+    public void ForgetCached() => _cache.Clear();
 
     /// <summary>Counts a request of a search, proof or copy.</summary>
     public void CountRequest(long bytes)

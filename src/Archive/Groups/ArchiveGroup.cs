@@ -15,6 +15,8 @@ public sealed class ArchiveGroup(string directory, TimeProvider time)
 
     internal BlockCache Cache { get; } = new(BlockCache.DefaultBytes);
 
+    internal PartCache ColdParts { get; } = new();
+
     internal ExpiryClockFile Clock { get; } = new(Path.Combine(directory, ExpiryClockFile.Name), time);
 
     internal SparePacker Packer { get; } = new();

@@ -28,7 +28,7 @@ internal sealed class ColdAdoption(
     /// <exception cref="IOException">The store or too many cores do not work.</exception>
     public async Task<IReadOnlyList<string>> RunAsync(CancellationToken cancel)
     {
-        var signers = new ColdTimeline(session.Domain.Name, null, await ReadSignersAsync(cancel));
+        var signers = new ColdTimeline(session.Domain.Name, null, await ReadSignersAsync(cancel)).For(session.Tenant);
         var inventory = new ColdInventory(options with { Domain = session.Domain.Name })
         {
             IsKnown = signers.Knows,
@@ -61,7 +61,7 @@ internal sealed class ColdAdoption(
         {
             var faults = session.Domain.Quorums.Faults;
             if (ChainCopy.Merge(pages, faults, epoch, null) is null)
-                pages = await ChainClient.ReadAsync(client, session.Domain, epoch, cancel);
+                pages = await ChainClient.ReadAsync(client.In(DomainTenant.DefaultName), session.Domain, epoch, cancel);
             if (ChainCopy.Merge(pages, faults, epoch, null) is { } next && DomainDescription.Parse(next.Text).Domain is { } earlier)
                 signers.Add(ColdSigners.Of(earlier));
         }
@@ -96,6 +96,13 @@ internal sealed class ColdAdoption(
         var needed = options.ReadKeys().Where(key => page.Exists(listing => listing.Name.StartsWith(IdOf(key), StringComparison.Ordinal)))
             .Where(key => _givenKeys.Add(IdOf(key))).ToList();
         if (needed.Count == 0) return;
+        if (session.Tenant != DomainTenant.DefaultName)
+        {
+            var keys = needed.ConvertAll(key => new TenantKey(session.Tenant, Convert.ToHexStringLower(key)));
+            await new TenantKeySupply(session) { Known = keys }.EnsureAsync(cancel);
+            return;
+        }
+
         var cores = new ColdKeyClient(client);
         foreach (var core in await cores.GetAsync(cancel))
         {

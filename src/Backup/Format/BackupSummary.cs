@@ -31,6 +31,9 @@ internal sealed record BackupSummary(
     /// <summary>Gets the number of tenants besides the default one whose events it has; null in a domain without tenants.</summary>
     public int? Tenants { get; init; }
 
+    /// <summary>Gets the directory with the tenants' keys that a run has written; null if it has written none.</summary>
+    public string? TenantKeys { get; init; }
+
     /// <summary>Summarizes a manifest.</summary>
     public static BackupSummary Of(Manifest manifest) => new(
         manifest.Domain, manifest.Attestation.Time, manifest.Point.Epoch,

@@ -94,6 +94,9 @@ internal sealed record TenantParts(string Name, IReadOnlyList<Part> Parts, long 
     /// <summary>Gets whether the tenant was removed, and a legal hold keeps what earlier runs have copied.</summary>
     public bool IsRemoved { get; init; }
 
+    /// <summary>Returns the IDs of the keys that its files need.</summary>
+    public IEnumerable<string> ListKeys() => Parts.Select(part => part.Key).OfType<string>().Distinct();
+
     /// <summary>Returns a sentence that is about a tenant.</summary>
     public static string Prefix(string tenant, string sentence) =>
         tenant == DomainTenant.DefaultName ? sentence : $"Tenant {tenant}: {sentence}";
@@ -154,6 +157,9 @@ internal sealed record Part(string Kind, long First = 0, long Last = 0)
 
     /// <summary>Gets the agreed time of its newest events. Release 0.3.0 leaves it out.</summary>
     public DateTimeOffset? Newest { get; init; }
+
+    /// <summary>Gets the ID of the tenant's key that encrypts it; null for a part of the default tenant or the domain.</summary>
+    public string? Key { get; init; }
 
     /// <summary>Gets the only channel of its events.</summary>
     public string? Only { get; init; }

@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Security.Cryptography;
+using Massif.Domain;
 using Massif.Storage;
 using Massif.Vault;
 using NSec.Cryptography;
@@ -14,6 +15,7 @@ internal sealed class PartFiles(string directory)
     private const string Folder = "parts", Temporary = "new";
     private const int ReservePercent = 6; // Nodes on the same file system pause at 5 %.
 
+    private readonly Dictionary<string, TenantKey> _tenantKeys = [];
     private bool _hasWritten;
 
     /// <summary>Gets the path of the manifest of the last run that finished.</summary>
@@ -28,6 +30,15 @@ internal sealed class PartFiles(string directory)
     /// <summary>Gets the keys to decrypt with; null if the parts are not encrypted.</summary>
     public IReadOnlyList<Key>? Identities { get; init; }
 
+    /// <summary>Lets it read and write the parts that name these keys.</summary>
+    public void AddKeys(IEnumerable<TenantKey> keys)
+    {
+        foreach (var key in keys) _tenantKeys[key.ToId()] = key;
+    }
+
+    /// <summary>Returns whether it has the key of a tenant with an ID.</summary>
+    public bool HasKey(string id) => _tenantKeys.ContainsKey(id);
+
     /// <summary>Returns whether the directory is a backup, or has nothing but hidden files and what a first run has left.</summary>
     public bool IsUsable() => !Directory.Exists(directory) || File.Exists(ManifestPath) || Directory.EnumerateFileSystemEntries(directory)
         .Select(Path.GetFileName)
@@ -39,6 +50,7 @@ internal sealed class PartFiles(string directory)
     /// <summary>Stores a part, and returns it with the hash and length of its file.</summary>
     public Part Write(Part part, ReadOnlySpan<byte> content)
     {
+        if (part.Key is not null) content = PartCipher.Encrypt(KeyOf(part), content);
         using var stored = new MemoryStream();
         using (var encrypted = Recipients.Count == 0 ? null : Age.Encrypt(stored, Recipients))
         using (var compressed = IsCompressed(part) ? new ZLibStream(encrypted ?? stored, CompressionLevel.Fastest, leaveOpen: true) : null)
@@ -102,21 +114,9 @@ internal sealed class PartFiles(string directory)
 
     /// <summary>Returns the verified content of a part.</summary>
     /// <exception cref="IOException">It is damaged, or no identity opens it.</exception>
-    public ReadOnlyMemory<byte> Read(Part part)
-    {
-        using var file = Open(part);
-        if (CheckLength(part, file) is { } error) throw new BackupException(error);
-        var bytes = new byte[part.Bytes];
-        file!.ReadExactly(bytes);
-        if (Convert.ToHexStringLower(SHA256.HashData(bytes)) != part.Sha256) throw new BackupException(Altered(part));
-        if (Identities is null && !IsCompressed(part)) return bytes;
-        using var stored = new MemoryStream(bytes);
-        using var decrypted = Identities is null ? null : Age.Decrypt(stored, Identities);
-        using var expanded = IsCompressed(part) ? new ZLibStream(decrypted ?? stored, CompressionMode.Decompress) : null;
-        using var content = new MemoryStream(bytes.Length);
-        (expanded ?? decrypted)!.CopyTo(content);
-        return content.GetBuffer().AsMemory(0, (int)content.Length);
-    }
+    public ReadOnlyMemory<byte> Read(Part part) => part.Key is null
+        ? ReadStored(part)
+        : PartCipher.Decrypt(KeyOf(part), ReadStored(part).Span) ?? throw new BackupException($"{PathOf(part)} cannot be decrypted");
 
     /// <summary>Deletes the files that are none of some parts.</summary>
     public void DeleteOthers(IEnumerable<Part> parts)
@@ -144,6 +144,25 @@ internal sealed class PartFiles(string directory)
             foreach (var name in group?.Names().Where(IsPart).ToList() ?? []) yield return (group!, name);
         }
     }
+
+    private ReadOnlyMemory<byte> ReadStored(Part part)
+    {
+        using var file = Open(part);
+        if (CheckLength(part, file) is { } error) throw new BackupException(error);
+        var bytes = new byte[part.Bytes];
+        file!.ReadExactly(bytes);
+        if (Convert.ToHexStringLower(SHA256.HashData(bytes)) != part.Sha256) throw new BackupException(Altered(part));
+        if (Identities is null && !IsCompressed(part)) return bytes;
+        using var stored = new MemoryStream(bytes);
+        using var decrypted = Identities is null ? null : Age.Decrypt(stored, Identities);
+        using var expanded = IsCompressed(part) ? new ZLibStream(decrypted ?? stored, CompressionMode.Decompress) : null;
+        using var content = new MemoryStream(bytes.Length);
+        (expanded ?? decrypted)!.CopyTo(content);
+        return content.GetBuffer().AsMemory(0, (int)content.Length);
+    }
+
+    private TenantKey KeyOf(Part part) =>
+        _tenantKeys.GetValueOrDefault(part.Key!) ?? throw new BackupException($"the tenant's key with the ID {part.Key} is missing");
 
     private ForeignDirectory? OpenParts()
     {

@@ -4,6 +4,7 @@ using Massif.Admin;
 using Massif.Archive;
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Mis.Core.Cold;
 using static System.FormattableString;
 
@@ -24,6 +25,13 @@ internal sealed class ColdRestore(
     private readonly CopiedRanges _copies = new(backup.Manifest.Parts);
     private readonly ConcurrentDictionary<string, string?> _errors = new();
 
+    /// <summary>Gets the tenant. A backup refers only to objects of the default one, and copies the events of the others.</summary>
+    public string Tenant { get; init; } = DomainTenant.DefaultName;
+
+    private bool IsDefault => Tenant == DomainTenant.DefaultName;
+
+    private IEnumerable<Part> Listed => IsDefault ? backup.Manifest.PartsOf(Part.Cold) : [];
+
     /// <summary>Gives the cores the keys from the backup and the command line. One that needs them and fails reports that later.</summary>
     public static async Task GiveKeysAsync(DomainSession session, IReadOnlyList<byte[]> keys, CancellationToken cancel)
     {
@@ -36,32 +44,32 @@ internal sealed class ColdRestore(
     /// <remarks>A lost object must not keep the others from being restored.</remarks>
     public async Task SendAsync(CoreUploads cores, CancellationToken cancel)
     {
-        await GiveKeysAsync(session, options.ColdKeysWith(backup), cancel);
+        if (IsDefault) await GiveKeysAsync(session, options.ColdKeysWith(backup), cancel);
         if (options.WithoutCold) return;
         foreach (var channel in newer.Objects.GroupBy(entry => entry.Channel).OrderBy(channel => channel.Key, StringComparer.Ordinal))
         {
             foreach (var page in channel.Chunk(ColdApi.PageSize)) await SendAsync(cores, page, new(From: "store"), cancel);
         }
 
-        foreach (var part in backup.Manifest.PartsOf(Part.Cold).Reverse())
+        foreach (var part in Listed.Reverse())
         {
             // Where the backup has a copy, a lost object must leave a gap for it.
             foreach (var alike in EntriesOf(part).GroupBy(_copies.Has))
                 await SendAsync(cores, [.. alike], new(Lost: alike.Key ? "gap" : "damaged"), cancel);
         }
 
-        foreach (var (core, error) in _errors) session.Say($"WARNING: {core}: {error}.");
+        foreach (var (core, error) in _errors) session.Say(TenantParts.Prefix(Tenant, $"WARNING: {core}: {error}."));
     }
 
     /// <summary>Reports the events that only cold objects have. Returns false if some that have not expired cannot be searched.</summary>
     public async Task<bool> ConfirmAsync(VotingClient client, CancellationToken cancel)
     {
-        var referred = Coverage.CountReferred(backup.Manifest.Parts);
+        var referred = IsDefault ? Coverage.CountReferred(backup.Manifest.Parts) : 0;
         if (referred == 0 && newer.Objects.Count == 0) return true;
         var searchable = await SearchableFrom.ReadAsync(client, session.Domain, cancel);
         var needs = await new ColdPeers(client, session.Domain).ListChannelsAsync(cancel);
         var hasObjects = _errors.Count <= session.Domain.Quorums.Faults;
-        var lacking = backup.Manifest.PartsOf(Part.Cold).Where(part => (ulong)part.First < searchable.Of(part.Only))
+        var lacking = Listed.Where(part => (ulong)part.First < searchable.Of(part.Only))
             .SelectMany(EntriesOf).Where(entry => IsHidden(entry) && !_copies.Has(entry)).ToList();
         var bound = hasObjects ? "" : "at most ";
         var restored = Math.Max(0, referred - lacking.Sum(entry => entry.Events));
@@ -69,8 +77,9 @@ internal sealed class ColdRestore(
         if (newer.Objects.Count > 0)
         {
             var adopted = newer.Objects.Where(entry => !IsHidden(entry)).ToList();
-            session.Show($"Adopted {BackupSummary.Count(adopted.Count, "cold object", "cold objects")} newer than the backup, with "
-                + $"{bound}{Events(adopted.Sum(entry => entry.Events))}.");
+            var objects = BackupSummary.Count(adopted.Count, "cold object", "cold objects");
+            session.Show(TenantParts.Prefix(
+                Tenant, $"Adopted {objects} newer than the backup, with {bound}{Events(adopted.Sum(entry => entry.Events))}."));
         }
 
         var lost = lacking.Concat(newer.Objects.Where(IsHidden))
@@ -78,8 +87,8 @@ internal sealed class ColdRestore(
             .Sum(entry => entry.Events);
         if (lost > 0)
         {
-            session.Say(Invariant($"{lost:N0} cold events are not searchable. The cores need the store, keys and channels that they had ")
-                + "before. Correct that, and run this command again.");
+            session.Say(TenantParts.Prefix(Tenant, Invariant($"{lost:N0} cold events are not searchable. The cores need the store, ")
+                + "keys and channels that they had before. Correct that, and run this command again."));
         }
 
         return hasObjects && lost == 0;
@@ -100,7 +109,7 @@ internal sealed class ColdRestore(
         return cores.EachAsync(
             async (core, end) =>
             {
-                var response = await cores.PostAsync(core, path, body, end);
+                var response = await cores.PostAsync(Tenant, core, path, body, end);
                 if (response is { Bytes: null, IsTransient: false } && request.Lost != "gap") _errors.TryAdd(core, response.Error);
                 return response.IsTransient ? response : null;
             },

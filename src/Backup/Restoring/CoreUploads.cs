@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Massif.Admin;
 using Massif.Client;
+using Massif.Domain;
 
 namespace Massif.Backup;
 
@@ -25,6 +26,10 @@ internal sealed class CoreUploads(DomainSession session, VotingClient client)
     /// <summary>Sends a body to one core.</summary>
     public Task<BackupResponse> PostAsync(string core, string path, ReadOnlyMemory<byte> body, CancellationToken cancel) =>
         _cores.PostAsync(core, path, body, cancel);
+
+    /// <summary>Sends a body to one core, in a tenant.</summary>
+    public Task<BackupResponse> PostAsync(string tenant, string core, string path, ReadOnlyMemory<byte> body, CancellationToken cancel) =>
+        (tenant == DomainTenant.DefaultName ? _cores : new(client.In(tenant))).PostAsync(core, path, body, cancel);
 
     /// <summary>Runs a step for every core, and repeats it while its failure is transient.</summary>
     /// <param name="step">Returns null on success, and otherwise the failure.</param>

@@ -42,6 +42,14 @@ internal sealed record RestoreOptions(string Directory, string? Identity, bool S
     /// <summary>Gets whether the cores may keep less than those of the lost domain, or lack a cold key.</summary>
     public bool Force { get; init; }
 
+    /// <summary>Gets the full path of the backup of the tenants' keys; null for the default place.</summary>
+    public string? TenantKeys { get; init; }
+
+    /// <inheritdoc cref="TenantKeyPlaces.Lost"/>
+    public IReadOnlyList<string> LostKeys { get; init; } = [];
+
+    public TenantKeyPlaces FindKeyPlaces(DomainSession session) => new(TenantKeys, session.Home) { Lost = LostKeys };
+
     /// <summary>Returns the keys in a backup, which begin with the current one, and then those that were given.</summary>
     public IReadOnlyList<byte[]> ColdKeysWith(OpenBackup backup) =>
         [.. backup.ColdKeys.Concat(StoreKeys).DistinctBy(ColdKeys.FingerprintOf)];
@@ -55,7 +63,12 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
     public static RestoreOptions? FindBegun(DomainSession session, SignedText proposal) =>
         PendingRestore.Read(session) is { } pending && proposal.Kind == DecisionKind.Domain && proposal.Epoch == pending.Epoch
         && DomainDescription.Parse(proposal.Text).Domain?.RestartState?.ToString() == pending.State
-            ? new(pending.Directory, pending.Identity, pending.SkipsDamaged) { WithoutCold = pending.WithoutCold }
+            ? new(pending.Directory, pending.Identity, pending.SkipsDamaged)
+            {
+                WithoutCold = pending.WithoutCold,
+                TenantKeys = pending.TenantKeys,
+                LostKeys = pending.LostKeys ?? [],
+            }
             : null;
 
     /// <summary>Runs the restore. Returns whether it is complete.</summary>
@@ -74,14 +87,16 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
         session.StopIfDryRun("upload the rest of the backup");
         var newer = PendingRestore.Read(session)?.Newer ?? NewerHistory.None;
         var plan = newer.PlanFor(backup.Manifest);
-        var upload = new RestoreUpload(session, backup, options, plan) { Replacements = newer.Replacements };
+        var ofTenants = session.Domain.PresentTenants().Skip(1)
+            .ToDictionary(tenant => tenant.Name, tenant => newer.PlanFor(backup.Manifest, tenant.Name));
+        var upload = new RestoreUpload(session, backup, options, plan) { Replacements = newer.Replacements, Tenants = ofTenants };
         var hasEvents = await upload.RunAsync(cancel);
         var isErased = await new ErasureReplay(session, backup.Manifest, plan.LastPosition).RunAsync(cancel);
         if (hasEvents && isErased) PendingRestore.Delete(session);
         foreach (var line in backup.Manifest.Gaps().Concat(newer.DescribeLeftOut(backup.Manifest))) session.Say(line);
 
         // The last events of each channel had not been uploaded. A hole before a later object means that an object is lost.
-        var hasLostObjects = plan.Holes([]).Any(hole => hole.After is not null);
+        var hasLostObjects = ofTenants.Values.Append(plan).SelectMany(own => own.Holes([])).Any(hole => hole.After is not null);
         var isWhole = hasEvents && isErased && backup.Manifest.Gaps().Count == 0 && newer.LeftOut == 0 && !hasLostObjects;
         session.Show(isWhole ? "The domain is restored." : "The domain is running, but the restore is incomplete.");
         session.Show(
@@ -115,7 +130,8 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             var (present, state) = (session.Domain, backup.State.For(session.Domain.Quorums));
             var nodes = made.Aggregate(present.Nodes, (all, one) => DomainEdit.Add(all, one.Node with { Since = present.Epoch + 1 }));
             var notes = backup.Manifest.Attestation.ToNotes().ToList();
-            if (newer.Objects.Count > 0) notes.Add(FeedContinuation.NoteOf(newer.PlanFor(backup.Manifest).LastPosition));
+            if (newer.Objects.Count > 0 || newer.Tenants is not null)
+                notes.Add(FeedContinuation.NoteOf(newer.PlanFor(backup.Manifest).LastPosition));
             var next = DomainEdit.Restart(present, nodes, Digest.Of(state.Span), id, notes);
             if (!options.Force) await RequireRetentionAsync(next, made, newer.LaterArchive ?? present.Archive, cancel);
             ListKeys(next);
@@ -127,6 +143,8 @@ internal sealed class DomainRestore(DomainSession session, OpenBackup backup, Re
             {
                 Newer = newer,
                 WithoutCold = options.WithoutCold,
+                TenantKeys = options.TenantKeys,
+                LostKeys = options.LostKeys is [] ? null : options.LostKeys,
             }.Write(session);
             using var client = new RestartClient(session.Client);
             var delivery = new RestartDelivery(session, client, next, state, new Dictionary<string, string>());

@@ -6,29 +6,49 @@ using Massif.Domain;
 namespace Massif.Backup;
 
 /// <summary>Reads the events of a domain's backup without a domain. It checks the hashes, but not who signed the manifest.</summary>
-internal static class EventExport
+internal sealed class EventExport
 {
     private const int Days = 36_500;
+
+    private readonly Manifest _manifest;
+    private readonly PartFiles _files;
+    private readonly TenantKeySearch? _keys;
+
+    /// <summary>Opens a backup.</summary>
+    /// <exception cref="IOException">Its manifest is damaged, or it needs an identity.</exception>
+    public EventExport(string directory, string? identityFile, string? tenantKeys)
+    {
+        (var signed, _files) = OpenBackup.Read(directory, identityFile);
+        _manifest = signed.Content;
+        if (_manifest.Tenants is null) return;
+        _keys = new(directory, new(tenantKeys), _files.Identities);
+        _files.AddKeys(_keys.Keys);
+    }
+
+    /// <summary>Gets its tenants, except the default one.</summary>
+    public IReadOnlyList<string> Tenants => [.. _manifest.Tenants?.Select(tenant => tenant.Name) ?? []];
 
     /// <summary>Returns whether a directory is the backup of a domain.</summary>
     public static bool IsDomainBackup(string directory) => File.Exists(new PartFiles(directory).ManifestPath);
 
-    /// <summary>Returns the tenants of a backup, except the default one.</summary>
-    /// <exception cref="IOException">Its manifest is damaged.</exception>
-    public static IReadOnlyList<string> ListTenants(string directory) =>
-        [.. SignedManifest.Read(new PartFiles(directory).ManifestPath)?.Content.Tenants?.Select(tenant => tenant.Name) ?? []];
+    /// <summary>Returns why the events of a tenant cannot be decrypted; null if they can.</summary>
+    public string? FindKeyError(string tenant)
+    {
+        if (_manifest.Tenants?.FirstOrDefault(one => one.Name == tenant) is not { } own) return null;
+        if (_keys!.WasRemoved(own)) return "it was removed, and its key is destroyed";
+        return _keys.FindMissing(own).Count > 0 ? _keys.DescribeMissing([tenant]) : null;
+    }
 
     /// <summary>Writes the matching events as JSON, part by part. Returns the gaps, and whether it refers to cold events.</summary>
     /// <exception cref="IOException">The backup is damaged, or the identity does not fit.</exception>
-    public static (IReadOnlyList<string> Gaps, bool HasCold) Run(
-        string directory, string? identityFile, string tenant, SearchQuestion question, Action<byte[]> write, CancellationToken cancel)
+    public (IReadOnlyList<string> Gaps, bool HasCold) Run(
+        string tenant, SearchQuestion question, Action<byte[]> write, CancellationToken cancel)
     {
-        var (signed, files) = OpenBackup.Read(directory, identityFile);
-        var manifest = signed.Content.Of(tenant) ?? throw new BackupException($"the backup has no tenant {tenant}");
+        var manifest = _manifest.Of(tenant) ?? throw new BackupException($"the backup has no tenant {tenant}");
         foreach (var part in manifest.PartsOf(Part.Events))
         {
             var span = part.ToSpan();
-            var copy = ArchiveCopy.Read(files.Read(part), span) ?? throw new BackupException($"the part {part.Sha256} is malformed");
+            var copy = ArchiveCopy.Read(_files.Read(part), span) ?? throw new BackupException($"the part {part.Sha256} is malformed");
             if (copy.Batches.Count == 0) continue;
             var scratch = Directory.CreateTempSubdirectory("massif-export-"); // Only its owner can enter it.
             try

@@ -26,7 +26,7 @@ internal sealed class EventUpload(DomainSession session, OpenBackup backup, Core
         foreach (var tenant in session.Domain.PresentTenants().Select(tenant => tenant.Name))
         {
             if (backup.Manifest.Of(tenant) is { } own) hasAll &= await SendAsync(tenant, own, cancel);
-            else await SendNoneAsync(tenant, cancel);
+            else if (!backup.KeylessTenants.Contains(tenant) && !backup.RemovedTenants.Contains(tenant)) await SendNoneAsync(tenant, cancel);
         }
 
         return hasAll;
@@ -48,7 +48,7 @@ internal sealed class EventUpload(DomainSession session, OpenBackup backup, Core
                     ? failed
                     : null,
             cancel);
-        session.Say($"The tenant {tenant} was added after the backup, so it starts without events, rules of its own and users.");
+        session.Say($"The tenant {tenant} was added after the backup, which therefore lacks its events, rules and users.");
     }
 
     private async Task<bool> SendAsync(string tenant, Manifest own, CancellationToken cancel)

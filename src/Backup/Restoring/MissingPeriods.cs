@@ -15,37 +15,47 @@ internal sealed class MissingPeriods(DomainSession session, Manifest manifest, R
 {
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(30), Pause = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>Gets the newer objects of each tenant except the default one.</summary>
+    public Dictionary<string, RestorePlan> Tenants { get; init; } = [];
+
+    /// <summary>Gets those of these tenants whose events in the backup cannot be decrypted.</summary>
+    public IReadOnlyList<string> Keyless { get; init; } = [];
+
     private string Reason => FormattableString.Invariant($"neither in the backup of {manifest.Attestation.Time:s}Z nor in the cold store");
 
     private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
 
     /// <summary>Writes off the holes among the newer objects, which would hide all earlier events and keep the backup's out.</summary>
+    /// <remarks>Each tenant has its own holes, so that the searches of the others do not warn of them.</remarks>
     public async Task WriteOffHolesAsync(VotingClient client, CancellationToken cancel)
     {
-        if (newer.Objects.Count == 0) return;
-        var channels = (await new ColdPeers(client, session.Domain).ListChannelsAsync(cancel)).Keys;
-        var holes = newer.Holes(channels);
-        var hasTenants = session.Domain.PresentTenants().Skip(1).Any();
-        if (holes.Count == 0 && !hasTenants) return;
-        var known = new WriteOffsResponse(await session.ReadWriteOffsAsync(cancel), 0);
-        var losses = holes.Where(hole => !known.Covers(hole.Channel, hole.First, hole.Last)).Select(LossOf).ToList();
+        var (open, affected) = (new List<HistoryLoss>(), new List<(string Tenant, List<HistoryLoss> Losses)>());
+        foreach (var (tenant, plan) in Tenants.Prepend(new(DomainTenant.DefaultName, newer)))
+        {
+            var losses = await FindHolesAsync(ClientOf(tenant), tenant, plan, cancel);
+            if (losses.Count == 0) continue;
+            var known = await ClientOf(tenant).QueryAsync(LossApi.WriteOffs, Empty.Value, cancel)
+                ?? throw new BackupException($"fewer than f + 1 cores report the same write-offs. {CoreUploads.Again}");
+            open.AddRange(losses.Where(loss => !known.Covers(loss.Channel, loss.First, loss.Last)));
+            affected.Add((tenant, losses));
+        }
 
-        // The cold store has no events of the other tenants, so they lack all positions after the backup.
-        var period = Period(HistoryLoss.AllChannels, manifest.Attestation.Time, EndOf(newer.Objects.MaxBy(entry => entry.Last)!));
-        var ofTenants = period with { First = newer.BackupPosition + 1, Last = newer.LastPosition };
-        var isNeeded = hasTenants && ofTenants.First <= ofTenants.Last;
-        if (isNeeded && !known.WriteOffs.Any(one => one.Loss == ofTenants)) losses.Add(ofTenants);
-        await session.WriteOffAsync(losses, Reason, cancel);
-        foreach (var hole in holes) session.Say($"Recorded as missing: {LossOf(hole).Describe()}.");
-        if (isNeeded) session.Say($"Recorded as missing for all tenants but default: {ofTenants.Describe()}.");
-        await WaitUntilAppliedAsync(client, cancel);
+        if (affected.Count == 0) return;
+        await session.WriteOffAsync(open, Reason, cancel);
+        foreach (var (tenant, losses) in affected)
+        {
+            foreach (var loss in losses) session.Say(TenantParts.Prefix(tenant, $"Recorded as missing: {loss.Describe()}."));
+            await WaitUntilAppliedAsync(ClientOf(tenant), cancel);
+        }
+
+        VotingClient ClientOf(string tenant) => tenant == DomainTenant.DefaultName ? client : client.In(tenant);
     }
 
     /// <summary>Writes off the time from the last restored event to the restore.</summary>
     public async Task WriteOffOutageAsync(CancellationToken cancel)
     {
         if (!session.Domain.Has(Feature.WriteOffs)) return;
-        var last = newer.Objects.MaxBy(entry => entry.Last);
+        var last = Tenants.Values.Append(newer).SelectMany(plan => plan.Objects).MaxBy(entry => entry.Last);
         var outage = Period(HistoryLoss.AllChannels, last is null ? manifest.Attestation.Time : EndOf(last), Now);
         var known = await session.ReadWriteOffsAsync(cancel);
         try
@@ -69,6 +79,24 @@ internal sealed class MissingPeriods(DomainSession session, Manifest manifest, R
 
     private static HistoryLoss Period(string channel, DateTimeOffset since, DateTimeOffset until) =>
         since <= until ? new(channel, 0, 0, since, until) : new(channel, 0, 0, until, since);
+
+    private async Task<List<HistoryLoss>> FindHolesAsync(VotingClient client, string tenant, RestorePlan plan, CancellationToken cancel)
+    {
+        var losses = new List<HistoryLoss>();
+        if (plan.Objects.Count > 0)
+        {
+            var channels = (await new ColdPeers(client, session.Domain).ListChannelsAsync(cancel)).Keys;
+            losses.AddRange(plan.Holes(channels).Select(LossOf));
+        }
+        else if (plan.LastPosition > plan.BackupPosition)
+        {
+            losses.Add(LossOf(new(HistoryLoss.AllChannels, plan.BackupPosition + 1, plan.LastPosition, Before: null, After: null)));
+        }
+
+        if (Keyless.Contains(tenant) && plan.BackupPosition > 0)
+            losses.Add(new(HistoryLoss.AllChannels, 1, plan.BackupPosition, DateTimeOffset.UnixEpoch, manifest.Attestation.Time));
+        return Tenants.Count == 0 ? losses : losses.ConvertAll(loss => loss with { Tenant = tenant });
+    }
 
     private HistoryLoss LossOf(ColdHole hole)
     {

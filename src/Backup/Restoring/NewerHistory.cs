@@ -16,6 +16,8 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
 {
     private const int MaxExamples = 10;
 
+    private ulong? _lastPosition; // Of all tenants.
+
     public static NewerHistory None { get; } = new([], 0, 0, []);
 
     /// <summary>Gets the section <c>archive</c> of the store's newest description, unless the administrator's is as new.</summary>
@@ -23,6 +25,9 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
 
     /// <summary>Gets the entries that erasures have put in place of some that the backup lists; null for none.</summary>
     public IReadOnlyList<string>? Replacements { get; init; }
+
+    /// <summary>Gets the same as <see cref="Objects"/> for each other tenant that has some; null if none has.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<string>>? Tenants { get; init; }
 
     /// <summary>Gets the cores whose signatures count; null if the store was not searched. It is not stored.</summary>
     [JsonIgnore]
@@ -55,25 +60,38 @@ internal sealed record NewerHistory(IReadOnlyList<string> Objects, int LeftOut, 
 
         var known = backup.Later.Select(step => step.Domain).Concat(options.Descriptions);
         var timeline = ColdTimeline.Of([own, .. known, session.Domain], manifest.Point.Origin).With(later.Signers);
-        var found = await new StoreSearch(session, backup, options, timeline).RunAsync(cancel);
+        var search = new StoreSearch(session, backup, options, timeline);
+        var found = await search.RunAsync(cancel);
         if (!options.Force) await RequireKeysAsync(session, keys, found, cancel);
         var sorted = NewerObjects.Sort(found, canAdopt ? timeline : null, (ulong)manifest.Point.Position, manifest.Attestation.Time);
-        if (chainError is not null && sorted.LeftOut.Count > 0)
+        var ofTenants = await new NewerOfTenants(session, backup, options).FindAsync(search, timeline, cancel);
+        var leftOut = sorted.LeftOut.Concat(ofTenants.Values.SelectMany(tenant => tenant.LeftOut)).ToList();
+        var adopted = ofTenants.Where(tenant => tenant.Value.Plan.Objects.Count > 0)
+            .ToDictionary(one => one.Key, one => LinesOf(one.Value));
+        if (chainError is not null && leftOut.Count > 0)
             throw new BackupException($"the descriptions in the cold store cannot be read ({chainError}). Nothing was changed. Try again");
         return new(
-            [.. sorted.Plan.Objects.Select(entry => entry.ToLine())],
-            sorted.LeftOut.Count,
-            sorted.LeftOut.Sum(one => one.Entry?.Events ?? 0),
-            [.. sorted.LeftOut.Take(MaxExamples).Select(one => $"{one.Name}: {one.Cause}")])
+            LinesOf(sorted),
+            leftOut.Count,
+            leftOut.Sum(one => one.Entry?.Events ?? 0),
+            [.. leftOut.Take(MaxExamples).Select(one => $"{one.Name}: {one.Cause}")])
         {
             Timeline = timeline,
+            Tenants = adopted.Count == 0 ? null : adopted,
             LaterArchive = later.Newest?.Epoch > session.Domain.Epoch ? later.Newest.Archive : null,
         };
+
+        static IReadOnlyList<string> LinesOf(NewerObjects newer) => [.. newer.Plan.Objects.Select(entry => entry.ToLine())];
     }
 
-    public RestorePlan PlanFor(Manifest manifest) => new(
-        (ulong)manifest.Point.Position,
-        [.. Objects.Select(line => ColdObject.Parse(line) ?? throw new BackupException("restore.pending is damaged"))]);
+    public RestorePlan PlanFor(Manifest manifest, string tenant = DomainTenant.DefaultName)
+    {
+        var own = tenant == DomainTenant.DefaultName ? Objects : Tenants?.GetValueOrDefault(tenant) ?? [];
+        _lastPosition ??= Objects.Concat(Tenants?.Values.SelectMany(lines => lines) ?? []).Max(line => (ulong?)Parse(line).Last) ?? 0;
+        return new((ulong)manifest.Point.Position, [.. own.Select(Parse)]) { LastOfTenants = _lastPosition.Value };
+
+        static ColdObject Parse(string line) => ColdObject.Parse(line) ?? throw new BackupException("restore.pending is damaged");
+    }
 
     /// <summary>Returns the lines that name the objects that are left out, and say how to read them.</summary>
     public IEnumerable<string> DescribeLeftOut(Manifest manifest)

@@ -21,13 +21,21 @@ internal sealed class OpenBackup
     /// <param name="identityFile">The file with the age keys; null for none.</param>
     /// <param name="known">The newest description that the administrator has.</param>
     /// <param name="skipsDamaged">Whether damaged events, bodies and records count as gaps. Otherwise they are errors.</param>
+    /// <param name="places">Where the keys of its tenants are.</param>
     /// <exception cref="IOException">It cannot be restored.</exception>
-    public OpenBackup(string directory, string? identityFile, DomainDescription known, bool skipsDamaged)
+    public OpenBackup(string directory, string? identityFile, DomainDescription known, bool skipsDamaged, TenantKeyPlaces places)
     {
         (var signed, _files) = Read(directory, identityFile);
         Manifest = signed.Content;
         if (Manifest.Point.Epoch > known.Epoch && Manifest.Domain == known.Name) Later = Follow(known, DescriptionsFrom(known.Epoch));
-        var own = signed.RequireTrust(Later is [.., var newest] ? newest.Domain : known);
+        var current = Later is [.., var newest] ? newest.Domain : known;
+        var own = signed.RequireTrust(current);
+        if (current.Tenants.Count > 0 || Manifest.Tenants is not null)
+        {
+            TenantKeys = new(directory, places, _files.Identities);
+            _files.AddKeys(TenantKeys.Keys);
+            Manifest = WithoutUnreadableTenants(current, places);
+        }
         var damaged = Manifest.AllParts().Select(part => (Part: part, Error: _files.Check(part, readsContent: false)))
             .Where(one => one.Error is not null).ToList();
         RequireTolerable(damaged, skipsDamaged);
@@ -48,6 +56,15 @@ internal sealed class OpenBackup
 
     /// <summary>Gets the manifest, without the parts that are skipped.</summary>
     public Manifest Manifest { get; }
+
+    /// <summary>Gets the keys of tenants that were found; null in a domain without tenants.</summary>
+    public TenantKeySearch? TenantKeys { get; }
+
+    /// <summary>Gets the tenants that were removed since. <see cref="Manifest"/> leaves their events out.</summary>
+    public List<string> RemovedTenants { get; } = [];
+
+    /// <summary>Gets the tenants whose keys were given up. <see cref="Manifest"/> leaves their events out too.</summary>
+    public List<string> KeylessTenants { get; } = [];
 
     /// <summary>Gets the state.</summary>
     public SavedState State { get; }
@@ -76,6 +93,12 @@ internal sealed class OpenBackup
             File.ReadAllText(identityFile ?? throw new BackupException("it is encrypted; add --identity FILE")));
         return (signed, new(directory) { Identities = identities });
     }
+
+    /// <summary>Returns what the user must know about the tenants that were removed since, and about the keys of the others.</summary>
+    public IEnumerable<string> DescribeTenants() => RemovedTenants
+        .Select(name => $"The tenant {name} was removed, so its events are left out. The backup still has its alarms and settings, "
+            + $"in the state and the ledger. After a restore, destroy these with: massif tenant rm {name}")
+        .Append(TenantKeys?.DescribeUnsaved(Manifest.Tenants ?? [])).OfType<string>();
 
     /// <summary>Returns the verified content of a part.</summary>
     public ReadOnlyMemory<byte> Read(Part part) => _files.Read(part);
@@ -123,6 +146,26 @@ internal sealed class OpenBackup
         throw new BackupException(string.Join("; ", damaged.Take(MaxReported).Select(one => one.Error))
             + (damaged.Count > MaxReported ? FormattableString.Invariant($"; and {damaged.Count - MaxReported} more files") : "")
             + (isTolerable ? ". To restore the rest, add --skip-damaged" : ""));
+    }
+
+    private Manifest WithoutUnreadableTenants(DomainDescription current, TenantKeyPlaces places)
+    {
+        var removed = current.Tenants.Where(tenant => tenant.IsRemoved).Select(tenant => tenant.Name).ToHashSet();
+        var readable = new List<TenantParts>();
+        foreach (var tenant in Manifest.Tenants ?? [])
+        {
+            if (removed.Contains(tenant.Name) || TenantKeys!.WasRemoved(tenant)) RemovedTenants.Add(tenant.Name);
+            else if (TenantKeys.FindMissing(tenant).Count > 0) KeylessTenants.Add(tenant.Name);
+            else readable.Add(tenant);
+        }
+
+        if (KeylessTenants.FindAll(name => !places.MayLack(name)) is [_, ..] needed) throw TenantKeys!.Refuse(needed);
+        var shortfalls = KeylessTenants.Select(name => TenantParts.Prefix(name, "Its key is missing, so its events are left out."));
+        return Manifest with
+        {
+            Tenants = Manifest.Tenants is null ? null : readable,
+            Shortfalls = [.. Manifest.Shortfalls, .. shortfalls],
+        };
     }
 
     private List<(Tile, byte[])> CheckLedger()

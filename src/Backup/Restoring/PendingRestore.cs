@@ -19,6 +19,12 @@ internal sealed record PendingRestore(uint Epoch, string State, string Directory
     /// <summary>Gets whether the cold store is not used.</summary>
     public bool WithoutCold { get; init; }
 
+    /// <inheritdoc cref="RestoreOptions.TenantKeys"/>
+    public string? TenantKeys { get; init; }
+
+    /// <summary>Gets the tenants that do without their history if their key is missing; null for none.</summary>
+    public IReadOnlyList<string>? LostKeys { get; init; }
+
     public static PendingRestore? Read(DomainSession session) =>
         File.Exists(PathIn(session)) ? ApiJson.TryRead<PendingRestore>(File.ReadAllBytes(PathIn(session))) : null;
 

@@ -4,6 +4,7 @@ using Massif.Admin;
 using Massif.Archive;
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.Ledger;
 using Massif.Reb.Protocol;
 using static System.FormattableString;
@@ -17,6 +18,9 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
 
     /// <inheritdoc cref="NewerHistory.Replacements"/>
     public IReadOnlyList<string>? Replacements { get; init; }
+
+    /// <summary>Gets the newer objects of each tenant except the default one.</summary>
+    public Dictionary<string, RestorePlan> Tenants { get; init; } = [];
 
     private Manifest Manifest => backup.Manifest;
 
@@ -32,10 +36,18 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
             $"Restored the state and {BackupSummary.Count(Manifest.Point.LedgerSize, "ledger entry", "ledger entries")}.");
         await SendEvidenceAsync(cores, cancel);
         var cold = new ColdRestore(session, backup, options, newer, Replacements ?? []);
-        var missing = new MissingPeriods(session, Manifest, newer);
-        await cold.SendAsync(cores, cancel);
+        var ofTenants = Tenants.Where(tenant => tenant.Value.Objects.Count > 0)
+            .Select(tenant => new ColdRestore(session, backup, options, tenant.Value, []) { Tenant = tenant.Key }).ToList();
+        var missing = new MissingPeriods(session, Manifest, newer)
+        {
+            Tenants = Tenants,
+            Keyless = [.. backup.KeylessTenants.Concat(backup.RemovedTenants).Where(Tenants.ContainsKey)],
+        };
+        await SendTenantKeysAsync(cores, client, cancel);
+        foreach (var own in ofTenants.Prepend(cold)) await own.SendAsync(cores, cancel);
         await missing.WriteOffHolesAsync(client, cancel);
         var hasEvents = await new EventUpload(session, backup, cores, client).RunAsync(cancel) & await cold.ConfirmAsync(client, cancel);
+        foreach (var own in ofTenants) hasEvents &= await own.ConfirmAsync(client.In(own.Tenant), cancel);
         await missing.WriteOffOutageAsync(cancel);
         await ConfirmEvidenceAsync(client, cancel);
         await new LedgerClient(client, session.Domain).GetCheckpointAsync(cancel);
@@ -60,6 +72,17 @@ internal sealed class RestoreUpload(DomainSession session, OpenBackup backup, Re
                     : null;
             },
             cancel);
+    }
+
+    // No backup of a node has them. A tenant whose key is lost gets a new one.
+    private async Task SendTenantKeysAsync(CoreUploads cores, VotingClient client, CancellationToken cancel)
+    {
+        if (Tenants.Count == 0) return;
+        List<TenantKey> keys = [.. backup.TenantKeys?.Keys.Where(key => Tenants.ContainsKey(key.Tenant)) ?? []];
+        await cores.EachAsync(
+            async (core, end) => await new TenantKeyClient(client).GiveAsync(core, keys, end) is { Bytes: null } failed ? failed : null,
+            cancel);
+        await new TenantKeySupply(session) { Known = keys }.EnsureAsync(cancel);
     }
 
     private async Task SendLedgerAsync(CoreUploads cores, CancellationToken cancel)

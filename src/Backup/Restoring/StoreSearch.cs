@@ -26,23 +26,45 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
 
     private readonly ConcurrentDictionary<string, string> _errors = new();
     private volatile bool _hasColdCore;
+    private ColdSettings? _direct; // The store, once it has been listed without the cores.
 
     /// <summary>Gets the agreed time before which objects are skipped.</summary>
     public DateTimeOffset Since { get; init; } = backup.Manifest.Attestation.Time;
 
-    /// <summary>Returns the objects; none if the domain has no cold tier.</summary>
+    /// <summary>Gets whether <see cref="RunAsync"/> has found a store.</summary>
+    public bool HasStore => _hasColdCore || IsDirect;
+
+    /// <summary>Gets whether it has listed that store without the cores.</summary>
+    public bool IsDirect => _direct is not null;
+
+    /// <summary>Returns the objects of the default tenant; none if the domain has no cold tier.</summary>
     /// <exception cref="BackupException">The store cannot be listed.</exception>
     public async Task<IReadOnlyList<FoundObject>> RunAsync(CancellationToken cancel)
     {
         if (options.Store is { } given) return await ListDirectlyAsync(given, cancel);
-        if (Merge(await ListThroughCoresAsync(cancel)) is { } objects) return objects;
+        if (Merge(await ListThroughCoresAsync(DomainTenant.DefaultName, cancel)) is { } objects) return objects;
         if (ColdReferences.FindStore(session.Domain, url: null, options.Access) is { } store && options.ColdKeysWith(backup).Count > 0)
             return await ListDirectlyAsync(store, cancel);
 
         var hasStore = _hasColdCore || session.Domain.Archive?.Cold is not null || backup.Manifest.ColdStore is not null
             || backup.Manifest.PartsOf(Part.Cold).Any();
-        var causes = _errors.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => $"{one.Key}: {one.Value}");
-        return hasStore ? throw Unlisted(string.Join("; ", causes.DefaultIfEmpty("the cores list different objects"))) : [];
+        return hasStore ? throw Unlisted(DescribeErrors()) : [];
+    }
+
+    /// <summary>Returns the objects of another tenant, which it lists in the way that has worked for the default one.</summary>
+    /// <exception cref="BackupException">The store cannot be listed.</exception>
+    public async Task<IReadOnlyList<FoundObject>> ListTenantAsync(string tenant, IReadOnlyList<byte[]> keys, CancellationToken cancel)
+    {
+        if (_direct is null) return Merge(await ListThroughCoresAsync(tenant, cancel)) ?? throw Unlisted(DescribeErrors());
+        try
+        {
+            using var store = new TenantStore(ColdStores.Existing(ColdStores.Open(_direct)), tenant);
+            return (await ScanAsync(store, keys, tenant, cancel)).Objects;
+        }
+        catch (IOException failure)
+        {
+            throw Unlisted(failure.Message);
+        }
     }
 
     private static BackupException Unlisted(string cause) => new(
@@ -50,6 +72,12 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
         + "or name the store with --store and --key. To go on without it, add --without-cold; its newer events can then never be adopted");
 
     private static BackupException TooMany() => new(Invariant($"more than {MaxObjects:N0} objects are newer than the backup"));
+
+    private string DescribeErrors()
+    {
+        var causes = _errors.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => $"{one.Key}: {one.Value}");
+        return string.Join("; ", causes.DefaultIfEmpty("the cores list different objects"));
+    }
 
     // A wrong prefix looks like a store in which nothing is newer.
     private void RequireNotEmpty(long names)
@@ -64,15 +92,11 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
         {
             using var store = ColdStores.Existing(ColdStores.Open(settings));
             var keys = options.ColdKeysWith(backup);
-            var inventory = new ColdInventory(new(store, () => keys) { Domain = session.Domain.Name })
-            {
-                Since = Since,
-                IsKnown = timeline.Knows,
-            };
             if (keys.Count == 0) throw new IOException("its key is missing");
-            var objects = await inventory.ScanAsync(cancel).Where(ColdListings.MayHaveEvents).Take(MaxObjects + 1).ToListAsync(cancel);
-            RequireNotEmpty(inventory.Names);
-            return objects.Count <= MaxObjects ? objects : throw TooMany();
+            var (objects, names) = await ScanAsync(store, keys, DomainTenant.DefaultName, cancel);
+            RequireNotEmpty(names);
+            _direct = settings;
+            return objects;
         }
         catch (IOException failure)
         {
@@ -80,7 +104,19 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
         }
     }
 
-    private async Task<List<List<FoundObject>>> ListThroughCoresAsync(CancellationToken cancel)
+    private async Task<(List<FoundObject> Objects, long Names)> ScanAsync(
+        IColdStore store, IReadOnlyList<byte[]> keys, string tenant, CancellationToken cancel)
+    {
+        var inventory = new ColdInventory(new(store, () => keys) { Domain = session.Domain.Name })
+        {
+            Since = Since,
+            IsKnown = timeline.For(tenant).Knows,
+        };
+        var objects = await inventory.ScanAsync(cancel).Where(ColdListings.MayHaveEvents).Take(MaxObjects + 1).ToListAsync(cancel);
+        return objects.Count <= MaxObjects ? (objects, inventory.Names) : throw TooMany();
+    }
+
+    private async Task<List<List<FoundObject>>> ListThroughCoresAsync(string tenant, CancellationToken cancel)
     {
         using var client = session.Connect();
         using var late = CancellationTokenSource.CreateLinkedTokenSource(cancel);
@@ -90,7 +126,8 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
         {
             try
             {
-                return await ListAsync(new(client), core.Id, late.Token);
+                // A core that has failed would cost its timeout for each tenant.
+                return _errors.ContainsKey(core.Id) ? null : await ListAsync(client, tenant, core.Id, late.Token);
             }
             catch (Exception failure) when (failure is IOException or OperationCanceledException && !cancel.IsCancellationRequested)
             {
@@ -105,8 +142,10 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
         return [.. lists.OfType<List<FoundObject>>()];
     }
 
-    private async Task<List<FoundObject>> ListAsync(BackupClient cores, string core, CancellationToken cancel)
+    private async Task<List<FoundObject>> ListAsync(VotingClient client, string tenant, string core, CancellationToken cancel)
     {
+        var isDefault = tenant == DomainTenant.DefaultName;
+        var cores = new BackupClient(isDefault ? client : client.In(tenant));
         var path = ColdAdoptionApi.Scan.PathFor(new(Guid.NewGuid().ToString("N"), Since.ToUnixTimeSeconds()));
         var keys = Encoding.ASCII.GetBytes(string.Join('\n', timeline.Epochs.SelectMany(epoch => epoch.Keys).Distinct()));
         var objects = new List<FoundObject>();
@@ -116,9 +155,9 @@ internal sealed class StoreSearch(DomainSession session, OpenBackup backup, Rest
             if (response.Bytes is not null || response.Status == HttpStatusCode.ServiceUnavailable) _hasColdCore = true;
             var page = response.As<ColdScanResponse>() ?? throw new IOException(response.Error ?? "its response is malformed");
             objects.AddRange(page.Objects.Select(ColdListings.Read)
-                .Select(found => found with { Signatures = [.. found.Signatures.Where(timeline.Knows).Distinct()] }));
+                .Select(found => found with { Signatures = [.. found.Signatures.Where(timeline.For(tenant).Knows).Distinct()] }));
             if (!page.IsComplete) continue;
-            RequireNotEmpty(page.Names);
+            if (isDefault) RequireNotEmpty(page.Names);
             return objects;
         }
 

@@ -55,6 +55,8 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
 
     private BackupRun? Whole { get; init; }
 
+    private string? KeyId { get; init; }
+
     private Manifest Current => start with
     {
         Tenants = _tenants.Count == 0 ? null : [.. _tenants.Values.Select(one => one.Name == _open?.Tenant.Name ? _open.Saved : one)],
@@ -72,12 +74,24 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
 
     public IEnumerable<Part> PartsOf(string kind) => _parts.Where(part => part.Kind == kind);
 
+    /// <summary>Returns the IDs of the keys that the saved events of a tenant need.</summary>
+    public IEnumerable<string> ListKeysOf(string tenant) => _tenants.GetValueOrDefault(tenant)?.ListKeys() ?? [];
+
     /// <summary>Returns the part of this run that has the events of a tenant. It ends that of the tenant before.</summary>
-    public BackupRun Enter(DomainTenant tenant)
+    /// <param name="tenant">The tenant.</param>
+    /// <param name="keys">Its keys, which have a verified backup. The first encrypts the new parts.</param>
+    public BackupRun Enter(DomainTenant tenant, IReadOnlyList<TenantKey> keys)
     {
+        files.AddKeys(keys);
         if (_open is not null) _tenants[_open.Tenant.Name] = _open.Saved;
         _tenants.TryAdd(tenant.Name, new(tenant.Name, []));
-        return _open = new(files, key, Current.Of(tenant.Name)!) { Whole = this, Tenant = tenant, Redacted = Redacted };
+        return _open = new(files, key, Current.Of(tenant.Name)!)
+        {
+            Whole = this,
+            Tenant = tenant,
+            Redacted = Redacted,
+            KeyId = keys[0].ToId(),
+        };
     }
 
     /// <summary>Removes the events of a removed tenant, or only notes the removal if they are held.</summary>
@@ -94,7 +108,7 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
     /// <summary>Stores a part.</summary>
     public void Add(Part part, ReadOnlySpan<byte> content)
     {
-        _parts.Add(files.Write(part, content));
+        _parts.Add(files.Write(part with { Key = KeyId }, content));
         var whole = Whole ?? this;
         if (part.Kind == Part.Events) whole.CopiedEvents += part.Count ?? 0;
         if (TimeProvider.System.GetElapsedTime(whole._saved) >= ProgressInterval) whole.SaveProgress();
@@ -103,7 +117,8 @@ internal sealed class BackupRun(PartFiles files, Key key, Manifest start)
     /// <summary>Returns the content of a part; null if it is encrypted or damaged.</summary>
     public ReadOnlyMemory<byte>? TryRead(Part part)
     {
-        if (IsEncrypted || files.Check(part, readsContent: true) is not null) return null;
+        if (IsEncrypted || (part.Key is { } id && !files.HasKey(id))) return null;
+        if (files.Check(part, readsContent: true) is not null) return null;
         return files.Read(part);
     }
 

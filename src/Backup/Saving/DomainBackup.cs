@@ -3,6 +3,7 @@ using Massif.Client;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Ledger;
+using Massif.Mis.Core.Healing;
 using Massif.Storage;
 using Massif.Vault;
 using NSec.Cryptography;
@@ -21,6 +22,9 @@ internal sealed record BackupOptions(string Directory, IReadOnlyList<string> Rec
     /// <summary>Gets the age in days at which copied events are removed; null for never.</summary>
     public int? KeepDays { get; init; }
 
+    /// <summary>Gets the full path of the backup of the tenants' keys; null for the default place.</summary>
+    public string? TenantKeys { get; init; }
+
     /// <summary>Gets the store in which objects are verified; null for that of the cores.</summary>
     public ColdSettings? Store { get; init; }
 
@@ -37,6 +41,8 @@ internal sealed record BackupOptions(string Directory, IReadOnlyList<string> Rec
 /// <param name="options">The options.</param>
 internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptions options)
 {
+    private const int MaxCachedBatches = 262_144; // About 150 MB, and an hour of a busy domain.
+
     private static readonly TimeSpan SlowLinkTimeout = TimeSpan.FromSeconds(30), MaxTimeAhead = TimeSpan.FromMinutes(5);
 
     /// <summary>Runs the backup. If it throws, the previous one is still whole.</summary>
@@ -85,9 +91,10 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         try
         {
             if (earlier is null) run.SaveProgress(); // Parts without any manifest would look like a damaged backup.
-            await SaveAsync(run, state, client, ledger, isEncrypted: recipients.Count > 0, cancel);
+            var keySaver = new TenantKeySaver(session, options, recipients);
+            await SaveAsync(run, state, client, ledger, await keySaver.SaveAsync(run, client, cancel), cancel);
             run.Add(new(Part.State), attested.Bytes);
-            summary = BackupSummary.Of(run.Commit()) with { Copied = run.CopiedEvents };
+            summary = BackupSummary.Of(run.Commit()) with { Copied = run.CopiedEvents, TenantKeys = keySaver.Written };
         }
         catch (Exception failure) when (failure is IOException or OperationCanceledException)
         {
@@ -123,8 +130,10 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
     }
 
     private async Task SaveAsync(
-        BackupRun run, SavedState state, VotingClient client, LedgerReader ledger, bool isEncrypted, CancellationToken cancel)
+        BackupRun run, SavedState state, VotingClient client, LedgerReader ledger, ILookup<string, TenantKey> keys,
+        CancellationToken cancel)
     {
+        var isEncrypted = run.IsEncrypted;
         var evidence = new EvidenceSaver(run, state, new(client), session.Domain, session.Say);
         if (isEncrypted) await evidence.SaveSharesAsync(admin, cancel); // First, because the custodians keep only the current sharing.
         var saver = new LedgerSaver(run, ledger, client, session.Domain);
@@ -132,8 +141,7 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
         await saver.SaveAsync(cancel);
         if (session.Domain.Has(Feature.Erasure)) await run.ReadRedactionsAsync(ledger, cancel);
         await SavedErasures.TryAddAsync(session, ledger, run.Redacted, cancel);
-        await new EventSaver(run, client, session.Domain, ledger, options, session.Say).SaveAsync(cancel);
-        await SaveTenantsAsync(run, client, ledger, cancel);
+        await SaveEventsAsync(run, client, ledger, keys, cancel);
         await new LedgerSaver(run, ledger, client, session.Domain).Seals.RetryAsync(cancel); // With no response from before the events.
         if (isEncrypted)
         {
@@ -146,8 +154,11 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
             + "To include them, use a new directory with --recipient.");
     }
 
-    private async Task SaveTenantsAsync(BackupRun run, VotingClient client, LedgerReader ledger, CancellationToken cancel)
+    private async Task SaveEventsAsync(
+        BackupRun run, VotingClient client, LedgerReader ledger, ILookup<string, TenantKey> keys, CancellationToken cancel)
     {
+        var seals = keys.Count > 0 ? new SealCache(MaxCachedBatches) : null;
+        await new EventSaver(run, client, session.Domain, ledger, options, session.Say) { Seals = seals }.SaveAsync(cancel);
         foreach (var (name, isHeld) in await RemovedTenants.FindAsync(client, session.Domain, [.. run.Tenants], cancel))
         {
             run.RemoveTenant(name, isHeld);
@@ -156,7 +167,8 @@ internal sealed class DomainBackup(DomainSession session, Key admin, BackupOptio
 
         foreach (var tenant in session.Domain.PresentTenants().Skip(1))
         {
-            await new EventSaver(run.Enter(tenant), client.In(tenant.Name), session.Domain, ledger, options, Warn).SaveAsync(cancel);
+            var own = run.Enter(tenant, [.. keys[tenant.Name]]);
+            await new EventSaver(own, client.In(tenant.Name), session.Domain, ledger, options, Warn) { Seals = seals }.SaveAsync(cancel);
 
             void Warn(string line) => session.Say(TenantParts.Prefix(tenant.Name, line));
         }

@@ -20,13 +20,16 @@ internal sealed class EventSaver(
 
     private ErasedSet _erased = ErasedSet.Empty;
 
+    /// <summary>Gets the seals that it shares with the savers of other tenants; null without tenants.</summary>
+    public SealCache? Seals { get; init; }
+
     private int Faults => domain.Quorums.Faults;
 
     /// <summary>Copies the events. What the cores have and cannot deliver becomes a gap.</summary>
     public async Task SaveAsync(CancellationToken cancel)
     {
         _erased = ErasedSet.Of(run.Redacted.EventsOf(run.Tenant.Number));
-        var seals = new SealCheck(() => ledger) { ReadRedactions = () => run.Redacted };
+        var seals = new SealCheck(() => ledger) { ReadRedactions = () => run.Redacted }.With(Seals);
         var fetcher = new CopyFetcher(
             [.. CopySource.OfCores(client, domain)], Faults, seals.For(run.Tenant.Name),
             (core, reason) => warn($"WARNING: rejected a copy from {core}: {reason}."));

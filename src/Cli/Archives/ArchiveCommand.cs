@@ -40,6 +40,7 @@ internal static class ArchiveCommand
     private static async Task OffloadAsync(DomainSession session, bool json, CancellationToken cancel)
     {
         if (!session.Domain.Has(Feature.ColdTier)) throw Failure.NotDone($"Nothing was offloaded: {ColdApi.NeedsUpgrade}");
+        await new TenantKeySupply(session).EnsureAsync(cancel);
         using var client = session.Connect();
         var cores = await new ColdOffload(client).RunAsync(cancel);
         foreach (var core in cores)
@@ -88,7 +89,8 @@ internal static class ArchiveCommand
         if (backup is null) return identityFile is null ? null : throw Failure.Invalid("--identity requires --from.");
         try
         {
-            return new(new(backup, identityFile, session.Domain, skipsDamaged: true));
+            var places = new TenantKeyPlaces(Home: session.Home) { Lost = [DomainTenant.All] };
+            return new(new(backup, identityFile, session.Domain, skipsDamaged: true, places));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

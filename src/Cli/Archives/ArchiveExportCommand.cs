@@ -17,6 +17,7 @@ internal static class ArchiveExportCommand
     {
         var directory = new Argument<string>("DIR") { Description = "A backup of the domain or of the archive." };
         var identity = DomainBackupCommands.IdentityOption();
+        var tenantKeys = DomainBackupCommands.TenantKeysOption();
         var selection = new ExportSelection();
         var tenant = new TenantOption(allowsAll: true);
         var command = new Command(
@@ -30,17 +31,23 @@ internal static class ArchiveExportCommand
         selection.AddTo(command);
         command.Add(identity);
         command.Add(tenant);
+        command.Add(tenantKeys);
         command.SetAction((parse, cancel) =>
-            Task.FromResult(Run(parse, parse.GetValue(directory)!, parse.GetValue(identity), parse.GetValue(tenant), selection, cancel)));
+        {
+            var (path, question) = (parse.GetValue(directory)!, selection.Read(parse));
+            var ofDomain = EventExport.IsDomainBackup(path)
+                ? new EventExport(path, parse.GetValue(identity), parse.GetValue(tenantKeys))
+                : null;
+            return Task.FromResult(Run(parse, path, ofDomain, parse.GetValue(tenant), question, cancel));
+        });
         return command.WithExamples("massif archive export /mnt/backup/massif \"source.ip == 10.0.0.5\" --since 400d");
     }
 
     private static int Run(
-        ParseResult parse, string path, string? identity, string? wanted, ExportSelection selection, CancellationToken cancel)
+        ParseResult parse, string path, EventExport? ofDomain, string? wanted, SearchQuestion question, CancellationToken cancel)
     {
-        var (question, output, error) = (selection.Read(parse), PipeOutput.Of(parse), parse.InvocationConfiguration.Error);
-        var isOfDomain = EventExport.IsDomainBackup(path);
-        var others = isOfDomain ? EventExport.ListTenants(path) : BackupDirectory.Read(path).Tenants ?? [];
+        var (output, error) = (PipeOutput.Of(parse), parse.InvocationConfiguration.Error);
+        var others = ofDomain?.Tenants ?? BackupDirectory.Read(path).Tenants ?? [];
         List<string> tenants = [DomainTenant.DefaultName, .. others.Where(DomainTenant.IsValidName)];
         if (wanted != DomainTenant.All) tenants.RemoveAll(name => name != (wanted ?? DomainTenant.DefaultName));
         if (tenants.Count == 0) throw new IOException($"the backup has no tenant {wanted}");
@@ -49,9 +56,16 @@ internal static class ArchiveExportCommand
         var isWhole = true;
         foreach (var tenant in tenants)
         {
+            if (ofDomain?.FindKeyError(tenant) is { } cause)
+            {
+                Warn($"Its events cannot be read: {cause}.");
+                isWhole = false;
+                continue;
+            }
+
             var own = tenant == DomainTenant.DefaultName ? path : Path.Combine(path, ArchiveSettings.TenantsFolder, tenant);
-            isWhole &= isOfDomain
-                ? ReportParts(EventExport.Run(path, identity, tenant, question, Write, cancel), Warn)
+            isWhole &= ofDomain is not null
+                ? ReportParts(ofDomain.Run(tenant, question, Write, cancel), Warn)
                 : ExportArchive(own, question, Write, Warn, cancel);
 
             void Warn(string line) => error.WriteLine(TenantParts.Prefix(tenant, line));

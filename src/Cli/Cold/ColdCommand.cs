@@ -33,14 +33,14 @@ internal static class ColdCommand
             + "role admin. If it is interrupted, run it again.\n\nExit status:\n0: Every event in the store can be searched.\n"
             + "1: Some objects were not adopted.\n2: Invalid arguments or configuration.")
         {
-            json,
+            json, new TenantOption(),
         };
         store.AddTo(command);
         command.Bind(async (parse, session, cancel) =>
         {
             session.Require(Feature.ColdTier, "Adoption requires");
             var keys = store.ReadKeys(parse);
-            using var opened = ColdStores.Open(store.Read(parse)!);
+            using var opened = OfflineColdOptions.PartOf(ColdStores.Open(store.Read(parse)!), session.Tenant);
             return await AdoptAsync(parse, session, new(opened, () => keys), parse.GetValue(json), cancel);
         });
         return command.WithExamples("massif cold adopt --store s3://logs/massif --key cold.key");
@@ -63,7 +63,8 @@ internal static class ColdCommand
         if (hidden.Count > 0)
             session.Say($"A later gap hides some of the events from searches; {LossApi.Remedy}");
         var isLeft = refused > 0 || findings.HasUnreadable || findings.Has(FoundKind.OtherDomain);
-        if (isLeft) session.Say($"Read what was not adopted with: massif cold export --store {options.Store.Url} --key FILE");
+        var source = session.Tenant == DomainTenant.DefaultName ? options.Store.Url : $"URL --tenant {session.Tenant}";
+        if (isLeft) session.Say($"Read what was not adopted with: massif cold export --store {source} --key FILE");
         if (!isLeft && adopted + present == 0) throw Failure.NotDone($"{options.Store.Url} has no objects, or does not exist.");
         return isLeft || hidden.Count > 0 ? ExitCodes.Failed : ExitCodes.Ok;
 

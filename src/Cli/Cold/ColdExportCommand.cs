@@ -66,7 +66,7 @@ internal static class ColdExportCommand
             }
         }
 
-        store.RequireNotEmpty(inventory);
+        store.RequireNotEmpty(parse, inventory);
         findings.Print(parse);
         if (!hasMatch) parse.InvocationConfiguration.Error.WriteLine("0 events match. For the times in the store, run: massif cold ls");
         if (unvouched > 0) parse.InvocationConfiguration.Error.WriteLine(ColdCommand.DescribeUnvouched(unvouched, store));

@@ -59,7 +59,7 @@ internal static class ColdListCommand
             if (json) Output.PrintEach(parse, [ColdLine.Of("events", period) with { Name = found.Name, Vouched = period.IsVouched }]);
         }
 
-        store.RequireNotEmpty(inventory);
+        store.RequireNotEmpty(parse, inventory);
         var holes = periods.FindHoles().ToList();
         if (json)
         {

@@ -37,8 +37,10 @@ internal sealed class OfflineColdStore(ColdOptions options, ColdTimeline? timeli
     }
 
     /// <summary>Fails if a scan has seen nothing, because a wrong path or an unmounted directory looks like an empty store.</summary>
-    public void RequireNotEmpty(ColdInventory inventory)
+    public void RequireNotEmpty(ParseResult parse, ColdInventory inventory)
     {
+        if (inventory.HasTenants)
+            parse.InvocationConfiguration.Error.WriteLine("The store also has tenants. Read each with its key and --tenant NAME.");
         if (inventory.Names == 0) throw Failure.NotDone($"{Url} is not the top of a cold store, is empty, or does not exist.");
     }
 
@@ -62,11 +64,18 @@ internal sealed class OfflineColdOptions
         HelpName = "DOMAIN",
     };
 
+    private readonly TenantOption _tenant = new();
+
+    /// <summary>Returns the part of a store that has a tenant's objects. It disposes of the whole.</summary>
+    public static IColdStore PartOf(IColdStore store, string tenant) =>
+        tenant == DomainTenant.DefaultName ? store : new TenantStore(store, tenant);
+
     public void AddTo(Command command)
     {
         _store.AddTo(command);
         command.Add(_descriptions);
         command.Add(_name);
+        command.Add(_tenant);
     }
 
     public async Task<OfflineColdStore> OpenAsync(ParseResult parse, CancellationToken cancel)
@@ -76,9 +85,11 @@ internal sealed class OfflineColdOptions
         if (names.Count > 1) throw Failure.Invalid($"--name and --description must be of one domain, but name {string.Join(", ", names)}.");
         var keys = _store.ReadKeys(parse);
         var options = new ColdOptions(ColdStores.Open(_store.Read(parse)!), () => keys) { Domain = names.SingleOrDefault("") };
-        if (descriptions.Count == 0) return new(options, null);
+        var tenant = parse.GetValue(_tenant) ?? DomainTenant.DefaultName;
+        var own = options with { Store = PartOf(options.Store, tenant) };
+        if (descriptions.Count == 0) return new(own, null);
         var later = await StoredChain.FollowAsync(descriptions, present => StoredChain.ReadFollowersAsync(options, present, cancel));
-        return new(options, ColdTimeline.Of(descriptions, origin: null).With(later.Signers));
+        return new(own, ColdTimeline.Of(descriptions, origin: null).With(later.Signers).For(tenant));
     }
 
     public static DomainDescription Load(string file)

@@ -30,6 +30,7 @@ internal static class DomainBackupCommands
             Description = "Remove events that are older than this from the backup, once the cores no longer have them. Default: never.",
             HelpName = "N",
         };
+        var tenantKeys = TenantKeysOption();
         var store = new ColdStoreOptions(isRequired: false);
         var json = new Option<bool>("--json") { Description = "Print one JSON object." };
         var command = new Command(
@@ -39,7 +40,7 @@ internal static class DomainBackupCommands
             "Exit status:\n0: The backup is complete.\n1: It has a gap, or the run failed and left the previous backup as it was.\n" +
             "2: Invalid arguments or configuration.")
         {
-            directory, recipients, verify, coldEvents, keepDays, json,
+            directory, recipients, verify, coldEvents, keepDays, tenantKeys, json,
         };
         store.AddTo(command);
         command.Validators.Add(result =>
@@ -53,6 +54,7 @@ internal static class DomainBackupCommands
             {
                 ColdEvents = parse.GetValue(coldEvents) is { } choice ? Enum.Parse<ColdEvents>(choice, ignoreCase: true) : ColdEvents.Auto,
                 KeepDays = parse.GetValue(keepDays),
+                TenantKeys = parse.GetValue(tenantKeys) is { } place ? FullPath(place) : null,
                 Store = store.Read(parse),
                 Access = store.ReadAccess(parse),
                 StoreKeys = store.ReadKeys(parse),
@@ -65,8 +67,10 @@ internal static class DomainBackupCommands
                 using var key = session.FindKey()!;
                 var summary = await new DomainBackup(session, key, options).RunAsync(cancel);
                 var copied = BackupSummary.Count(summary.Copied ?? 0, "event", "events");
-                return Print(
-                    parse, session, summary, parse.GetValue(json), $"Copied {copied}. {options.Directory} has {summary.Contents()}.");
+                var text = $"Copied {copied}. {options.Directory} has {summary.Contents()}.";
+                if (summary.TenantKeys is { } keys)
+                    text += $"\nThe tenants' keys are verified in {keys}. Keep that too: without it, their events cannot be restored.";
+                return Print(parse, session, summary, parse.GetValue(json), text);
             });
         });
         return command.WithExamples(
@@ -87,6 +91,12 @@ internal static class DomainBackupCommands
         var newKeys = new Option<bool>("--new-keys") { Description = "Give all nodes new keys." };
         var skip = new Option<bool>("--skip-damaged") { Description = "Restore what is intact of a damaged backup." };
         var store = new ColdStoreOptions(isRequired: false);
+        var tenantKeys = TenantKeysOption();
+        var lostKeys = new Option<string[]>("--lost-key")
+        {
+            Description = "Go on without the history of this tenant, or all, if its key is missing. Repeatable.",
+            HelpName = "TENANT",
+        };
         var domain = OperatorAccess.DomainOption();
         var descriptions = new Option<string[]>("--description")
         {
@@ -111,7 +121,7 @@ internal static class DomainBackupCommands
             "objects are lost or left out, or the restore is not finished.\n" +
             "2: Invalid arguments or configuration.\n6: A proposal was written, which needs approval.")
         {
-            directory, identity, verify, json, lost, newKeys, skip, descriptions, withoutCold, force, domain, yes,
+            directory, identity, verify, json, lost, newKeys, skip, descriptions, withoutCold, force, tenantKeys, lostKeys, domain, yes,
         };
         store.AddTo(command);
         command.Validators.Add(result =>
@@ -133,6 +143,8 @@ internal static class DomainBackupCommands
                 Descriptions = [.. (parse.GetValue(descriptions) ?? []).Select(OfflineColdOptions.Load)],
                 WithoutCold = parse.GetValue(withoutCold),
                 Force = parse.GetValue(force),
+                TenantKeys = parse.GetValue(tenantKeys) is { } place ? FullPath(place) : null,
+                LostKeys = parse.GetValue(lostKeys) ?? [],
             };
             if (!parse.GetValue(verify)) return await RestoreAsync(session, options, cancel);
             var summary = await VerifyAsync(session, Open(session, options), options, cancel);
@@ -150,6 +162,13 @@ internal static class DomainBackupCommands
     {
         Description = "Decrypt the backup with a private key from this file, as written by age-keygen.",
         HelpName = "FILE",
+    };
+
+    /// <summary>Creates the option for the place of the tenants' keys.</summary>
+    public static Option<string?> TenantKeysOption() => new("--tenant-keys")
+    {
+        Description = "The backup of the tenants' keys. Default: beside the backup, with .tenant-keys appended to its name.",
+        HelpName = "DIR",
     };
 
     /// <summary>Begins or continues a restore. Returns the exit code.</summary>
@@ -180,7 +199,10 @@ internal static class DomainBackupCommands
     {
         try
         {
-            return new(options.Directory, options.Identity, session.Domain, options.SkipsDamaged);
+            var places = options.FindKeyPlaces(session);
+            var backup = new OpenBackup(options.Directory, options.Identity, session.Domain, options.SkipsDamaged, places);
+            foreach (var line in backup.DescribeTenants()) session.Say(line);
+            return backup;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or InvalidDataException)
         {

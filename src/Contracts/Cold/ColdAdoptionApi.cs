@@ -52,6 +52,7 @@ public static class ColdAdoptionApi
             Body = "Signature keys in base64, one per line. Other signatures cannot crowd out theirs.",
             Errors = [400, 404, 413],
             RequiresAdmin = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>POST /v1/cold/descriptions</c>.</summary>
@@ -78,6 +79,7 @@ public static class ColdAdoptionApi
             Body = "A JSON array of up to 64 objects, as in /v1/cold/scan.",
             Errors = [404, 409, 413],
             RequiresAdmin = true,
+            Tenancy = Tenancy.PerTenant,
         };
 
     /// <summary>Gets <c>POST /v1/cold/events</c>.</summary>
@@ -87,6 +89,7 @@ public static class ColdAdoptionApi
             Body = "Batches, in the format of /v1/archive/copy.",
             Errors = [400, 404, 409, 413],
             RequiresAdmin = true,
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

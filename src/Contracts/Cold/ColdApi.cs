@@ -20,7 +20,11 @@ public static class ColdApi
 
     /// <summary>Gets <c>GET /v1/cold/objects</c>.</summary>
     public static ApiEndpoint<ColdListRequest, ColdListResponse> Objects { get; } =
-        new("listColdObjects", "/v1/cold/objects", "List this core's cold objects") { Errors = [400, 404] };
+        new("listColdObjects", "/v1/cold/objects", "List this core's cold objects")
+        {
+            Errors = [400, 404],
+            Tenancy = Tenancy.PerTenant,
+        };
 
     /// <summary>Gets <c>GET /v1/cold/seals</c>.</summary>
     public static ApiEndpoint<ColdSealsRequest, ColdSealsResponse> Seals { get; } =
@@ -87,6 +91,7 @@ public static class ColdApi
             MediaType = null,
             Errors = [400, 404, 409, 413],
             RequiresAdmin = true,
+            Tenancy = Tenancy.PerTenant,
         };
 }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Massif.Domain;
 
 namespace Massif.Contracts;
 
@@ -19,10 +20,14 @@ public sealed record HistoryLoss(string Channel, ulong First, ulong Last, DateTi
     /// <summary>Gets the number of its events. Absent if unknown.</summary>
     public long? Events { get; init; }
 
+    /// <summary>Gets the only tenant that lacks it. Absent if all do.</summary>
+    public string? Tenant { get; init; }
+
     /// <summary>Returns what is wrong with its values; null if they are valid.</summary>
     public string? FindError()
     {
         if (Channel is not ("" or AllChannels or Seals) && !Person.IsChannel(Channel)) return "a channel name is invalid";
+        if (Tenant is not null && (!DomainNames.IsValid(Tenant) || Channel == Seals)) return "a tenant is invalid";
         if (First > Last || Last >= long.MaxValue) return "a range of positions is invalid";
         if (Since > Until || Until == DateTimeOffset.MaxValue) return "a period is invalid";
         return Events < 0 ? "a number of events is negative" : null;

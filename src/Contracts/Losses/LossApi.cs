@@ -60,6 +60,7 @@ public static class LossApi
             "" or HistoryLoss.AllChannels => events,
             var channel => $"{events} of channel {channel}",
         };
+        if (change["tenant"] is { } tenant) what += $" of the tenant {tenant}";
         var positions = change["last"] == "0" ? "" : $" (positions {change["first"]} to {change["last"]})";
         return $"{what} from {change["since"]} to {change["until"]}{positions} written off: {change["reason"]}";
     }
@@ -91,6 +92,10 @@ public sealed record WriteOff(HistoryLoss Loss, string Reason, string By, DateTi
 /// <param name="Version">The number of changes so far.</param>
 public sealed record WriteOffsResponse(IReadOnlyList<WriteOff> WriteOffs, long Version)
 {
+    /// <summary>Returns those that apply to a tenant.</summary>
+    public WriteOffsResponse For(string tenant) =>
+        this with { WriteOffs = [.. WriteOffs.Where(one => (one.Loss.Tenant ?? tenant) == tenant)] };
+
     /// <summary>Returns whether all of some positions of a channel are written off. The shared channels have the empty name.</summary>
     public bool Covers(string channel, ulong first, ulong last)
     {

@@ -34,7 +34,7 @@ public sealed record WriteOffRequest(string Reason, IReadOnlyList<HistoryLoss> L
     [
         .. Losses.Select(loss => Change.Of(
             LossApi.ChangeCode, ("channel", loss.Channel), ("first", loss.First), ("last", loss.Last), ("since", loss.Since),
-            ("until", loss.Until), ("events", loss.Events), ("reason", Reason))),
+            ("until", loss.Until), ("events", loss.Events), ("reason", Reason), ("tenant", loss.Tenant))),
     ];
 
     private string? FindError()

@@ -21,4 +21,11 @@ public sealed record RemovalRequest([MaxLength(64)] string Name);
 /// <summary>What one core still has of a removed tenant, apart from the ledger.</summary>
 /// <param name="Remains">One phrase for each place. Empty once all is destroyed.</param>
 /// <param name="NeedsEpoch">Whether that waits for the next epoch, because the first state of this one still has the tenant.</param>
-public sealed record RemovalResponse(IReadOnlyList<string> Remains, bool NeedsEpoch);
+public sealed record RemovalResponse(IReadOnlyList<string> Remains, bool NeedsEpoch)
+{
+    /// <summary>Gets the number of its cold objects that the store does not delete. Absent if there are none.</summary>
+    public long? LockedObjects { get; init; }
+
+    /// <summary>Gets when the last of their locks ends. Absent if the store names no time.</summary>
+    public DateTimeOffset? LockedUntil { get; init; }
+}

@@ -53,7 +53,7 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
     }
 
     /// <summary>Returns the settings of a tenant's archive, given that these are the effective ones of the core.</summary>
-    /// <remarks>The cold tier and the size limits of channels apply only to the default tenant.</remarks>
+    /// <remarks>The size limits of channels apply only to the default tenant, and so do the keys in <see cref="Cold"/>.</remarks>
     public ArchiveSettings For(DomainTenant tenant)
     {
         ArgumentNullException.ThrowIfNull(tenant);
@@ -64,6 +64,7 @@ public sealed record ArchiveSettings(string Directory, int Days, long LimitBytes
         return new(Path.Combine(Directory, TenantsFolder, tenant.Name), kept.Days, limit)
         {
             Channels = [.. channels.OrderBy(channel => channel.Name, StringComparer.Ordinal)],
+            Cold = Cold,
             RestoreFrom = RestoreFrom is null ? null : Path.Combine(RestoreFrom, TenantsFolder, tenant.Name),
         };
     }

@@ -15,7 +15,8 @@ internal sealed class ReadAudit(AuditQueue queue, IReadOnlyList<ApiEndpoint> pol
     private const string Cores = "the cores"; // They poll each other all the time, so their counts are combined.
 
     // What a core reads from the others to repair its copies.
-    private static readonly ApiEndpoint[] Replication = [SearchApi.Copy, EvidenceApi.Piece, LedgerApi.Bodies, ColdApi.Keys];
+    private static readonly ApiEndpoint[] Replication =
+        [SearchApi.Copy, EvidenceApi.Piece, LedgerApi.Bodies, ColdApi.Keys, TenantKeyApi.Get];
 
     // With these, a search that counts reveals no value of any field.
     private static readonly string[] CountParameters =

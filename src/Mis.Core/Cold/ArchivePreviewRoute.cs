@@ -105,6 +105,22 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
         }
     }
 
+    private async Task<List<LostPiece>> FindUnreachableOfTenantsAsync(
+        ArchiveSettings present, IColdStore? moved, DateTimeOffset now, CancellationToken cancel)
+    {
+        var pieces = new List<LostPiece>();
+        foreach (var tenant in config!.Domain.PresentTenants().Skip(1))
+        {
+            var kept = present.For(tenant).Kept;
+            var archive = find(tenant) ?? throw new IOException($"the archive of {tenant.Name} is not open");
+            using var store = moved is null ? null : new TenantStore(moved, tenant.Name) { IsShared = true };
+            var losses = RetentionPreview.OfChange(archive, kept.DaysOf, kept.DaysOf, now);
+            pieces.AddRange(await losses.FindUnreachableAsync(store, isMoved: true, static _ => true, cancel));
+        }
+
+        return pieces;
+    }
+
     private async Task<ArchivePreview> PreviewAsync(DomainDescription next, ReadOnlyMemory<byte> text, CancellationToken cancel)
     {
         if (config?.Options.ArchiveIn(config.Domain) is not { } present) return new();
@@ -147,6 +163,8 @@ internal sealed class ArchivePreviewRoute(ApiRouter api, NodeConfig? config, Fun
         // A core retains the keys that the description no longer names, but its successor would not get them.
         var removed = (config.Domain.Archive?.Cold?.AllKeys() ?? []).Except(next.Archive?.Cold?.AllKeys() ?? []).Select(ColdKeys.IdOf);
         var lostKeys = preview.HasOwnStore ? [] : removed.ToHashSet();
-        return preview with { Unreachable = Sum(await losses.FindUnreachableAsync(store, isMoved, id => !lostKeys.Contains(id), cancel)) };
+        var unreachable = await losses.FindUnreachableAsync(store, isMoved, id => !lostKeys.Contains(id), cancel);
+        var ofTenants = isMoved ? await FindUnreachableOfTenantsAsync(present, store, now, cancel) : [];
+        return preview with { Unreachable = Sum(unreachable.Concat(ofTenants)) };
     }
 }

@@ -9,7 +9,7 @@ namespace Massif.Mis.Core.Cold;
 
 /// <summary>Serves <see cref="ColdApi"/>.</summary>
 /// <remarks>The function returns null while the archive is not open. It and the service are null for a core without one.</remarks>
-internal sealed class ColdRoutes(ApiRouter api, Func<EventArchive?>? find, ColdService? service)
+internal sealed class ColdRoutes(ApiRouter api, Func<DomainTenant, EventArchive?>? find, ColdServices? service)
 {
     private const int MaxUploadBytes = 2 * 1024 * 1024;
 
@@ -27,11 +27,11 @@ internal sealed class ColdRoutes(ApiRouter api, Func<EventArchive?>? find, ColdS
         {
             var remaining = service!.Offload(archive.Cold!, call.Request.Position); // First, so that the archive stays behind the feed.
             var (next, _) = await api.Model.OpenJournal().FindAsync(null, call.Cancel);
-            var response = new OffloadResponse((long)next - 1, service.Report(archive.Cold!), remaining);
+            var response = new OffloadResponse((long)next - 1, service.WithTenants(service.Default.Report(archive.Cold!)), remaining);
             await api.SendJsonAsync(call.Context, response, call.Cancel);
         });
         Map(ColdApi.Confirm, (call, archive) =>
-            api.SendJsonAsync(call.Context, service!.Confirm(archive.Cold!, call.Request.Run), call.Cancel));
+            api.SendJsonAsync(call.Context, service!.Default.Confirm(archive.Cold!, call.Request.Run), call.Cancel));
         Map(ColdApi.Restore, (call, archive) => RestoreAsync(call.Context, archive, call.Request));
     }
 
@@ -56,7 +56,7 @@ internal sealed class ColdRoutes(ApiRouter api, Func<EventArchive?>? find, ColdS
         {
             try
             {
-                var archive = find?.Invoke();
+                var archive = find?.Invoke(call.Scope.Tenant);
                 if (!api.Trust.Has(Feature.ColdTier)) await FailAsync(StatusCodes.Status404NotFound, ColdApi.NeedsUpgrade);
                 else if (service is null || archive is { Cold: null })
                     await FailAsync(StatusCodes.Status404NotFound, "it has no cold tier; set core.archive.cold in its node.yaml");

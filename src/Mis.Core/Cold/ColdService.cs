@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Massif.Mis.Core.Cold;
 
-/// <summary>Runs the cold tier of a core, does the work that involves other cores, and reports on it.</summary>
+/// <summary>Steps the cold tier of one archive, does the work that involves other cores, and reports on it.</summary>
 /// <param name="settings">The settings; null if there are none.</param>
 /// <param name="domain">The domain.</param>
 /// <param name="peers">The cores; null at feature level 1.</param>
@@ -16,7 +16,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     private const int HoldMilliseconds = 5_000;
     private const int MaxComparisons = 16; // The results that clients can still fetch.
 
-    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250), LogInterval = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan LogInterval = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan SweepInterval = TimeSpan.FromHours(6);
 
     private readonly OrderedDictionary<string, Task<string?>> _comparisons = [];
@@ -24,6 +24,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     private volatile string? _adoptionError;
     private volatile bool _isOffloading;
     private long _heldUntil, _adopted;
+    private long? _logged; // When the current failure was logged last.
 
     /// <summary>Gets the time from the start to the first sweep.</summary>
     public static TimeSpan FirstSweep { get; } = TimeSpan.FromMinutes(10);
@@ -39,6 +40,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
 
     /// <inheritdoc cref="ColdOptions.Core"/>
     public string Core { get; init; } = "";
+
+    /// <summary>Gets whether the archive is a tenant's, which needs no key while it has no events.</summary>
+    public bool IsOfTenant { get; init; }
 
     /// <summary>Gets the clock.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
@@ -63,6 +67,9 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
 
     /// <summary>Gets or sets the function that compares them with the store, and returns why that has failed, or null.</summary>
     public Func<Task<string?>> CompareSeals { get; set; } = static () => Task.FromResult<string?>(null);
+
+    /// <summary>Gets or sets the function that does the same for the objects of the other tenants.</summary>
+    public Func<Task<string?>> CompareTenants { get; set; } = static () => Task.FromResult<string?>(null);
 
     /// <summary>Gets or sets the function that returns whether that comparison found them locked.</summary>
     public Func<bool> AreSealsLocked { get; set; } = static () => true;
@@ -94,27 +101,36 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     public ColdReport Report(ColdTier tier)
     {
         var (objects, bytes, events, _, pending, damaged, error) = tier.Status;
+        if (IsOfTenant && objects == 0 && pending == 0) error = null;
         return new(objects, bytes, events, pending, damaged + LostSeals(), error ?? _adoptionError ?? SealError())
         {
             Undeletable = CountUndeletable(tier),
         };
     }
 
-    public IEnumerable<Metric> Metrics() => _tier?.Status is not { } status ? [] :
-    [
-        Metric.Of("massif_cold_objects", status.Objects),
-        Metric.Of("massif_cold_bytes", status.Bytes),
-        Metric.Of("massif_cold_pending_bytes", status.PendingBytes),
-        Metric.Of("massif_cold_damaged_objects", status.Damaged),
-        Metric.Of("massif_cold_written_off_objects", status.WrittenOff),
-        Metric.Of("massif_cold_failing", (status.Error ?? _adoptionError ?? SealError()) is null ? 0 : 1),
-        Metric.Of("massif_cold_fetched_bytes_total", status.FetchedBytes),
-        Metric.Of("massif_cold_requests_total", status.Requests),
-        Metric.Of("massif_cold_verified_bytes_total", status.VerifiedBytes),
-        Metric.Of("massif_cold_adopted_objects_total", Interlocked.Read(ref _adopted)),
-        Metric.Of("massif_cold_deleted_objects_total", _tier.Swept.Deleted + SweptSeals.Deleted),
-        Metric.Of("massif_cold_undeletable_objects", CountUndeletable(_tier)),
-    ];
+    /// <summary>Returns the metrics of some tiers together; none before the first is open.</summary>
+    public static IEnumerable<Metric> Metrics(IEnumerable<ColdService> services)
+    {
+        var all = (from service in services
+                   where service._tier is not null
+                   select (Service: service, service._tier!.Status, Report: service.Report(service._tier!))).ToList();
+        return all.Count == 0 ? [] :
+        [
+            Metric.Of("massif_cold_objects", all.Sum(one => one.Status.Objects)),
+            Metric.Of("massif_cold_bytes", all.Sum(one => one.Status.Bytes)),
+            Metric.Of("massif_cold_pending_bytes", all.Sum(one => one.Status.PendingBytes)),
+            Metric.Of("massif_cold_damaged_objects", all.Sum(one => one.Status.Damaged)),
+            Metric.Of("massif_cold_written_off_objects", all.Sum(one => one.Status.WrittenOff)),
+            Metric.Of("massif_cold_failing", all.TrueForAll(one => one.Report.Error is null) ? 0 : 1),
+            Metric.Of("massif_cold_fetched_bytes_total", all.Sum(one => one.Status.FetchedBytes)),
+            Metric.Of("massif_cold_requests_total", all.Sum(one => one.Status.Requests)),
+            Metric.Of("massif_cold_verified_bytes_total", all.Sum(one => one.Status.VerifiedBytes)),
+            Metric.Of("massif_cold_adopted_objects_total", all.Sum(one => Interlocked.Read(ref one.Service._adopted))),
+            Metric.Of(
+                "massif_cold_deleted_objects_total", all.Sum(one => one.Service._tier!.Swept.Deleted + one.Service.SweptSeals.Deleted)),
+            Metric.Of("massif_cold_undeletable_objects", all.Sum(one => one.Report.Undeletable)),
+        ];
+    }
 
     /// <summary>Handles <see cref="ColdApi.Offload"/>, and returns the remaining bytes.</summary>
     public long? Offload(ColdTier tier, long? position)
@@ -142,7 +158,7 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
         return new(true, comparison.GetAwaiter().GetResult(), tier.AreObjectsLocked && AreSealsLocked(), LostSeals());
 
         async Task<string?> CompareAsync() =>
-            (await Task.WhenAll(tier.RequestComparison(), CompareSeals())).OfType<string>().FirstOrDefault();
+            (await Task.WhenAll(tier.RequestComparison(), CompareSeals(), CompareTenants())).OfType<string>().FirstOrDefault();
     }
 
     /// <summary>Adopts what other cores have of a written-off hole, if the store provides it.</summary>
@@ -190,22 +206,40 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     public IEnumerable<ColdObject> FindUnconfirmed(EventArchive archive, Func<ColdObject, bool> isSuspect, CancellationToken cancel) =>
         archive.Cold is { } tier ? peers!.FindUnconfirmed(tier, isSuspect, cancel) : [];
 
-    /// <summary>Runs until it is cancelled.</summary>
+    /// <summary>Connects the tier of an archive to this epoch, before it takes a turn.</summary>
+    public void Attach(ColdTier tier)
+    {
+        Connect(tier);
+        _tier = tier;
+    }
+
+    /// <summary>Does a step, and logs whether the tier fails. Returns whether there may be more work.</summary>
     /// <param name="archive">The archive.</param>
     /// <param name="tidy">Packs its full files.</param>
     /// <param name="cancel">Ends it.</param>
-    public Task RunAsync(EventArchive archive, Action tidy, CancellationToken cancel) => (_tier = archive.Cold) is { } tier
-        ? Task.WhenAll(LowPriority.RunAsync("archive-cold", () => Run(archive, tidy, cancel)), SweepAsync(tier, cancel))
-        : Task.CompletedTask;
+    public bool TakeTurn(EventArchive archive, Action tidy, CancellationToken cancel)
+    {
+        PackForOffload(archive, tidy);
+        var hasWorked = Step(archive, cancel);
+        if (Report(archive.Cold!).Error is not { } error)
+        {
+            if (_logged is not null) LogRecovered(logger);
+            _logged = null;
+        }
+        else if (_logged is null || Time.GetElapsedTime(_logged.Value) >= LogInterval)
+        {
+            LogFailure(logger, error);
+            _logged = Time.GetTimestamp();
+        }
+
+        return hasWorked;
+    }
 
     /// <summary>Does a bounded piece of the work that is due. Returns whether there may be more.</summary>
     public bool Step(EventArchive archive, CancellationToken cancel)
     {
-        archive.Cold!.Signatures.Chain = Chain;
-        archive.Cold.Signatures.Sign = Sign;
-        archive.Cold.RecordErasures = Recorder is null ? null : Recorder.Record;
-        archive.Cold.FindUsers = peers is null ? null : peers.FindUsers;
-        var hasWorked = archive.Cold.Step(Time.GetUtcNow(), cancel);
+        Connect(archive.Cold!);
+        var hasWorked = archive.Cold!.Step(Time.GetUtcNow(), cancel);
         if (_adoptionError is not null && archive.Repair.FindGaps().Count == 0) _adoptionError = null;
         return hasWorked;
     }
@@ -229,24 +263,12 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
         }
     }
 
-    private void Run(EventArchive archive, Action tidy, CancellationToken cancel)
+    private void Connect(ColdTier tier)
     {
-        var (tier, logged) = (archive.Cold!, default(long?));
-        for (var hasWorked = true; !cancel.WaitHandle.WaitOne(hasWorked ? TimeSpan.Zero : Tick);)
-        {
-            PackForOffload(archive, tidy);
-            hasWorked = Step(archive, cancel);
-            if (Report(tier).Error is not { } error)
-            {
-                if (logged is not null) LogRecovered(logger);
-                logged = null;
-            }
-            else if (logged is null || Time.GetElapsedTime(logged.Value) >= LogInterval)
-            {
-                LogFailure(logger, error);
-                logged = Time.GetTimestamp();
-            }
-        }
+        tier.Signatures.Chain = Chain;
+        tier.Signatures.Sign = Sign;
+        tier.RecordErasures = Recorder is null ? null : Recorder.Record;
+        tier.FindUsers = peers is null ? null : peers.FindUsers;
     }
 
     // The keeper may be waiting for the next event.
@@ -263,11 +285,6 @@ internal sealed partial class ColdService(ColdSettings? settings, DomainDescript
     }
 
     private long CountUndeletable(ColdTier tier) => tier.Swept.Undeletable.Count + SweptSeals.Undeletable.Count;
-
-    private async Task SweepAsync(ColdTier tier, CancellationToken cancel)
-    {
-        for (var interval = FirstSweep; ; interval = await SweepOnceAsync(tier, cancel)) await Task.Delay(interval, Time, cancel);
-    }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "core.archive.cold is not used, so limit_gib still deletes events: {Reason}")]
     private static partial void LogUnused(ILogger logger, string reason);

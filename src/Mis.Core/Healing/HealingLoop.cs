@@ -46,6 +46,7 @@ internal sealed class HealingLoop(SealCheck seals)
                 }
 
                 tick++;
+                if (seals.Cache is { } cache && !IsReceiving() && !_all.Exists(one => one.Service.IsBackfilling)) cache.Clear();
             }
             while (!cancel.WaitHandle.WaitOne(IsReceiving() ? UploadTick : HealingService.Tick));
         }

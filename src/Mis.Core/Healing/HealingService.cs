@@ -104,7 +104,7 @@ internal sealed partial class HealingService(
             Adopt = channel => Cold?.Adopt(archive, channel, cancel) ?? 0,
             AdoptHole = (channel, last) => Cold?.AdoptHole(archive, channel, last, cancel),
         };
-        var scrubber = new ArchiveScrubber(archive, seals, OnDamaged);
+        var scrubber = new ArchiveScrubber(archive, seals.With(cache: null), OnDamaged); // It would keep the cache full.
         var suspectCheck = new SuspectCheck(archive, suspects, seals, new(peers, domain.Quorums.Faults, seals, OnRejected), OnDamaged)
         {
             Cold = Cold,

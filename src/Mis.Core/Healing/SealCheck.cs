@@ -29,6 +29,17 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     /// <summary>Gets the function that returns the redactions of that tree. Only they explain why a copy lacks events.</summary>
     public Func<Redactions> ReadRedactions { get; init; } = static () => Redactions.Empty;
 
+    /// <summary>Gets the seals that it shares with the checks for other tenants; null to read them each time.</summary>
+    public SealCache? Cache { get; private set; }
+
+    /// <summary>Returns the same check with another cache. It shares the buffers, so only the same thread may use it.</summary>
+    public SealCheck With(SealCache? cache)
+    {
+        var other = (SealCheck)MemberwiseClone();
+        other.Cache = cache;
+        return other;
+    }
+
     /// <summary>Returns the same check for another tenant. It shares the buffers, so only the same thread may use it.</summary>
     public SealCheck For(string tenant)
     {
@@ -50,12 +61,12 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
         _eventless.Clear();
         _redactions = ReadRedactions();
         var batches = new Queue<PlacedBatch[]>(ByPosition(copy));
-        foreach (var (seal, items) in ledger().ReadSealsAsync(copy.First, cancel).ToBlockingEnumerable(cancel))
+        foreach (var seal in ReadSeals(copy.First, cancel))
         {
             if (seal.First > span.Last) break;
             if (seal.First > next) Skip(seal.First - 1); // Ordered at feature level 1, or skipped by a restore.
-            if (items is null && seal.Count > 0) Skip(seal.Last);
-            foreach (var item in items?.Where(IsInCopy) ?? [])
+            if (seal.Batches is null) Skip(seal.Last);
+            foreach (var item in seal.Batches?.Where(IsInCopy) ?? [])
             {
                 RequireNoneUpTo(item.Position - 1);
                 var parts = batches.TryPeek(out var first) && first[0].Position == item.Position ? batches.Dequeue() : [];
@@ -153,6 +164,16 @@ internal sealed class SealCheck(Func<LedgerReader> ledger)
     /// <exception cref="LedgerGapException">The ledger is not available.</exception>
     public bool PrecedesLedger(ulong position, CancellationToken cancel) =>
         ledger().ReadSealsAsync(0, cancel).ToBlockingEnumerable(cancel).Select(one => one.Seal).FirstOrDefault()?.First > position;
+
+    private IEnumerable<SealedRange> ReadSeals(ulong position, CancellationToken cancel)
+    {
+        var reader = ledger();
+        return Cache?.Read(reader.Tree.Head.Origin, position, Tenant, Read) ?? Read(position);
+
+        IEnumerable<SealedRange> Read(ulong first) =>
+            from one in reader.ReadSealsAsync(first, cancel).ToBlockingEnumerable(cancel)
+            select new SealedRange(one.Seal.First, one.Seal.Last, one.Batches ?? (one.Seal.Count > 0 ? null : []));
+    }
 
     private SealedBatch ItemOf(in PlacedBatch part) =>
         new(part.Position, part.Time, new(part.Edge, part.Incarnation, part.Seq, 0), part.DeadlineMilliseconds, []) { Tenant = Tenant };

@@ -39,7 +39,8 @@ internal sealed class TenantArchive(DomainTenant tenant, ArchiveSettings setting
     public IReadOnlyList<ArchiveGap> Gaps => _gaps.All;
 
     /// <summary>Gets the gaps that are not written off.</summary>
-    public List<ArchiveGap> OpenGaps => [.. Gaps.Where(gap => ReadWriteOffs?.Invoke().Covers("", gap.First, gap.Last) is not true)];
+    public List<ArchiveGap> OpenGaps =>
+        [.. Gaps.Where(gap => ReadWriteOffs?.Invoke().For(tenant.Name).Covers("", gap.First, gap.Last) is not true)];
 
     /// <summary>Gives the archive the current write-offs.</summary>
     public void ApplyWriteOffs()
@@ -48,7 +49,7 @@ internal sealed class TenantArchive(DomainTenant tenant, ArchiveSettings setting
         lock (_writeOffGate)
         {
             var current = read();
-            if (_givenWriteOffs != current.Version) archive.SetWriteOffs(WriteOffSpans.Of(current));
+            if (_givenWriteOffs != current.Version) archive.SetWriteOffs(WriteOffSpans.Of(current.For(tenant.Name)));
             _givenWriteOffs = current.Version;
         }
 

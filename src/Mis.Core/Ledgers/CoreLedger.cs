@@ -105,11 +105,11 @@ public sealed class CoreLedger : IDisposable
 
     /// <summary>Signs a cold object under the origin of the replicated state. That of the copy may lag behind a restart.</summary>
     /// <exception cref="LedgerGapException">The origin is about to change.</exception>
-    internal ColdSignature Sign(ColdObject entry, ICoreReadModel model, CancellationToken cancel)
+    internal ColdSignature Sign(ColdObject entry, DomainTenant tenant, ICoreReadModel model, CancellationToken cancel)
     {
         var origin = model.QueryAsync(state => state.Ledger!.SettledOrigin, cancel).GetAwaiter().GetResult()
             ?? throw new LedgerGapException("objects cannot be signed before the domain has begun its new epoch");
-        return ColdSigning.Sign(Domain.Name, origin, _config.Self.Id, _config.Keys.Signature, entry);
+        return ColdSigning.Sign(DomainTenant.Qualify(tenant.Name, Domain.Name), origin, _config.Self.Id, _config.Keys.Signature, entry);
     }
 
     /// <summary>Creates what records its redactions in a cold store.</summary>

@@ -19,6 +19,7 @@ internal sealed class LossModule : CoreModule
     public override void Map(ApiRouter api) => api.MapJson(LossApi.WriteOffs, async call =>
     {
         var all = await api.Model.QueryAsync(state => state.Get<AgreedWriteOffs>().Current, call.Cancel);
+        all = all.For(call.Scope.Tenant.Name);
         if (call.Scope is { IsRestricted: false, IsConfined: false }) return all;
         var readable = from one in all.WriteOffs
                        let loss = Restrict(one.Loss, call.Scope)

@@ -15,6 +15,7 @@ internal sealed class RemovalModule : CoreModule, IHostModule
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250), HoldPause = TimeSpan.FromMinutes(1);
 
     private NodeConfig? _config;
+    private RemovedKeys? _keys;
     private List<string> _removedEarlier = [];
     private volatile string _waitsFor = "the purge has not begun";
 
@@ -26,6 +27,8 @@ internal sealed class RemovalModule : CoreModule, IHostModule
     {
         _config = core.Config;
         if (!core.Domain.Tenants.Any(tenant => tenant.IsRemoved)) return;
+        _keys = new(core.Config);
+        core.Services.Add(new("removed-keys", cancel => DestroyKeysAsync(model, cancel)) { ShowsInHealth = false });
         _removedEarlier = ListRemovedEarlier(core.Config);
         if (_removedEarlier.Count > 0)
             core.Services.Add(new("removed-tenants", cancel => PurgeAsync(host, model, cancel)) { ShowsInHealth = false });
@@ -33,9 +36,10 @@ internal sealed class RemovalModule : CoreModule, IHostModule
 
     public override void Map(ApiRouter api) => api.MapJson(RemovalApi.Get, call => Task.FromResult(Describe(call.Request.Name)));
 
-    // The journal keeps the first state of its epoch, which is the last one of the epoch before.
+    // The journal keeps the first state of its epoch, which is the last one of the epoch before, or after a restart any earlier one.
     private static List<string> ListRemovedEarlier(NodeConfig config)
     {
+        if (config.Domain.RestartState is not null) return [];
         var epoch = config.Domain.Epoch;
         if (epoch < 3 || config.Options.Descriptions.After(epoch - 2) is not { } bytes || !SignedText.TryParse(bytes.Span, out var signed))
             return [];
@@ -50,10 +54,16 @@ internal sealed class RemovalModule : CoreModule, IHostModule
         if (_config?.Domain.Tenants.FirstOrDefault(one => one.Name == name) is not { IsRemoved: true } tenant) return null;
         var remains = new List<string>();
         if (Directory.Exists(_config.Options.Core!.Archive?.For(tenant).Directory)) remains.Add("its archive");
-        if (ReadPurged().Contains(name)) return new(remains, NeedsEpoch: false);
+        if (ReadPurged().Contains(name)) return _keys!.AddRemains(name, new(remains, NeedsEpoch: false));
         var needsEpoch = !_removedEarlier.Contains(name);
         remains.Add($"the journal ({(needsEpoch ? "it waits for the next epoch" : _waitsFor)})");
-        return new(remains, needsEpoch);
+        return _keys!.AddRemains(name, new(remains, needsEpoch));
+    }
+
+    private async Task DestroyKeysAsync(CoreReadModel model, CancellationToken cancel)
+    {
+        await model.GetFeedRestartAsync(cancel); // It waits until the core has the state.
+        await _keys!.RunAsync(name => model.QueryAsync(state => state.Get<AgreedHolds>().Protects(name), cancel), cancel);
     }
 
     private async Task PurgeAsync(CoreHost host, CoreReadModel model, CancellationToken cancel)

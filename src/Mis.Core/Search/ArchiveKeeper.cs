@@ -80,8 +80,8 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     /// <summary>Gets the function that creates the same for another tenant.</summary>
     internal Func<DomainTenant, HealingService?> CreateHealing { get; init; } = static _ => null;
 
-    /// <summary>Gets what runs the cold tier; null for none.</summary>
-    internal ColdService? Cold { get; init; }
+    /// <summary>Gets what runs the cold tiers; null for none.</summary>
+    internal ColdServices? Cold { get; init; }
 
     /// <summary>Gets a position after which all cores end their cold objects; null for none.</summary>
     internal ulong? ObjectsEnd { get; init; }
@@ -189,12 +189,15 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
                 Model = model,
                 OptionsOf = OptionsOf,
                 Connect = Connect,
+                Cold = Cold,
             };
             writer = opener.Open(cancel);
-            var (archives, archive) = (writer.Archives, writer.Default.Archive);
+            var archives = writer.Archives;
             var tidier = new ArchiveTidier(archives, Open.Shares, FindBudget, time, logger);
-            if (ObjectsEnd is { } end) archive.EndObjectsAfter(end);
-            cold = Cold?.RunAsync(archive, () => tidier.Tidy(archives[0]), closing.Token);
+            if (ObjectsEnd is { } end)
+                foreach (var own in archives) own.Archive.EndObjectsAfter(end);
+            var tiers = archives.Select(own => new ColdArchive(own.Tenant, own.Archive, () => tidier.Tidy(own)));
+            cold = Cold?.RunAsync([.. tiers], closing.Token);
             Keep(writer, tidier, () => healing ??= HealAsync(archives, tidier, closing.Token), cancel);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
@@ -237,7 +240,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
         {
             SegmentWorkers = Open.SegmentWorkers,
             Members = Members is null ? null : new ArchiveMembers(Members, time, logger),
-            Cold = Cold?.CreateOptions(),
+            Cold = Cold?.Default.CreateOptions(),
         };
     }
 
@@ -256,10 +259,10 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
     private Task HealAsync(IReadOnlyList<TenantArchive> archives, ArchiveTidier tidier, CancellationToken cancel)
     {
         if (Healing is null) return Task.CompletedTask;
-        Healing.Cold = Cold;
+        foreach (var own in archives) own.Healing!.Cold = Cold?.Of(own.Tenant);
         return LowPriority.RunAsync("archive-heal", () =>
         {
-            var loop = new HealingLoop(Healing.CreateSealCheck());
+            var loop = new HealingLoop(Healing.CreateSealCheck().With(archives.Count > 1 ? new() : null));
             foreach (var own in archives)
             {
                 own.Healing!.Journal = JournalCopies.SourceOf(model.For(own.Tenant).OpenJournal());
@@ -296,7 +299,7 @@ public sealed partial class ArchiveKeeper(ICoreReadModel model, ArchiveSettings 
 
             var part = Wait(feed.ReadAsync(next, cancel));
             cancel.ThrowIfCancellationRequested(); // The part may be from the next epoch, whose new tenants have no archive here.
-            while (Cold is { IsHeld: true }) Wait(Task.Delay(ReadPause, time, cancel));
+            while (Cold is { Default.IsHeld: true }) Wait(Task.Delay(ReadPause, time, cancel));
             if (part.Generation is { } generation && generation != writer.Default.Suspects.Current.Generation)
             {
                 writer.BeginGeneration(generation, next);

@@ -1,6 +1,7 @@
 using Massif.Archive;
 using Massif.Domain;
 using Massif.Mis.Core.Api;
+using Massif.Mis.Core.Cold;
 using Massif.Mis.Core.Keeping;
 using Microsoft.Extensions.Logging;
 
@@ -21,6 +22,7 @@ internal sealed partial class ArchiveOpener(
     private readonly List<EventArchive> _opened = [];
     private (uint Epoch, ulong Position)? _restart;
     private ArchiveProgress? _progress;
+    private ColdOptions? _store; // That of the default archive. All are closed together, so the others can use it.
 
     /// <summary>Gets what knows the last restart of the domain.</summary>
     public required ICoreReadModel Model { get; init; }
@@ -30,6 +32,9 @@ internal sealed partial class ArchiveOpener(
 
     /// <summary>Gets the function that connects an archive to the services of the epoch.</summary>
     public required Func<DomainTenant, EventArchive, TenantArchive> Connect { get; init; }
+
+    /// <summary>Gets what gives the tenants their parts of the cold store; null for none.</summary>
+    public ColdServices? Cold { get; init; }
 
     /// <summary>Opens and publishes the archives, and closes those of removed tenants.</summary>
     /// <exception cref="IOException">One cannot be opened. Nothing new is open then.</exception>
@@ -57,6 +62,7 @@ internal sealed partial class ArchiveOpener(
         if (tenants.Count > 0) _progress = new(settings.Directory, FindRestart(cancel));
         List<TenantArchive> archives = [Take(DomainTenant.Default, _progress?.Next ?? 1)];
         if (_progress is null) return archives;
+        _store = archives[0].Archive.Options.Cold;
 
         // Before the folder, which without the file means that the file was lost.
         if (_progress.IsFirst) _progress.Save(archives);
@@ -74,6 +80,7 @@ internal sealed partial class ArchiveOpener(
         var log = TenantLogger.For(logger, tenant);
         var options = OptionsOf(tenant) with { Mark = _progress?.MarkOf(tenant) ?? default };
         if (!tenant.IsDefault) options = options with { Group = open.Group };
+        if (!tenant.IsDefault && _store is not null) options = options with { Cold = Cold?.OptionsOf(tenant, _store) };
         if (tenant is { IsDefault: false, Quotas.ArchiveGib: null }) options = options with { PackedFileBytes = SmallFileBytes };
         var archive = new EventArchive(options);
         _opened.Add(archive);

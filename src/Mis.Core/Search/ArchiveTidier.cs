@@ -53,9 +53,9 @@ internal sealed partial class ArchiveTidier(
         LogEvicted(log, after.EvictedEvents - before.EvictedEvents, after.EvictedBytes - before.EvictedBytes, setting);
     }
 
-    // Local copies of cold objects yield to other tenants, because dropping them loses nothing.
+    // Local copies of cold objects count too. Otherwise each tenant could fill all the free room with them.
     private static ArchiveDemand DemandOf(TenantArchive own) =>
-        new(own.Tenant.Number, own.Archive.Cold?.Status.PendingBytes ?? own.Archive.Range.Bytes, QuotaOf(own));
+        new(own.Tenant.Number, own.Archive.Range.Bytes, QuotaOf(own));
 
     private static long? QuotaOf(TenantArchive own) => own.Tenant.Quotas.ArchiveGib * (1024L * 1024 * 1024);
 

@@ -69,7 +69,8 @@ internal sealed class LossReporter(Func<WriteOffsResponse> writeOffs)
     public bool IsReadable(HistoryLoss loss)
     {
         if (Keeper is not { Archives.IsOpen: true }) return false;
-        var archives = ListArchives(null);
+        var archives = ListArchives(null).FindAll(own => (loss.Tenant ?? own.Tenant.Name) == own.Tenant.Name);
+        if (archives.Count == 0) return true; // Its tenant was removed.
         if (archives.Any(own => own.Healing is not { IsBackfilling: false })) return false;
         if (loss.Channel == HistoryLoss.Seals) return HasSeals(loss.First, loss.Last);
 

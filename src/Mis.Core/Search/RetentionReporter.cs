@@ -54,8 +54,11 @@ internal sealed class RetentionReporter(
     }
 
     /// <summary>Describes the archive of a tenant. Its limit is its quota, because the free room would tell what the others use.</summary>
-    public RetentionReport Report(TenantArchive? own, DateTimeOffset now) =>
-        own is null ? new() : new() { Archive = Describe(own.Archive, own.Settings, seals: 0, now), Keeps = own.Settings.Kept };
+    public RetentionReport Report(TenantArchive? own, DateTimeOffset now) => own is null ? new() : new()
+    {
+        Archive = Describe(own.Archive, own.Settings, seals: 0, now),
+        Keeps = own.Settings.Kept with { Cold = null },
+    };
 
     public IEnumerable<Metric> Metrics(DateTimeOffset now)
     {

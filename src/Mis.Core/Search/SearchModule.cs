@@ -5,6 +5,7 @@ using Massif.Domain;
 using Massif.Hosting.Members;
 using Massif.Mis.Core.Api;
 using Massif.Mis.Core.Cold;
+using Massif.Mis.Core.Healing;
 using Massif.Mis.Core.Keeping;
 using Massif.Mis.Core.Search;
 using Massif.Replicated.Holds;
@@ -16,7 +17,7 @@ namespace Massif.Mis.Core;
 
 internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? shared, HoldModule? holds = null) : CoreModule, IHostModule
 {
-    private ColdService? _cold;
+    private ColdServices? _cold;
     private NodeConfig? _config;
     private LossReporter? _losses;
 
@@ -44,7 +45,8 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         if (core.Domain.Tenants.Count > 0)
             core.Memory.Add("new blocks and cached results of tenants", EventArchive.WriteBytesMax + EventArchive.CacheBytesMax);
         if (core.Config.Options.ArchiveIn(core.Domain)?.Cold is not null)
-            core.Memory.Add("parts of cold objects", ColdTier.MaxBytes);
+            core.Memory.Add("parts of cold objects", core.Domain.Tenants.Count > 0 ? 2 : 1, ColdTier.MaxBytes);
+        if (core.Domain.Tenants.Count > 0) core.Memory.Add("seals that the back-fill of tenants shares", SealCache.MaxBytes);
     }
 
     public void Connect(CoreContext core, CoreHost host, CoreReadModel model, NodeMembers members)
@@ -66,7 +68,8 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         if (settings is null || host.Pacer is not { } pacer) return;
         if (options.JournalLimitBytes < pacer.Budget.SafeJournalBytes)
             LogSmallJournal(core.Logger, (long)Math.Ceiling(pacer.Budget.SafeJournalBytes / (1024.0 * 1024)));
-        _cold = new(settings.Cold, core.Domain, ledger.Ledger is { } own ? new(own.Client, core.Domain) : null, core.Logger)
+        var cold = new ColdService(
+            settings.Cold, core.Domain, ledger.Ledger is { } own ? new(own.Client, core.Domain) : null, core.Logger)
         {
             Core = core.Config.Self.Id,
         };
@@ -75,18 +78,21 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
         if (ledger.Ledger?.Cold is { } seals)
         {
             seals.WriteOffs = () => losses.WriteOffs;
-            _cold.SealError = () => seals.Error;
-            _cold.SweptSeals = seals.Swept;
-            _cold.LostSeals = losses.CountSeals = seals.CountLost;
-            _cold.AreSealsLocked = () => seals.AreLocked;
-            _cold.CompareSeals = seals.RequestComparison;
+            cold.SealError = () => seals.Error;
+            cold.SweptSeals = seals.Swept;
+            cold.LostSeals = losses.CountSeals = seals.CountLost;
+            cold.AreSealsLocked = () => seals.AreLocked;
+            cold.CompareSeals = seals.RequestComparison;
             losses.Seals = seals.ListLossesAsync;
             losses.HasSeals = seals.IsReadable;
         }
 
-        if (core.Domain.Has(Feature.SignedColdObjects)) _cold.Sign = (entry, cancel) => ledger.Ledger!.Sign(entry, model, cancel);
-        _cold.Recorder = ledger.Ledger?.CreateRecorder();
-        _cold.Chain = new(core.Domain.Epoch, core.Config.Options.Descriptions.After);
+        if (core.Domain.Has(Feature.SignedColdObjects))
+            cold.Sign = (entry, cancel) => ledger.Ledger!.Sign(entry, DomainTenant.Default, model, cancel);
+        cold.Recorder = ledger.Ledger?.CreateRecorder();
+        cold.Chain = new(core.Domain.Epoch, core.Config.Options.Descriptions.After);
+        _cold = new(cold, CreateColdOfTenants(core, settings, model), TenantKeyring.In(core.Config.Options.DataDirectory));
+        cold.CompareTenants = _cold.CompareTenantsAsync;
         ledger.Ledger?.Healing = ledger.Ledger.CreateHealing(DomainTenant.Default, core.Logger);
         var keeper = new ArchiveKeeper(model, settings, TimeProvider.System, core.Logger)
         {
@@ -137,10 +143,21 @@ internal sealed partial class SearchModule(LedgerModule ledger, OpenArchive? sha
     {
         new SearchRoutes(api, Archive is null ? null : ArchiveOf) { WriteOffVersion = () => _losses?.WriteOffs.Version ?? 0 }.Map();
         api.Map(LossApi.Losses, call => LossReporter.RespondAsync(_losses, api, call));
-        new ColdRoutes(api, Archive, _cold).Map();
+        new ColdRoutes(api, Archive is null ? null : ArchiveOf, _cold).Map();
         api.MapJson(RetentionApi.Usage, call => Task.FromResult(UsageOf(ArchiveOf(call.Scope.Tenant))));
         new ArchivePreviewRoute(api, _config, ArchiveOf).Map();
-        new AdoptionRoutes(api, Archive, _cold, ledger.Ledger).Map();
+        new AdoptionRoutes(api, Archive is null ? null : ArchiveOf, _cold, ledger.Ledger).Map();
+    }
+
+    private Dictionary<string, ColdService> CreateColdOfTenants(CoreContext core, ArchiveSettings settings, CoreReadModel model)
+    {
+        if (settings.Cold is null || ledger.Ledger is not { } copy) return [];
+        return core.Domain.PresentTenants().Skip(1).ToDictionary(tenant => tenant.Name, tenant => new ColdService(
+            settings.Cold, core.Domain, new(copy.ClientFor(tenant), core.Domain), TenantLogger.For(core.Logger, tenant))
+        {
+            IsOfTenant = true,
+            Sign = (entry, cancel) => copy.Sign(entry, tenant, model, cancel),
+        });
     }
 
     private static UsageResponse? UsageOf(EventArchive? archive) => archive is null

@@ -26,7 +26,7 @@ public sealed class AgreedWriteOffs(DomainDescription domain)
         .With<Report>("epoch core readable")
         .With<WriteOffsResponse>("write_offs version")
         .With<WriteOff>("loss reason by time number")
-        .With<HistoryLoss>("channel first last since until events");
+        .With<HistoryLoss>("channel first last since until events tenant");
 
     private static readonly State Initial = new(new([], 0), []);
 
@@ -44,7 +44,8 @@ public sealed class AgreedWriteOffs(DomainDescription domain)
 
     /// <summary>Returns the name of a write-off in a post. A later one for the same range has another name.</summary>
     public static string KeyOf(WriteOff one) =>
-        FormattableString.Invariant($"{one.Number}:{one.Loss.Channel}:{one.Loss.First}:{one.Loss.Last}");
+        FormattableString.Invariant($"{one.Number}:{one.Loss.Channel}:{one.Loss.First}:{one.Loss.Last}")
+        + (one.Loss.Tenant is { } tenant ? $":{tenant}" : "");
 
     /// <summary>Returns the keys of write-offs that a core has last posted in this epoch.</summary>
     public IReadOnlyList<string> ReadableOn(string core) =>

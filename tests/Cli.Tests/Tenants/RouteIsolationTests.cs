@@ -212,6 +212,7 @@ public sealed class RouteIsolationTests(MarkedDomain domain)
             ["readFeed.from"] = ["beginning"],
             ["followFeed.from"] = ["beginning"],
             ["first"] = ["1"],
+            [$"{ColdAdoptionApi.Scan.Id}.since"] = ["0"],
             ["last"] = [$"{long.Parse(last, System.Globalization.CultureInfo.InvariantCulture) - 1}"],
             [$"{SearchApi.Search.Id}.result"] = ["events", "fields"],
             [$"{CaseworkApi.Get.Id}.id"] = [tenant.Alarm],

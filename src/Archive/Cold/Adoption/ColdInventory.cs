@@ -34,6 +34,9 @@ public sealed class ColdInventory(ColdOptions options)
     /// <summary>Gets the number of names that the last scan has seen, also of skipped objects.</summary>
     public long Names { get; private set; }
 
+    /// <summary>Gets whether a scan has skipped objects of tenants, which need scans of their own.</summary>
+    public bool HasTenants { get; private set; }
+
     /// <summary>Returns first what cannot be an object of this domain and these keys, and then the objects by time.</summary>
     /// <exception cref="IOException">The store does not work, or the keys cannot be read.</exception>
     public async IAsyncEnumerable<FoundObject> ScanAsync([EnumeratorCancellation] CancellationToken cancel)
@@ -44,7 +47,9 @@ public sealed class ColdInventory(ColdOptions options)
         Names = 0;
         await foreach (var (text, _) in options.Store.ListVersionsAsync("", cancel))
         {
-            if (StoredDescriptions.IsName(text) || IndexStore.IsName(text) || ErasureFiles.IsName(text)) continue;
+            var isOfTenant = text.StartsWith(TenantStore.Root, StringComparison.Ordinal);
+            HasTenants |= isOfTenant;
+            if (isOfTenant || StoredDescriptions.IsName(text) || IndexStore.IsName(text) || ErasureFiles.IsName(text)) continue;
             Names++;
             var name = ObjectName.Parse(text);
             if (name is null)

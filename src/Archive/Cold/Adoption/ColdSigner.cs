@@ -38,6 +38,9 @@ public sealed class ColdSigner
     /// <summary>Gets or sets the descriptions, which are stored before the first signature of an epoch; null for none.</summary>
     public LocalChain? Chain { get; set; }
 
+    /// <summary>Gets or sets the signer that stores the descriptions for this one: that of the default tenant.</summary>
+    public ColdSigner? ChainKeeper { get; set; }
+
     /// <summary>Stores the signature of an upload. Until then, the upload must not be recorded. For any thread.</summary>
     /// <exception cref="IOException">The store does not work.</exception>
     public void Store(ColdObject entry, DateTimeOffset now, CancellationToken cancel)
@@ -45,12 +48,7 @@ public sealed class ColdSigner
         if (Sign is not { } sign) return;
         var signature = sign(entry.Unplaced(), cancel);
         var lockUntil = _writer.LockOf(entry, now);
-        if (Chain is { } chain && chain.Epoch != _storedChain?.Epoch)
-        {
-            new StoredDescriptions(_reader.Options).WriteAsync(chain, _writer.Copies, now, lockUntil, cancel).GetAwaiter().GetResult();
-            _storedChain = chain;
-        }
-
+        (ChainKeeper ?? this).StoreChain(now, lockUntil, cancel);
         new SignatureFiles(_reader).WriteAsync(signature, _writer.Copies.For(signature.Value, now), lockUntil, cancel)
             .GetAwaiter().GetResult();
     }
@@ -78,5 +76,12 @@ public sealed class ColdSigner
         if (!_hasSkipped) AtomicFile.Write(_donePath, "1\n");
         _isDone = true;
         return false;
+    }
+
+    private void StoreChain(DateTimeOffset now, DateTimeOffset? lockUntil, CancellationToken cancel)
+    {
+        if (Chain is not { } chain || chain.Epoch == _storedChain?.Epoch) return;
+        new StoredDescriptions(_reader.Options).WriteAsync(chain, _writer.Copies, now, lockUntil, cancel).GetAwaiter().GetResult();
+        _storedChain = chain;
     }
 }

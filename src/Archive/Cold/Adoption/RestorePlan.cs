@@ -15,8 +15,11 @@ public sealed record ColdHole(string Channel, ulong First, ulong Last, ColdObjec
 /// <param name="Objects">The objects, newest first. Those of one channel do not overlap, and each ends after the backup.</param>
 public sealed record RestorePlan(ulong BackupPosition, IReadOnlyList<ColdObject> Objects)
 {
+    /// <summary>Gets the last position of the objects that all tenants adopt; 0 without tenants.</summary>
+    public ulong LastOfTenants { get; init; }
+
     /// <summary>Gets the position after which the feed continues, so that it uses no position of these objects again.</summary>
-    public ulong LastPosition => Objects.Select(entry => entry.Last).Append(BackupPosition).Max();
+    public ulong LastPosition => Objects.Select(entry => entry.Last).Append(BackupPosition).Append(LastOfTenants).Max();
 
     /// <summary>Chooses among the vouched objects of the backup's timeline.</summary>
     public static RestorePlan Of(ulong backupPosition, IEnumerable<ColdObject> vouched) =>

@@ -15,7 +15,8 @@ namespace Massif.Mis.Core.Cold;
 /// <param name="find">Returns the archive, or null while it is not open. Null for a core without one.</param>
 /// <param name="service">The cold tier; null for a core without an archive.</param>
 /// <param name="ledger">The ledger; null at feature level 1.</param>
-internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, ColdService? service, CoreLedger? ledger)
+internal sealed class AdoptionRoutes(
+    ApiRouter api, Func<DomainTenant, EventArchive?>? find, ColdServices? service, CoreLedger? ledger)
 {
     private const int MaxOfferBytes = 4 * ColdAdoptionApi.PageBytes; // JSON escapes the quotes in the signatures.
 
@@ -41,7 +42,7 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
         var body = await RequestBody.ReadAsync(call.Context, SignedText.BytesMax, cancel);
         var present = DomainDescription.Parse(Encoding.UTF8.GetString(body.Span)).Domain
             ?? throw new InvalidDataException("the body is not a valid description");
-        var options = OpenStore();
+        var options = OpenStore(DomainTenant.Default);
         using var store = options.Store;
         var followers = await StoredChain.ReadFollowersAsync(options, present, cancel);
         return new([.. followers.Select(step => Encoding.UTF8.GetString(step.Text.ToFile()))]);
@@ -49,7 +50,7 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
 
     private async Task<ColdErasuresResponse> ReadErasuresAsync(ApiCall<ColdErasuresRequest> call, CancellationToken cancel)
     {
-        var options = OpenStore();
+        var options = OpenStore(DomainTenant.Default);
         using var store = options.Store;
         var (files, next) = await new ErasureFiles(options).ReadAsync(call.Request.Since, call.Request.After, cancel);
         return new(files.ConvertAll(Encoding.UTF8.GetString), next);
@@ -62,12 +63,12 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
         if (_scan?.Id != call.Request.Id)
         {
             _scan?.End();
-            var options = OpenStore();
+            var options = OpenStore(call.Scope.Tenant);
             var keys = Encoding.ASCII.GetString(body.Span).Split('\n').ToHashSet();
             var inventory = new ColdInventory(options)
             {
                 Since = DateTimeOffset.FromUnixTimeSeconds(Math.Min(call.Request.Since, DateTimeOffset.MaxValue.ToUnixTimeSeconds())),
-                IsKnown = new ColdTimeline(options.Domain, null, [new(0, keys)]).Knows,
+                IsKnown = new ColdTimeline(options.Domain, null, [new(0, keys)]).For(call.Scope.Tenant.Name).Knows,
             };
             _scan = new(call.Request.Id, options, inventory);
         }
@@ -80,8 +81,9 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
         var body = await RequestBody.ReadAsync(call.Context, MaxOfferBytes, cancel);
         if (ApiJson.TryRead<List<ColdListing>>(body.Span) is not { Count: <= ColdAdoptionApi.PageSize } offered || offered.Contains(null!))
             throw new InvalidDataException("the body is malformed");
-        var adopter = CreateAdopter();
-        return new(await adopter.AdoptAsync(offered.ConvertAll(ColdListings.Read), await ReadTimelineAsync(cancel), cancel));
+        var adopter = CreateAdopter(call.Scope.Tenant);
+        var timeline = (await ReadTimelineAsync(cancel)).For(call.Scope.Tenant.Name);
+        return new(await adopter.AdoptAsync(offered.ConvertAll(ColdListings.Read), timeline, cancel));
     }
 
     private async Task<ColdVerdicts> AddEventsAsync(ApiCall<CopyRequest> call, CancellationToken cancel)
@@ -89,21 +91,19 @@ internal sealed class AdoptionRoutes(ApiRouter api, Func<EventArchive?>? find, C
         var body = await RequestBody.ReadAsync(call.Context, BackupApi.MaxUploadBytes, cancel);
         var span = CopySource.SpanOf(call.Request);
         var copy = ArchiveCopy.Read(body, span) ?? throw new InvalidDataException("the body is malformed");
-        var seals = new SealCheck(ledger!.ReadChecked) { ReadRedactions = ledger.ReadRedactions };
-        return new([await CreateAdopter().AddSealedAsync(span with { First = copy.First }, copy, seals, cancel)]);
+        var seals = new SealCheck(ledger!.ReadChecked) { ReadRedactions = ledger.ReadRedactions }.For(call.Scope.Tenant.Name);
+        return new([await CreateAdopter(call.Scope.Tenant).AddSealedAsync(span with { First = copy.First }, copy, seals, cancel)]);
     }
 
-    private ColdOptions OpenStore()
-    {
-        var options = service?.CreateOptions() ?? throw NoColdTier;
-        return options with { Store = ColdStores.Existing(options.Store) };
-    }
+    private ColdOptions OpenStore(DomainTenant tenant) => service?.OpenExisting(tenant) ?? throw NoColdTier;
 
-    private ColdAdopter CreateAdopter()
+    private ColdAdopter CreateAdopter(DomainTenant tenant)
     {
-        var archive = find?.Invoke() ?? throw new IOException("its archive is not open");
+        var archive = find?.Invoke(tenant) ?? throw new IOException("its archive is not open");
         if (archive.Cold is null) throw NoColdTier;
-        return new(archive, ledger!.Healing!.Uploads.AddAsync, TimeProvider.System) { AwaitsSeal = AwaitsSealAsync };
+        var healing = (tenant.IsDefault ? ledger!.Healing : ledger!.Archives?.Find(tenant.Number)?.Healing)
+            ?? throw new IOException("its archive is not open");
+        return new(archive, healing.Uploads.AddAsync, TimeProvider.System) { AwaitsSeal = AwaitsSealAsync };
     }
 
     private async Task<bool> AwaitsSealAsync(ulong position, CancellationToken cancel)

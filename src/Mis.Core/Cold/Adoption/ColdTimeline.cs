@@ -55,6 +55,9 @@ public sealed record ColdTimeline(string Domain, IReadOnlyDictionary<string, ulo
         return this with { Epochs = [.. Epochs, .. later.Select(epoch => epoch with { Faults = faults })] };
     }
 
+    /// <summary>Returns the timeline for a tenant's objects. Their signatures name the tenant, so none passes for another's.</summary>
+    public ColdTimeline For(string tenant) => this with { Domain = DomainTenant.Qualify(tenant, Domain) };
+
     /// <summary>Returns whether a signature is valid and from a core of the domain.</summary>
     public bool Knows(ColdSignature signature) =>
         signature.Domain == Domain && Epochs.Any(epoch => epoch.Keys.Contains(signature.Key)) && ColdSigning.IsValid(signature);
