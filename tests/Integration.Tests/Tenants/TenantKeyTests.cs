@@ -53,7 +53,8 @@ public sealed class TenantKeyTests
         Assert.Equal((1, ""), (code, events));
         Assert.Contains("its key is destroyed", error, StringComparison.Ordinal);
 
-        await rig.BackUpNodesAsync();
+        // Without spools, so that only the cold store has the late events.
+        foreach (var node in rig.Nodes) await InProcess.RunAsync("backup", "-c", it.NodeFile(node), it.At($"{node}.tgz"));
         await rig.LoseAsync(rig.Nodes);
         Assert.Equal(2, KeyFilesOf(it, "beta").Count); // No node's backup has it.
         (code, output, error) = await it.TryAsync("domain", "restore", old, "--yes");
@@ -62,7 +63,12 @@ public sealed class TenantKeyTests
         it.ReadDescription();
         await it.ReadyAsync(rig.Nodes);
         foreach (var tenant in new[] { "beta", "default" })
-            Assert.Equal(("1", "1"), (await CountAsync(it, tenant, "early"), await CountAsync(it, tenant, "late")));
+        {
+            var found = await it.RunAsync(["search", $"of-{tenant}", "--tenant", tenant, "--json", .. InProcess.Patient]);
+            var lines = found.Split('\n').Where(line => line.StartsWith('{')).ToList();
+            Assert.True(lines is [var one, var other] && one != other, found);
+        }
+
         var ofDefault = (await it.Client.QueryAsync(LossApi.WriteOffs, Empty.Value, default))!.WriteOffs;
         Assert.DoesNotContain(ofDefault, one => one.Loss is { Channel: HistoryLoss.AllChannels, Last: > 0 });
         Assert.Contains("Done.", await it.RunAsync("tenant", "rm", "acme", "--yes"), StringComparison.Ordinal);
