@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text.RegularExpressions;
+using Massif.Client;
 using Massif.Domain;
 using Massif.Mis.Edge.Settings;
 using Massif.Provisioning;
