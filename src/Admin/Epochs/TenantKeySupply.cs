@@ -4,7 +4,7 @@ using Massif.Domain;
 namespace Massif.Admin;
 
 /// <summary>Makes sure that tenants have keys, and that the domain directory and the cores have them.</summary>
-/// <param name="session">The domain, as an administrator.</param>
+/// <param name="session">The domain. Unless it is an administrator's, nothing happens.</param>
 internal sealed class TenantKeySupply(DomainSession session)
 {
     private const string Remedy = "The next run of massif domain backup tries again.";
@@ -20,7 +20,7 @@ internal sealed class TenantKeySupply(DomainSession session)
     public async Task<List<TenantKey>> EnsureAsync(IEnumerable<DomainTenant> tenants, CancellationToken cancel)
     {
         var names = tenants.Where(tenant => !tenant.IsRemoved).Select(tenant => tenant.Name).ToHashSet();
-        if (names.Count == 0) return [];
+        if (names.Count == 0 || session.FindOperator() is not { Role: OperatorRole.Admin, Tenant: null }) return [];
         var (keyring, client) = (TenantKeyring.In(session.Home), new TenantKeyClient(session.Cores));
         var cores = await client.GetAsync(session.Domain.Replicas, cancel);
 
