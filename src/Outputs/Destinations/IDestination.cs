@@ -109,6 +109,9 @@ public sealed record DestinationContext(string Output, string Directory, TimePro
 
     /// <summary>Gets the addresses that it may reach; null for all. A kind that obeys it is in <see cref="SharedGatewayRules"/>.</summary>
     public AddressLimit? Limit { get; init; }
+
+    /// <summary>Gets the name of the output's tenant; null for the default one.</summary>
+    public string? Tenant { get; init; }
 }
 
 /// <summary>A kind of destination. To add one, add a folder in <c>Destinations</c> and a line in <see cref="DestinationKinds"/>.</summary>

@@ -53,6 +53,7 @@ internal sealed class OutputWriter : IAsyncDisposable
         var context = new DestinationContext(definition.Name, directory, time, logger)
         {
             IsResumed = progress.Position > progress.Start,
+            Tenant = definition.Tenant.IsDefault ? null : definition.Tenant.Name,
             Limit = definition.Tenant is { IsDefault: false } tenant && SharedGatewayRules.Apply(tenant, domain.Find(definition.Gateway)!)
                 ? new(tenant.OutputNetworks)
                 : null,

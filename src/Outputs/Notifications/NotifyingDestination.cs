@@ -15,7 +15,7 @@ internal sealed partial class NotifyingDestination(NotificationOptions options, 
     private static readonly TimeSpan PauseFirst = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PauseLongest = TimeSpan.FromMinutes(2);
 
-    private readonly MessageMaker _maker = new(context.Output, options.Settings.Console);
+    private readonly MessageMaker _maker = new(context.Output, options.Settings.In(context.Tenant).Console);
     private readonly string _path = Path.Combine(context.Directory, $"{context.Output}.notified.json");
     private Notifier? _notifier;
     private ITransport? _transport;

@@ -126,6 +126,22 @@ public sealed class NotifyingDestinationTests : IDisposable
         Assert.DoesNotContain("risk", message.Text + json, StringComparison.OrdinalIgnoreCase);
     }
 
+    [Theory]
+    [InlineData(null, "https://soc.example.org/", "https://soc.example.org/incidents/")]
+    [InlineData("acme", "https://soc.example.org/", "https://soc.example.org/t/acme/incidents/")]
+    [InlineData("acme", "https://soc.example.org/t/acme/", "https://soc.example.org/t/acme/incidents/")]
+    public async Task A_link_opens_the_incident_in_its_tenant(string? tenant, string console, string link)
+    {
+        var options = new ScriptedOptions(_transport) { Settings = new() { Console = new(console) } };
+        var context = new DestinationContext("night", _folder, _time, NullLogger.Instance) { Tenant = tenant };
+        await using var destination = (ITimedDestination)options.Create(context);
+        await destination.OpenAsync(default, default);
+        await destination.WriteAsync(Block(Samples.Alarm()), default);
+        _time.Advance(TimeSpan.FromSeconds(5));
+        Assert.Null(await destination.ContinueAsync(default));
+        Assert.Contains(link, Assert.Single(_transport.Taken).Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_test_says_that_nothing_has_happened()
     {

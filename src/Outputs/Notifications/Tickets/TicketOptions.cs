@@ -58,7 +58,8 @@ internal sealed record TicketOptions(NotificationSettings Settings, HttpSettings
 
     public override IOutputFormat Wrap(IOutputFormat format) => new NotificationOptions.AlarmFormat();
 
-    public override IDestination Create(DestinationContext context) => new TicketDestination(this, context);
+    public override IDestination Create(DestinationContext context) =>
+        new TicketDestination(this with { Settings = Settings.In(context.Tenant) }, context);
 
     /// <summary>Returns the values of all placeholders. The last four are set for each request.</summary>
     public Dictionary<string, string> ValuesOf(string incident, AlarmSeverity severity, string title) => new(Values)
