@@ -42,8 +42,13 @@ internal sealed class AllTenantsSearch(
 
     private static DateTimeOffset TimeOf(JsonElement one) => one.GetProperty("event.created").GetDateTimeOffset();
 
-    private static string WithTenant(JsonElement item, string tenant) =>
-        item.TryGetProperty(TenantField.Name, out _) ? item.GetRawText() : TenantField.AddTo(item.GetRawText(), tenant);
+    // A stage or a tenant's lookup table can put any value into the field, and the row would then name another tenant.
+    private static string WithTenant(JsonElement item, string tenant)
+    {
+        if (!item.TryGetProperty(TenantField.Name, out _)) return TenantField.AddTo(item.GetRawText(), tenant);
+        var others = item.EnumerateObject().Where(member => !member.NameEquals(TenantField.Name));
+        return TenantField.AddTo($"{{{string.Join(',', others)}}}", tenant);
+    }
 
     private async Task<SearchAnswer> AskAsync(string tenant, SearchRequest page, CancellationToken cancel)
     {

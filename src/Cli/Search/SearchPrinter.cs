@@ -99,7 +99,11 @@ internal sealed class SearchPrinter(ParseResult parse, VotingClient client, Sear
         foreach (var name in names) _tenants[name] = new(parse, client.In(name)) { Prefix = $"Tenant {name}: ", Reported = reported };
         _all = new([.. _tenants.Keys], (tenant, page, end) => _tenants[tenant].SearchAsync(page, end));
         if (request.Kind is SearchKind.Table or SearchKind.Rows && _tenants.Count > 1)
-            await Error.WriteLineAsync($"Note: each tenant has rows of its own, which {TenantField.Name} names.");
+        {
+            await Error.WriteLineAsync(
+                "Note: the query runs in each tenant alone, so totals, order and top lists hold only within one. Rows come " +
+                $"tenant by tenant, as {TenantField.Name} shows. For totals of all tenants, use --count or --count-by.");
+        }
     }
 
     private async Task<int> PrintAsync(CancellationToken cancel)
