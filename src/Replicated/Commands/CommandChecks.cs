@@ -44,13 +44,22 @@ internal sealed class CommandChecks(DomainDescription domain, CommandTable table
     public bool IsExempt(CommandRecord command) => RestrictionCause(command.Action, command.Target) is not null
         || (command.Action == CommandVerb.Deny && AddressRange.Parse(command.Target, out _) is { } range && IsExempt(range));
 
+    // A tenant's user is ann on its own console, and acme/ann on the provider's.
+    private static bool IsProposer(CommandRecord command, SignedText decision)
+    {
+        var user = decision.PersonName ?? decision.Operator;
+        return command.By == user
+            || command.By == DomainTenant.Qualify(decision.Tenant, user)
+            || DomainTenant.Qualify(decision.Tenant, command.By) == user;
+    }
+
     private string? RefusalOn(string id, CommandVerb verb, SignedText decision)
     {
         if (table.Find(id) is not { } command) return $"there is no command {id}";
         if (!command.IsOpen) return $"command {id} has already ended: it is {YamlMap.Word(command.State)}";
         if (verb == CommandVerb.Undo) return null;
         if (command.State != CommandStage.Proposed) return $"command {id} is not awaiting approval: it is {YamlMap.Word(command.State)}";
-        if (command.By == (decision.PersonName ?? decision.Operator)) return "it must be approved by a user other than the proposer";
+        if (IsProposer(command, decision)) return "it must be approved by a user other than the proposer";
         // The domain and its policy may be others since it was proposed.
         if (RestrictionCause(command.Action, command.Target) is { } cause) return ChangeWording.Of(cause);
         return command.Action == CommandVerb.Deny && AddressRange.Parse(command.Target, out _) is { } range ? DenyRefusal(range) : null;
