@@ -1,17 +1,13 @@
 using System.Net;
 using System.Net.Security;
 using Massif.Client;
+using Massif.Domain;
 using Massif.Hosting;
 using Massif.WebConsole.Access;
-using Massif.WebConsole.Assets;
-using Massif.WebConsole.Attack.Pages;
-using Massif.WebConsole.Ledgers.Pages;
 using Massif.WebConsole.Live.Pages;
 using Massif.WebConsole.Rules.Pages;
-using Massif.WebConsole.Search.Pages;
-using Massif.WebConsole.Shell;
 using Massif.WebConsole.SignIn;
-using Massif.WebConsole.Status.Pages;
+using Massif.WebConsole.Tenants;
 using Massif.WebConsole.Tokens;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.DataProtection;
@@ -22,9 +18,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
-using Microsoft.FluentUI.AspNetCore.Components;
 
 namespace Massif.WebConsole;
 
@@ -37,7 +30,6 @@ public sealed class ConsoleServer : IAsyncDisposable
 
     // Browsers open connections before they need them.
     private static readonly TimeSpan FirstByteTimeout = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(2);
     private readonly WebApplication _app;
 
     private ConsoleServer(WebApplication app, Uri address, SignInKey? key) =>
@@ -103,15 +95,15 @@ public sealed class ConsoleServer : IAsyncDisposable
     /// <summary>Ends it, also for browsers that are connected.</summary>
     public async ValueTask DisposeAsync()
     {
-        using var timeout = new CancellationTokenSource(StopTimeout);
+        using var timeout = new CancellationTokenSource(ConsolePages.StopTimeout);
         await _app.StopAsync(timeout.Token);
         await _app.DisposeAsync();
     }
 
     private static WebApplication Build(ConsoleOptions options)
     {
-        // Without files, arguments and variables of the environment: nothing but the options decides what the console does.
-        var builder = WebApplication.CreateEmptyBuilder(new() { ApplicationName = typeof(ConsoleServer).Assembly.GetName().Name });
+        var tenants = TenantsOf(options);
+        var builder = ConsolePages.CreateBuilder(options, options.Team?.Directory ?? options.Home, tenants);
         // The limit of the web server itself would refuse people while others open connections.
         var most = options.ConnectionsMax;
         var newcomers = new ConnectionLimiter(most / 4, most / 16, FirstByteTimeout) { PassedMax = most };
@@ -126,89 +118,57 @@ public sealed class ConsoleServer : IAsyncDisposable
                 UseCertificate(listen, options.Team?.Certificate);
             });
         });
-        builder.Logging.AddProvider(new LineLogger(options.Log)).SetMinimumLevel(LogLevel.Warning)
-            .AddFilter("Microsoft.AspNetCore.DataProtection", LogLevel.Error) // It warns of keys on the disk; these are not used.
-            .AddFilter("Microsoft.AspNetCore.Antiforgery", LogLevel.None); // Browsers still have cookies of an earlier start.
         AddServices(builder.Services, options);
+        AddTenants(builder.Services, options, tenants);
 
         var app = builder.Build();
         app.UseMiddleware<Gate>();
         if (options.Team?.OpenId is not null) app.UseAuthentication(); // After the gate; by itself it would come first.
-        app.UseRouting();
-        app.Use(next => context => app.Services.GetRequiredService<OpenPages>().AdmitAsync(context, next));
-        app.UseAntiforgery();
+        var router = new TenantRouter(app.Services.GetRequiredService<TenantSites>(), options.Client.Tenant, tenants);
+        app.Use(next => context => router.RouteAsync(context, next));
+        ConsolePages.Map(app);
         app.MapGet("/healthz", () => "ok\n");
         app.MapGet("/readyz", () => Results.StatusCode(app.Services.GetService<TeamParts>() is { People.Now: null } ? 503 : 200));
         app.MapGet("/session", () => "signed in\n"); // The gate answers 401 to others. A page asks it after a lost connection.
-        AssetFiles.Map(app);
-        app.MapGet("/export", EventExport.SendAsync);
-        app.MapGet("/complete", (HttpRequest request, CompletionRoute route) => route.AnswerAsync(request));
-        LedgerDownloads.Map(app);
-        app.MapGet("/incidents/{id}/report", Incidents.Pages.CaseDownload.SendAsync);
         app.Map(Gate.QueryPath, context => app.Services.GetRequiredService<QueryRoute>().ServeAsync(context));
-        PathAliases.Map(app);
         if (options.Team is { } team) TeamServices.Map(app, team);
-        app.MapRazorComponents<App>().AddInteractiveServerRenderMode(render => render.ContentSecurityFrameAncestorsPolicy = null);
         return app;
+    }
+
+    /// <summary>Returns the tenants that the console shows, the provider's own first; none unless there are several.</summary>
+    private static string[] TenantsOf(ConsoleOptions options)
+    {
+        if (options.Client is not { Tenant: DomainTenant.DefaultName, IsRestricted: false }) return [];
+        var all = (options.Key?.Domain ?? options.Domain)?.PresentTenants() ?? [];
+        var others = all.Where(one => !one.IsDefault).Select(one => one.Name).Order(StringComparer.Ordinal).ToList();
+        return others.Count > 0 ? [DomainTenant.DefaultName, .. others] : [];
+    }
+
+    private static void AddTenants(IServiceCollection services, ConsoleOptions options, IReadOnlyList<string> tenants)
+    {
+        services.AddSingleton(new SiteRoot());
+        services.AddSingleton(provider => new TenantSites(new TenantPages(provider, options, tenants).StartAsync, options.Time));
+        services.AddHostedService(provider => provider.GetRequiredService<TenantSites>());
+        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<TenantQueue>(provider, tenants));
     }
 
     private static void AddServices(IServiceCollection services, ConsoleOptions options)
     {
-        services.AddSingleton<IHostLifetime, NoSignals>(); // Otherwise the end on request looks like an error.
-        services.Configure<HostOptions>(host => host.ShutdownTimeout = StopTimeout);
-        services.AddRouting();
         services.AddDataProtection().UseEphemeralDataProtectionProvider(); // No keys on the disk. Sessions do not need them.
-        services.AddAntiforgery();
-        services.AddRazorComponents().AddInteractiveServerComponents(circuit => circuit.DetailedErrors = false);
         services.AddSingleton(new OpenPages(options.PagesMax));
-        services.AddScoped(provider => provider.GetRequiredService<OpenPages>().CounterFor(provider.GetRequiredService<CurrentUser>()));
-        services.AddFluentUIComponents();
-        services.AddSingleton(new WatchOptions(options.Client.Faults, options.PollPause, options.StaleAfter));
-        services.AddSingleton(options.Time);
+        services.AddSingleton<TestRuns>().AddSingleton<LiveStreams>();
         services.AddSingleton(_ => new VotingClient(options.Client));
-        services.AddSingleton<DomainWatch>();
-        services.AddHostedService(provider => provider.GetRequiredService<DomainWatch>());
         services.AddSingleton(provider => new EpochWatch(
             provider.GetRequiredService<DomainWatch>(), provider.GetRequiredService<WatchOptions>(),
             (options.Key?.Domain ?? options.Domain)?.Epoch));
-        services.AddSingleton<AlarmWorkWatch>();
-        services.AddHostedService(provider => provider.GetRequiredService<AlarmWorkWatch>());
-        services.AddSingleton(new IncidentSettings(options.Assets, options.OwnRules, options.Log));
-        services.AddSingleton<KnownIncidents>();
-        services.AddSingleton<KnownExposure>().AddScoped<UserExposure>();
-        services.AddScoped<UserWork>();
-        services.AddScoped<RuleVerdicts>();
-        services.AddSingleton<KnownCommands>();
-        services.AddScoped<UserCommands>();
-        services.AddSingleton<ActiveRules>().AddSingleton<RecentSources>().AddSingleton<TestRuns>().AddScoped<EditorScript>();
-        services.AddScoped<UserWatch>();
-        services.AddScoped<UserClient>();
-        services.AddSingleton<KnownPolicy>();
-        services.AddScoped<UserPolicy>();
-        services.AddScoped<UserLedger>();
+        services.AddSingleton(options.Audit ?? new(TimeProvider.System));
         services.AddSingleton(provider => new ConsoleAudit(
-            options.Audit ?? new(TimeProvider.System), provider.GetRequiredService<VotingClient>(), options.Key, options.Team?.Directory,
-            options.Time, options.Log));
+            provider.GetRequiredService<AuditQueue>(), provider.GetRequiredService<VotingClient>(), options.Key,
+            options.Team?.Directory, options.Time, options.Log));
         services.AddHostedService(provider => provider.GetRequiredService<ConsoleAudit>());
         services.AddSingleton(provider => new QueryRoute(
             provider.GetRequiredService<VotingClient>(), provider.GetRequiredService<ConsoleAudit>(), options.Time,
             options.Key?.Domain ?? options.Domain));
-        services.AddSingleton<Overview.Pages.OverviewRuns>();
-        services.AddScoped<UserDashboards>().AddScoped<UserZone>();
-        services.AddSingleton<FieldSamples>().AddScoped<CompletionRoute>();
-        services.AddSingleton<LiveStreams>();
-        services.AddSingleton<RecentHosts>();
-        services.AddSingleton<KeptAnswers<PagesInUse>>().AddSingleton(new Overview.Pages.FirstSource(options.Home));
-        services.AddScoped<UserProposals>();
-        services.AddScoped(provider => new UserDocuments(provider.GetRequiredService<ConsoleContext>(), options.CheckOutputs));
-        var proposals = (options.Team?.Directory ?? options.Home) is { } home && options.Key is { } key
-            ? new ProposalFolder(Path.Combine(home, "proposals"), key.Domain)
-            : null;
-        services.AddScoped(provider => new ConsoleContext(
-            provider.GetRequiredService<VotingClient>(), options.Key, provider.GetRequiredService<CurrentUser>(), options.Domain)
-        {
-            Proposals = proposals,
-        });
         if (options.Team is { } team)
         {
             if (options.Key is null) throw new ArgumentException("A team console requires a key.", nameof(options));

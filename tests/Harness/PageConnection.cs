@@ -43,19 +43,20 @@ public sealed partial class PageConnection : IAsyncDisposable
         var markers = Marker().Matches(html).Select(match => match.Groups[1].Value)
             .Select((marker, i) => $$"""{"type":"add","ssrComponentId":{{i + 1}},"marker":{{marker}}}""").ToList();
         Assert.NotEmpty(markers);
-        using var negotiated = await http.PostAsync(new Uri(page, "/_blazor/negotiate?negotiateVersion=1"), null);
+        var root = new Uri(page, Base().Match(html).Groups[1].Value);
+        using var negotiated = await http.PostAsync(new Uri(root, "_blazor/negotiate?negotiateVersion=1"), null);
         using var answer = JsonDocument.Parse(await negotiated.EnsureSuccessStatusCode().Content.ReadAsStringAsync());
         var token = answer.RootElement.GetProperty("connectionToken").GetString();
 
         var one = new PageConnection(changed);
         one._socket.Options.Cookies = cookies;
         one._socket.Options.SetRequestHeader("Origin", page.GetLeftPart(UriPartial.Authority));
-        var address = new UriBuilder(new Uri(page, "/_blazor")) { Scheme = "ws", Query = $"id={Uri.EscapeDataString(token!)}" };
+        var address = new UriBuilder(new Uri(root, "_blazor")) { Scheme = "ws", Query = $"id={Uri.EscapeDataString(token!)}" };
         await one._socket.ConnectAsync(address.Uri, default);
         var greeting = "{\"protocol\":\"blazorpack\",\"version\":1}\u001e"u8.ToArray();
         await one._socket.SendAsync(greeting, WebSocketMessageType.Text, true, default);
         one._reading = one.ReadAsync();
-        await one.SendAsync("1", "StartCircuit", new Uri(page, "/").ToString(), page.ToString(), "[]", "");
+        await one.SendAsync("1", "StartCircuit", root.ToString(), page.ToString(), "[]", "");
         await one.SendAsync(null, "UpdateRootComponents", $$"""{"batchId":1,"operations":[{{string.Join(',', markers)}}]}""", "");
         await one._shown.Task.WaitAsync(Wait.Hang);
         return one;
@@ -158,6 +159,9 @@ public sealed partial class PageConnection : IAsyncDisposable
 
     [GeneratedRegex("<!--Blazor:({[^>]*\"descriptor\"[^>]*})-->")]
     private static partial Regex Marker();
+
+    [GeneratedRegex("<base href=\"([^\"]+)\"")]
+    private static partial Regex Base();
 
     /// <summary>The few forms of MessagePack that these messages have (https://github.com/msgpack/msgpack/blob/master/spec.md).</summary>
     private static class Pack

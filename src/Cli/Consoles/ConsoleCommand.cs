@@ -1,5 +1,7 @@
 using System.CommandLine;
 using System.Net;
+using Massif.Admin;
+using Massif.Domain;
 using Massif.WebConsole.SignIn;
 
 namespace Massif.Cli;
@@ -45,25 +47,44 @@ internal static class ConsoleCommand
 
     private static Command Link()
     {
-        var name = new Argument<string>("NAME") { Description = "User name, as shown by \"massif user ls\"." };
-        var team = Settings(required: true);
+        var name = new AccountArgument { Description = "User name, as shown by \"massif user ls\", or TENANT/NAME." };
+        var (team, tenant) = (Settings(required: true), new TenantOption());
         var command = new Command(
             "link",
-            "Create a one-time sign-in link for a team console. Use it, for example, when the only administrator is locked out. The " +
-            "link resets the user's password, passkeys, and sessions on that console.")
+            "Create a one-time sign-in link for a team console. Use it for a tenant's first user, or when the only administrator " +
+            "is locked out. The link resets the user's password, passkeys, and sessions on that console.")
         {
-            name, team,
+            name, team, tenant,
         };
-        command.SetAction(parse =>
+        command.SetAction(async (parse, cancel) =>
         {
-            var (settings, errors) = TeamSettings.Load(parse.GetValue(team)!);
+            var (file, account) = (parse.GetValue(team)!, parse.GetValue(name)!);
+            var (settings, errors) = TeamSettings.Load(file);
             if (Report.Errors(errors, parse) is { } code) return code;
-            var (link, error) = TeamLinks.Make(settings!.Directory, parse.GetValue(name)!);
-            if (link is null) parse.InvocationConfiguration.Error.WriteLine(error);
-            else parse.InvocationConfiguration.Output.WriteLine(link);
+            var (link, error) = parse.GetValue(tenant) is null && !account.Contains('/', StringComparison.Ordinal)
+                ? TeamLinks.Make(settings!.Directory, account)
+                : await LinkInTenantAsync(parse, file, settings!, account.Split('/', 2)[^1], cancel);
+            if (link is null) await parse.InvocationConfiguration.Error.WriteLineAsync(error);
+            else await parse.InvocationConfiguration.Output.WriteLineAsync($"{link}");
             return link is null ? ExitCodes.Failed : ExitCodes.Ok;
         });
-        return command.WithExamples("massif console link alice -c clients/console1/console.yaml");
+        return command.WithExamples(
+            "massif console link alice -c clients/console1/console.yaml",
+            "massif console link ann --tenant acme -c clients/console1/console.yaml  # she signs in as acme/ann");
+    }
+
+    // A console stores the users of a tenant only once they sign in, so this asks the cores, with the console's key.
+    private static async Task<(Uri? Link, string? Error)> LinkInTenantAsync(
+        ParseResult parse, string file, TeamSettings settings, string user, CancellationToken cancel)
+    {
+        var home = Path.GetDirectoryName(Path.GetFullPath(file))!;
+        using var session = OperatorAccess.OpenSession(parse, home) ?? throw Failure.Invalid();
+        if (session.Tenant == DomainTenant.DefaultName || session.Domain.CopyFor is not null)
+            return TeamLinks.Make(settings.Directory, user);
+        session.IsReadOnly = true; // The running console updates this directory.
+        await session.CatchUpAsync(cancel);
+        TenantChange.Find(session, session.Tenant);
+        return TeamLinks.Make(settings.Directory, session.Tenant, await UserOperations.ReadAsync(session, cancel), user);
     }
 
     private static Option<string> Settings(bool required) => new("--config", "-c")
@@ -95,4 +116,6 @@ internal static class ConsoleCommand
         });
         return listen;
     }
+
+    private sealed class AccountArgument() : Argument<string>("NAME"), TenantOption.IQualified;
 }

@@ -39,7 +39,7 @@ internal sealed class ConsoleAudit : BackgroundService
 
     /// <summary>Records an action of a visitor. Details without a value are left out.</summary>
     public void Record(CurrentUser user, string action, params (string Name, string? Value)[] details) =>
-        Record(user.Signer.Split('/')[^1], action, details);
+        Record(user.Signer.Split('/', 2)[^1], action, details);
 
     /// <summary>Records an action of a user.</summary>
     public void Record(string? user, string action, params (string Name, string? Value)[] details) =>

@@ -32,6 +32,12 @@ internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Curre
     /// <summary>Gets the tenant that the console shows; null for the provider's own.</summary>
     public string? ShownTenant => client.Options.Tenant == DomainTenant.DefaultName ? null : client.Options.Tenant;
 
+    /// <summary>Gets the tenants that the console shows; none unless it is the provider's, in a domain with tenants.</summary>
+    public IReadOnlyList<string> AllTenants { private get; init; } = [];
+
+    /// <summary>Gets the tenants that the user can choose; none for a tenant's user or a restricted one.</summary>
+    public IReadOnlyList<string> Tenants => CurrentUser.TenantOf(user.Name) is null && user.Channels is null ? AllTenants : [];
+
     /// <summary>Gets where proposals wait; null in a console that makes none.</summary>
     public ProposalFolder? Proposals { get; init; }
 
@@ -54,8 +60,13 @@ internal sealed class ConsoleContext(VotingClient client, SigningKey? key, Curre
         }
     }
 
-    /// <summary>Returns whether the page at a path is left out, because it concerns the whole domain.</summary>
-    public bool Hides(string path) => ShownTenant is not null && path is "/evidence" or "/ledger" or "/topics";
+    /// <summary>Returns whether the page at a path is left out, because it concerns the whole domain or all tenants.</summary>
+    public bool Hides(string path) => path switch
+    {
+        "/evidence" or "/ledger" or "/topics" => ShownTenant is not null,
+        "/all/alarms" or "/all/incidents" => ShownTenant is not null || Tenants.Count == 0,
+        _ => false,
+    };
 
     public override bool MayDecide(string kind) => user.MayDecide(kind);
 

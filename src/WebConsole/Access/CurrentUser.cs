@@ -18,6 +18,13 @@ internal abstract class CurrentUser
     /// <summary>Gets the id with which decisions of the visitor are signed.</summary>
     public abstract string Signer { get; }
 
+    /// <summary>Returns the tenant in the name of an account, as in <c>acme/ann</c>; null for the console's own users.</summary>
+    public static string? TenantOf(string? account) =>
+        DomainTenant.Split(account ?? "").Tenant is not DomainTenant.DefaultName and var tenant ? tenant : null;
+
+    /// <summary>Returns whose share of a limit an account uses. All users of a tenant have one together.</summary>
+    public static string? PartyOf(string? account) => TenantOf(account) is { } tenant ? $"{tenant}/" : account;
+
     /// <summary>Returns whether the visitor may decide something now.</summary>
     public abstract bool MayDecide(string kind);
 

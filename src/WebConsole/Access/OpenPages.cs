@@ -18,7 +18,7 @@ internal sealed class OpenPages(int most)
     public Task AdmitAsync(HttpContext context, RequestDelegate next)
     {
         var isPage = context.GetEndpoint()?.Metadata.GetMetadata<ComponentTypeMetadata>() is not null;
-        var user = context.User.Identity?.Name;
+        var user = CurrentUser.PartyOf(context.User.Identity?.Name);
         if (!isPage || _slots.HasFree(user)) return next(context);
         context.Response.Headers.RetryAfter = "60";
         var limit = _slots.HasFree(null)
@@ -40,7 +40,8 @@ internal sealed class OpenPages(int most)
         // A client can start any number of circuits from one page that was admitted. The exception ends this circuit.
         public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken)
         {
-            _slot ??= slots.TryTake(user.Name) ?? throw new InvalidOperationException("Too many open pages.");
+            _slot ??= slots.TryTake(CurrentUser.PartyOf(user.Name))
+                ?? throw new InvalidOperationException("Too many open pages.");
             return Task.CompletedTask;
         }
 

@@ -8,7 +8,7 @@ namespace Massif.WebConsole.Access;
 internal sealed class ProposalFolder(string path, DomainDescription domain)
 {
     public const int MaxCount = 100, MaxPerProposer = 20;
-    private readonly Lock _gate = new();
+    private static readonly Lock FileLock = new(); // The tenants of a personal console share one directory.
 
     public bool HasFiles => Files.Length > 0;
 
@@ -17,7 +17,8 @@ internal sealed class ProposalFolder(string path, DomainDescription domain)
     /// <summary>Returns the proposals, newest first, including those that have become invalid.</summary>
     public List<SignedText> Read()
     {
-        lock (_gate) return [.. Load().Select(one => one.Proposal).DistinctBy(one => one.Digest).OrderByDescending(one => one.Time)];
+        lock (FileLock)
+            return [.. Load().Select(one => one.Proposal).DistinctBy(one => one.Digest).OrderByDescending(one => one.Time)];
     }
 
     /// <summary>Stores a valid proposal. Copies of one are merged, so that administrators can sign at the same time.</summary>
@@ -26,7 +27,7 @@ internal sealed class ProposalFolder(string path, DomainDescription domain)
         if (proposal.Tenant != domain.Tenant.Name) throw Failure.Invalid("The proposal is for another tenant.");
         if (ProposalSubmission.Error(domain, proposal) is { } error) throw Failure.Invalid($"The proposal is not valid: {error}.");
         if (proposal.ToBytes().Length > SignedText.BytesMax) throw Failure.Invalid("The change is too large for one proposal.");
-        lock (_gate)
+        lock (FileLock)
         {
             Remove(one => one.Expires < TimeProvider.System.GetUtcNow());
             var (all, digest) = (Read(), proposal.Digest);
@@ -42,7 +43,7 @@ internal sealed class ProposalFolder(string path, DomainDescription domain)
 
     public void Remove(Func<SignedText, bool> matches)
     {
-        lock (_gate)
+        lock (FileLock)
         {
             foreach (var (file, _) in Load().Where(one => matches(one.Proposal))) File.Delete(file);
         }

@@ -74,13 +74,17 @@ function narrowed(condition) {
   return `${location.pathname}?${query}`;
 }
 
+// The path below which the pages of this tenant are (Shared/SiteRoot.cs).
+const root = new URL(document.baseURI).pathname.slice(0, -1);
+
 function pivots(value) {
   const { field, quoted, value: text } = value.dataset;
   const condition = field === "tags" ? `tags has ${quote(text)}` : `${quoted ?? field} == ${quote(text)}`;
-  const columns = location.pathname.startsWith("/search") && new URLSearchParams(location.search).get("columns");
-  const link = (path, query) => `${path}?${new URLSearchParams({ ...query, ...timeOf(value) })}`;
+  const page = location.pathname.slice(root.length);
+  const columns = page.startsWith("/search") && new URLSearchParams(location.search).get("columns");
+  const link = (path, query) => `${root}${path}?${new URLSearchParams({ ...query, ...timeOf(value) })}`;
   const search = where => link("/search", { where, ...(columns && { columns }) });
-  const entries = ["/search", "/live"].includes(location.pathname)
+  const entries = ["/search", "/live"].includes(page)
     ? [entry("Include", narrowed(condition)), entry("Exclude", narrowed(`not ${condition}`)), entry("Search only this", search(condition))]
     : [entry("Search only this", search(condition)), entry("Search all except this", search(`not ${condition}`))];
   const kind = entityKinds[field];

@@ -53,6 +53,7 @@ internal sealed class KnownIncidents(VotingClient client, IncidentSettings setti
     private const int Rest = 9;
 
     private static readonly TimeSpan RulesAge = TimeSpan.FromMinutes(1);
+    private static Tuple<string, RuleFacts>? _lastParsed;
     private readonly ConditionalWeakTable<AlarmIndex, Made> _made = [];
     private readonly Lock _gate = new();
     private readonly KnownAssets _assets = new(client, settings);
@@ -81,6 +82,10 @@ internal sealed class KnownIncidents(VotingClient client, IncidentSettings setti
         }
     }
 
+    // Most tenants run the same rules, and the queue of all tenants would parse them for each.
+    private static RuleFacts FactsOf(string file) =>
+        (_lastParsed is { } last && last.Item1 == file ? last : _lastParsed = new(file, RuleFacts.Read(file))).Item2;
+
     private async Task MakeAsync(AlarmIndex alarms, Made made)
     {
         var rules = await RulesAsync();
@@ -106,7 +111,7 @@ internal sealed class KnownIncidents(VotingClient client, IncidentSettings setti
         var decided = isTenant ? files?.Revision : await client.GetRulesAsync(default);
         if (decided is null || decided == _rules.Decided) return _rules.Facts;
         if ((files?.File ?? await client.GetRuleFileAsync(decided, default)) is not { } text) return _rules.Facts;
-        var facts = RuleFacts.Read(text.Length > 0 ? text : settings.OwnRules);
+        var facts = FactsOf(text.Length > 0 ? text : settings.OwnRules);
         lock (_gate) _rules = (_rules.Asked, facts, decided);
         return facts;
     }

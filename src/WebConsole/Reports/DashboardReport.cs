@@ -56,7 +56,8 @@ public sealed record DashboardReport(
     internal static async Task<string> RenderAsync<TDocument>(object report)
         where TDocument : IComponent
     {
-        await using var services = new ServiceCollection().AddSingleton<UserZone>().BuildServiceProvider();
+        await using var services =
+            new ServiceCollection().AddSingleton<UserZone>().AddSingleton<SiteRoot>().BuildServiceProvider();
         await using var renderer = new HtmlRenderer(services, NullLoggerFactory.Instance);
         var parameters = ParameterView.FromDictionary(new Dictionary<string, object?> { [nameof(ReportDocument.Report)] = report });
         return await renderer.Dispatcher.InvokeAsync(async () =>

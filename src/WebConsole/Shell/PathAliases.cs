@@ -15,7 +15,7 @@ internal static class PathAliases
         foreach (var (alias, path) in All)
         {
             routes.MapGet(alias + "/{**rest}", (HttpRequest request) => Results.Redirect(
-                path + request.Path.ToUriComponent()[alias.Length..] + request.QueryString, permanent: true));
+                request.PathBase + path + request.Path.ToUriComponent()[alias.Length..] + request.QueryString, permanent: true));
         }
     }
 }

@@ -9,7 +9,7 @@ namespace Massif.WebConsole.SignIn;
 
 /// <summary>Gives a person who has a one-time link a way to sign in.</summary>
 internal sealed class Newcomers(
-    OneTimeLinks links, AccountStore accounts, Sessions sessions, PeopleWatch people, VotingClient client, SigningKey key)
+    OneTimeLinks links, AccountStore accounts, Sessions sessions, TeamUsers users, VotingClient client, SigningKey key)
 {
     private const string Over = "This link has already been used or has expired. Ask an administrator for a new one.";
 
@@ -23,10 +23,9 @@ internal sealed class Newcomers(
         using var link = links.Take(secret);
         if (link is null) return (null, Over);
         var person = link.Person ?? name ?? "";
-        if (!Person.IsName(person)) return (null, $"A user name must have {Person.NameForm}.");
+        if (link.Person is null && !Person.IsName(person)) return (null, $"A user name must have {Person.NameForm}.");
         if (link.Person is null && await MakeFirstAdministratorAsync(person) is { } error) return (null, error);
-        await people.AskAsync(default);
-        if (people.Find(person) is null) return (null, Over);
+        if (await users.FindCurrentAsync(person) is null) return (null, Over);
         accounts.Change(person, _ => way(new(person, RandomNumberGenerator.GetHexString(32, lowercase: true))));
         link.Use();
         sessions.EndAll(person);

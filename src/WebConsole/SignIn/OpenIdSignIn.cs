@@ -149,15 +149,15 @@ internal static partial class OpenIdSignIn
                 : await services.GetRequiredService<Newcomers>().JoinAsync(key, null, account => account with { OpenId = subject });
         }
 
-        var (people, note) = (services.GetRequiredService<PeopleWatch>(), isTaken ? "openid-taken" : "openid-unknown");
-        if (key is null && (person is null || people.Find(person) is null)
+        var (users, note) = (services.GetRequiredService<TeamUsers>(), isTaken ? "openid-taken" : "openid-unknown");
+        if (key is null && (person is null || await users.FindForSignInAsync(person) is null)
             && services.GetRequiredService<TeamOptions>().OpenId!.GroupsClaim is { } claim)
         {
             if (ticket.Principal!.FindFirst(claim) is null) await AddUserInfoAsync(ticket);
             (person, note) = await services.GetRequiredService<GroupSignIn>().AdmitAsync(subject, ticket.Principal!, claim);
         }
 
-        if (person is null || people.Find(person) is null)
+        if (person is null || users.Find(person) is null)
         {
             services.GetRequiredService<ConsoleAudit>().RecordFailure(ticket.HttpContext, person, "openid_unknown");
             await GoBackAsync(ticket, note);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.WebConsole.Access;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -46,7 +47,7 @@ internal static class SignInRoutes
     }
 
     private static async Task<IResult> PasswordAsync(
-        PasswordForm form, HttpContext context, Passwords passwords, WrongPasswords wrong, AccountStore accounts, PeopleWatch people,
+        PasswordForm form, HttpContext context, Passwords passwords, WrongPasswords wrong, AccountStore accounts, TeamUsers users,
         SessionCookie cookie)
     {
         var address = context.Connection.RemoteIpAddress!;
@@ -63,13 +64,13 @@ internal static class SignInRoutes
         if (!Massif.WebConsole.Passwords.Is(form.Password, accounts.Find(name)?.Password))
             return Fail(context, accounts.Find(name)?.Name, "wrong_password", 401, "Incorrect user name or password.");
         wrong.WasRight(name, address);
-        return Begin(context, cookie, people, name);
+        return await BeginAsync(context, cookie, users, name);
     }
 
     private static async Task<IResult> PasskeyAsync(
-        PasskeyAnswer answer, HttpContext context, PasskeySignIn passkeys, PeopleWatch people, SessionCookie cookie) =>
+        PasskeyAnswer answer, HttpContext context, PasskeySignIn passkeys, TeamUsers users, SessionCookie cookie) =>
         await passkeys.CheckAsync(context, answer) is { } account
-            ? Begin(context, cookie, people, account.Name)
+            ? await BeginAsync(context, cookie, users, account.Name)
             : Fail(context, null, "unknown_passkey", 401, "This passkey is not registered with this console.");
 
     private static async Task<IResult> JoinAsync(
@@ -77,7 +78,8 @@ internal static class SignInRoutes
     {
         if (links.Find(form.Key) is null) return Fail(context, null, "wrong_link", 410, "This link has already been used or has expired.");
         var password = form.Password ?? "";
-        if (Massif.WebConsole.Passwords.ErrorIn(password, NameOf(form.Name)) is { } error) return Refuse(400, error);
+        if (Massif.WebConsole.Passwords.ErrorIn(password, DomainTenant.Split(NameOf(form.Name)).Name) is { } error)
+            return Refuse(400, error);
         string hash;
         using (var turn = await passwords.EnterAsync(WrongPasswords.PlaceOf(context.Connection.RemoteIpAddress!), context.RequestAborted))
         {
@@ -109,7 +111,7 @@ internal static class SignInRoutes
         if (links.Find(form.Key) is not { } link)
             return Fail(context, null, "wrong_link", 410, "This link has already been used or has expired.");
         var name = link.Person ?? NameOf(form.Name);
-        return Person.IsName(name)
+        return link.Person is not null || Person.IsName(name)
             ? Results.Ok(await passkeys.AskForNewAsync(context, name, id: null))
             : Refuse(400, $"A user name must have {Person.NameForm}.");
     }
@@ -135,16 +137,18 @@ internal static class SignInRoutes
         return Results.NoContent();
     }
 
-    private static IResult Begin(HttpContext context, SessionCookie cookie, PeopleWatch people, string name)
+    private static async Task<IResult> BeginAsync(HttpContext context, SessionCookie cookie, TeamUsers users, string name)
     {
         // Only the provider knows whether a user is still in a group.
-        if (people.Find(name) is not { IsFromGroups: false }) return Fail(context, name, "no_role", 403, NotAllowed);
+        if (await users.FindForSignInAsync(name) is not { IsFromGroups: false })
+            return Fail(context, name, "no_role", 403, NotAllowed);
         cookie.Begin(context, name);
         return Results.NoContent();
     }
 
     // What cannot be a name counts as one that nobody has.
-    private static string NameOf(string? typed) => typed?.Trim().ToLowerInvariant() is { } name && Person.IsName(name) ? name : "";
+    private static string NameOf(string? typed) =>
+        typed?.Trim().ToLowerInvariant() is { } name && Person.IsName(DomainTenant.Split(name).Name) ? name : "";
 
     private static IResult Fail(HttpContext context, string? user, string reason, int status, string why)
     {

@@ -1,4 +1,6 @@
 using System.Globalization;
+using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.WebConsole.SignIn;
 
@@ -14,12 +16,23 @@ public static class TeamLinks
     /// <param name="person">The name of the person.</param>
     public static (Uri? Link, string? Error) Make(string directory, string person)
     {
-        var address = AddressFileIn(directory);
-        if (!File.Exists(address) || PeopleWatch.ReadKept(directory) is not { } people)
-            return (null, $"No team console has run in {directory} yet.");
+        if (PeopleWatch.ReadKept(directory) is not { } people) return NeverRun(directory);
         if (people.Find(person) is null)
             return (null, $"The domain has no user {person}. See: massif user ls");
-        return (Of(new(File.ReadAllText(address)), new OneTimeLinks(directory, TimeProvider.System).Make(person)), null);
+        return Create(directory, person);
+    }
+
+    /// <summary>The same, for a user of a tenant on the provider's console.</summary>
+    /// <param name="directory">The directory of a console that was started at least once.</param>
+    /// <param name="tenant">The name of the tenant.</param>
+    /// <param name="users">The tenant's users, as the cores report them.</param>
+    /// <param name="user">The name of the user within the tenant.</param>
+    public static (Uri? Link, string? Error) Make(string directory, string tenant, PeopleList users, string user)
+    {
+        ArgumentNullException.ThrowIfNull(users);
+        return users.Find(user) is null
+            ? (null, $"The tenant {tenant} has no user {user}. See: massif user ls --tenant {tenant}")
+            : Create(directory, DomainTenant.Qualify(tenant, user));
     }
 
     /// <summary>Returns the link for the first administrator whose secret is in a file; null if that is missing or too old.</summary>
@@ -31,4 +44,14 @@ public static class TeamLinks
     internal static string AddressFileIn(string directory) => Path.Combine(directory, "address");
 
     internal static Uri Of(Uri console, string secret) => new(console, $"{SignInRoutes.Join}?key={secret}");
+
+    private static (Uri? Link, string? Error) NeverRun(string directory) =>
+        (null, $"No team console has run in {directory} yet.");
+
+    private static (Uri? Link, string? Error) Create(string directory, string account)
+    {
+        var address = AddressFileIn(directory);
+        if (!File.Exists(address)) return NeverRun(directory);
+        return (Of(new(File.ReadAllText(address)), new OneTimeLinks(directory, TimeProvider.System).Make(account)), null);
+    }
 }

@@ -44,6 +44,10 @@ internal static class TeamServices
             provider.GetRequiredService<PeopleWatch>(), provider.GetRequiredService<VotingClient>(), key, log));
         services.AddHostedService(provider => provider.GetRequiredService<PeopleWatch>());
         services.AddSingleton<TeamParts>();
+        services.AddSingleton(provider => new TeamUsers(
+            provider.GetRequiredService<TeamParts>(), provider.GetRequiredService<VotingClient>(), key.Domain, directory, pause,
+            provider.GetRequiredService<TimeProvider>(), log));
+        services.AddHostedService(provider => provider.GetRequiredService<TeamUsers>());
         services.AddSingleton<Passwords>();
         services.AddSingleton<WrongPasswords>();
         services.AddSingleton<PasskeyStates>();

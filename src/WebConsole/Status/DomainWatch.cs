@@ -1,4 +1,5 @@
 using Massif.Client;
+using Massif.Domain;
 using Microsoft.Extensions.Hosting;
 
 namespace Massif.WebConsole;
@@ -10,7 +11,7 @@ internal sealed class DomainWatch(VotingClient client, WatchOptions options, Tim
     private readonly ShortLag _lag = new();
     private readonly EventRate _rate = new(options.OneCorrect);
     private readonly AlarmMemory _memory = new();
-    private readonly LossWatch _losses = new(client.GetLossesAsync, time);
+    private readonly LossWatch _losses = new(cancel => ReadLossesAsync(client, cancel), time);
     private volatile DomainNow _now = new(options.StaleAfter);
 
     /// <summary>Raised for every change, and every second while the last answer is old.</summary>
@@ -40,6 +41,14 @@ internal sealed class DomainWatch(VotingClient client, WatchOptions options, Tim
             Changed?.Invoke();
             await Task.Delay(options.PollPause, time, stoppingToken);
         }
+    }
+
+    // The provider's key also gets the number of lost events in a tenant, and that can include those of others.
+    private static async Task<DomainLosses> ReadLossesAsync(VotingClient cores, CancellationToken cancel)
+    {
+        var losses = await cores.GetLossesAsync(cancel);
+        if (cores.Options.Tenant == DomainTenant.DefaultName) return losses;
+        return losses with { Open = [.. losses.Open.Select(loss => loss with { Events = null })] };
     }
 
     private async Task AskAsync(CancellationToken cancel)

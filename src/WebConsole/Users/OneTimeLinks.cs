@@ -35,6 +35,13 @@ internal sealed class OneTimeLinks(string directory, TimeProvider time)
         return secret;
     }
 
+    /// <summary>Deletes the links of some accounts.</summary>
+    public void RemoveWhere(Func<string, bool> matches)
+    {
+        foreach (var file in Directory.Exists(Home) ? Directory.GetFiles(Home) : [])
+            if (Read(file)?.Person is { } account && matches(account)) File.Delete(file);
+    }
+
     /// <summary>Returns the link with a secret; null if there is none, or it was used, or its time is over.</summary>
     public OneTimeLink? Find(string? secret) => string.IsNullOrEmpty(secret) ? null : Read(FileOf(secret));
 

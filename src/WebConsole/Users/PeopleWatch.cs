@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Massif.Client;
 using Massif.Contracts;
+using Massif.Domain;
 using Massif.WebConsole.Access;
 using Microsoft.Extensions.Hosting;
 
@@ -43,6 +44,9 @@ internal sealed class PeopleWatch : BackgroundService
     /// <summary>Gets the list; null until the replicas have answered for the first time.</summary>
     public PeopleList? Now => _now;
 
+    /// <summary>Gets the tenant that precedes the names of these users' accounts. It ignores other accounts.</summary>
+    public string Tenant { get; init; } = DomainTenant.DefaultName;
+
     /// <summary>Gets the ID of this console if it takes roles from groups.</summary>
     public string? GroupConsole { get; init; }
 
@@ -76,7 +80,8 @@ internal sealed class PeopleWatch : BackgroundService
             (_now, _groups) = (list, groups?.Version > (earlier?.Version ?? -1) ? groups : earlier);
             if (isNew) Keep(list);
             // Also of who may see other channels now: an open page still has what it has shown.
-            _sessions.EndWhere(name => Find(name) is not { } person || HasOtherChannels(person, Find(name, before, earlier)));
+            _sessions.EndWhere(name =>
+                IsOwn(name) && (Find(name) is not { } person || HasOtherChannels(person, Find(name, before, earlier))));
             RemoveAccounts(list);
             if (isNew || _groups != earlier) Changed?.Invoke();
         }
@@ -105,8 +110,13 @@ internal sealed class PeopleWatch : BackgroundService
 
     private static bool HasOtherChannels(Person now, Person? before) => before is not null && !before.Channels.SequenceEqual(now.Channels);
 
+    private bool IsOwn(string account) => DomainTenant.Split(account).Tenant == Tenant;
+
+    private Person? FindListed(string account, PeopleList? list) =>
+        IsOwn(account) ? list?.Find(DomainTenant.Split(account).Name) : null;
+
     private Person? Find(string name, PeopleList? list, GroupsResponse? groups) =>
-        _accounts.Find(name) is not { IsFromGroups: true } ? list?.Find(name)
+        _accounts.Find(name) is not { IsFromGroups: true } ? FindListed(name, list)
         : list?.Find(name) is null ? groups?.FindUser(GroupConsole, name)
         : null;
 
@@ -128,13 +138,14 @@ internal sealed class PeopleWatch : BackgroundService
     {
         if (list.Version == 0) return; // Who has an account was in a later list.
         var now = _time.GetUtcNow();
-        foreach (var name in _accounts.All.Where(one => !one.IsFromGroups && list.Find(one.Name) is null).Select(one => one.Name).ToList())
+        var listed = _accounts.All.Where(one => !one.IsFromGroups && IsOwn(one.Name)).Select(one => one.Name);
+        foreach (var name in listed.Where(name => FindListed(name, list) is null).ToList())
         {
             _missing.TryAdd(name, now);
             if (now - _missing[name] >= SurelyGone) _accounts.Remove(name);
         }
 
-        foreach (var name in _missing.Keys.Where(name => list.Find(name) is not null || _accounts.Find(name) is null).ToList())
+        foreach (var name in _missing.Keys.Where(name => FindListed(name, list) is not null || _accounts.Find(name) is null).ToList())
             _missing.Remove(name);
     }
 }

@@ -44,6 +44,15 @@ internal sealed class Sessions : IDisposable
     /// <summary>Raised when one begins or ends.</summary>
     public event Action? Changed;
 
+    /// <summary>Gets the accounts that are signed in.</summary>
+    public IReadOnlyList<string> Users
+    {
+        get
+        {
+            lock (_gate) return [.. _open.Values.Select(session => session.Record.Person).Distinct()];
+        }
+    }
+
     /// <summary>Begins one. Returns the secret for the cookie.</summary>
     /// <param name="person">Who signs in.</param>
     /// <param name="browser">Which browser it is.</param>

@@ -6,7 +6,8 @@ using Microsoft.AspNetCore.Components.Authorization;
 namespace Massif.WebConsole;
 
 /// <summary>The visitor of a console for a team. A role that changes counts at once, also on a page that is open.</summary>
-internal sealed class SignedInPerson(AuthenticationStateProvider state, Sessions sessions, PeopleWatch people, SigningKey key) : CurrentUser
+internal sealed class SignedInPerson(AuthenticationStateProvider state, Sessions sessions, TeamUsers users, SigningKey key)
+    : CurrentUser
 {
     private const string SessionClaim = "session";
     private Session? _session;
@@ -18,7 +19,7 @@ internal sealed class SignedInPerson(AuthenticationStateProvider state, Sessions
     public override string? Name => Session?.Record.Person;
 
     /// <summary>Gets the person with the present role; null after the end of the session.</summary>
-    public Person? Person => Name is { } name ? people.Find(name) : null;
+    public Person? Person => Name is { } name ? users.Find(name) : null;
 
     /// <inheritdoc />
     public override IReadOnlyList<string>? Channels => Person switch

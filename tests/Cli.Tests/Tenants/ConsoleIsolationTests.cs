@@ -3,70 +3,75 @@ using System.Net;
 using System.Reflection;
 using System.Text;
 using Massif.Contracts;
-using Massif.Provisioning;
 using Massif.WebConsole;
 using Microsoft.AspNetCore.Components;
 
 namespace Massif.Cli.Tests.Tenants;
 
-/// <summary>Opens every page of a tenant's console. New pages are found without a change here.</summary>
+/// <summary>Opens every page of a tenant, on its own console and on the provider's. It finds new pages by itself.</summary>
 [Collection(MarkedDomain.Collection)]
 [Trait(Tier.Name, Tier.System)]
-public sealed class ConsoleIsolationTests(MarkedDomain domain) : IAsyncLifetime, IDisposable
+public sealed class ConsoleIsolationTests(MarkedDomain domain)
 {
-    private readonly CancellationTokenSource _stop = new();
-    private readonly CookieContainer _cookies = new();
-    private readonly List<PageConnection> _pages = [];
-    private Task _console = Task.CompletedTask;
+    private static readonly string[] OtherRoutes =
+        ["/export?range=1d", "/complete?text=user.name:", "/ledger/policy", "/ledger/proof/0", "/incidents/0/report", "/_blazor"];
 
-    public Task InitializeAsync() => Task.CompletedTask;
-
-    public async Task DisposeAsync()
-    {
-        foreach (var page in _pages) await page.DisposeAsync();
-        await _stop.CancelAsync();
-        await _console;
-    }
-
-    public void Dispose() => _stop.Dispose();
+    private List<string> Pages =>
+    [
+        .. typeof(ConsoleServer).Assembly.GetTypes().SelectMany(type => type.GetCustomAttributes<RouteAttribute>())
+            .SelectMany(route => domain.All.SelectMany(tenant => PathsOf(route.Template, tenant))).Distinct(),
+    ];
 
     [Fact]
     public async Task No_page_shows_a_tenant_anything_of_another()
     {
-        var acme = domain.Acme;
-        using var browser = await StartAsync(acme.Admin);
-        var templates = typeof(ConsoleServer).Assembly.GetTypes().SelectMany(type => type.GetCustomAttributes<RouteAttribute>());
-        var shown = new ConcurrentDictionary<string, string>();
-        foreach (var path in templates.SelectMany(route => domain.All.SelectMany(tenant => PathsOf(route.Template, tenant))).Distinct())
+        await using var console = await TestConsole.StartPersonalAsync(domain.HomeOf(domain.Acme.Admin));
+        var browser = await console.EnterAsync();
+        await RequireOnlyAcmeAsync(console, browser, "");
+        Assert.Equal("/incidents?state=all", await TargetOfAsync(browser, "/t/acme/incidents?state=all")); // As in a notification.
+    }
+
+    [Fact]
+    public async Task No_page_of_the_provider_shows_a_tenants_user_anything_of_another()
+    {
+        await using var console = await TestConsole.StartTeamAsync(domain.HomeOf("main-console"));
+        var browser = await console.JoinAsync(await console.LinkAsync(domain.Acme.Mark("user"), "--tenant", "acme"));
+        await RequireOnlyAcmeAsync(console, browser, "/t/acme");
+
+        var export = await browser.GetStringAsync("/t/acme/export?range=1d");
+        Assert.Contains(domain.Acme.Mark("event"), export, StringComparison.Ordinal);
+        Assert.DoesNotContain(domain.Foreign, word => export.Contains(word, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_tenants_user_who_names_another_tenant_cannot_tell_whether_it_exists()
+    {
+        await using var console = await TestConsole.StartTeamAsync(domain.HomeOf("main-console"));
+        var browser = await console.JoinAsync(await console.LinkAsync($"acme/{domain.Acme.Mark("user")}"));
+        var unknown = await SendAsync(browser, HttpMethod.Get, "/t/initech/");
+        Assert.Equal(HttpStatusCode.NotFound, unknown.Status);
+        foreach (var path in Pages.Concat(OtherRoutes))
         {
-            _pages.Add(await PageConnection.OpenAsync(browser, new(browser.BaseAddress!, path), _cookies, change =>
-                shown[path] = shown.GetValueOrDefault(path) + Encoding.UTF8.GetString(change.Span)));
+            Assert.Equal($"/t/acme{path}", await TargetOfAsync(browser, path));
+            foreach (var root in new[] { "/t/globex", "/t/default", "/t/all", "/t/initech", "/t/" })
+                Assert.Equal(unknown, await SendAsync(browser, HttpMethod.Get, root + path));
         }
 
-        (string Path, string Text)[] expected =
-        [
-            ("/search", acme.Mark("event")), ($"/alarms/{acme.Alarm}", acme.Mark("note")), ("/intel", acme.Mark("list")),
-            ("/dashboards", acme.Mark("dashboard")), ("/rules/own", acme.Mark("rule")), ("/blocks", acme.Mark("block")),
-            ("/audit", acme.Mark("user")), ("/edit/assets", acme.Mark("asset")), ("/topology", acme.Edge),
-            ("/ledger", "Page not found"), ("/evidence", "Page not found"), ("/topics", "Page not found"),
-        ];
-        foreach (var (path, text) in expected)
-        {
-            await Wait.UntilAsync(
-                () => Task.FromResult(shown[path].Contains(text, StringComparison.Ordinal)), () => $"{path} does not show {text}.");
-        }
+        foreach (var root in new[] { "", "/t/globex", "/t/default" })
+            Assert.Equal(unknown, await SendAsync(browser, HttpMethod.Post, $"{root}/_blazor/negotiate?negotiateVersion=1"));
+        var stranger = console.NewBrowser();
+        Assert.Equal(await SendAsync(stranger, HttpMethod.Get, "/t/initech/"), await SendAsync(stranger, HttpMethod.Get, "/t/globex/"));
 
-        Assert.Empty(
-            from page in shown
-            from word in domain.ForeignAt(page.Key).Append("This page failed to load")
-            where page.Value.Contains(word, StringComparison.Ordinal)
-            select (page.Key, word));
+        var provider = await console.JoinAsync(await console.LinkAsync(domain.Provider.Mark("user")));
+        var export = await provider.GetStringAsync("/t/globex/export?range=1d");
+        Assert.Contains(domain.Globex.Mark("event"), export, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_token_reads_its_own_tenant_on_the_console_of_the_provider()
     {
-        using var browser = await StartAsync(domain.Provider.Admin);
+        await using var console = await TestConsole.StartPersonalAsync(domain.HomeOf(domain.Provider.Admin));
+        var browser = await console.EnterAsync();
         var text = "";
         await Wait.UntilAsync(
             async () => (text = await QueryAsync("acme")).Contains(domain.Acme.Mark("event"), StringComparison.Ordinal), () => text);
@@ -86,25 +91,26 @@ public sealed class ConsoleIsolationTests(MarkedDomain domain) : IAsyncLifetime,
 
     [Theory]
     [InlineData("acme-console", "acme-mark-user", "hoster-mark-user", "globex-mark-user", "globex/globex-mark-user")]
-    [InlineData("main-console", "hoster-mark-user", "acme-mark-user", "acme/acme-mark-user")]
-    public async Task Only_the_users_of_its_own_tenant_get_into_a_team_console(string console, string own, params string[] others)
+    [InlineData("acme-console", "acme/acme-mark-user", "acme/hoster-mark-user")]
+    [InlineData("main-console", "hoster-mark-user", "acme-mark-user", "acme/hoster-mark-user", "globex/acme-mark-user")]
+    public async Task A_link_is_only_for_a_user_of_the_tenant_that_it_names(string id, string own, params string[] others)
     {
-        var file = Path.Combine(domain.HomeOf(console), "console.yaml");
-        using (var ports = new FreePorts())
-            await File.WriteAllTextAsync(file, NewOperator.ConsoleText(console, "massif", new($"{OwnAddress.Value}", ports.Next())));
-        _console = ConsoleRun.ForTeamAsync(ParseQuietly(), file, _stop.Token);
-        var last = (Code: 0, Output: "", Error: "");
-        await Wait.UntilAsync(async () => (last = await LinkAsync(own)).Code == 0, () => last.Error);
-        foreach (var other in others) Assert.Equal(1, (await LinkAsync(other)).Code);
-
-        Task<(int Code, string Output, string Error)> LinkAsync(string user) => InProcess.RunAsync("console", "link", user, "-c", file);
+        await using var console = await TestConsole.StartTeamAsync(domain.HomeOf(id));
+        await console.LinkAsync(own);
+        foreach (var other in others) Assert.Equal(1, (await console.TryLinkAsync(other)).Code);
     }
 
-    private static System.CommandLine.ParseResult ParseQuietly()
+    private static async Task<(HttpStatusCode Status, string Text)> SendAsync(HttpClient browser, HttpMethod method, string path)
     {
-        var parse = CommandLine.Create().Parse("console");
-        parse.InvocationConfiguration.Output = TextWriter.Null;
-        return parse;
+        using var request = new HttpRequestMessage(method, path);
+        using var response = await browser.SendAsync(request);
+        return (response.StatusCode, await response.Content.ReadAsStringAsync());
+    }
+
+    private static async Task<string?> TargetOfAsync(HttpClient browser, string path)
+    {
+        using var response = await browser.GetAsync(path);
+        return response.Headers.Location?.OriginalString;
     }
 
     /// <summary>Returns the addresses of a page that select the data of a tenant.</summary>
@@ -122,14 +128,34 @@ public sealed class ConsoleIsolationTests(MarkedDomain domain) : IAsyncLifetime,
         _ => [template],
     };
 
-    /// <summary>Starts the personal console of a key, and returns a browser that is signed in.</summary>
-    private async Task<HttpClient> StartAsync(string id)
+    private async Task RequireOnlyAcmeAsync(TestConsole console, HttpClient browser, string root)
     {
-        var started = new TaskCompletionSource<Uri>();
-        _console = ConsoleRun.EmbeddedAsync(ParseQuietly(), domain.HomeOf(id), OwnAddress.AnyPort, started.SetResult, _stop.Token);
-        var address = await Wait.ForAsync(started.Task);
-        var browser = new HttpClient(new SocketsHttpHandler { UseProxy = false, CookieContainer = _cookies }) { BaseAddress = address };
-        await browser.GetStringAsync(address);
-        return browser;
+        var acme = domain.Acme;
+        var shown = new ConcurrentDictionary<string, string>();
+        foreach (var path in Pages)
+        {
+            await console.OpenAsync(
+                browser, root + path, change => shown[path] = shown.GetValueOrDefault(path) + Encoding.UTF8.GetString(change.Span));
+        }
+
+        (string Path, string Text)[] expected =
+        [
+            ("/search", acme.Mark("event")), ($"/alarms/{acme.Alarm}", acme.Mark("note")), ("/intel", acme.Mark("list")),
+            ("/dashboards", acme.Mark("dashboard")), ("/rules/own", acme.Mark("rule")), ("/blocks", acme.Mark("block")),
+            ("/audit", acme.Mark("user")), ("/edit/assets", acme.Mark("asset")), ("/topology", acme.Edge),
+            ("/ledger", "Page not found"), ("/evidence", "Page not found"), ("/topics", "Page not found"),
+            ("/all/alarms", "Page not found"), ("/all/incidents", "Page not found"),
+        ];
+        foreach (var (path, text) in expected)
+        {
+            await Wait.UntilAsync(
+                () => Task.FromResult(shown[path].Contains(text, StringComparison.Ordinal)), () => $"{path} does not show {text}.");
+        }
+
+        Assert.Empty(
+            from page in shown
+            from word in domain.ForeignAt(page.Key).Concat(["This page failed to load", "tenant-choice"])
+            where page.Value.Contains(word, StringComparison.Ordinal)
+            select (page.Key, word));
     }
 }

@@ -47,6 +47,19 @@ public sealed class UserShareTests
     }
 
     [Fact]
+    public async Task Live_streams_of_a_tenant_take_none_of_the_providers()
+    {
+        await using var replicas = await TestReplicas.StartAsync();
+        using var client = new VotingClient(replicas.Options);
+        await using var streams = new LiveStreams(client);
+        var hoarded = Enumerable.Range(0, 5).Select(i => Open($"acme/eve{i}")).OfType<LiveStream>().ToList();
+        Assert.Equal(LiveStreams.Most, hoarded.Count);
+        Assert.NotNull(Open("ann"));
+
+        LiveStream? Open(string user) => streams.Open(new(client, new Named(user)), "");
+    }
+
+    [Fact]
     public async Task Rule_tests_are_left_for_others()
     {
         var runs = new TestRuns(TimeProvider.System);

@@ -13,22 +13,27 @@ internal sealed class LiveStreams(VotingClient client) : IAsyncDisposable
     /// <summary>The most of these that one user of a team can have started, so that one is left for the others.</summary>
     public const int MaxPerUser = Most - 1;
 
-    private readonly SharedSlots _slots = new(Most, MaxPerUser);
-    private readonly Dictionary<string, (LiveStream Stream, IDisposable Slot)> _open = [];
+    private readonly SharedSlots _tenantSlots = new(Most, MaxPerUser);
+    private readonly Dictionary<(string? Reader, string Where), (LiveStream Stream, IDisposable Slot)> _open = [];
     private readonly ConcurrentDictionary<Task, bool> _closing = [];
     private readonly Lock _gate = new();
+
+    /// <summary>Gets the slots of the console's own users, in whichever tenant they work.</summary>
+    public SharedSlots ProviderSlots { get; init; } = new(Most, MaxPerUser);
 
     /// <summary>Returns the stream of what a visitor may see for a condition; null if there are too many others.</summary>
     public LiveStream? Open(UserClient user, string condition)
     {
         var where = user.Narrow(condition) ?? "";
+        // A core counts a stream that names a tenant's user against that tenant, and not against the console.
+        var reader = CurrentUser.TenantOf(user.Name) is null ? null : user.Name;
         lock (_gate)
         {
-            if (!_open.TryGetValue(where, out var open))
+            if (!_open.TryGetValue((reader, where), out var open))
             {
-                if (_slots.TryTake(user.Name) is not { } slot) return null;
-                open = (new(client, where), slot);
-                _open.Add(where, open);
+                if ((reader is null ? ProviderSlots : _tenantSlots).TryTake(user.Name) is not { } slot) return null;
+                open = (new(reader is null ? client : client.For(reader), where), slot);
+                _open.Add((reader, where), open);
             }
 
             open.Stream.Readers++;
@@ -42,7 +47,7 @@ internal sealed class LiveStreams(VotingClient client) : IAsyncDisposable
         lock (_gate)
         {
             if (--stream.Readers > 0) return;
-            if (_open.Remove(stream.Where, out var open)) open.Slot.Dispose();
+            if (_open.Remove(_open.FirstOrDefault(one => one.Value.Stream == stream).Key, out var open)) open.Slot.Dispose();
         }
 
         var closing = stream.DisposeAsync().AsTask();
@@ -53,7 +58,12 @@ internal sealed class LiveStreams(VotingClient client) : IAsyncDisposable
     /// <inheritdoc />
     public async ValueTask DisposeAsync()
     {
-        foreach (var open in _open.Values) await open.Stream.DisposeAsync();
+        foreach (var (stream, slot) in _open.Values.ToList())
+        {
+            slot.Dispose();
+            await stream.DisposeAsync();
+        }
+
         await Task.WhenAll(_closing.Keys);
     }
 }

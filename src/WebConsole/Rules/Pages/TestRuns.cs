@@ -64,7 +64,7 @@ internal sealed class TestRuns(TimeProvider time)
     /// <summary>Returns the result of a run, or why there is none.</summary>
     public async Task<(T? Result, string? Error)> RunAsync<T>(string? user, Func<CancellationToken, Task<T>> run, CancellationToken cancel)
     {
-        using var slot = _slots.TryTake(user);
+        using var slot = _slots.TryTake(CurrentUser.PartyOf(user));
         if (slot is null) return (default, "The console is busy with other rule tests. Try again.");
         try
         {

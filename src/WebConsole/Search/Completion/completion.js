@@ -51,7 +51,7 @@ function show(input, answer) {
 async function ask(input, signal, extra) {
   const text = before(input);
   const query = { ...document.querySelector(".time-picker")?.dataset, ...("stages" in input.dataset && { stages: "" }), ...extra, text };
-  const url = `/complete?${new URLSearchParams(query)}`;
+  const url = `complete?${new URLSearchParams(query)}`; // Relative, so that it stays in the tenant.
   const answer = url.length <= urlLengthMax && await fetch(url, { signal }).then(response => response.json()).catch(() => null);
   if (signal.aborted || !input.isConnected || !answer?.items) return;
   show(input, { ...answer, text });
