@@ -1,5 +1,8 @@
 using System.Net;
 using System.Net.Http.Json;
+using Massif.Client;
+using Massif.Contracts;
+using Massif.Domain;
 
 namespace Massif.Cli.Tests.Tenants;
 
@@ -53,6 +56,42 @@ public sealed class TenantAccountTests : IAsyncLifetime
         {
             using var response = await console.NewBrowser().PostAsJsonAsync("/sign-in/password", new { name, password });
             return (response.StatusCode, await response.Content.ReadAsStringAsync());
+        }
+    }
+
+    [Fact]
+    public async Task A_user_cannot_approve_her_own_proposal_on_the_other_console()
+    {
+        await It.ChangeAsync("tenant", "add", "acme");
+        await It.ChangeAsync("domain", "add", "edge", "acme1", "--address", It.Address, "--tenant", "acme");
+        await It.ChangeAsync("domain", "add", "console", "main");
+        await It.ChangeAsync("domain", "add", "console", "own", "--tenant", "acme");
+        await It.RunAsync("user", "set", "bob", "administrator", "--tenant", "acme", "--yes");
+        await It.RunAsync("user", "set", "ann", "analyst", "--tenant", "acme", "--yes");
+        var parse = CommandLine.Create().Parse("console --tenant acme");
+        var deny = new CommandRequest(CommandVerb.Deny) { Addresses = [Address("192.0.2.7")], Length = TimeSpan.FromHours(1) };
+        Assert.Empty(await OrderAsync("own", "ann", deny));
+        await It.RunAsync("user", "set", "ann", "operator", "--tenant", "acme", "--yes");
+        var listed = "";
+        string[] list = ["command", "ls", "--tenant", "acme", "--json"];
+        await Wait.UntilAsync(
+            async () => (listed = await It.RunAsync(list)).Contains('{', StringComparison.Ordinal),
+            () => "The proposal is not listed.");
+        var approve = new CommandRequest(CommandVerb.Approve) { Commands = [CommandRecord.FromJson(listed.Trim())!.Id] };
+
+        var errors = await OrderAsync("main", "acme/ann", approve);
+        Assert.Contains("other than the proposer", string.Concat(errors), StringComparison.Ordinal);
+        Assert.Empty(await OrderAsync("main", "acme/bob", approve));
+
+        static AddressRange Address(string text) => AddressRange.Parse(text, out _)!.Value;
+
+        async Task<IReadOnlyList<string>> OrderAsync(string console, string user, CommandRequest request)
+        {
+            using var session = OperatorAccess.OpenSession(parse, Path.Combine(It.Home, "clients", console))!;
+            await session.CatchUpAsync(default);
+            var key = session.ReadKey().Key;
+            return await DecisionMaker.MakeAsync(
+                session.Cores, session.Domain, DecisionKind.Commands, $"{console}/{user}", key, $"{request}", default);
         }
     }
 }
