@@ -27,6 +27,7 @@ public sealed class TenantEdgeTests
         Run((world, prng) => new UnratedFlood(world, prng, costlyRules: 24), ruled: null, smallest: TenantCast.Rival);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Deep)]
     public void The_cores_pace_a_correct_edge_whose_rules_are_costly_and_lose_none_of_its_events() =>
         Run((world, _) => new CostlyEdge(world), ruled: null, smallest: TenantCast.Observed);
 

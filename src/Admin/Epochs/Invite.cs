@@ -122,7 +122,8 @@ internal sealed class Invite(DomainSession session, InviteOptions options)
             ? await KnownRules.OwnAsync(session.Directory, session.Domain, session.Client, cancel)
             : null;
         var releases = options.IsWarden ? JoinedWarden.ReleasesIn(session.Home) : null;
-        if (!await invitation.DeliverAsync(new(certificate.ExportCertificatePem() + "\n", DomainText.Of(next), settings, rules, releases)))
+        var description = TenantCopy.TextFor(next, Id) ?? DomainText.Of(next); // A tenant must not learn of the others.
+        if (!await invitation.DeliverAsync(new(certificate.ExportCertificatePem() + "\n", description, settings, rules, releases)))
             throw Failure.NotDone($"{Id} did not confirm that it stored its files. Nothing was changed. Invite it again.");
         var fingerprint = options.IsWarden ? KeyFingerprint.Of(next.Find(Id)!.Warden!)
             : options.Role is null ? KeyFingerprint.Of(next.AllOperators().First(one => one.Id == Id))

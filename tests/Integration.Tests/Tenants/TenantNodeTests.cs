@@ -62,7 +62,7 @@ public sealed partial class TenantNodeTests : IAsyncLifetime
     [Fact]
     public async Task An_edge_and_an_operator_join_a_tenant()
     {
-        await JoinAsync("edge", "acme1", "--address", It.Address);
+        await JoinAsync("edge", "acme1", ["--address", It.Address, .. EdgePorts()]);
         await JoinAsync("operator", "ann", "--role", "analyst");
         var nodeFile = Path.Combine(It.At("acme1"), "node.yaml");
         Start("edge", nodeFile);
@@ -81,12 +81,13 @@ public sealed partial class TenantNodeTests : IAsyncLifetime
     [Fact]
     public async Task Both_machines_of_a_pair_send_for_the_tenant_of_their_edge()
     {
-        await It.RunAsync("domain", "add", "edge", "acme1", "--address", It.Address, "--tenant", "acme", "--yes");
         using var ports = new FreePorts();
+        var ofPair = (First: ports.Next(), Second: ports.Next());
+        await It.RunAsync(["domain", "add", "edge", "acme1", "--address", It.Address, .. EdgePorts(), "--tenant", "acme", "--yes"]);
         string[] adding =
         [
             "domain", "add", "partner", "acme1",
-            "--address", $"1={It.Address}:{ports.Next()}", "--address", $"2={It.Address}:{ports.Next()}",
+            "--address", $"1={It.Address}:{ofPair.First}", "--address", $"2={It.Address}:{ofPair.Second}",
         ];
         Assert.Contains("--tenant applies only", (await It.TryAsync([.. adding, "--tenant", "beta"])).Error, StringComparison.Ordinal);
         await It.RunAsync(adding);
@@ -150,6 +151,13 @@ public sealed partial class TenantNodeTests : IAsyncLifetime
     private static IPEndPoint ListenerOf(string nodeFile) => EdgeOptions.Of(NodeOptions.Load(nodeFile, EdgeOptions.Read).Options!)
         .Inputs.Single(input => input.Name == "syslog-tcp").Listens!.Address;
 
+    private static string[] EdgePorts()
+    {
+        using var ports = new FreePorts();
+        string[] kinds = ["http", "syslog", "replay", "decisions"];
+        return [.. kinds.SelectMany(name => new[] { $"--{name}-port", $"{ports.Next()}" })];
+    }
+
     private static int CountEvents(string output, string marker) =>
         output.Split('\n').Count(line => line.Contains($"- - - {marker}", StringComparison.Ordinal));
 
@@ -201,13 +209,9 @@ public sealed partial class TenantNodeTests : IAsyncLifetime
     private async Task JoinAsync(string role, string id, params string[] more)
     {
         var log = It.At($"{id}.invite");
-        using var ports = new FreePorts();
-        string[] kinds = role == "edge" ? ["http", "syslog", "replay", "decisions"] : [];
-        string[] chosen = [.. kinds.SelectMany(name => new[] { $"--{name}-port", $"{ports.Next()}" })];
-        ports.Dispose();
         using var inviter = new TestProcess(
             log,
-            ["domain", "invite", role, id, .. more, .. chosen, "--tenant", "acme", "--listen", $"{It.Address}:0", "--domain", It.Home]);
+            ["domain", "invite", role, id, .. more, "--tenant", "acme", "--listen", $"{It.Address}:0", "--domain", It.Home]);
         await Wait.UntilAsync(
             () => inviter.HasEnded || (File.Exists(log) && File.ReadAllText(log).Contains("Waiting on", StringComparison.Ordinal)));
         var token = Regex.Match(await File.ReadAllTextAsync(log), @"massif join (\S+)").Groups[1].Value;
