@@ -3,7 +3,7 @@ using Massif.Domain;
 
 namespace Massif.Replicated;
 
-/// <summary>How many rules a tenant may add to the shared ones, and what its conditions may cost. They decide on replicated state.</summary>
+/// <summary>How many rules a tenant may add to the shared ones, and what its conditions may cost.</summary>
 internal sealed class RuleLimits(DomainTenant tenant)
 {
     public int Rules => tenant.Scale(8_192, least: 100);

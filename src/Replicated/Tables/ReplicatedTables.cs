@@ -1,4 +1,3 @@
-using Massif.Cep.Tables;
 using Massif.Contracts;
 using Massif.Domain;
 using Massif.Replicated.Detection;

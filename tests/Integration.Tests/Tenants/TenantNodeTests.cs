@@ -42,12 +42,13 @@ public sealed partial class TenantNodeTests : IAsyncLifetime
         await It.StartHereAsync(It.Cores);
         await It.ReadyAsync(It.Cores);
 
-        var narrowing = ApplyAsync(text => ServesLine().Replace(text, "serves: [beta]"));
+        var narrowed = await EditAsync(text => ServesLine().Replace(text, "serves: [beta]"));
+        var (code, _, error) = await It.TryAsync("domain", "apply", narrowed, "--yes");
+        Assert.Equal((1, true), (code, error.Contains("do not have all spooled events yet", StringComparison.Ordinal)));
         await It.PrintsAsync("acme (draining)", "domain", "show");
         await It.StartHereAsync("edge1");
-        await narrowing;
-        Assert.DoesNotContain("draining", await It.RunAsync("domain", "show", "--yaml"), StringComparison.Ordinal);
         await FindsAsync("acme", "spooled", 20);
+        await ApplyAsync(text => text.Replace("    draining: [\"acme\"]\n", "", StringComparison.Ordinal));
 
         await It.StopHereAsync("edge1");
         await It.StartHereAsync("edge1");
@@ -57,6 +58,9 @@ public sealed partial class TenantNodeTests : IAsyncLifetime
         await ApplyAsync(text => ServesLine().Replace(text, "serves: [all]"));
         await SendAsync(It.Listener("acme"), "regained", 5);
         await FindsAsync("acme", "regained", 5);
+
+        await ApplyAsync(text => ServesLine().Replace(text, "serves: [acme]"));
+        Assert.DoesNotContain("draining", await It.RunAsync("domain", "show", "--yaml"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -188,10 +192,12 @@ public sealed partial class TenantNodeTests : IAsyncLifetime
         It.ReadDescription();
     }
 
-    private async Task ApplyAsync(Func<string, string> edit)
+    private async Task ApplyAsync(Func<string, string> edit) => await It.RunAsync("domain", "apply", await EditAsync(edit), "--yes");
+
+    private async Task<string> EditAsync(Func<string, string> edit)
     {
         await File.WriteAllTextAsync(It.At("new.yaml"), edit(await It.RunAsync("domain", "show", "--yaml")));
-        await It.RunAsync("domain", "apply", It.At("new.yaml"), "--yes");
+        return It.At("new.yaml");
     }
 
     private Task FindsAsync(string tenant, string marker, int count)
