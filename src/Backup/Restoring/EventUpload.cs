@@ -26,7 +26,7 @@ internal sealed class EventUpload(DomainSession session, OpenBackup backup, Core
         foreach (var tenant in session.Domain.PresentTenants().Select(tenant => tenant.Name))
         {
             if (backup.Manifest.Of(tenant) is { } own) hasAll &= await SendAsync(tenant, own, cancel);
-            else if (!backup.KeylessTenants.Contains(tenant) && !backup.RemovedTenants.Contains(tenant)) await SendNoneAsync(tenant, cancel);
+            else if (!backup.KeylessTenants.Concat(backup.RemovedTenants).Contains(tenant)) await SendNoneAsync(tenant, cancel);
         }
 
         return hasAll;
